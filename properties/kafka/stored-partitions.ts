@@ -1,3 +1,4 @@
+import { derived } from "../../src/engine/derived.ts"
 import type { ClusterState } from "../../src/model/cluster/index.ts"
 import {
   type BrokerId,
@@ -27,7 +28,7 @@ export const hasSameMetadata = (before: KafkaCluster, after: KafkaCluster): bool
     : before.servers === after.servers
 
 /** The partitions that have a committed state. */
-export const storedPartitions = (state: KafkaCluster): readonly Stored[] => storedMetadata(state).partitions
+export const storedPartitions = derived((state: KafkaCluster): readonly Stored[] => storedMetadata(state).partitions)
 
 /** A broker's replica of a partition, unless it belongs to an earlier topic of the same name. */
 export function copyOf(
@@ -64,10 +65,11 @@ export const deletedBelow = ({ history }: KafkaCluster, { partition, topicId }: 
   history.deletedBelow[`${topicId}/${partition}`] ?? 0
 
 /** The running brokers. */
-export const upBrokers = ({ brokers }: KafkaCluster): BrokerId[] =>
+export const upBrokers = derived(({ brokers }: KafkaCluster): readonly BrokerId[] =>
   Object.keys(brokers)
     .map(Number)
-    .filter((broker) => brokers[broker]?.status === "up")
+    .filter((broker) => brokers[broker]?.status === "up"),
+)
 
 /** The running brokers, without those whose disk with the partition has failed. */
 export const brokersWithDisk = (state: KafkaCluster, { partition }: Pick<Stored, "partition">): BrokerId[] =>

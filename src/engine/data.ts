@@ -24,11 +24,23 @@ function freezeParts(data: object): void {
 
 /** Whether two values of plain JSON data are equal. The order of keys does not matter. */
 export function sameData(a: unknown, b: unknown): boolean {
-  if (a === b || Object.is(a, b)) return true
-  if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length && a.every((item, i) => sameData(item, b[i]))
+  if (a === b) return true
+  if (!isObject(a) || !isObject(b)) return Object.is(a, b)
+  if (Array.isArray(a)) return Array.isArray(b) && sameItems(a, b)
   if (!isPlainRecord(a) || !isPlainRecord(b)) return false
-  const keys = Object.keys(a)
-  return keys.length === Object.keys(b).length && keys.every((key) => key in b && sameData(a[key], b[key]))
+  let count = 0
+  for (const key in a) {
+    const part = a[key]
+    if (!sameData(part, b[key]) || (part === undefined && !(key in b))) return false
+    count += 1
+  }
+  return count === Object.keys(b).length
+}
+
+function sameItems(a: readonly unknown[], b: readonly unknown[]): boolean {
+  if (a.length !== b.length) return false
+  for (let index = 0; index < a.length; index += 1) if (!sameData(a[index], b[index])) return false
+  return true
 }
 
 /** Plain JSON data as one line with sorted keys, so that equal data has equal text. */

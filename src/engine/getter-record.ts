@@ -8,8 +8,10 @@ export function getterRecord(
   owner: symbol,
   names: readonly string[],
   getters: readonly (() => unknown)[],
+  hidden?: PropertyDescriptorMap,
 ): Readonly<Record<string, unknown>> {
   const record = Object.defineProperty({}, owner, {})
+  if (hidden !== undefined) Object.defineProperties(record, hidden)
   for (const [index, name] of names.entries())
     Object.defineProperty(record, name, { enumerable: true, get: getters[index] as () => unknown })
   return Object.freeze(record)

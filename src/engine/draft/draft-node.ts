@@ -12,39 +12,82 @@ export function checkOpen({ isOpen }: Scope): void {
   if (!isOpen) throw new TypeError("a draft was kept and used later; use it only within the effect")
 }
 
-/** The data behind a draft: a record or an array, and its changes. */
+/** A search through so many drafts is quicker than a map. */
+const listedMax = 16
+
+function copyOf(base: Parts): Parts {
+  if (Array.isArray(base)) return [...base] as unknown as Parts
+  return { ...base }
+}
+
+/** The data behind a draft: a record or an array, and its changes. `declare` spares each node a second initialiser. */
 export class DraftNode {
-  readonly scope: Scope
-  readonly base: Parts
-  readonly parent: DraftNode | null
-  /**
-   * The changed contents, or null where nothing was written. An array is copied as soon as one of its items becomes a
-   * draft.
-   */
-  copy: Parts | null = null
-  isModified = false
-  /** For a record: the drafts of its parts, by name. The drafts of an array's items are in `copy`. */
-  drafted: Map<PropertyKey, DraftNode> | null = null
+  declare readonly scope: Scope
+  declare readonly base: Parts
+  declare readonly parent: DraftNode | null
+  /** The present contents: `base`, or a copy of it. An array is copied as soon as one of its items becomes a draft. */
+  declare latest: Parts
+  declare isModified: boolean
+  declare isFinished: boolean
+  /** For a record: the drafts of its parts, as a linked list. The drafts of an array's items are in `latest`. */
+  declare lastPart: DraftNode | null
+  declare previous: DraftNode | null
+  /** The same by name, once the list is long. */
+  declare byName: Map<PropertyKey | null, DraftNode> | null
+  /** Its name in the parent record. Null when it is not there any more. */
+  declare name: PropertyKey | null
   /** For a record: the names of parts that were assigned an object. That object can contain drafts. */
-  assigned: Set<PropertyKey> | null = null
+  declare assigned: PropertyKey[] | null
   /** The proxy that the effect sees, once it was needed. */
-  proxy: object | null = null
-  finished: Parts | null = null
+  declare proxy: object | null
 
   constructor(scope: Scope, base: object, parent: DraftNode | null) {
     this.scope = scope
     this.base = base as Parts
     this.parent = parent
+    this.latest = base as Parts
+    this.isModified = false
+    this.isFinished = false
+    this.lastPart = null
+    this.previous = null
+    this.byName = null
+    this.name = null
+    this.assigned = null
+    this.proxy = null
   }
 
-  get latest(): Parts {
-    return this.copy ?? this.base
+  /** The draft of a part of a record, if it has one. */
+  part(name: PropertyKey): DraftNode | undefined {
+    if (this.byName !== null) return this.byName.get(name)
+    let passed = 0
+    let part = this.lastPart
+    for (; part !== null && part.name !== name; part = part.previous) passed += 1
+    if (passed > listedMax) {
+      this.byName = new Map()
+      for (let one = this.lastPart; one !== null; one = one.previous) this.byName.set(one.name, one)
+    }
+    return part ?? undefined
+  }
+
+  addPart(name: PropertyKey, value: object): DraftNode {
+    const part = new DraftNode(this.scope, value, this)
+    part.name = name
+    part.previous = this.lastPart
+    this.lastPart = part
+    this.byName?.set(name, part)
+    return part
+  }
+
+  dropPart(name: PropertyKey): void {
+    const part = this.part(name)
+    if (part !== undefined) part.name = null
+    this.byName?.delete(name)
   }
 
   /** The contents to write to. */
   writable(): Parts {
-    this.copy ??= Array.isArray(this.base) ? ([...this.base] as unknown as Parts) : { ...this.base }
-    return this.copy
+    if (this.latest === this.base) this.latest = copyOf(this.base)
+    return this.latest
   }
 
   /** The contents to write to, after marking this node and all that contain it as changed. */

@@ -1,44 +1,65 @@
 import { frozen, isObject } from "../data.ts"
 import { backingOf, DraftNode, type Parts } from "./draft-node.ts"
 
+/** To check so many levels of a frozen value again is quicker than to remember that they were checked. */
+const levelsChecked = 4
+
 /** The frozen value of a draft after the effect. Without changes, this is the original object. */
 export function finish(node: DraftNode): Parts {
   if (!node.isModified) return node.base
-  if (node.finished !== null) return node.finished
   const copy = node.writable()
-  node.finished = copy
-  if (Array.isArray(copy)) finishItems(copy)
+  if (node.isFinished) return copy
+  node.isFinished = true
+  if (Array.isArray(copy)) finishParts(copy, node.base)
   else {
-    for (const [name, part] of node.drafted ?? []) if (part.isModified) copy[name] = finish(part)
-    for (const name of node.assigned ?? []) if (name in copy) copy[name] = finishValue(copy[name])
+    for (let part = node.lastPart; part !== null; part = part.previous)
+      if (part.isModified && part.name !== null) copy[part.name] = finish(part)
+    if (node.assigned !== null) for (const name of node.assigned) finishPart(copy, name, copy[name], node.base[name])
   }
   return Object.freeze(copy)
 }
 
-/**
- * Finishes a value that was assigned to a draft. It can be a draft or a stand-in, or contain drafts, or be frozen
- * already.
- */
-function finishValue(value: unknown): unknown {
-  if (!isObject(value)) return value
-  if (Object.isFrozen(value)) return frozen(value)
+/** `old` was in the same place before the effect. Parts that the value shares with it need no work. */
+function finishPart(parts: Parts, name: PropertyKey, value: unknown, old: unknown): void {
+  if (value === old || !isObject(value)) return
+  const finished = finishValue(value, old)
+  if (finished !== value) parts[name] = finished
+}
+
+/** An assigned value can be a draft or a stand-in, or contain drafts, or be frozen already. */
+export function finishValue(value: object, old: unknown): unknown {
   const found = backingOf(value)
-  if (found !== undefined) return found instanceof DraftNode ? finish(found) : finishValue(found.valueAfter())
-  if (Array.isArray(value)) finishItems(value)
-  else finishParts(value as Parts)
-  return Object.freeze(value)
+  if (found instanceof DraftNode) return finish(found)
+  if (found !== undefined) {
+    const after = found.valueAfter()
+    return isObject(after) ? finishValue(after, old) : after
+  }
+  if (!Object.isFrozen(value)) {
+    finishParts(value as Parts, old)
+    return Object.freeze(value)
+  }
+  freezeParts(value as Parts, old, levelsChecked)
+  return value
 }
 
-function finishItems(items: unknown[]): void {
-  for (let index = 0; index < items.length; index += 1) {
-    const item = items[index]
-    if (isObject(item)) items[index] = finishValue(item)
-  }
+const partOf = (old: unknown, name: PropertyKey): unknown => (isObject(old) ? (old as Parts)[name] : undefined)
+const itemOf = (old: unknown, index: number): unknown => (Array.isArray(old) && index < old.length ? old[index] : null)
+
+function finishParts(parts: Parts, old: unknown): void {
+  if (Array.isArray(parts))
+    for (let index = 0; index < parts.length; index += 1) finishPart(parts, index, parts[index], itemOf(old, index))
+  else for (const name in parts) if (isObject(parts[name])) finishPart(parts, name, parts[name], partOf(old, name))
 }
 
-function finishParts(parts: Parts): void {
-  for (const name in parts) {
-    const value = parts[name]
-    if (isObject(value)) parts[name] = finishValue(value)
-  }
+/** The author of a model may have frozen an object without its parts. */
+function freezeParts(parts: Parts, old: unknown, levels: number): void {
+  if (Array.isArray(parts))
+    for (let index = 0; index < parts.length; index += 1) freezePart(parts[index], itemOf(old, index), levels)
+  else for (const name in parts) if (isObject(parts[name])) freezePart(parts[name], partOf(old, name), levels)
+}
+
+function freezePart(value: unknown, old: unknown, levels: number): void {
+  if (value === old || !isObject(value)) return
+  if (levels > 1 && Object.isFrozen(value)) freezeParts(value as Parts, old, levels - 1)
+  else frozen(value)
 }

@@ -1,6 +1,7 @@
 import { isObject } from "../data.ts"
+import { newArrayMethods } from "./array-methods.ts"
 import { assignment } from "./assignment.ts"
-import { backingKey, DraftNode, draftNodeOf, type Parts } from "./draft-node.ts"
+import { backingKey, DraftNode, type Parts } from "./draft-node.ts"
 import { immerState, immerStateOf } from "./immer-state.ts"
 
 /** What a draft returns for symbols. */
@@ -24,15 +25,13 @@ const entries: ProxyHandler<Parts> = {
   get(target, key) {
     const node = target as unknown as DraftNode
     node.checkOpen()
+    if (typeof key === "symbol") return symbolProperty(node, key)
+    const known = node.part(key)
+    if (known !== undefined) return known.proxy
     const value = node.latest[key]
-    if (!isObject(value)) return typeof key === "symbol" ? symbolProperty(node, key) : value
-    const known = node.drafted?.get(key)
-    if (known !== undefined) return draftOf(known)
-    if (node.copy !== null && value !== node.base[key] && !Object.isFrozen(value)) return value
-    const part = new DraftNode(node.scope, value, node)
-    node.drafted ??= new Map()
-    node.drafted.set(key, part)
-    return draftOf(part)
+    if (!isObject(value)) return value
+    if (node.assigned !== null && value !== node.base[key] && !Object.isFrozen(value)) return value
+    return draftOf(node.addPart(key, value))
   },
   set(target, key, value) {
     const node = target as unknown as DraftNode
@@ -40,11 +39,10 @@ const entries: ProxyHandler<Parts> = {
     assignment.last = value
     if (isSame(node, key, value)) return true
     node.modify()[key] = value
-    node.drafted?.delete(key)
-    if (isObject(value)) {
-      node.assigned ??= new Set()
-      node.assigned.add(key)
-    }
+    node.dropPart(key)
+    if (!isObject(value)) return true
+    if (node.assigned === null) node.assigned = [key]
+    else node.assigned.push(key)
     return true
   },
   deleteProperty(target, key) {
@@ -52,7 +50,7 @@ const entries: ProxyHandler<Parts> = {
     node.checkOpen()
     if (!Object.hasOwn(node.latest, key)) return true
     delete node.modify()[key]
-    node.drafted?.delete(key)
+    node.dropPart(key)
     return true
   },
   has: (target, key) => key in (target as unknown as DraftNode).latest,
@@ -66,8 +64,9 @@ const entries: ProxyHandler<Parts> = {
 function isSame(node: DraftNode, key: PropertyKey, value: unknown): boolean {
   const { latest } = node
   const old = latest[key]
-  if (Object.is(old, value)) return value !== undefined || Object.hasOwn(latest, key)
-  return isObject(value) && node.drafted?.get(key)?.proxy === value
+  if (!isObject(value)) return Object.is(old, value) && (value !== undefined || Object.hasOwn(latest, key))
+  const part = node.part(key)
+  return old === value ? part?.isModified !== true : part?.proxy === value
 }
 
 /**
@@ -78,14 +77,11 @@ const items: ProxyHandler<unknown[]> = {
   get(target, key) {
     const node = nodeIn(target)
     node.checkOpen()
+    if (key === "length") return (node.latest as unknown as unknown[]).length
+    if (key === backingKey || key === immerState) return symbolProperty(node, key)
     const value = node.latest[key]
-    if (!isObject(value))
-      return typeof key === "symbol" ? (symbolProperty(node, key) ?? value) : arrayMethod(key, value)
-    if (node.copy !== null && !Object.isFrozen(value) && !(node.base as unknown as unknown[]).includes(value))
-      return value
-    const draft = draftOf(new DraftNode(node.scope, value, node))
-    node.writable()[key] = draft
-    return draft
+    if (typeof value === "function") return methods.get(value) ?? value
+    return isObject(value) && typeof key === "string" ? draftOfItem(node, key, value) : value
   },
   set(target, key, value) {
     const node = nodeIn(target)
@@ -107,23 +103,24 @@ const items: ProxyHandler<unknown[]> = {
   defineProperty: refuse,
 }
 
-const arrayMethod = (key: string, value: unknown): unknown => (key === "push" ? push : key === "shift" ? shift : value)
+function draftOfItem(node: DraftNode, index: string | number, value: object): object {
+  const { base, latest } = node
+  const isOld =
+    latest === base || value === base[index] || Object.isFrozen(value) || (base as unknown as unknown[]).includes(value)
+  if (!isOld) return value
+  const draft = draftOf(new DraftNode(node.scope, value, node))
+  node.writable()[index] = draft
+  return draft
+}
+
+const methods = newArrayMethods((node, index) => {
+  const value = node.latest[index]
+  return isObject(value) ? draftOfItem(node, index, value) : value
+})
 
 const isIndex = (key: string | symbol): boolean => typeof key === "string" && /^\d+$/.test(key)
 
 const nodeIn = (target: readonly unknown[]): DraftNode => target[0] as DraftNode
-
-/** The most frequent methods that change an array. Without them, each call would go through several traps. */
-function push(this: object, ...given: readonly unknown[]): number {
-  return (draftNodeOf(this) as DraftNode).modifyItems().push(...given)
-}
-
-function shift(this: readonly unknown[]): unknown {
-  if (this.length === 0) return undefined
-  const first = this[0]
-  ;(draftNodeOf(this) as DraftNode).modifyItems().shift()
-  return first
-}
 
 function descriptor(node: DraftNode, key: PropertyKey, configurable: boolean): PropertyDescriptor | undefined {
   const known = Object.getOwnPropertyDescriptor(node.latest, key)

@@ -2,83 +2,76 @@ import type { Action, EnabledStep, Model } from "../model.ts"
 import { enabledOf, isEnabled, staticStepsOf } from "../walk.ts"
 import type { Readers } from "./readers.ts"
 
-/** The enabled steps of one action. A guard runs again only when something that it has read has changed. */
-export interface TrackedSteps<S> {
-  /** The steps that are enabled now, in the order of choices. */
-  current(): readonly EnabledStep<S>[]
-}
-
 /**
  * The number of readers that an action needs: one for each choice, or a single one where the choices depend on the
  * state.
  */
 export const readerCount = <S>({ choices }: Action<S>): number => (typeof choices === "function" ? 1 : choices.length)
 
-/** The readers of the action are numbered from `first`. */
-function trackedStepsOf<S extends object>(
-  action: Action<S>,
-  view: S,
-  readers: Readers,
-  first: number,
-): TrackedSteps<S> {
-  const { choices } = action
-  return typeof choices === "function"
-    ? allChoicesAtOnce(action, view, readers, first)
-    : choiceByChoice(staticStepsOf(action, choices), view, readers, first)
-}
+/** The enabled steps of all actions. A guard runs again only when something that it has read has changed. */
+export class TrackedSteps<S extends object> {
+  readonly #actions: readonly Action<S>[]
+  readonly #view: S
+  readonly #readers: Readers
+  /** By action: its first reader, and how many of its steps are enabled. */
+  readonly #firsts: Int32Array
+  readonly #counts: Int32Array
+  /** By reader: its step, unless the choices depend on the state, and whether that is enabled. */
+  readonly #steps: (EnabledStep<S> | null)[]
+  readonly #enabled: Uint8Array
+  /** By action: its enabled steps, or null where nobody has needed the list since it changed. */
+  readonly #lists: (readonly EnabledStep<S>[] | null)[]
 
-function allChoicesAtOnce<S extends object>(
-  action: Action<S>,
-  view: S,
-  readers: Readers,
-  reader: number,
-): TrackedSteps<S> {
-  let steps: readonly EnabledStep<S>[] = []
-  return {
-    current() {
-      if (readers.startNext(reader, reader + 1) !== -1) steps = enabledOf([action], view)
-      return steps
-    },
+  /** The readers of the actions are numbered from `first`. */
+  constructor({ actions }: Model<S>, view: S, readers: Readers, first: number) {
+    this.#actions = actions
+    this.#view = view
+    this.#readers = readers
+    this.#firsts = new Int32Array(actions.length + 1).fill(first)
+    this.#counts = new Int32Array(actions.length)
+    this.#lists = actions.map(() => null)
+    this.#steps = Array.from({ length: first }, () => null)
+    for (const [index, action] of actions.entries()) {
+      const { choices } = action
+      for (const step of typeof choices === "function" ? [null] : staticStepsOf(action, choices)) this.#steps.push(step)
+      this.#firsts[index + 1] = this.#steps.length
+    }
+    this.#enabled = new Uint8Array(this.#steps.length)
   }
-}
 
-function choiceByChoice<S extends object>(
-  all: readonly EnabledStep<S>[],
-  view: S,
-  readers: Readers,
-  first: number,
-): TrackedSteps<S> {
-  const end = first + all.length
-  const enabled = new Uint8Array(all.length)
-  let steps: readonly EnabledStep<S>[] = []
-
-  return {
-    current() {
-      let isSame = true
-      for (let reader = readers.startNext(first, end); reader !== -1; reader = readers.startNext(reader + 1, end)) {
-        const index = reader - first
-        const now = isEnabled(view, all[index] as EnabledStep<S>) ? 1 : 0
-        if (now === enabled[index]) continue
-        enabled[index] = now
-        isSame = false
-      }
-      if (!isSame) steps = all.filter((_, index) => enabled[index] === 1)
-      return steps
-    },
+  /** How many steps of an action are enabled now. */
+  count(action: number): number {
+    const readers = this.#readers
+    const end = this.#firsts[action + 1] as number
+    let reader = readers.startNext(this.#firsts[action] as number, end)
+    for (; reader !== -1; reader = readers.startNext(reader + 1, end)) this.#run(action, reader)
+    return this.#counts[action] as number
   }
-}
 
-/** The enabled steps of each action of a model. Their readers are numbered from `first`. */
-export function trackSteps<S extends object>(
-  { actions }: Model<S>,
-  view: S,
-  readers: Readers,
-  first: number,
-): readonly TrackedSteps<S>[] {
-  let next = first
-  return actions.map((action) => {
-    const steps = trackedStepsOf(action, view, readers, next)
-    next += readerCount(action)
+  /** The steps of an action that are enabled now, in the order of choices. */
+  list(action: number): readonly EnabledStep<S>[] {
+    const count = this.count(action)
+    const known = this.#lists[action]
+    if (known != null) return known
+    const steps: EnabledStep<S>[] = []
+    for (let reader = this.#firsts[action] as number; steps.length < count; reader += 1)
+      if (this.#enabled[reader] === 1) steps.push(this.#steps[reader] as EnabledStep<S>)
+    this.#lists[action] = steps
     return steps
-  })
+  }
+
+  #run(action: number, reader: number): void {
+    const step = this.#steps[reader]
+    if (step == null) {
+      const steps = enabledOf([this.#actions[action] as Action<S>], this.#view)
+      this.#lists[action] = steps
+      this.#counts[action] = steps.length
+      return
+    }
+    const now = isEnabled(this.#view, step) ? 1 : 0
+    if (now === this.#enabled[reader]) return
+    this.#enabled[reader] = now
+    this.#counts[action] = (this.#counts[action] as number) + (now === 1 ? 1 : -1)
+    this.#lists[action] = null
+  }
 }

@@ -1,11 +1,16 @@
 import { getterRecord } from "../getter-record.ts"
 import { isBrokenOrReached } from "../judge.ts"
-import type { Action, EnabledStep, Model, Step } from "../model.ts"
+import type { EnabledStep, Step } from "../model.ts"
 import type { AlwaysNext, Sometimes } from "../property.ts"
+import type { Readers } from "./readers.ts"
+import { bitOfKey, type TrackedState } from "./tracked-state.ts"
 
 /** A property of steps, with what is known from its last run. */
 interface PropertyStatus<S> {
   readonly property: AlwaysNext<S> | Sometimes<S>
+  readonly reader: number
+  /** Whether it is a goal that has only ever read the state after a step. */
+  isAboutStates: boolean
   /** The keys of the state before or after the step that it read in its last run, as bits. */
   read: number
   /** Whether it has to run for the next step, whatever that changes. */
@@ -20,66 +25,79 @@ export interface TrackedStepJudge<S> {
   readonly met: readonly string[]
   /** Begins another run. */
   begin(): void
-  /** Judges a step. Returns whether it breaks a property. */
-  isBroken(before: S, after: S, step: EnabledStep<S>): boolean
+  /** Judges the step by which the state has just moved. Returns whether it breaks a property. */
+  isBroken(step: EnabledStep<S>): boolean
 }
-
-/** Each key has a bit. Where a state has more keys, some share a bit, and properties run more often than necessary. */
-const bits = 31
 
 /**
  * Runs a property only where its answer can be new. Suppose that it found nothing for a step, did not read the step
  * itself, and read only keys that the step left unchanged. Then it has in effect seen the same state twice. It will
- * find nothing for the next step either, as long as those keys stay unchanged. A goal is judged until the run has
- * reached it.
+ * find nothing for the next step either, as long as those keys stay unchanged.
+ *
+ * Many goals read only the state after a step. They are tracked by component, like invariants, and their readers are numbered
+ * from `first`. A goal is judged until the run has reached it.
  */
 export function newTrackedStepJudge<S extends object>(
-  { components }: Model<S>,
   properties: readonly (AlwaysNext<S> | Sometimes<S>)[],
+  state: TrackedState<S>,
+  readers: Readers,
+  first: number,
 ): TrackedStepJudge<S> {
-  const keys = Object.keys(components) as (keyof S & string)[]
-  const all = properties.map((property): PropertyStatus<S> => ({ property, read: 0, isStale: true, isMet: false }))
+  const all = properties.map(
+    (property, index): PropertyStatus<S> => ({
+      property,
+      reader: first + index,
+      isAboutStates: property.kind === "sometimes",
+      read: 0,
+      isStale: true,
+      isMet: false,
+    }),
+  )
   const met: string[] = []
-  let [read, hasReadStep] = [0, false]
-  let step = {} as Step
+  let read = 0
+  let hasReadStep = false
+  let step = {} as EnabledStep<S>
 
-  /** By key: the values before and after the step. */
-  const [old, now] = [new Array<unknown>(keys.length), new Array<unknown>(keys.length)]
   const viewing = (values: readonly unknown[]): S => {
-    const getters = keys.map((_, index) => () => {
-      read |= 1 << (index % bits)
-      return values[index]
+    const getters = state.keys.map((_, index) => {
+      const bit = bitOfKey(index)
+      return () => {
+        read |= bit
+        return values[index]
+      }
     })
-    return getterRecord(Symbol("state"), keys, getters) as S
+    return getterRecord(Symbol("state"), state.keys, getters) as S
   }
-  const [before, after] = [viewing(old), viewing(now)]
-  const stepView: Step = Object.freeze({
-    get action() {
-      hasReadStep = true
-      return step.action
-    },
-    get choice() {
-      hasReadStep = true
-      return step.choice
-    },
-    get definition(): Action<S> {
-      hasReadStep = true
-      return (step as EnabledStep<S>).definition
-    },
-  })
+  const [before, after] = [viewing(state.before), viewing(state.after)]
+  const ofStep = (name: keyof EnabledStep<S>) => (): unknown => {
+    hasReadStep = true
+    return step[name]
+  }
+  const names = ["action", "choice", "definition"] as const
+  const stepView = getterRecord(Symbol("step"), names, names.map(ofStep)) as unknown as Step
 
-  /** Loads two states into the views and returns which keys differ, as bits. */
-  function load(from: S, to: S): number {
-    let changed = 0
-    for (let index = 0; index < keys.length; index += 1) {
-      const key = keys[index] as keyof S & string
-      const was = from[key]
-      const is = to[key]
-      old[index] = was
-      now[index] = is
-      if (was !== is) changed |= 1 << (index % bits)
-    }
-    return changed
+  function run(status: PropertyStatus<S>, seenAfter: S): boolean {
+    read = 0
+    hasReadStep = false
+    return isBrokenOrReached(status.property, before, seenAfter, stepView)
+  }
+
+  function findsByKeys(status: PropertyStatus<S>): boolean {
+    if (!status.isStale && (status.read & state.changed) === 0) return false
+    const isFinding = run(status, after)
+    status.read = read
+    status.isStale = isFinding || hasReadStep || (read & state.changed) !== 0
+    return isFinding
+  }
+
+  function findsByComponents(status: PropertyStatus<S>): boolean {
+    if (readers.startNext(status.reader, status.reader + 1) === -1 && !status.isStale) return false
+    readers.start(status.reader)
+    status.isStale = run(status, state.view)
+    if (read === 0 && !hasReadStep) return status.isStale
+    status.isAboutStates = false
+    status.isStale = true
+    return findsByKeys(status)
   }
 
   return {
@@ -91,19 +109,12 @@ export function newTrackedStepJudge<S extends object>(
         status.isMet = false
       }
     },
-    isBroken(from, to, taken) {
+    isBroken(taken) {
       step = taken
-      met.length = 0
+      if (met.length > 0) met.length = 0
       let isBroken = false
-      const changed = load(from, to)
       for (const status of all) {
-        if (status.isMet || (!status.isStale && (status.read & changed) === 0)) continue
-        read = 0
-        hasReadStep = false
-        const isFinding = isBrokenOrReached(status.property, before, after, stepView)
-        status.read = read
-        status.isStale = isFinding || hasReadStep || (read & changed) !== 0
-        if (!isFinding) continue
+        if (status.isMet || !(status.isAboutStates ? findsByComponents(status) : findsByKeys(status))) continue
         if (status.property.kind === "sometimes") {
           status.isMet = true
           met.push(status.property.name)

@@ -1,21 +1,23 @@
+import { notData } from "../check-model.ts"
 import { getterRecord } from "../getter-record.ts"
 import { isPlainRecord } from "../intern.ts"
-import { type Hash, hashAt, type newHasher } from "../memo/hash.ts"
+import { combineHigh, combineLow, type Hash, hashText, NotData } from "../memo/hash.ts"
 import { absent, splitUp } from "../memo/place.ts"
 import type { Readers } from "./readers.ts"
 
-type Hasher = ReturnType<typeof newHasher>
 type Listed = Record<string, unknown>
-
-const none: Hash = { low: 0, high: 0 }
 
 /** What all places of one state share. */
 export interface Tracking {
   readonly readers: Readers
-  readonly hashOf: Hasher
+  readonly hashOf: (value: unknown) => Hash
+  /** The name of the model, for errors. */
+  readonly model: string
   /** Two hashes of the state. Both are 0 for the initial state. */
   low: number
   high: number
+  /** Receives the hashes of each value that a component takes. */
+  onValue: ((low: number, high: number) => void) | null
 }
 
 /**
@@ -23,103 +25,107 @@ export interface Tracking {
  * `levels` deep. When its value changes, it marks its readers and updates the hash of the state.
  */
 export class TrackedPlace {
-  readonly #tracking: Tracking
-  readonly #name: string
-  readonly #number: number
-  readonly #levels: number
+  private readonly tracking: Tracking
+  private readonly name: string
+  private readonly number: number
+  private readonly levels: number
   /**
    * The record that contains it. Null for a key of the state. A key that splits always exists and has no component of
    * its own.
    */
-  readonly #parent: TrackedPlace | null
-  readonly #parts = new Map<string, TrackedPlace>()
+  private readonly parent: TrackedPlace | null
+  private readonly parts = new Map<string, TrackedPlace>()
   /** The parts and their names in the order in which they first appeared. Most records list them in this order. */
-  readonly #names: string[] = []
-  readonly #list: TrackedPlace[] = []
-  readonly #initialHash: Hash
-  #hash: Hash = none
-  #ownValue: unknown
-  #value: unknown
+  private readonly names: string[] = []
+  private readonly list: TrackedPlace[] = []
+  private readonly initialHash: Hash
+  private readonly nameHash: Hash
+  /** Its share of the hashes of the state. */
+  private low = 0
+  private high = 0
+  private ownValue: unknown
+  private value: unknown
   /** How many parts exist now. */
-  #count = 0
+  private count = 0
   /** The value as readers see it, once one has read it. */
-  #visible: unknown
+  private visible: unknown
   /** Whether the value has changed since it was last read. */
-  #isOutdated = true
-  readonly #owner = Symbol("place")
+  private isOutdated = true
+  private readonly owner = Symbol("place")
 
   constructor(tracking: Tracking, name: string, levels: number, parent: TrackedPlace | null, initial: unknown) {
-    this.#tracking = tracking
-    this.#name = name
-    this.#levels = levels
-    this.#parent = parent
-    this.#number = tracking.readers.addComponent()
-    this.#value = absent
-    this.#ownValue = this.#ownValueOf(initial)
-    this.#initialHash = tracking.hashOf(this.#ownValue)
-    this.#updateParts(absent, initial, initial)
-    this.#value = initial
+    this.tracking = tracking
+    this.name = name
+    this.levels = levels
+    this.parent = parent
+    this.number = tracking.readers.addComponent()
+    this.value = absent
+    this.ownValue = this.ownValueOf(initial)
+    this.nameHash = hashText(name)
+    this.initialHash = this.ownHash()
+    this.updateParts(absent, initial, initial)
+    this.value = initial
   }
 
   /** The value as readers see it. Parts of a record are recorded one by one, when they are read. */
   readonly read = (): unknown => {
-    this.#tracking.readers.recordRead(this.#number)
-    return this.#isOutdated ? this.#makeVisible() : this.#visible
+    this.tracking.readers.recordRead(this.number)
+    return this.isOutdated ? this.makeVisible() : this.visible
   }
 
   /** Sets the value after a step. */
   update(value: unknown): void {
-    const before = this.#value
+    const before = this.value
     if (before === value) return
-    this.#value = value
-    const own = this.#ownValueOf(value)
-    if (own !== this.#ownValue) {
-      this.#ownValue = own
-      this.#invalidate()
-      if (this.#parent !== null || this.#levels === 0) this.#updateHash()
+    this.value = value
+    const own = this.ownValueOf(value)
+    if (own !== this.ownValue) {
+      this.ownValue = own
+      this.invalidate()
+      if (this.parent !== null || this.levels === 0) this.updateHash()
     }
-    this.#updateParts(before, value, absent)
+    this.updateParts(before, value, absent)
   }
 
-  #makeVisible(): unknown {
-    if (!this.#isOutdated) return this.#visible
-    this.#isOutdated = false
-    if (this.#ownValue === splitUp) this.#visible = this.#newView()
-    else this.#visible = this.#value === absent ? undefined : this.#value
-    return this.#visible
+  private makeVisible(): unknown {
+    if (!this.isOutdated) return this.visible
+    this.isOutdated = false
+    if (this.ownValue === splitUp) this.visible = this.newView()
+    else this.visible = this.value === absent ? undefined : this.value
+    return this.visible
   }
 
   /** The value without its parts: the value itself, or `splitUp` for a record that splits. */
-  #ownValueOf(value: unknown): unknown {
-    return this.#levels > 0 && isPlainRecord(value) ? splitUp : value
+  private ownValueOf(value: unknown): unknown {
+    return this.levels > 0 && isPlainRecord(value) ? splitUp : value
   }
 
   /** Updates the parts of a record that splits. */
-  #updateParts(before: unknown, value: unknown, initial: unknown): void {
-    if (this.#levels === 0) return
-    const parts = this.#ownValue === splitUp ? (value as Listed) : {}
+  private updateParts(before: unknown, value: unknown, initial: unknown): void {
+    if (this.levels === 0) return
+    const parts = this.ownValue === splitUp ? (value as Listed) : {}
     let count = 0
     let added = 0
     for (const name in parts) {
-      const part = this.#names[count] === name ? this.#list[count] : this.#parts.get(name)
+      const part = this.names[count] === name ? this.list[count] : this.parts.get(name)
       count += 1
-      if (part !== undefined && part.#value === parts[name]) continue
-      if (part === undefined || part.#value === absent) added += 1
-      if (part === undefined) this.#add(name, parts[name], isPlainRecord(initial) ? parts[name] : absent)
+      if (part !== undefined && part.value === parts[name]) continue
+      if (part === undefined || part.value === absent) added += 1
+      if (part === undefined) this.add(name, parts[name], isPlainRecord(initial) ? parts[name] : absent)
       else part.update(parts[name])
     }
-    const left = this.#count - (count - added)
-    this.#count = count
+    const left = this.count - (count - added)
+    this.count = count
     if (left > 0)
-      for (const name in before as Listed) if (!Object.hasOwn(parts, name)) this.#parts.get(name)?.update(absent)
-    if (added > 0 || left > 0) this.#invalidate()
+      for (const name in before as Listed) if (!Object.hasOwn(parts, name)) this.parts.get(name)?.update(absent)
+    if (added > 0 || left > 0) this.invalidate()
   }
 
-  #add(name: string, value: unknown, initial: unknown): void {
-    const part = new TrackedPlace(this.#tracking, `${this.#name}.${name}`, this.#levels - 1, this, initial)
-    this.#parts.set(name, part)
-    this.#names.push(name)
-    this.#list.push(part)
+  private add(name: string, value: unknown, initial: unknown): void {
+    const part = new TrackedPlace(this.tracking, `${this.name}.${name}`, this.levels - 1, this, initial)
+    this.parts.set(name, part)
+    this.names.push(name)
+    this.list.push(part)
     part.update(value)
   }
 
@@ -128,32 +134,43 @@ export class TrackedPlace {
    * with the record that contains it, and reading it is not recorded. So a change counts as a change of the containing
    * record too.
    */
-  #invalidate(): void {
-    this.#isOutdated = true
-    this.#tracking.readers.markChanged(this.#number)
-    if (this.#levels > 0 && this.#parent !== null) this.#parent.#invalidate()
+  private invalidate(): void {
+    this.isOutdated = true
+    this.tracking.readers.markChanged(this.number)
+    if (this.levels > 0 && this.parent !== null) this.parent.invalidate()
   }
 
-  #updateHash(): void {
-    const { low, high } = this.#tracking.hashOf(this.#ownValue)
-    const now =
-      low === this.#initialHash.low && high === this.#initialHash.high ? none : hashAt(this.#name, { low, high })
-    this.#tracking.low ^= this.#hash.low ^ now.low
-    this.#tracking.high ^= this.#hash.high ^ now.high
-    this.#hash = now
+  private ownHash(): Hash {
+    try {
+      return this.tracking.hashOf(this.ownValue)
+    } catch (error) {
+      throw error instanceof NotData ? notData(this.tracking.model, this.ownValue, this.name) : error
+    }
   }
 
-  #newView(): Readonly<Listed> {
-    const names = Object.keys(this.#value as Listed)
-    const parts = names.map((name) => this.#parts.get(name) as TrackedPlace)
-    if (this.#levels === 1)
+  private updateHash(): void {
+    const own = this.ownHash()
+    const isInitial = own.low === this.initialHash.low && own.high === this.initialHash.high
+    const low = isInitial ? 0 : combineLow(this.nameHash.low, own.low)
+    const high = isInitial ? 0 : combineHigh(this.nameHash.high, own.high)
+    this.tracking.low ^= this.low ^ low
+    this.tracking.high ^= this.high ^ high
+    this.low = low
+    this.high = high
+    this.tracking.onValue?.(low, high)
+  }
+
+  private newView(): Readonly<Listed> {
+    const names = Object.keys(this.value as Listed)
+    const parts = names.map((name) => this.parts.get(name) as TrackedPlace)
+    if (this.levels === 1)
       return getterRecord(
-        this.#owner,
+        this.owner,
         names,
         parts.map(({ read }) => read),
       )
     const view: Listed = {}
-    for (const [index, name] of names.entries()) view[name] = (parts[index] as TrackedPlace).#makeVisible()
+    for (const [index, name] of names.entries()) view[name] = (parts[index] as TrackedPlace).makeVisible()
     return Object.freeze(view)
   }
 }

@@ -1,45 +1,64 @@
+import { type Derive, deriveKey } from "../derived.ts"
 import { getterRecord } from "../getter-record.ts"
 import { newHasher } from "../memo/hash.ts"
 import { levelsFor } from "../memo/place.ts"
 import type { Model } from "../model.ts"
+import { DerivedValues } from "./derived-values.ts"
 import type { Readers } from "./readers.ts"
 import { TrackedPlace, type Tracking } from "./tracked-place.ts"
 
+/** Each key of a state has a bit. Where there are many keys, some share one. */
+export const bitOfKey = (index: number): number => 1 << (index % 31)
+
 /**
  * A plain state that changes from step to step. It marks the readers that have to run again, and keeps its hashes up to
- * date.
+ * date. They are the same as those of its row.
  */
-export interface TrackedState<S> {
+export class TrackedState<S extends object> implements Tracking {
+  readonly model: string
+  readonly readers: Readers
+  readonly hashOf = newHasher()
+  low = 0
+  high = 0
+  onValue: Tracking["onValue"] = null
   /** The state for readers. What they read is recorded. */
   readonly view: S
-  /** Two hashes of the state. They are the same as those of its row, and 0 for the initial state. */
-  readonly low: number
-  readonly high: number
-  /** Replaces the state by the one after a step. */
-  moveTo(state: S): void
-}
+  readonly keys: readonly (keyof S & string)[]
+  /** By key: the values before and after the last move. */
+  readonly before: unknown[]
+  readonly after: unknown[]
+  /** The bits of the keys that the last move has changed. */
+  changed = 0
+  readonly #places: readonly TrackedPlace[]
+  readonly #derived: DerivedValues<S>
 
-/** Begins with the initial state. */
-export function trackState<S extends object>({ initial, components }: Model<S>, readers: Readers): TrackedState<S> {
-  const tracking: Tracking = { readers, hashOf: newHasher(), low: 0, high: 0 }
-  const keys = Object.keys(components) as (keyof S & string)[]
-  const parts = keys.map((key) => new TrackedPlace(tracking, key, levelsFor(components[key]), null, initial[key]))
-  const view = getterRecord(
-    Symbol("state"),
-    keys,
-    parts.map(({ read }) => read),
-  ) as S
-  return {
-    view,
-    get low() {
-      return tracking.low
-    },
-    get high() {
-      return tracking.high
-    },
-    moveTo(state) {
-      for (let index = 0; index < keys.length; index += 1)
-        (parts[index] as TrackedPlace).update(state[keys[index] as keyof S])
-    },
+  /** Begins with the initial state. */
+  constructor({ name, initial, components }: Model<S>, readers: Readers) {
+    this.model = name
+    this.readers = readers
+    this.keys = Object.keys(components) as (keyof S & string)[]
+    this.after = this.keys.map((key) => initial[key])
+    this.before = [...this.after]
+    this.#places = this.keys.map((key) => new TrackedPlace(this, key, levelsFor(components[key]), null, initial[key]))
+    const derive: Derive<S> = (compute) => this.#derived.read(compute)
+    const getters = this.#places.map(({ read }) => read)
+    this.view = getterRecord(Symbol("state"), this.keys, getters, { [deriveKey]: { value: derive } }) as S
+    this.#derived = new DerivedValues(readers, this.view)
+  }
+
+  /** Replaces the state by the one after a step. */
+  moveTo(state: S): void {
+    const { keys, before, after } = this
+    this.changed = 0
+    for (let index = 0; index < keys.length; index += 1) {
+      const value = state[keys[index] as keyof S]
+      const old = after[index]
+      if (before[index] !== old) before[index] = old
+      if (value === old) continue
+      after[index] = value
+      this.changed |= bitOfKey(index)
+      ;(this.#places[index] as TrackedPlace).update(value)
+    }
+    this.#derived.refresh()
   }
 }

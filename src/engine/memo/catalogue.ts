@@ -1,8 +1,8 @@
 import { invariant } from "../../errors.ts"
 import { notARecord, notData } from "../check-model.ts"
-import { newIntern } from "../intern.ts"
+import { isObject, sameData } from "../data.ts"
 import type { Model } from "../model.ts"
-import { hashAt, newHasher } from "./hash.ts"
+import { type Hash, hashAt, NotData, newHasher } from "./hash.ts"
 import { doubled, type IntList, newIntList } from "./int-list.ts"
 import { absent, addChild, levelsFor, newPlace, type Place, partsOf, splitUp } from "./place.ts"
 
@@ -61,39 +61,50 @@ export interface Catalogue<S extends object> {
   }
 }
 
+/** The numbers of one component's values. An object is under its hash, or under the next key that was free. */
+interface Numbers {
+  readonly scalars: Map<unknown, number>
+  readonly objects: Map<number, number>
+}
+
 type Listener = (place: Place, what: "component" | "second value") => void
 
 const singleThread: NumberSync = { exclusively: (work) => work(), announceComponent: () => {}, announceValue: () => {} }
 
 export function newCatalogue<S extends object>(model: Pick<Model<S>, "name" | "components" | "initial">): Catalogue<S> {
-  const { idOf } = newIntern()
   const hashOf = newHasher()
   const slots: Values[] = []
-  const numbers: Map<number | symbol, number>[] = []
+  const numbers: Numbers[] = []
+  let places = 0
   const added = newIntList()
   const listeners: Listener[] = []
   let sync = singleThread
   const top = new Map<string, Place>()
 
   function addComponent(name: string, parent: Place | null, levels: number, initial: unknown): Place {
-    const place = newPlace(name, parent, slots.length, levels)
+    const place = newPlace(places++, name, parent, slots.length, levels)
     slots.push({ place, list: [], low: new Int32Array(4), high: new Int32Array(4) })
-    numbers.push(new Map())
-    addValue(place.slot, keyOf(place, initial), initial)
+    numbers.push({ scalars: new Map(), objects: new Map() })
+    addValue(place.slot, initial)
     return place
   }
 
-  function addValue(slot: number, key: number | symbol, value: unknown): number {
+  function addValue(slot: number, value: unknown, hash: Hash = checkedHash(slot, value)): number {
     const values = slots[slot] as Values
     const number = values.list.push(value) - 1
     added.add(slot)
-    ;(numbers[slot] as Map<number | symbol, number>).set(key, number)
+    const { scalars, objects } = numbers[slot] as Numbers
+    if (isObject(value)) {
+      let key = hash.low
+      while (objects.has(key)) key += 1
+      objects.set(key, number)
+    } else scalars.set(value, number)
     if (number >= values.low.length) {
       values.low = doubled(values.low)
       values.high = doubled(values.high)
     }
     if (number > 0) {
-      const { low, high } = hashAt(values.place.name, hashOf(value))
+      const { low, high } = hashAt(values.place.name, hash)
       values.low[number] = low
       values.high[number] = high
     }
@@ -101,23 +112,35 @@ export function newCatalogue<S extends object>(model: Pick<Model<S>, "name" | "c
     return number
   }
 
-  function keyOf({ name }: Place, value: unknown): number | symbol {
-    if (typeof value === "symbol") return value
-    const id = idOf(value)
-    if (id === 0) throw notData(model.name, value, name)
-    return id
+  function checkedHash(slot: number, value: unknown): Hash {
+    try {
+      return hashOf(value)
+    } catch (error) {
+      throw error instanceof NotData ? notData(model.name, value, (slots[slot] as Values).place.name) : error
+    }
+  }
+
+  function find(slot: number, value: unknown, hash: Hash): number | undefined {
+    const { scalars, objects } = numbers[slot] as Numbers
+    if (!isObject(value)) return scalars.get(value)
+    for (let key = hash.low; ; key += 1) {
+      const number = objects.get(key)
+      if (number === undefined || sameData((slots[slot] as Values).list[number], value)) return number
+    }
   }
 
   function numberOf(slot: number, value: unknown): number {
-    const key = keyOf((slots[slot] as Values).place, value)
-    const known = numbers[slot] as Map<number | symbol, number>
-    return known.get(key) ?? sync.exclusively(() => known.get(key) ?? announceAndAdd(slot, key, value))
+    const hash = checkedHash(slot, value)
+    return find(slot, value, hash) ?? newNumber(slot, value, hash)
   }
 
-  function announceAndAdd(slot: number, key: number | symbol, value: unknown): number {
-    sync.announceValue(slot, value)
-    return addValue(slot, key, value)
-  }
+  const newNumber = (slot: number, value: unknown, hash: Hash): number =>
+    sync.exclusively(() => {
+      const known = find(slot, value, hash)
+      if (known !== undefined) return known
+      sync.announceValue(slot, value)
+      return addValue(slot, value, hash)
+    })
 
   function child(place: Place, name: string): Place {
     return place.children.get(name) ?? sync.exclusively(() => place.children.get(name) ?? newChild(place, name))
@@ -157,7 +180,7 @@ export function newCatalogue<S extends object>(model: Pick<Model<S>, "name" | "c
       top.set(key, addComponent(key, null, 0, value))
       continue
     }
-    const place = newPlace(key, null, -1, levels)
+    const place = newPlace(places++, key, null, -1, levels)
     const parts = partsOf(place, value)
     if (parts === undefined) throw notARecord(model.name, key, model.components[key])
     top.set(key, place)
@@ -182,7 +205,7 @@ export function newCatalogue<S extends object>(model: Pick<Model<S>, "name" | "c
     },
     adopt: {
       component: (path) => addTo(placeAt(path.slice(0, -1)), path.at(-1) as string),
-      value: (slot, value) => addValue(slot, keyOf((slots[slot] as Values).place, value), value),
+      value: (slot, value) => addValue(slot, value),
     },
   }
 }

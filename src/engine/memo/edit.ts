@@ -1,16 +1,16 @@
 import { isObject } from "../data.ts"
-import { checkOpen, type Scope } from "../draft/draft-node.ts"
+import { checkOpen, DraftNode, type Scope } from "../draft/draft-node.ts"
+import { finish, finishValue } from "../draft/finish.ts"
+import { draftOf } from "../draft/proxy.ts"
 import type { Catalogue } from "./catalogue.ts"
 import { absent, type Place, partIn, partsOf, splitUp } from "./place.ts"
+import { PlaceMap } from "./place-map.ts"
 import type { ReadRecorder } from "./read-recorder.ts"
 
 type Parts = Record<string, unknown>
 
-/** A component whose value an effect has changed in place. */
-interface Changed {
-  readonly slot: number
-  readonly value: unknown
-}
+/** Pairs of a component and the number of its new value. */
+export type Writes = readonly number[]
 
 /**
  * Tracks one run of an effect: which components it received as drafts, and which parts of the state it replaced as a
@@ -19,12 +19,10 @@ interface Changed {
 export interface Edit {
   readonly catalogue: Pick<Catalogue<object>, "child">
   readonly recorder: ReadRecorder
-  /** Starts a run. Returns the record for the components that the effect reads. `open` receives its draft. */
-  begin(): Parts
-  open(draft: Parts): void
-  /** Adds the replaced parts to the draft, so that they are finished with it. `end` receives the finished record. */
-  close(): void
-  end(after: Parts): void
+  /** Starts a run. Its drafts can be used while the scope is open. */
+  begin(scope: Scope): void
+  /** Finishes the drafts, and returns what the effect has written. */
+  end(): Writes
   /** The value of a component. Counts as a read. */
   valueAt(place: Place): unknown
   /** The value of a component as a draft. Counts as a read. */
@@ -35,8 +33,6 @@ export interface Edit {
   isOverwritten(place: Place): boolean
   /** The new value of a part that was replaced, or `absent`. */
   newValueAt(place: Place): unknown
-  overwritten(): Iterable<Place>
-  changed(): Iterable<Changed>
   /**
    * The record through which the effect sees a part of the state that splits. After the part was replaced, this is a
    * new record.
@@ -50,29 +46,25 @@ export interface Edit {
   detachedValue(part: Parts, place: Place): Parts | undefined
 }
 
-/** The name of a replaced part in the draft. Components use their own names. */
-const assignedName = ({ name }: Place): string => `= ${name}`
-
 export function newEdit<S extends object>(
   catalogue: Catalogue<S>,
   recorder: ReadRecorder,
-  scope: Scope,
   newPart: (edit: Edit, place: Place) => Parts,
 ): Edit {
   const behind = new WeakMap<object, Place>()
-  const parts = new Map<Place, Parts>()
+  const parts = new PlaceMap<Parts>()
   /** The parts whose records this effect has received. */
-  const handedOut = new Set<Place>()
+  const handedOut = new PlaceMap<true>()
   /** By record: the value that it keeps after its part was replaced. */
   const detached = new Map<Parts, Parts>()
   /**
    * The parts that were replaced as a whole, with their new values. Where one contains another, only the outer one is
    * here.
    */
-  const assigned = new Map<Place, unknown>()
-  const overwritten = new Set<Place>()
-  let components: Parts = {}
-  let draft: Parts = {}
+  const assigned = new PlaceMap<unknown>()
+  const overwritten = new PlaceMap<true>()
+  const drafts = new PlaceMap<DraftNode>()
+  let scope: Scope = { isOpen: false }
 
   function valueAt({ slot }: Place): unknown {
     recorder.recordRead(slot)
@@ -80,25 +72,21 @@ export function newEdit<S extends object>(
   }
 
   function draftAt(place: Place): unknown {
-    const { name } = place
     const value = valueAt(place)
     if (!isObject(value)) return value
-    if (!(name in components)) {
-      components[name] = value
-      if (!(name in draft)) draft[name] = value
-    }
-    return draft[name]
+    if (!drafts.has(place)) drafts.set(place, new DraftNode(scope, value, null))
+    return draftOf(drafts.get(place) as DraftNode)
   }
 
   function detachedValue(part: Parts, place: Place): Parts | undefined {
-    const before = detached.get(part)
+    const before = detached.size === 0 ? undefined : detached.get(part)
     if (before === undefined) checkOpen({ isOpen: scope.isOpen && handedOut.has(place) })
     return before
   }
 
   /** Marks a part and everything below it as replaced. */
   function markOverwritten(place: Place, value: unknown): void {
-    overwritten.add(place)
+    overwritten.set(place, true)
     if (place.levels === 0) return
     const parts = partsOf(place, value)
     recorder.listed.add(place)
@@ -112,7 +100,7 @@ export function newEdit<S extends object>(
   /** Whether a part was replaced. A part that first appears after the part above it was replaced counts too. */
   function isOverwritten(place: Place): boolean {
     if (overwritten.has(place)) return true
-    if (overwritten.size === 0 || place.parent === null || !isOverwritten(place.parent)) return false
+    if (place.parent === null || !isOverwritten(place.parent)) return false
     markOverwritten(place, newValueAt(place))
     return true
   }
@@ -124,7 +112,7 @@ export function newEdit<S extends object>(
   }
 
   function recordAt(place: Place): Parts {
-    handedOut.add(place)
+    handedOut.set(place, true)
     const known = parts.get(place)
     if (known !== undefined) return known
     const part = newPart(edit, place)
@@ -138,7 +126,7 @@ export function newEdit<S extends object>(
    * still use them.
    */
   function detachRecords(place: Place): void {
-    if (place.levels === 0 || handedOut.size === 0 || !isHandedOut(place)) return
+    if (place.levels === 0 || !isHandedOut(place)) return
     const record = isOverwritten(place) ? newValueAt(place) : gather(place)
     if (isObject(record)) detach(place, record as Parts)
   }
@@ -199,46 +187,43 @@ export function newEdit<S extends object>(
     return Object.freeze(Object.fromEntries(parts.filter(([, part]) => part !== undefined)))
   }
 
+  /** Only components that were replaced, or read and then changed, can differ. */
+  function end(): Writes {
+    for (const place of assigned.places()) {
+      const value = assigned.get(place)
+      if (!isObject(value)) continue
+      assigned.set(place, finishValue(value, undefined))
+      markOverwritten(place, assigned.get(place))
+    }
+    const writes: number[] = []
+    for (const place of overwritten.places()) {
+      const value = newValueAt(place)
+      const kept = partsOf(place, value) === undefined ? value : splitUp
+      if (place.slot >= 0) writes.push(place.slot, catalogue.numberOf(place.slot, kept))
+    }
+    for (const place of drafts.places()) {
+      const node = drafts.get(place) as DraftNode
+      if (node.isModified && !overwritten.has(place))
+        writes.push(place.slot, catalogue.numberOf(place.slot, finish(node)))
+    }
+    return writes
+  }
+
   const edit: Edit = {
     catalogue,
     recorder,
-    begin() {
-      assigned.clear()
-      handedOut.clear()
-      detached.clear()
-      overwritten.clear()
-      components = {}
-      return components
+    begin(opened) {
+      scope = opened
+      for (const map of [assigned, handedOut, overwritten, drafts]) map.clear()
+      if (detached.size > 0) detached.clear()
     },
-    open(opened) {
-      draft = opened
-    },
-    close() {
-      for (const [place, value] of assigned) if (isObject(value)) draft[assignedName(place)] = value
-    },
-    end(after) {
-      draft = after
-      for (const [place, value] of [...assigned]) {
-        if (!isObject(value)) continue
-        assigned.set(place, after[assignedName(place)])
-        markOverwritten(place, after[assignedName(place)])
-      }
-    },
+    end,
     valueAt,
     valueBefore,
     draftAt,
     overwrite,
     isOverwritten,
     newValueAt,
-    overwritten: () => overwritten,
-    *changed() {
-      for (const slot of recorder.read) {
-        const { place } = catalogue.slots[slot] as { readonly place: Place }
-        const value = draft[place.name]
-        if (place.name in components && value !== components[place.name] && !overwritten.has(place))
-          yield { slot, value }
-      }
-    },
     recordAt,
     valueOfRecord: (part, place) =>
       detachedValue(part, place) ?? (isOverwritten(place) ? newValueAt(place) : gather(place)),

@@ -19,10 +19,10 @@ export function newEditableRecord(edit: Edit, place: Place): Parts {
     return (edit.isOverwritten(child) ? edit.newValueAt(child) : edit.valueAt(child)) !== absent
   }
 
-  function partOf(name: string): unknown {
+  function partOf(name: string, known?: Place): unknown {
     const before = edit.detachedValue(part, place)
     if (before !== undefined) return before[name]
-    const child = catalogue.child(place, name)
+    const child = known ?? catalogue.child(place, name)
     const value = edit.isOverwritten(child) ? edit.newValueAt(child) : edit.draftAt(child)
     if (value === absent) return undefined
     return value !== splitUp && partsOf(child, value) === undefined ? value : edit.recordAt(child)

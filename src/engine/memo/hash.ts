@@ -31,17 +31,31 @@ function mixed(bits: number): number {
 
 const seeds = { low: 0x9e3779b9, high: 0x7f4a7c15 } as const
 
+/** The hash of a text. Records of one kind list the same names, so a name remembers which one came after it. */
+interface TextHash extends Hash {
+  readonly text: string
+  next: TextHash | null
+}
+
 /** Hashes of texts, most of which are names that come again and again. */
-const textHashes = new Map<string, Hash>()
+const textHashes = new Map<string, TextHash>()
 const textsMax = 20_000
 
-function hashText(text: string): Hash {
+export function hashText(text: string): TextHash {
   const known = textHashes.get(text)
   if (known !== undefined) return known
-  const hash = { low: murmur(text, seeds.low), high: murmur(text, seeds.high) }
+  const hash = { low: murmur(text, seeds.low), high: murmur(text, seeds.high), text, next: null }
   if (textHashes.size < textsMax) textHashes.set(text, hash)
   return hash
 }
+
+function hashNextName(before: TextHash, name: string): TextHash {
+  if (before.next === null || before.next.text !== name) before.next = hashText(name)
+  return before.next
+}
+
+/** Thrown for a value that is not plain data. */
+export class NotData extends Error {}
 
 /** Hashes of values without parts. Strings are hashed with quotation marks, so that "1" and 1 differ. */
 const scalarHashes = new Map<unknown, Hash>()
@@ -50,7 +64,8 @@ function hashScalar(value: unknown): Hash {
   if (value === null) return nullHash
   const known = scalarHashes.get(value)
   if (known !== undefined) return known
-  const hash = hashText(typeof value === "symbol" ? String(value) : JSON.stringify(value))
+  if (typeof value !== "string" && typeof value !== "boolean" && !Number.isFinite(value)) throw new NotData()
+  const hash = hashText(JSON.stringify(value))
   if (scalarHashes.size < textsMax) scalarHashes.set(value, hash)
   return hash
 }
@@ -61,8 +76,8 @@ const arrayStart = (length: number): Hash => hashText(`[${length}]`)
 const shortArrayStarts = Array.from({ length: 32 }, (_, length) => arrayStart(length))
 
 /** Combine the hash of a part with what comes before it. */
-const combineLow = (before: number, part: number): number => mixed((Math.imul(before, 31) + part) | 0)
-const combineHigh = (before: number, part: number): number => mixed((Math.imul(before, 37) + part) | 0)
+export const combineLow = (before: number, part: number): number => mixed((Math.imul(before, 31) + part) | 0)
+export const combineHigh = (before: number, part: number): number => mixed((Math.imul(before, 37) + part) | 0)
 
 /**
  * Records and arrays with at least this many entries are hashed once and remembered. For smaller ones, hashing again is
@@ -87,9 +102,11 @@ export function newHasher(): (value: unknown) => Hash {
       const hash = hashScalar(value)
       low = hash.low
       high = hash.high
+    } else if (Array.isArray(value)) {
+      if (value.length < largeFrom || !isKnown(value)) hashItems(value)
     } else if (isKnown(value)) return
     else if (isPlainRecord(value)) hashRecord(value)
-    else hashItems(value as readonly unknown[])
+    else throw new NotData()
   }
 
   function isKnown(value: object): boolean {
@@ -119,11 +136,12 @@ export function newHasher(): (value: unknown) => Hash {
 
   function hashRecord(record: Readonly<Record<string, unknown>>): void {
     let count = 0
+    let key = recordStart
     let ofLow = 0
     let ofHigh = 0
     for (const name in record) {
       count += 1
-      const key = hashText(name)
+      key = hashNextName(key, name)
       hashValue(record[name])
       ofLow = (ofLow + combineLow(key.low, low)) | 0
       ofHigh = (ofHigh + combineHigh(key.high, high)) | 0
@@ -134,6 +152,7 @@ export function newHasher(): (value: unknown) => Hash {
   }
 
   return (value) => {
+    if (typeof value === "symbol") return hashText(String(value))
     hashValue(value)
     return { low, high }
   }

@@ -1,6 +1,6 @@
 import { isObject } from "../data.ts"
 import { isPlainRecord } from "../intern.ts"
-import type { Components } from "../model.ts"
+import type { Components, Model } from "../model.ts"
 
 /** The value of a component that is missing in a state. */
 export const absent: unique symbol = Symbol("absent")
@@ -12,6 +12,8 @@ export const splitUp: unique symbol = Symbol("split up")
  * splits has a component too, which says whether the entry exists.
  */
 export interface Place {
+  /** Counts the places of one catalogue. */
+  readonly id: number
   /** `brokers.1`, also as a list. */
   readonly name: string
   readonly path: readonly string[]
@@ -32,9 +34,22 @@ const levelsOf = { one: 0, each: 1, eachField: 2 } as const satisfies Record<Com
 
 export const levelsFor = <S>(split: Components<S>[keyof S]): number => levelsOf[split]
 
-export function newPlace(name: string, parent: Place | null, slot: number, levels: number): Place {
+/** How many components the initial state of a model has. */
+export function componentCount<S extends object>({ initial, components }: Model<S>): number {
+  const below = (value: unknown, levels: number): number =>
+    levels > 0 && isPlainRecord(value)
+      ? Object.values(value).reduce((sum: number, part) => sum + 1 + below(part, levels - 1), 0)
+      : 0
+  const keys = Object.keys(components) as (keyof S)[]
+  return keys.reduce(
+    (sum, key) => sum + (components[key] === "one" ? 1 : below(initial[key], levelsFor(components[key]))),
+    0,
+  )
+}
+
+export function newPlace(id: number, name: string, parent: Place | null, slot: number, levels: number): Place {
   const path = [...(parent?.path ?? []), name]
-  return { name: path.join("."), path, parent, slot, levels, children: new Map(), initial: 0, names: [] }
+  return { id, name: path.join("."), path, parent, slot, levels, children: new Map(), initial: 0, names: [] }
 }
 
 /** The record at a place that splits. Undefined where the value is not a record, as it is then kept whole. */

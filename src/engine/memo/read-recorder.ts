@@ -6,7 +6,7 @@ export interface ReadRecorder {
   /** The row that is being read. */
   row: Int32Array
   /** The positions read so far. */
-  readonly read: number[]
+  read: number[]
   /** The places whose names were listed. A component that is added there later would have been read too. */
   readonly listed: Set<Place>
   /** Starts recording. The row can be read until `end`. */
@@ -17,18 +17,17 @@ export interface ReadRecorder {
 
 export function newReadRecorder(): ReadRecorder {
   const listed = new Set<Place>()
-  const read: number[] = []
   /** By position: the last recording in which it was read. */
   const seen: number[] = []
   let recording = 0
   let isOpen = false
   const recorder: ReadRecorder = {
     row: new Int32Array(0),
-    read,
+    read: [],
     listed,
     begin(row) {
       recorder.row = row
-      read.length = 0
+      recorder.read = []
       if (listed.size > 0) listed.clear()
       recording += 1
       isOpen = true
@@ -44,7 +43,7 @@ export function newReadRecorder(): ReadRecorder {
         )
       if (seen[position] === recording) return
       seen[position] = recording
-      read.push(position)
+      recorder.read.push(position)
     },
   }
   return recorder

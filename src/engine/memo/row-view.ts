@@ -49,14 +49,15 @@ function newReadonlyRecord<S extends object>(
 ): Readonly<Record<string, unknown>> {
   const records = new Map<Place, object>()
 
-  function partOf(name: string): unknown {
-    const child = catalogue.child(place, name)
+  function partOf(name: string, child: Place = catalogue.child(place, name)): unknown {
     const value = valueAt(catalogue, recorder, positions, child)
     if (value === absent) return undefined
     if (value !== splitUp) return value
-    const known = records.get(child) ?? newReadonlyRecord(catalogue, recorder, positions, child)
-    records.set(child, known)
-    return known
+    const known = records.get(child)
+    if (known !== undefined) return known
+    const record = newReadonlyRecord(catalogue, recorder, positions, child)
+    records.set(child, record)
+    return record
   }
 
   const isThere = (name: string): boolean =>

@@ -6,8 +6,8 @@ import type { ReadRecorder } from "./read-recorder.ts"
 /** Looks up the parts of a record that splits. */
 export interface Contents {
   isThere(name: string): boolean
-  /** The part with this name, or undefined where there is none. */
-  partOf(name: string): unknown
+  /** The part with this name, or undefined where there is none. `known` is its place, if the caller has it. */
+  partOf(name: string, known?: Place): unknown
 }
 
 type Parts = Record<string, unknown>
@@ -31,11 +31,11 @@ export function newSplitRecord(
     {},
     {
       get: (target, name) => {
+        const known = place.children.get(name as string)
+        if (known !== undefined) return partOf(name as string, known)
         if (name === backingKey) return standIn ?? undefined
         if (name === immerState && standIn !== null) return immerStateOf(record)
-        return typeof name === "symbol" || (name in target && !place.children.has(name))
-          ? Reflect.get(target, name)
-          : partOf(name)
+        return typeof name === "symbol" || name in target ? Reflect.get(target, name) : partOf(name)
       },
       has: (_target, name) => typeof name === "string" && isThere(name),
       ownKeys: () => {

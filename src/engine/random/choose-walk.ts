@@ -1,6 +1,9 @@
-import { newRowModel, type RowModel } from "../memo/row-model.ts"
+import { componentCount } from "../memo/place.ts"
+import { newRowModel } from "../memo/row-model.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
+import { initialState } from "../walk.ts"
+import { newDistinctStates } from "./distinct-states.ts"
 import { PlainWalk } from "./plain-walk.ts"
 import { RowWalk } from "./row-walk.ts"
 import type { Walk } from "./walk.ts"
@@ -13,16 +16,31 @@ export interface WalkChooser<S extends object> {
 
 /** Values and branches to remember, at some hundred bytes each. Beyond this, everything is forgotten, and remembered again. */
 const weightMax = 2_000_000
-/**
- * Checkpoints at which we decide whether remembering pays. After `steps` steps, the model's code must have run at most
- * `evaluationsMax` times a step on average; else runs go on over plain states. The first check is early, to leave models in
- * which nearly everything is new. The second also counts the steps of the first. The third is repeated.
- */
-const checkpoints = [
-  { steps: 250, evaluationsMax: 12, isCountedAgain: true },
-  { steps: 2_000, evaluationsMax: 4, isCountedAgain: false },
-  { steps: 2_000, evaluationsMax: 2, isCountedAgain: false },
-] as const
+/** A model with more components begins with plain states. Remembering seldom pays there, and to try it takes long. */
+const componentsMax = 200
+
+/** Remembering pays if, in so many steps, the model's code runs at most `evaluationsMax` times a step on average. */
+interface Checkpoint {
+  readonly steps: number
+  readonly evaluationsMax: number
+}
+
+/** This checkpoint repeats after each list. A trial ends early for a model in which nearly everything is new. */
+const steady: Checkpoint = { steps: 2_000, evaluationsMax: 2 }
+const trial: readonly Checkpoint[] = [
+  { steps: 250, evaluationsMax: 12 },
+  { steps: 1_750, evaluationsMax: 3 },
+]
+const patient: readonly Checkpoint[] = [{ steps: 4_000, evaluationsMax: 4 }]
+
+/** Plain runs change to rows when this many steps bring few new values. A model with `valuesMax` of them stays plain. */
+const repeating = { steps: 500, newValuesMax: 50, valuesMax: 10_000 } as const
+
+/** A walk, and the decision on the next one after a run of so many steps. */
+interface Stage<S extends object> {
+  readonly walk: Walk<S>
+  after(steps: number): Stage<S> | undefined
+}
 
 /** By model: the chooser of the last exploration. Another one with the same properties uses what it remembers. */
 const choosers = new WeakMap<object, { readonly properties: readonly unknown[]; readonly chooser: unknown }>()
@@ -38,33 +56,49 @@ export function walkChooserOf<S extends object>(model: Model<S>, properties: rea
 }
 
 function newWalkChooser<S extends object>(model: Model<S>, properties: readonly Property<S>[]): WalkChooser<S> {
-  let rowModel: RowModel<S> | undefined = newRowModel(model, properties)
-  let walk: Walk<S> = new RowWalk(rowModel)
-  let steps = 0
-  let evaluationsBefore = 0
-  let checks = 0
+  function overRows(checkpoints: readonly Checkpoint[], otherwise: () => Stage<S>): Stage<S> {
+    const rowModel = newRowModel(model, properties)
+    let [steps, evaluationsBefore, checks] = [0, 0, 0]
+    return {
+      walk: new RowWalk(rowModel),
+      after(more) {
+        steps += more
+        const checkpoint = checkpoints[checks] ?? steady
+        if (steps < checkpoint.steps) return undefined
+        const evaluations = rowModel.evaluations()
+        if (evaluations - evaluationsBefore > checkpoint.evaluationsMax * steps) return otherwise()
+        ;[steps, evaluationsBefore, checks] = [0, evaluations, checks + 1]
+        return rowModel.weight() > weightMax ? overRows(patient, otherwise) : undefined
+      },
+    }
+  }
 
+  function untilValuesRepeat(): Stage<S> {
+    const walk = new PlainWalk(model, properties)
+    const forGood: Stage<S> = { walk, after: () => undefined }
+    const values = newDistinctStates(repeating.valuesMax)
+    let [steps, valuesBefore] = [0, 0]
+    walk.watchValues(values.add)
+    return {
+      walk,
+      after(more) {
+        steps += more
+        if (steps < repeating.steps) return undefined
+        const isRepeating = (values.count() - valuesBefore) / steps <= repeating.newValuesMax / repeating.steps
+        ;[steps, valuesBefore] = [0, values.count()]
+        if (!isRepeating && !values.isFull()) return undefined
+        walk.watchValues(null)
+        return values.isFull() ? forGood : overRows(patient, () => forGood)
+      },
+    }
+  }
+
+  initialState(model)
+  let stage = componentCount(model) > componentsMax ? untilValuesRepeat() : overRows(trial, untilValuesRepeat)
   return {
     next(lastSteps) {
-      steps += lastSteps
-      const checkpoint = checkpoints[Math.min(checks, checkpoints.length - 1)] as (typeof checkpoints)[number]
-      if (rowModel === undefined || steps < checkpoint.steps) return walk
-      checks += 1
-      const evaluations = rowModel.evaluations() - evaluationsBefore
-      if (evaluations > checkpoint.evaluationsMax * steps) {
-        rowModel = undefined
-        walk = new PlainWalk(model, properties)
-        return walk
-      }
-      if (checkpoint.isCountedAgain) return walk
-      evaluationsBefore += evaluations
-      steps = 0
-      if (rowModel.weight() <= weightMax) return walk
-      rowModel = newRowModel(model, properties)
-      walk = new RowWalk(rowModel)
-      evaluationsBefore = 0
-      checks = 1
-      return walk
+      stage = stage.after(lastSteps) ?? stage
+      return stage.walk
     },
   }
 }

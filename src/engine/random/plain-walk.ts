@@ -1,8 +1,9 @@
 import { sameData } from "../data.ts"
-import { readerCount, type TrackedSteps, trackSteps } from "../incremental/enabled-steps.ts"
+import { derivedMax } from "../incremental/derived-values.ts"
+import { readerCount, TrackedSteps } from "../incremental/enabled-steps.ts"
 import { Readers } from "../incremental/readers.ts"
 import { newTrackedStepJudge, type TrackedStepJudge } from "../incremental/step-judge.ts"
-import { type TrackedState, trackState } from "../incremental/tracked-state.ts"
+import { TrackedState } from "../incremental/tracked-state.ts"
 import { whereBroken } from "../judge.ts"
 import { newStepNumbers, type StepNumbers } from "../memo/step-numbers.ts"
 import type { Action, EnabledStep, Model } from "../model.ts"
@@ -22,10 +23,10 @@ export class PlainWalk<S extends object> implements Walk<S> {
   readonly #readers: Readers
   readonly #tracked: TrackedState<S>
   readonly #numbers: StepNumbers<S>
-  readonly #steps: readonly TrackedSteps<S>[]
+  readonly #steps: TrackedSteps<S>
   readonly #invariants: readonly Always<S>[]
   readonly #stepJudge: TrackedStepJudge<S>
-  /** By invariant: whether it was broken when it last ran. Invariants are the first readers. */
+  /** By invariant: whether it was broken when it last ran. */
   readonly #wasBroken: boolean[] = []
   #state: S
   /** The last state that was computed, and the step that leads to it. */
@@ -38,14 +39,17 @@ export class PlainWalk<S extends object> implements Walk<S> {
     this.#ahead = { from: this.#initial, by: -1, to: this.#initial }
     this.#numbers = newStepNumbers(model.actions)
     this.#invariants = properties.filter((property) => property.kind === "always")
-    this.#stepJudge = newTrackedStepJudge(
-      model,
-      properties.filter((property) => property.kind === "alwaysNext" || property.kind === "sometimes"),
-    )
-    const first = this.#invariants.length
+    const ofSteps = properties.filter((property) => property.kind === "alwaysNext" || property.kind === "sometimes")
+    const first = derivedMax + this.#invariants.length + ofSteps.length
     this.#readers = new Readers(model.actions.reduce((count, action) => count + readerCount(action), first))
-    this.#tracked = trackState({ ...model, initial: this.#initial }, this.#readers)
-    this.#steps = trackSteps(model, this.#tracked.view, this.#readers, first)
+    this.#tracked = new TrackedState({ ...model, initial: this.#initial }, this.#readers)
+    this.#stepJudge = newTrackedStepJudge(ofSteps, this.#tracked, this.#readers, first - ofSteps.length)
+    this.#steps = new TrackedSteps(model, this.#tracked.view, this.#readers, first)
+  }
+
+  /** The listener receives the hashes of each value that a component takes. Null removes it. */
+  watchValues(listener: TrackedState<S>["onValue"]): void {
+    this.#tracked.onValue = listener
   }
 
   get low(): number {
@@ -68,16 +72,18 @@ export class PlainWalk<S extends object> implements Walk<S> {
   }
 
   many(action: number): number {
-    return this.#stepsOf(action).length
+    return this.#steps.count(action)
   }
 
   one(action: number, index: number): number {
-    return this.#numbers.numberOf(this.#stepsOf(action)[index] as EnabledStep<S>)
+    return this.#numbers.numberOf(this.#steps.list(action)[index] as EnabledStep<S>)
   }
 
   *all(isWanted: (definition: Action<S>) => boolean): Iterable<number> {
-    for (const [action, definition] of this.#model.actions.entries())
-      if (isWanted(definition)) for (const step of this.#stepsOf(action)) yield this.#numbers.numberOf(step)
+    const { actions } = this.#model
+    for (let action = 0; action < actions.length; action += 1)
+      if (isWanted(actions[action] as Action<S>) && this.many(action) > 0)
+        for (const step of this.#steps.list(action)) yield this.#numbers.numberOf(step)
   }
 
   stepOf(number: number): EnabledStep<S> {
@@ -89,9 +95,8 @@ export class PlainWalk<S extends object> implements Walk<S> {
   }
 
   take(step: number): void {
-    const before = this.#state
     this.takeUnjudged(step)
-    const isStepBroken = this.#stepJudge.isBroken(before, this.#state, this.stepOf(step))
+    const isStepBroken = this.#stepJudge.isBroken(this.stepOf(step))
     this.isBroken = this.#isStateBroken() || isStepBroken
   }
 
@@ -113,16 +118,12 @@ export class PlainWalk<S extends object> implements Walk<S> {
     return after
   }
 
-  #stepsOf(action: number): readonly EnabledStep<S>[] {
-    return (this.#steps[action] as TrackedSteps<S>).current()
-  }
-
   #isStateBroken(): boolean {
     const readers = this.#readers
-    const end = this.#invariants.length
-    for (let reader = readers.startNext(0, end); reader !== -1; reader = readers.startNext(reader + 1, end)) {
-      const property = this.#invariants[reader] as Always<S>
-      this.#wasBroken[reader] = whereBroken(property, () => property.broken(this.#tracked.view)) !== null
+    const end = derivedMax + this.#invariants.length
+    for (let reader = readers.startNext(derivedMax, end); reader !== -1; reader = readers.startNext(reader + 1, end)) {
+      const property = this.#invariants[reader - derivedMax] as Always<S>
+      this.#wasBroken[reader - derivedMax] = whereBroken(property, () => property.broken(this.#tracked.view)) !== null
     }
     return this.#wasBroken.includes(true)
   }

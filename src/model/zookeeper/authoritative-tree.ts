@@ -1,3 +1,4 @@
+import { derived } from "../../engine/derived.ts"
 import { fromDraft } from "./data/tree.ts"
 import { holds, isServing, lastLogged, treeOnDisk } from "./servers.ts"
 import type { Server, Tree, ZooKeeperState } from "./state.ts"
@@ -8,7 +9,9 @@ import type { Server, Tree, ZooKeeperState } from "./state.ts"
  * all of it, if possible one whose snapshot contains nothing more. If no server holds all of it, it has been lost, and the
  * most advanced log that is left is used.
  */
-export function authoritativeTree({ servers, history }: ZooKeeperState): Tree {
+export const authoritativeTree: (state: ZooKeeperState) => Tree = derived(findTree)
+
+function findTree({ servers, history }: ZooKeeperState): Tree {
   const newest = history.zkCommitted.reduce((last, zxid) => Math.max(last, zxid), history.zkCompacted)
   for (let id = 1; servers[id] !== undefined; id += 1) {
     const server = servers[id]

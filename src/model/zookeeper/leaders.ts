@@ -1,3 +1,5 @@
+import { derived } from "../../engine/derived.ts"
+import { memoizeOne } from "../memoized.ts"
 import { connected } from "../network/channels.ts"
 import type { Share } from "../quorum/index.ts"
 import { areEnough } from "./quorums.ts"
@@ -37,7 +39,11 @@ export const isSupported = (state: ZooKeeperView, leaderId: number, kind: Share)
   areEnough(state.servers, kind, (id) => id === leaderId || isInTouch(state, id, leaderId))
 
 /** The leader with a quorum behind it, or null. A wrong quorum can allow two; then the one of the later epoch. */
-export function leaderServer(state: ZooKeeperView, kind: Share = "majority"): number | null {
+export const leaderServer = (state: ZooKeeperView, kind: Share = "majority"): number | null => leaderBy(kind)(state)
+
+const leaderBy = memoizeOne((kind: Share) => derived((state: ZooKeeperView) => findLeader(state, kind)))
+
+function findLeader(state: ZooKeeperView, kind: Share): number | null {
   let found: number | null = null
   for (let id = 1; state.servers[id] !== undefined; id += 1) {
     const server = state.servers[id]

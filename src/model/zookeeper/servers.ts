@@ -2,7 +2,7 @@ import { invariant } from "../../errors.ts"
 import type { ZooKeeperBehaviour } from "./behaviour/index.ts"
 import { applyTxn, emptyTree } from "./data/tree.ts"
 import type { Zxid } from "./data/zxid.ts"
-import type { Server, Tree, ZooKeeperDraft } from "./state.ts"
+import type { Server, Tree, Txn, ZooKeeperDraft } from "./state.ts"
 
 /** A server, to be changed by an effect. */
 export function serverOf(draft: ZooKeeperDraft, id: number) {
@@ -24,7 +24,7 @@ export const isServing = (server: Server | undefined): server is Server =>
 
 /** The last transaction on a server's disk. */
 export const lastLogged = ({ log, snapshotZxid }: Pick<Server, "log" | "snapshotZxid">): Zxid =>
-  log[log.length - 1]?.zxid ?? snapshotZxid
+  log.length === 0 ? snapshotZxid : (log[log.length - 1] as Txn).zxid
 
 /** Whether a transaction is on a server's disk. */
 export const holds = ({ log, snapshotZxid }: Server, zxid: Zxid): boolean =>

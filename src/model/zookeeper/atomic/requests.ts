@@ -68,7 +68,7 @@ export const applyCommitted = (ensemble: Ensemble): Action<ZooKeeperState> =>
     guard: (state, { server: id }) => {
       const server = state.servers[id]
       if (!server?.up || server.role !== "following" || server.leader === null) return false
-      const last = server.log[server.log.length - 1]
+      const last = server.log.at(-1)
       return last !== undefined && last.zxid > server.lastProcessed && isInTouch(state, id, server.leader)
     },
     effect: (draft, { server: id }) => {

@@ -1,3 +1,4 @@
+import { isView } from "./getter-record.ts"
 import { isPlainRecord } from "./intern.ts"
 
 /** Whether this is an object or an array. */
@@ -16,6 +17,8 @@ export function frozen<T>(data: T): T {
 }
 
 function freezeParts(data: object): void {
+  if (isView(data))
+    throw new TypeError("a record of the state that splits into components cannot be kept; use its name, or copy it")
   frozenThrough.add(data)
   if (!Array.isArray(data) && !isPlainRecord(data)) return
   for (const part of Object.values(data)) frozen(part)

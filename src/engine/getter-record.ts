@@ -1,3 +1,8 @@
+const viewKey = Symbol("view")
+
+/** Whether this is a record from `getterRecord`. Its values change, although it is frozen. */
+export const isView = (value: object): boolean => viewKey in value
+
 /**
  * A frozen record whose values come from getters. Records of one `owner` must use the same getter for the same name.
  *
@@ -11,7 +16,7 @@ export function getterRecord(
   hidden?: PropertyDescriptorMap,
 ): Readonly<Record<string, unknown>> {
   const record = Object.defineProperty({}, owner, {})
-  if (hidden !== undefined) Object.defineProperties(record, hidden)
+  Object.defineProperties(record, { [viewKey]: {}, ...hidden })
   for (const [index, name] of names.entries())
     Object.defineProperty(record, name, { enumerable: true, get: getters[index] as () => unknown })
   return Object.freeze(record)

@@ -28,6 +28,8 @@ export const phases = { insert: 1, commit: 2 } as const
 const batchStatesMin = 16
 /** Larger batches consist of whole blocks. */
 const batchStep = 2 * blockStates
+/** After so many states, little is left to learn, so even large batches end soon. */
+const large = { from: 400_000, states: 4 * blockStates } as const
 
 /** Divides the states of a round into batches, which the threads take one after another. */
 export class Batches {
@@ -40,19 +42,18 @@ export class Batches {
   #end = 0
   readonly #words: Int32Array
   readonly #me: number
-  readonly #threads: number
 
   constructor(memory: Memory, { batches }: SharedKernel, me: number, threads: number) {
     this.address = batches + batchWords * 4
     this.#words = memory.view(batches, (threads * batchesPerThread + 1) * batchWords)
     this.#me = me
-    this.#threads = threads
   }
 
-  begin(first: number, end: number): void {
+  begin(first: number, end: number, threads: number): void {
     this.first = first
-    this.size = Math.max(batchStatesMin, Math.ceil((end - first) / (this.#threads * batchesPerThread)))
+    this.size = Math.max(batchStatesMin, Math.ceil((end - first) / (threads * batchesPerThread)))
     if (this.size > batchStatesMin) this.size = Math.ceil(this.size / batchStep) * batchStep
+    if (first >= large.from) this.size = Math.max(this.size, large.states)
     this.#end = end
   }
 

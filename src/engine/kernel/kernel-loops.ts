@@ -2,7 +2,7 @@ import { hasCapacity, withCapacity } from "../memo/row-capacity.ts"
 import { judgeEnd } from "../search/expand.ts"
 import type { Loops, ThreadParts } from "../search/loops.ts"
 import { grownLayout, type Layout, pack, unpack } from "../search/row-layout.ts"
-import { noState } from "../search/shared-board.ts"
+import { noState, workingThreads } from "../search/shared-board.ts"
 import { successor } from "./batches.ts"
 import { Kernel } from "./kernel.ts"
 import { Memory } from "./memory.ts"
@@ -76,13 +76,15 @@ export class KernelLoops<S extends object> implements Loops {
     this.#wait()
     this.#expanded = round.batches.settle()
     const successors = round.successors()
-    store.grow(successors, me, board.isAlone ? 1 : board.threads, this.#wait)
+    const threads = workingThreads(board)
+    store.grow(successors, me, threads, this.#wait)
     if (me === 0) store.reserve(successors)
-    round.insert()
+    if (threads === 1) round.insertAndCommit()
+    else round.insert()
     this.#wait()
     sharedFacts?.catchUp()
     if (me === 0) this.#closeRound()
-    round.commit()
+    if (threads > 1) round.commit()
     report.set("expandedTo", this.#expanded)
     this.#reportTotals()
     this.#wait()

@@ -1,6 +1,6 @@
 import { tooManyTransitions } from "../search/expand.ts"
 import { askEvery, sliceEvaluations, type ThreadParts } from "../search/loops.ts"
-import { ordinalBits, ordinalMask } from "../search/shared-board.ts"
+import { ordinalBits, ordinalMask, workingThreads } from "../search/shared-board.ts"
 import { isBefore } from "../search/thread-report.ts"
 import { Batches, phases, successor } from "./batches.ts"
 import { type Kernel, workspace } from "./kernel.ts"
@@ -42,7 +42,7 @@ export class Round<S extends object> {
     const { board, rowModel } = this.#parts
     const { counts } = rowModel.transitions.memo
     const evaluationsMax = counts.evaluations + sliceEvaluations
-    batches.begin(first, end)
+    batches.begin(first, end, workingThreads(board))
     this.#written = this.#buffer.address
     let unasked = 0
     for (let batch = batches.take(); batch >= 0; batch = batches.take()) {
@@ -94,18 +94,26 @@ export class Round<S extends object> {
   }
 
   /** Finds out which successors are new states, and counts the transitions. */
-  insert(): void {
+  insert(afterEach?: (batch: number, from: number, to: number) => void): void {
     const { batches } = this
     const { exports, components } = this.#kernel
     const { report } = this.#parts
     const counts = this.#tally.fill(0)
     const { address, first, size } = batches
-    batches.share(phases.insert, (batch, from, to) =>
-      batches.addFresh(
-        batch,
-        exports.insert(this.#table.address, components.layout, from, to, counts.byteOffset, address, first, size),
-      ),
-    )
+    batches.share(phases.insert, (batch, from, to) => {
+      const fresh = exports.insert(
+        this.#table.address,
+        components.layout,
+        from,
+        to,
+        counts.byteOffset,
+        address,
+        first,
+        size,
+      )
+      batches.addFresh(batch, fresh)
+      afterEach?.(batch, from, to)
+    })
     for (let at = tally.actions; at < counts.length; at += 1)
       report.countAction(at - tally.actions, counts[at] as number)
     this.#maxOutDegreeBefore = report.get("maxOutDegree")
@@ -114,25 +122,32 @@ export class Round<S extends object> {
 
   /** Numbers the new states in the order of the batches, stores them and judges them. */
   commit(): void {
+    const firsts: number[] = []
+    for (let batch = 0; batch < this.batches.count; batch += 1) firsts.push(this.#number(batch))
+    this.batches.share(phases.commit, (batch, from, to) => this.#commitBatch(batch, from, to, firsts[batch] as number))
+  }
+
+  /** A thread that works alone takes the batches in order. So it can commit each while its entries are still in the cache. */
+  insertAndCommit(): void {
+    this.insert((batch, from, to) => this.#commitBatch(batch, from, to, this.#number(batch)))
+  }
+
+  /** Counts the new states of the next batch, and returns the number of the first. */
+  #number(batch: number): number {
+    const first = this.#table.count
+    this.#table.count += this.batches.get(batch, "fresh")
+    return first
+  }
+
+  #commitBatch(batch: number, from: number, to: number, first: number): void {
     const { exports, components, space, lasting } = this.#kernel
     const { report, rowModel } = this.#parts
-    const table = this.#table
-    const firsts: number[] = []
-    for (let batch = 0; batch < this.batches.count; batch += 1) {
-      firsts.push(table.count)
-      table.count += this.batches.get(batch, "fresh")
-    }
-    this.batches.share(phases.commit, (batch, from, to) => {
-      const words = this.batches.get(batch, "fresh") + 1
-      if (words > this.#fresh.words) this.#fresh = { address: lasting.take(words * 2), words: words * 2 }
-      const list = this.#fresh.address
-      const end = exports.listFresh(components.layout, from, to, list)
-      report.addToSum(
-        "represented",
-        exports.commit(table.address, components.layout, list, end, firsts[batch] as number),
-      )
-      if (rowModel.invariants.length > 0) this.#kernel.call(() => exports.judge(space, list, end))
-    })
+    const words = this.batches.get(batch, "fresh") + 1
+    if (words > this.#fresh.words) this.#fresh = { address: lasting.take(words * 2), words: words * 2 }
+    const list = this.#fresh.address
+    const end = exports.listFresh(components.layout, from, to, list)
+    report.addToSum("represented", exports.commit(this.#table.address, components.layout, list, end, first))
+    if (rowModel.invariants.length > 0) this.#kernel.call(() => exports.judge(space, list, end))
   }
 
   /** The states of the round before `end` in which no step changes anything. */

@@ -122,7 +122,7 @@ export function newQueryMemo<S extends object>(
     if (forest.channel === undefined || recorder.listed.size > 0 || codec === null || codec.isRetired(query)) return
     const encoded = codec.encode(given)
     if (encoded === null) return
-    const read = [...recorder.read]
+    const { read } = recorder
     const numbers = read.map((position) => row[position] ?? 0)
     if (read.every((position, index) => codec.isPortable(position, numbers[index] as number)))
       forest.channel.publish({ query, read, numbers, words: encoded })

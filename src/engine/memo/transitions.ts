@@ -3,6 +3,7 @@ import { isEnabled, staticStepsOf } from "../walk.ts"
 import type { Catalogue } from "./catalogue.ts"
 import type { Writes } from "./edit.ts"
 import { newEffectRunner } from "./effect-runner.ts"
+import { combineLow } from "./hash.ts"
 import { type IntList, newIntList, sortFirst } from "./int-list.ts"
 import { newQueryMemo, type QueryMemo } from "./query-memo.ts"
 import type { ReadRecorder } from "./read-recorder.ts"
@@ -43,6 +44,15 @@ interface Found {
   readonly writes: Writes
 }
 
+function hashOf(query: number, transitions: readonly Found[]): number {
+  let hash = query
+  for (const { step, writes } of transitions) {
+    hash = combineLow(hash, step)
+    for (const word of writes) hash = combineLow(hash, word)
+  }
+  return hash
+}
+
 export function newTransitions<S extends object>(
   { actions }: Pick<Model<S>, "actions">,
   catalogue: Catalogue<S>,
@@ -64,7 +74,8 @@ export function newTransitions<S extends object>(
   const actionNumbers = newIntList()
   const from = newIntList()
   const written = newIntList()
-  const answers = new Map<string, number>()
+  /** An answer is under its hash, or under the next key that was free. */
+  const answers = new Map<number, number>()
   const found = newIntList()
   from.add(0)
   queryOf.add(-1)
@@ -82,9 +93,9 @@ export function newTransitions<S extends object>(
   /** The answer that stands for these transitions. */
   function answerFor(query: number, transitions: readonly Found[]): number {
     if (transitions.length === 0) return 0
-    const text = `${query}|${transitions.map(({ step, writes }) => `${step}:${writes.join()}`).join(";")}`
-    const known = answers.get(text)
-    if (known !== undefined) return known
+    let key = hashOf(query, transitions)
+    for (let known = answers.get(key); known !== undefined; known = answers.get(++key))
+      if (queryOf.all[known] === query && standsFor(known, transitions)) return known
     const number = queryOf.length
     queryOf.add(query)
     for (const { step, writes } of transitions) {
@@ -94,8 +105,19 @@ export function newTransitions<S extends object>(
       from.add(written.length)
     }
     firstTransition.add(stepNumbers.length)
-    answers.set(text, number)
+    answers.set(key, number)
     return number
+  }
+
+  function standsFor(number: number, transitions: readonly Found[]): boolean {
+    let transition = firstTransition.all[number] as number
+    if (firstTransition.all[number + 1] !== transition + transitions.length) return false
+    for (const { step, writes } of transitions) {
+      const begin = from.all[transition] as number
+      if (stepNumbers.all[transition] !== step || from.all[++transition] !== begin + writes.length) return false
+      for (let at = 0; at < writes.length; at += 1) if (written.all[begin + at] !== writes[at]) return false
+    }
+    return true
   }
 
   /** Ends with -1, so that a step which writes nothing differs from one that is not enabled. */
@@ -103,7 +125,12 @@ export function newTransitions<S extends object>(
     if (number === 0) return []
     const transition = firstTransition.all[number] as number
     const isStatic = queries[queryOf.all[number] as number]?.step !== undefined
-    return isStatic ? [...written.all.subarray(from.all[transition], from.all[transition + 1]), -1] : null
+    if (!isStatic) return null
+    const words: number[] = []
+    for (let at = from.all[transition] as number; at < (from.all[transition + 1] as number); at += 1)
+      words.push(written.all[at] as number)
+    words.push(-1)
+    return words
   }
 
   function decode(query: number, words: readonly number[]): number {

@@ -5,7 +5,17 @@ import { command, originOf } from "./commands.ts"
 import { endingFinding, type Finding, findingsIn } from "./findings.ts"
 import { sliceEvaluations, sliceStates } from "./loops.ts"
 import { makeRoom, prepareRound } from "./make-room.ts"
-import { countOf, leastOf, mostOf, ordinalMask, type SharedBoard, sumFields, sumOf } from "./shared-board.ts"
+import {
+  countOf,
+  leastOf,
+  mostOf,
+  ordinalMask,
+  type SharedBoard,
+  sumFields,
+  sumOf,
+  workingThreads,
+} from "./shared-board.ts"
+import { newSolo } from "./solo.ts"
 import type { SearchThread } from "./thread.ts"
 import { isBefore } from "./thread-report.ts"
 
@@ -75,9 +85,6 @@ export interface SearchResult extends Position {
 
 type Transition = Pick<Finding, "parent" | "ordinal">
 
-/** One run of the model's own code takes about as long as the kernel needs for so many states. */
-const evaluationCost = 40
-
 /**
  * Visits every reachable state, one level after another, in rounds. Only the first thread calls this. It sends commands
  * to the others.
@@ -97,10 +104,9 @@ export function searchBreadthFirst<S extends object>(
   /** The slice that is being expanded ends here. Until then, mailboxes may hold states that nobody has read. */
   let target = 0
   let beforeSlice = pause()
-  let evaluationsBeforeLevel = 0
+  const solo = newSolo(thread, board, rowModel.transitions.memo.counts, limits.joinsAt)
 
   function run(): void {
-    board.isAlone = thread.kernel !== undefined && board.threads > 1 && limits.joinsAt > 0
     end = endingFinding(rowModel, board, limits.all)
     last = end
     if (end !== undefined || limits.onLevel(0, levelEnd)) return
@@ -109,7 +115,7 @@ export function searchBreadthFirst<S extends object>(
         if (distinct === levelEnd) return
         levelEnd = distinct
         depth += 1
-        evaluationsBeforeLevel = rowModel.transitions.memo.counts.evaluations
+        solo.onLevel()
         if (limits.onLevel(expanded, levelEnd)) return
       }
       if (depth >= limits.depth) {
@@ -135,11 +141,10 @@ export function searchBreadthFirst<S extends object>(
    * the search has ended at a transition.
    */
   function slice(): boolean {
-    const learning = (rowModel.transitions.memo.counts.evaluations - evaluationsBeforeLevel) * evaluationCost
-    if (board.isAlone && levelEnd - expanded + learning >= limits.joinsAt)
-      command(thread, board, "join", expanded, thread.store.layout.words)
+    solo.beforeSlice(expanded, levelEnd)
     beforeSlice = pause()
-    target = Math.min(levelEnd, expanded + sliceStates(board.threads) * board.threads)
+    const threads = workingThreads(board)
+    target = Math.min(levelEnd, expanded + sliceStates(threads) * threads)
     const evaluationsMax = sumOf(board, "evaluations") + sliceEvaluations
     while (expanded < target) {
       if (!round()) return false

@@ -18,6 +18,7 @@ const commands = {
   catchUp: 11,
   leaveKernel: 12,
   join: 13,
+  prepare: 14,
 } as const
 
 type Command = keyof typeof commands
@@ -27,10 +28,10 @@ const names = Object.keys(commands) as readonly Command[]
  * Commands for which a thread does not need what others have found. While fair runs are judged at the end, only the first
  * thread learns, and the others save the memory for it.
  */
-const needsNothing: ReadonlySet<Command> = new Set(["stop", "origin", "sendStates", "collectGarbage"])
+const needsNothing: ReadonlySet<Command> = new Set(["stop", "origin", "sendStates", "collectGarbage", "prepare"])
 /** Commands that end the time in which the first thread works alone, and commands that only interrupt it. */
 const endsSolo: ReadonlySet<Command> = new Set(["stop", "leaveKernel", "join"])
-const interruptsSolo: ReadonlySet<Command> = new Set(["catchUp", "collectGarbage"])
+const interruptsSolo: ReadonlySet<Command> = new Set(["catchUp", "collectGarbage", "prepare"])
 /** Where the answer to `origin` begins in the board's `command`. */
 const answerAt = 8
 
@@ -64,6 +65,11 @@ function run<S extends object>(thread: SearchThread<S>, board: SharedBoard): boo
   switch (name) {
     case "catchUp":
       break
+    case "prepare":
+      // The first thread goes on alone while the others read what it has learned.
+      board.waitForAll()
+      thread.catchUp()
+      return true
     case "round":
       // A round waits by itself, after each phase.
       thread.round(a, b)

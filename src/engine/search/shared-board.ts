@@ -163,6 +163,9 @@ export function updateMailboxes({ threads, mailboxes }: SharedBoard, me: number)
   for (let at = me; at < mailboxes.length; at += threads) mailboxes[at] = updated(mailboxes[at] as Int32Array)
 }
 
+/** How many threads take part in the next round. */
+export const workingThreads = ({ isAlone, threads }: SharedBoard): number => (isAlone ? 1 : threads)
+
 /** The sum over all threads of the count at this index. */
 export const countOf = ({ counts }: SharedBoard, at: number): number =>
   counts.reduce((sum, some) => sum + (some[at] as number), 0)

@@ -53,7 +53,12 @@ export function shareFacts(
 }
 
 function wordsOf(memo: number, { query, read, numbers, words }: Fact): number[] {
-  return [memo, query, read.length, ...read, ...numbers, words.length, ...words]
+  const all = [memo, query, read.length]
+  for (const position of read) all.push(position)
+  for (const number of numbers) all.push(number)
+  all.push(words.length)
+  for (const word of words) all.push(word)
+  return all
 }
 
 function factAt(log: SharedLog, index: number): { readonly memo: number; readonly fact: Fact; readonly end: number } {

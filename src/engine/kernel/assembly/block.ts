@@ -1,7 +1,7 @@
 // The kernel works on blocks of up to 64 states. A block has a column of 64 words for each component, and a set of its states is
 // a word of 64 bits. States that were found one after another are similar, so they share most steps of a look-up.
 import { blockStates, columnWords } from "../sizes"
-import { componentAt, Layout } from "./rows"
+import { componentAt, hashOf, Layout } from "./rows"
 
 /** After its words, a column has the same numbers as bytes, which are quicker to compare. A flag is set where they may not fit. */
 const wordsEnd: usize = blockStates * 4
@@ -90,18 +90,42 @@ export function unpackColumns(layout: Layout, packed: usize, columns: usize): vo
   }
 }
 
-/** Writes the hashes of the first so many states, four at a time. Unused lanes must hold valid numbers too. */
-export function hashColumns(layout: Layout, columns: usize, count: i32, hashes: usize): void {
+/** False only where all lanes of a column have the same value. */
+function mayVary(column: usize): bool {
+  const first = v128.load8_splat(column, wordsEnd)
+  const lower = v128.or(v128.xor(v128.load(column, wordsEnd), first), v128.xor(v128.load(column + 16, wordsEnd), first))
+  const upper = v128.or(
+    v128.xor(v128.load(column + 32, wordsEnd), first),
+    v128.xor(v128.load(column + 48, wordsEnd), first),
+  )
+  return load<bool>(column, isWideAt) || v128.any_true(v128.or(lower, upper))
+}
+
+/**
+ * Writes the hashes of the first so many states, four at a time. Unused lanes must hold valid numbers too. Many components have
+ * one value in the whole block. `varying` is room for a list of the others.
+ */
+export function hashColumns(layout: Layout, columns: usize, count: i32, hashes: usize, varying: usize): void {
   const components = layout.components
+  let common: u64 = 0
+  let end = varying
+  for (let used = layout.used; used < layout.usedEnd; used += 4) {
+    const column = columnAt(columns, load<usize>(used))
+    const component = componentAt(components, load<usize>(used))
+    const varies = mayVary(column)
+    common ^= hashOf(component, load<u32>(column)) * u64(!varies)
+    store<usize>(end, column)
+    store<usize>(end, component.hashes, 4)
+    end += usize(varies) << 3
+  }
   for (let lane: usize = 0; lane < usize(count) << 2; lane += 16) {
-    let first: u64 = 0
-    let second: u64 = 0
-    let third: u64 = 0
-    let fourth: u64 = 0
-    for (let used = layout.used, end = layout.usedEnd; used < end; used += 4) {
-      const offset = load<usize>(used)
-      const known = componentAt(components, offset).hashes
-      const values = columnAt(columns + lane, offset)
+    let first = common
+    let second = common
+    let third = common
+    let fourth = common
+    for (let at = varying; at < end; at += 8) {
+      const values = load<usize>(at) + lane
+      const known = load<usize>(at, 4)
       first ^= load<u64>(known + (load<u32>(values) << 3))
       second ^= load<u64>(known + (load<u32>(values, 4) << 3))
       third ^= load<u64>(known + (load<u32>(values, 8) << 3))

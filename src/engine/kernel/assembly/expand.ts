@@ -52,7 +52,7 @@ function loadBlock(space: Workspace, states: Store, first: i32, count: i32): voi
   for (let at = 0; at < ((count + 3) & ~3); at += 1)
     scatter(space.packed, at << 2, packedRow(states, layout, first + min(at, count - 1)), layout.bytes)
   unpackColumns(layout, space.packed, space.columns)
-  hashColumns(layout, space.columns, count, space.hashes)
+  hashColumns(layout, space.columns, count, space.hashes, space.spare)
   if (space.both !== 0) showBefore(space)
 }
 
@@ -118,11 +118,14 @@ function writeAll(space: Workspace, answers: usize, wanted: u64, first: i32): bo
 function write(space: Workspace, transition: Transition, states: u64, first: i32): bool {
   const bytes = space.layout.bytes
   const components = space.layout.components
+  const ordinals = space.ordinals
+  const columns = space.columns
+  let moved: u64 = 0
   for (let left = states; left !== 0; left &= left - 1) {
     const lane = laneOf(left)
-    const ordinal = load<i32>(space.ordinals + lane)
+    const ordinal = load<i32>(ordinals + lane)
     const successor = changetype<Successor>(load<usize>(space.successors + lane) + (successorHead + bytes) * ordinal)
-    store<i32>(space.ordinals + lane, ordinal + 1)
+    store<i32>(ordinals + lane, ordinal + 1)
     successor.parent = first + i32(lane >> 2)
     successor.ordinal = u16(ordinal)
     successor.orbit = 1
@@ -135,15 +138,16 @@ function write(space: Workspace, transition: Transition, states: u64, first: i32
       const value = load<u32>(at, 4)
       const component = componentAt(components, offset)
       if (value > component.most) return false
-      const old = load<u32>(columnAt(space.columns + lane, offset))
+      const old = load<u32>(columnAt(columns + lane, offset))
       const word = rowOf(successor) + component.word
       store<u32>(word, load<u32>(word) ^ ((old ^ value) << component.shift))
       hash ^= hashOf(component, old) ^ hashOf(component, value)
       difference |= old ^ value
     }
     successor.hash = hash
-    changed |= u64(difference !== 0) << ctz(left)
+    moved |= u64(difference !== 0) << ctz(left)
   }
+  changed |= moved
   return true
 }
 

@@ -103,7 +103,9 @@ function follow(memo: Memo, columns: usize, all: u64, answers: usize, row: usize
       found += result.answers * itemBytes
     }
     end = divide(memo.bundles, bundlesEnd, columns, results)
+    fetchBranches(results, end)
     if (!findResults(memo, end, columns, row, rowBytes)) return 0
+    fetchResults(results, end)
   }
   return found
 }
@@ -129,13 +131,34 @@ function divide(bundles: usize, bundlesEnd: usize, columns: usize, parts: usize)
   return end
 }
 
+/** WebAssembly cannot prefetch. These two loops only read, and store what they found past the list so that the compiler keeps them. */
+function fetchBranches(items: usize, end: usize): void {
+  let touched: u32 = 0
+  for (let at = items; at < end; at += itemBytes)
+    touched |= firstBranchFor(changetype<Bundle>(changetype<Item>(at).word), u32(changetype<Item>(at).next)).key
+  store<u32>(end, touched)
+}
+
+function fetchResults(items: usize, end: usize): void {
+  let touched: u32 = 0
+  for (let at = items; at < end; at += itemBytes) {
+    const result = changetype<Item>(at).word
+    touched |= load<u32>(result) | load<u32>(result, offsetof<Result>() + offsetof<Bundle>())
+  }
+  store<u32>(end, touched)
+}
+
+function firstBranchFor(bundle: Bundle, key: u32): Branch {
+  return changetype<Branch>(bundle.branches + ((key & bundle.mask) << 3))
+}
+
 /** Replaces each bundle in `memo.results` by its result. Returns false where the memo has dropped its tables meanwhile. */
 function findResults(memo: Memo, end: usize, columns: usize, row: usize, rowBytes: usize): bool {
   for (let at = memo.results; at < end; at += itemBytes) {
     const item = changetype<Item>(at)
     const bundle = changetype<Bundle>(item.word)
     const key = u32(item.next)
-    const branch = changetype<Branch>(bundle.branches + ((key & bundle.mask) << 3))
+    const branch = firstBranchFor(bundle, key)
     item.word = branch.result
     if (branch.key === key) continue
     item.word = branchFor(bundle, key).result
@@ -159,7 +182,7 @@ function branchFor(bundle: Bundle, key: u32): Branch {
   let at = key
   let step: u32 = 1
   while (true) {
-    const branch = changetype<Branch>(bundle.branches + ((at & bundle.mask) << 3))
+    const branch = firstBranchFor(bundle, at)
     if (branch.key === key || branch.key === 0) return branch
     at += step++
   }

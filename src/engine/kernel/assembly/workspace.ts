@@ -24,6 +24,8 @@ export class Workspace {
   hashes: usize
   successors: usize
   ordinals: usize
+  /** Room for two words for each component. */
+  spare: usize
   /** By query of the transitions: a list of its answers. */
   byQuery: usize
   queries: i32

@@ -1,0 +1,44 @@
+import { command } from "./commands.ts"
+import type { SharedBoard } from "./shared-board.ts"
+import type { SearchThread } from "./thread.ts"
+
+/** One run of the model's own code takes about as long as the kernel needs for so many states. */
+const evaluationCost = 40
+/** In multiples of `joinsAt`: the work after which the other threads may begin, and the work while they prepare. */
+const soloMin = 3
+const preparation = 2
+
+/** Decides how long the first thread works alone. Work is counted in states. */
+export interface Solo {
+  onLevel(): void
+  beforeSlice(expanded: number, levelEnd: number): void
+}
+
+/**
+ * Another thread first has to copy what was learned, and V8 compiles its code again. That pays only in a search that has taken a
+ * while, and whose levels are still large.
+ */
+export function newSolo<S extends object>(
+  thread: SearchThread<S>,
+  board: SharedBoard,
+  counts: { readonly evaluations: number },
+  joinsAt: number,
+): Solo {
+  let evaluationsBeforeLevel = 0
+  let endsAt: number | undefined
+  board.isAlone = thread.kernel !== undefined && board.threads > 1 && joinsAt > 0
+  return {
+    onLevel() {
+      evaluationsBeforeLevel = counts.evaluations
+    },
+    beforeSlice(expanded, levelEnd) {
+      if (!board.isAlone) return
+      const done = expanded + counts.evaluations * evaluationCost
+      const ofLevel = levelEnd - expanded + (counts.evaluations - evaluationsBeforeLevel) * evaluationCost
+      if (ofLevel < joinsAt || done < (endsAt ?? joinsAt * soloMin)) return
+      if (endsAt !== undefined) return command(thread, board, "join", expanded, thread.store.layout.words)
+      endsAt = done + joinsAt * preparation
+      command(thread, board, "prepare")
+    },
+  }
+}

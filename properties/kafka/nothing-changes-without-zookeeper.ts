@@ -15,10 +15,10 @@ export const nothingChangesWithoutZooKeeper = alwaysNext<ClusterState>({
   cites: ["zookeeper.write-majority", "kafka.topic-creation", "kafka.topic-deletion", "quorum.majority"],
   broken(before, after) {
     if (before.servers === after.servers) return null
-    if (leaderServer(before) !== null || leaderServer(after) !== null) return null
     const committed = newlyCommitted(before, after)
     const isHeld = ({ holders }: NewlyCommitted) => areEnough(after.servers, "majority", (id) => holders.includes(id))
     if (committed.every(isHeld)) return null
+    if (leaderServer(before) !== null || leaderServer(after) !== null) return null
     const [old, now] = [authoritativeTree(before).nodes, authoritativeTree(after).nodes]
     if (old === now) return null
     const paths = [...new Set([...Object.keys(old), ...Object.keys(now)])].sort()

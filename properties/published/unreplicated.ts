@@ -10,7 +10,8 @@ export function unreplicated(
   leader: number,
   isrOf: (state: PublishedState) => readonly number[],
 ): Where | null {
-  return replicaIn(state, leader).leader === leader ? missingIn(state, leader, isrOf(state)) : null
+  const replica = replicaIn(state, leader)
+  return replica.leader === leader && replica.highWatermark > 0 ? missingIn(state, leader, isrOf(state)) : null
 }
 
 /** All replicas. Each may believe to be the leader. */
@@ -18,7 +19,6 @@ export const replicasOf = ({ replicas }: PublishedState): readonly number[] => O
 
 function missingIn(state: PublishedState, leader: number, isr: readonly number[]): Where | null {
   const { highWatermark, log } = replicaIn(state, leader)
-  if (highWatermark === 0) return null
   for (const replica of isr) {
     const other = replicaIn(state, replica).log
     for (let offset = 0; offset < highWatermark; offset += 1) {

@@ -96,10 +96,6 @@ export function newBundledLookup({ count, evaluate, onConflict, receiveFacts }: 
     const only = after.length === 1 ? (after[0] as Remainder) : undefined
     if (only?.next === 0) return noAnswers
     if (typeof only?.next === "object") return -newBundle(only.next.position, [{ query: only.query, node: only.next }])
-    if (typeof only?.next === "number") {
-      results.push(1, only.next, 0)
-      return results.length - 3
-    }
     const answers: number[] = []
     const waiting = new Map<number, BundledNode[]>()
     for (const { query, next } of after) {
@@ -112,8 +108,7 @@ export function newBundledLookup({ count, evaluate, onConflict, receiveFacts }: 
       }
     }
     if (answers.length === 0 && waiting.size === 0) return noAnswers
-    const waiters: number[] = []
-    for (const [position, nodes] of waiting) waiters.push(newBundle(position, nodes))
+    const waiters = Array.from(waiting, ([position, nodes]) => newBundle(position, nodes))
     if (answers.length === 0 && waiters.length === 1) return -(waiters[0] as number)
     const at = results.length
     results.push(answers.length, ...answers, waiters.length, ...waiters)

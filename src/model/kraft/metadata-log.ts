@@ -1,5 +1,5 @@
 import type { Draft } from "immer"
-import { original } from "../../engine/draft/index.ts"
+import { current, original } from "../../engine/draft/index.ts"
 import { invariant } from "../../errors.ts"
 import type { KraftCluster, Metadata, MetadataLog, Version } from "./state.ts"
 
@@ -17,9 +17,9 @@ export function newestVersion({ metadataLog }: Log): Version {
 
 /** The newest version up to an offset, also as a value. */
 export function versionAt({ versions }: MetadataLog, offset: number): Version {
-  const found = versions.findLast((version) => version.offset <= offset)
+  const found = current(versions).findLast((version) => version.offset <= offset)
   invariant(found, `the metadata at offset ${offset} is forgotten`)
-  return original(found)
+  return found
 }
 
 export const committedVersion = ({ metadataLog }: Log): Version => versionAt(metadataLog, metadataLog.committed)
@@ -46,10 +46,10 @@ export function forgetOldVersions(draft: Draft<Pick<KraftCluster, "metadataLog" 
   const positions = Object.values(draft.followers).map(({ position }) => position ?? committed)
   const onDisks = voters.map(({ onDisk }) => onDisk ?? committed)
   const needed = versionAt(draft.metadataLog as MetadataLog, Math.min(committed, ...positions, ...onDisks)).offset
-  const old = versions.findIndex(({ offset }) => offset === needed)
+  const old = current(versions).findIndex(({ offset }) => offset === needed)
   if (old > 0) versions.splice(0, old)
   for (const voter of voters) {
-    const oldest = voter.log.findIndex((version) => version.offset >= needed)
+    const oldest = current(voter.log).findIndex((version) => version.offset >= needed)
     if (oldest > 0) voter.log.splice(0, oldest)
   }
 }

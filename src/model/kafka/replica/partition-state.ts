@@ -34,14 +34,13 @@ export function applyPartitionState(
     return
   }
   const before = { leader: replica?.leader ?? null, leaderEpoch: replica?.leaderEpoch ?? -1 }
-  draft.replicas[name] = {
-    ...takeIntoUse(kafka, draft, broker, next),
+  Object.assign(takeIntoUse(kafka, draft, broker, next), {
     topicId: next.topicId,
     leader: next.leader,
     leaderEpoch: next.leaderEpoch,
     partitionEpoch: next.partitionEpoch,
     replicas: [...next.replicas],
-  }
+  })
   cancelIsrChange(kafka, draft, broker, next.partition)
   if (isLeader) becomeLeader(kafka, draft, broker, next, before.leaderEpoch)
   else follow(kafka, draft, broker, next, before)

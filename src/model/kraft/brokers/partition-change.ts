@@ -25,10 +25,7 @@ export function applyPartition(
   if (before?.leadership && next.partitionEpoch === before.partitionEpoch && knownChange === "keepsPending") return
   const { topicId, leader, leaderEpoch, partitionEpoch } = next
   const replicas = [...next.replicas]
-  draft.replicas[name] = {
-    ...takeIntoUse(kafka, draft, broker, next),
-    ...{ topicId, leader, leaderEpoch, partitionEpoch, replicas },
-  }
+  Object.assign(takeIntoUse(kafka, draft, broker, next), { topicId, leader, leaderEpoch, partitionEpoch, replicas })
   if (leaderEpoch === known.leaderEpoch) updateLeadership(kafka, draft, broker, next)
   else if (leader === broker) becomeLeader(kafka, draft, broker, next, known.leaderEpoch)
   else becomeFollower(kafka, draft, broker, next, known)

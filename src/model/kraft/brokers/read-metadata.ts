@@ -52,7 +52,7 @@ export function readMetadata(
     if (before === null && strayAtStart(behaviour, draft, broker, partition, { next, topicId })) continue
     if (staysOffline(behaviour, draft, broker, partition, topicId)) continue
     if (next !== undefined && topicId !== undefined && next.replicas.includes(broker))
-      applyPartition(kafka, behaviour, draft, broker, { ...next, partition, topicId, controllerEpoch: 0 })
+      applyPartition(kafka, behaviour, draft, broker, { partition, topicId, controllerEpoch: 0, ...next })
     else if (next === undefined ? !isListed(partition) : behaviour.removedReplicas === "stopped")
       deleteReplica(draft, broker, partition)
   }

@@ -54,7 +54,12 @@ export function changedPartition(
     circumstances.reassignmentEnds,
   )
   const elr = eligible(before, assignment, circumstances, change.stoppedUncleanly ?? [])
-  const { leader, isUnclean } = elected(before, { ...assignment, elr }, circumstances, change.election ?? "usual")
+  const { leader, isUnclean } = elected(
+    before,
+    { replicas: assignment.replicas, isr: assignment.isr, elr },
+    circumstances,
+    change.election ?? "usual",
+  )
   const isFromElr = leader !== null && leader !== before.leader && elr.includes(leader)
   // Without eligible replicas, the last member of an ISR stays in it.
   const wanted = assignment.isr.length === 0 && !hasElr ? before.isr : assignment.isr
@@ -66,7 +71,9 @@ export function changedPartition(
     loses(before.replicas, assignment.replicas) ||
     (circumstances.isrShrinkRaisesEpoch && loses(before.isr, isr))
   const after: PartitionRegistration = {
-    ...assignment,
+    replicas: assignment.replicas,
+    adding: assignment.adding,
+    removing: assignment.removing,
     isr,
     elr: isUnclean ? [] : elr.filter((one) => one !== leader || !isFromElr),
     lastLeader: hasElr && leader === null ? (before.lastLeader ?? before.leader) : null,

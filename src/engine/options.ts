@@ -86,8 +86,8 @@ export interface Crew {
   /** How many threads search, the calling one included: 2 or more. */
   readonly threads: number
   /**
-   * The calling thread works alone until one level costs as much as so many states. Each thread warms up by itself, so the others
-   * would only slow down a short search. 0 by default.
+   * The calling thread works alone until one level costs as much as so many states, and the search so far five times as much. Each
+   * thread warms up by itself, so the others would only slow down a short search. 0 by default.
    */
   readonly joinsAt?: number
   /**

@@ -9,19 +9,6 @@ type Test = (item: unknown, index: number, items: object) => unknown
  * `itemAt` reads an item, and makes it a draft.
  */
 export function newArrayMethods(itemAt: (node: DraftNode, index: number) => unknown): ReadonlyMap<unknown, Method> {
-  /** The changing contents, in which the first so many items are drafts. */
-  function drafted(node: DraftNode, count = lengthOf(node)): unknown[] {
-    for (let index = 0; index < count; index += 1) itemAt(node, index)
-    return node.writable() as unknown as unknown[]
-  }
-
-  function findIndex(draft: object, test: Test, self: unknown): number {
-    const node = openNodeOf(draft)
-    for (let index = 0, end = lengthOf(node); index < end; index += 1)
-      if (test.call(self, itemAt(node, index), index, draft)) return index
-    return -1
-  }
-
   const methods: Readonly<Record<string, Method>> = {
     push(...items: unknown[]) {
       return openNodeOf(this)
@@ -34,18 +21,32 @@ export function newArrayMethods(itemAt: (node: DraftNode, index: number) => unkn
       itemAt(node, 0)
       return node.modifyItems().shift()
     },
-    includes(item: unknown, from?: number) {
+    splice(...given: [start: number, count: number]) {
       const node = openNodeOf(this)
-      return (isObject(item) ? drafted(node) : (node.latest as unknown as unknown[])).includes(item, from)
+      const [start, count] = given
+      const onlyRemoves =
+        given.length === 2 &&
+        given.every(Number.isInteger) &&
+        start >= 0 &&
+        count > 0 &&
+        start + count <= lengthOf(node)
+      if (!onlyRemoves) return Array.prototype.splice.apply(this, given)
+      for (let index = start; index < start + count; index += 1) itemAt(node, index)
+      return node.modifyItems().splice(start, count)
+    },
+    includes(item: unknown, from?: number) {
+      return Array.prototype.includes.call(isObject(item) ? this : openNodeOf(this).latest, item, from)
     },
     findIndex(test: Test, self: unknown) {
-      return findIndex(this, test, self)
+      const node = openNodeOf(this)
+      for (let index = 0, end = lengthOf(node); index < end; index += 1)
+        if (test.call(self, itemAt(node, index), index, this)) return index
+      return -1
     },
     filter(test: Test, self: unknown) {
       const node = openNodeOf(this)
-      const items = node.writable() as unknown as unknown[]
       const kept: unknown[] = []
-      items.forEach((_, index) => {
+      itemsOf(node).forEach((_, index) => {
         const item = itemAt(node, index)
         if (test.call(self, item, index, this)) kept.push(item)
       })
@@ -53,7 +54,7 @@ export function newArrayMethods(itemAt: (node: DraftNode, index: number) => unkn
     },
     map(convert: Test, self: unknown) {
       const node = openNodeOf(this)
-      return drafted(node, 0).map((_, index) => convert.call(self, itemAt(node, index), index, this))
+      return itemsOf(node).map((_, index) => convert.call(self, itemAt(node, index), index, this))
     },
     *values() {
       const node = openNodeOf(this)
@@ -63,6 +64,7 @@ export function newArrayMethods(itemAt: (node: DraftNode, index: number) => unkn
   return new Map(Object.entries(methods).map(([name, method]) => [Reflect.get(Array.prototype, name), method]))
 }
 
+const itemsOf = (node: DraftNode): unknown[] => node.writable() as unknown as unknown[]
 const lengthOf = (node: DraftNode): number => (node.latest as unknown as unknown[]).length
 
 function openNodeOf(draft: object): DraftNode {

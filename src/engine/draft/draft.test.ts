@@ -142,6 +142,26 @@ describe("a draft", () => {
     expect(current(before)).toBe(before)
   })
 
+  test("drops the changes of a part that gets its old value back", () => {
+    const after = changed(frozen(base()), (draft) => {
+      draft.brokers[1].epoch = 7
+      draft.brokers[1] = original(draft.brokers[1])
+    })
+    expect(after).toEqual(base())
+  })
+
+  test("keeps the changes of many parts of one record apart", () => {
+    const many = () => Object.fromEntries(Array.from({ length: 50 }, (_, n) => [`part ${n}`, { n }]))
+    const effect = (parts: Record<string, { n: number }>) => {
+      for (const part of Object.values(parts)) part.n += 1
+      delete parts["part 3"]
+      parts["part 40"] = { n: 0 }
+      for (const part of Object.values(parts)) part.n *= 2
+      return parts
+    }
+    expect(changed(frozen(many()), effect)).toEqual(effect(many()))
+  })
+
   test("cannot be used after the effect", () => {
     let kept: { count: number } | undefined
     changed(base(), (draft) => {

@@ -54,7 +54,7 @@ const entries: ProxyHandler<Parts> = {
     return true
   },
   has: (target, key) => key in (target as unknown as DraftNode).latest,
-  ownKeys: (target) => Reflect.ownKeys((target as unknown as DraftNode).latest),
+  ownKeys: (target) => Object.keys((target as unknown as DraftNode).latest),
   getOwnPropertyDescriptor: (target, key) => descriptor(target as unknown as DraftNode, key, true),
   getPrototypeOf: (target) => Object.getPrototypeOf((target as unknown as DraftNode).base),
   defineProperty: refuse,
@@ -125,7 +125,8 @@ const nodeIn = (target: readonly unknown[]): DraftNode => target[0] as DraftNode
 function descriptor(node: DraftNode, key: PropertyKey, configurable: boolean): PropertyDescriptor | undefined {
   const known = Object.getOwnPropertyDescriptor(node.latest, key)
   if (known === undefined) return undefined
-  const value: unknown = (draftOf(node) as Parts)[key]
+  // `Object.keys` asks for every descriptor. So, as in immer, this makes no draft.
+  const value: unknown = node.part(key)?.proxy ?? known.value
   return { configurable, enumerable: known.enumerable === true, writable: true, value }
 }
 

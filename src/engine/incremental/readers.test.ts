@@ -16,6 +16,16 @@ test("each reader of a range runs once at first, and its neighbours still have t
   expect(runStale(readers, 29, 35)).toEqual([29, 34])
 })
 
+test("a reader that no longer reads a component does not run for it", () => {
+  const readers = new Readers(2)
+  const component = readers.addComponent()
+  runStale(readers, 0, 2, () => readers.recordRead(component))
+  readers.markChanged(component)
+  runStale(readers, 0, 2, (reader) => reader === 1 && readers.recordRead(component))
+  readers.markChanged(component)
+  expect(runStale(readers, 0, 2)).toEqual([1])
+})
+
 test("a change marks only the readers of its component, also after more components were added", () => {
   const readers = new Readers(130)
   const [changed, other] = [readers.addComponent(), readers.addComponent()]

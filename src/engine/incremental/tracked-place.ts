@@ -23,6 +23,8 @@ export interface Tracking {
 /**
  * A place in a state that changes from step to step. It is one component, or a record that splits into further places,
  * `levels` deep. When its value changes, it marks its readers and updates the hash of the state.
+ *
+ * Each place has its own getter, in which V8 would have to look up every `#` name. So this class and `Readers` use `private`.
  */
 export class TrackedPlace {
   private readonly tracking: Tracking

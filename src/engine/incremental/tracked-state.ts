@@ -1,3 +1,4 @@
+import { wrongKeys } from "../check-model.ts"
 import { type Derive, deriveKey } from "../derived.ts"
 import { getterRecord } from "../getter-record.ts"
 import { newHasher } from "../memo/hash.ts"
@@ -49,6 +50,7 @@ export class TrackedState<S extends object> implements Tracking {
   /** Replaces the state by the one after a step. */
   moveTo(state: S): void {
     const { keys, before, after } = this
+    if (Object.keys(state).length !== keys.length) throw wrongKeys(this.model, keys, state)
     this.changed = 0
     for (let index = 0; index < keys.length; index += 1) {
       const value = state[keys[index] as keyof S]

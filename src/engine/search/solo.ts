@@ -35,10 +35,11 @@ export function newSolo<S extends object>(
       if (!board.isAlone) return
       const done = expanded + counts.evaluations * evaluationCost
       const ofLevel = levelEnd - expanded + (counts.evaluations - evaluationsBeforeLevel) * evaluationCost
-      if (ofLevel < joinsAt || done < (endsAt ?? joinsAt * soloMin)) return
-      if (endsAt !== undefined) return command(thread, board, "join", expanded, thread.store.layout.words)
-      endsAt = done + joinsAt * preparation
-      command(thread, board, "prepare")
+      if (endsAt === undefined && ofLevel >= joinsAt && done >= joinsAt * soloMin) {
+        endsAt = done + joinsAt * preparation
+        command(thread, board, "prepare")
+      } else if (endsAt !== undefined && done >= endsAt)
+        command(thread, board, "join", expanded, thread.store.layout.words)
     },
   }
 }

@@ -8,7 +8,9 @@ import { runs, some } from "../../../test/thorough.ts"
 import type { Crew, ExhaustiveOptions } from "../options.ts"
 import type { ExhaustiveReport } from "../report.ts"
 import { exhaustive } from "./exhaustive.ts"
-import type { SharedMemory } from "./shared-memory.ts"
+import { noState, reportFields, type SharedBoard } from "./shared-board.ts"
+import { newMeeting } from "./shared-meeting.ts"
+import { boardIn, type SharedMemory } from "./shared-memory.ts"
 
 const helpers = startHelpers(2)
 afterAll(() => helpers.end())
@@ -98,11 +100,26 @@ test("a search can stop before it has expanded all states of a round", () => {
 test("the other threads can join at any level, or never", () => {
   for (const source of [broken, ringOf("none"), { of: "counters", upTo: 150, failsAt: 1_000 }] as const) {
     const alone = resultBy(1, source, {})
-    for (const joinsAt of some([300, 100, 1_000, 10 ** 9, 2_000])) {
+    for (const joinsAt of some([30, 300, 100, 1_000, 10 ** 9, 2_000])) {
       const crew = { ...(helpers.crew(3, source, {}).crew as Crew), joinsAt }
       expect(from(source, (model, properties) => exhaustive(model, properties, { crew }))).toMatchObject(alone)
     }
   }
+})
+
+test.each([
+  [30, true],
+  [10 ** 9, false],
+])("with joinsAt %d, the second thread takes part: %s", (joinsAt, takesPart) => {
+  const source: Source = { of: "two-phase", managers: 5, promise: "kept" }
+  const given = helpers.crew(2, source, {}).crew as Crew
+  let board = {} as SharedBoard
+  const start: Crew["start"] = (memory, properties) => {
+    board = boardIn(memory, newMeeting(memory, 2))
+    given.start(memory, properties)
+  }
+  from(source, (model, properties) => exhaustive(model, properties, { crew: { ...given, start, joinsAt } }))
+  expect(board.reports[reportFields.words + reportFields.expandedTo] !== noState).toBe(takesPart)
 })
 
 test("several threads can verify the model", () => {

@@ -1,0 +1,63 @@
+import { expect, test } from "vitest"
+import { type ActionDefinition, action, type Model } from "../model.ts"
+import { walkChooserOf } from "./choose-walk.ts"
+import { explore } from "./explore.ts"
+
+interface State {
+  readonly count: number
+  readonly nodes: Readonly<Record<string, { readonly log: readonly unknown[] }>>
+}
+
+function modelOf(nodes: number, changes: Partial<ActionDefinition<State, unknown>>): Model<State> {
+  const choices = Array.from({ length: 20 }, (_, choice) => choice)
+  return {
+    name: "nodes",
+    initial: { count: 0, nodes: Object.fromEntries(Array.from({ length: nodes }, (_, id) => [id, { log: [] }])) },
+    components: { count: "one", nodes: "eachField" },
+    actions: [
+      action<State, unknown>("Step", {
+        kind: "protocol",
+        choices,
+        guard: ({ count }) => count >= 0,
+        effect() {},
+        ...changes,
+      }),
+    ],
+  }
+}
+
+test.each([
+  { nodes: 1, values: 5, kinds: ["RowWalk"] },
+  { nodes: 200, values: 5, kinds: ["PlainWalk", "RowWalk"] },
+  { nodes: 200, values: 1_000_003, kinds: ["PlainWalk"] },
+])("with $nodes nodes and $values values, runs use $kinds", ({ nodes, values, kinds }) => {
+  const model = modelOf(nodes, {
+    effect: (draft, choice) => {
+      draft.count = (draft.count * 21 + Number(choice) + 1) % values
+    },
+  })
+  const chooser = walkChooserOf(model, [])
+  const used: string[] = []
+  for (let run = 0; run < 20; run += 1) {
+    const walk = chooser.next(run === 0 ? 0 : 600)
+    if (used.at(-1) !== walk.constructor.name) used.push(walk.constructor.name)
+    walk.begin()
+    for (let step = 0; step < 600; step += 1) walk.take(walk.one(0, run % walk.many(0)))
+  }
+  expect(used).toEqual(kinds)
+})
+
+test.each([undefined, Number.NaN, new Map(), Symbol("a"), () => 1])(
+  "both kinds of walk refuse %s in a state",
+  (value) => {
+    for (const nodes of [1, 200])
+      expect(() => explore(modelOf(nodes, { effect: (draft) => draft.nodes[0]?.log.push(value) }), [])).toThrow(
+        /nodes\.0\.log\.0 is .*, and a state is plain JSON data/,
+      )
+  },
+)
+
+test.each([1, 200])("with %d nodes, a new key of the state and a choice that splits are refused", (nodes) => {
+  expect(() => explore(modelOf(nodes, { effect: (draft) => Object.assign(draft, { cuont: 1 }) }), [])).toThrow("cuont")
+  expect(() => explore(modelOf(nodes, { choices: (state) => [state.nodes[0]] }), [])).toThrow("its choices failed")
+})

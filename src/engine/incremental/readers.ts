@@ -2,7 +2,7 @@ import { doubled } from "../memo/int-list.ts"
 
 /**
  * Remembers which reader has read which component, and marks readers that have to run again. A reader is a guard with
- * one of its choices, or a property. Its answer depends only on what it reads. A read counts until that component
+ * one of its choices, a property, or a derived value. Its answer depends only on what it reads. A read counts until that component
  * changes, so a reader may run more often than necessary, but never too seldom.
  */
 export class Readers {

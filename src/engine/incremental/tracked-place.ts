@@ -1,18 +1,17 @@
-import { notData } from "../check-model.ts"
 import { getterRecord } from "../getter-record.ts"
 import { isPlainRecord } from "../intern.ts"
-import { combineHigh, combineLow, type Hash, hashText, NotData } from "../memo/hash.ts"
+import { type Hash, hashAt } from "../memo/hash.ts"
 import { absent, splitUp } from "../memo/place.ts"
 import type { Readers } from "./readers.ts"
 
 type Listed = Record<string, unknown>
 
+const none: Hash = { low: 0, high: 0 }
+
 /** What all places of one state share. */
 export interface Tracking {
   readonly readers: Readers
-  readonly hashOf: (value: unknown) => Hash
-  /** The name of the model, for errors. */
-  readonly model: string
+  readonly hashOf: (value: unknown, place: string) => Hash
   /** Two hashes of the state. Both are 0 for the initial state. */
   low: number
   high: number
@@ -41,7 +40,6 @@ export class TrackedPlace {
   private readonly names: string[] = []
   private readonly list: TrackedPlace[] = []
   private readonly initialHash: Hash
-  private readonly nameHash: Hash
   /** Its share of the hashes of the state. */
   private low = 0
   private high = 0
@@ -63,8 +61,7 @@ export class TrackedPlace {
     this.number = tracking.readers.addComponent()
     this.value = absent
     this.ownValue = this.ownValueOf(initial)
-    this.nameHash = hashText(name)
-    this.initialHash = this.ownHash()
+    this.initialHash = this.tracking.hashOf(this.ownValue, this.name)
     this.updateParts(absent, initial, initial)
     this.value = initial
   }
@@ -142,19 +139,10 @@ export class TrackedPlace {
     if (this.levels > 0 && this.parent !== null) this.parent.invalidate()
   }
 
-  private ownHash(): Hash {
-    try {
-      return this.tracking.hashOf(this.ownValue)
-    } catch (error) {
-      throw error instanceof NotData ? notData(this.tracking.model, this.ownValue, this.name) : error
-    }
-  }
-
   private updateHash(): void {
-    const own = this.ownHash()
+    const own = this.tracking.hashOf(this.ownValue, this.name)
     const isInitial = own.low === this.initialHash.low && own.high === this.initialHash.high
-    const low = isInitial ? 0 : combineLow(this.nameHash.low, own.low)
-    const high = isInitial ? 0 : combineHigh(this.nameHash.high, own.high)
+    const { low, high } = isInitial ? none : hashAt(this.name, own)
     this.tracking.low ^= this.low ^ low
     this.tracking.high ^= this.high ^ high
     this.low = low

@@ -1,7 +1,7 @@
 import { wrongKeys } from "../check-model.ts"
 import { type Derive, deriveKey } from "../derived.ts"
 import { getterRecord } from "../getter-record.ts"
-import { newHasher } from "../memo/hash.ts"
+import { newComponentHasher } from "../memo/hash.ts"
 import { levelsFor } from "../memo/place.ts"
 import type { Model } from "../model.ts"
 import { DerivedValues } from "./derived-values.ts"
@@ -16,9 +16,9 @@ export const bitOfKey = (index: number): number => 1 << (index % 31)
  * date. They are the same as those of its row.
  */
 export class TrackedState<S extends object> implements Tracking {
-  readonly model: string
+  readonly #model: string
   readonly readers: Readers
-  readonly hashOf = newHasher()
+  readonly hashOf: Tracking["hashOf"]
   low = 0
   high = 0
   onValue: Tracking["onValue"] = null
@@ -35,7 +35,8 @@ export class TrackedState<S extends object> implements Tracking {
 
   /** Begins with the initial state. */
   constructor({ name, initial, components }: Model<S>, readers: Readers) {
-    this.model = name
+    this.#model = name
+    this.hashOf = newComponentHasher(name)
     this.readers = readers
     this.keys = Object.keys(components) as (keyof S & string)[]
     this.after = this.keys.map((key) => initial[key])
@@ -50,7 +51,7 @@ export class TrackedState<S extends object> implements Tracking {
   /** Replaces the state by the one after a step. */
   moveTo(state: S): void {
     const { keys, before, after } = this
-    if (Object.keys(state).length !== keys.length) throw wrongKeys(this.model, keys, state)
+    if (Object.keys(state).length !== keys.length) throw wrongKeys(this.#model, keys, state)
     this.changed = 0
     for (let index = 0; index < keys.length; index += 1) {
       const value = state[keys[index] as keyof S]

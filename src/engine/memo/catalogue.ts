@@ -1,8 +1,8 @@
 import { invariant } from "../../errors.ts"
-import { notARecord, notData } from "../check-model.ts"
+import { notARecord } from "../check-model.ts"
 import { isObject, sameData } from "../data.ts"
 import type { Model } from "../model.ts"
-import { type Hash, hashAt, NotData, newHasher } from "./hash.ts"
+import { type Hash, hashAt, newComponentHasher } from "./hash.ts"
 import { doubled, type IntList, newIntList } from "./int-list.ts"
 import { absent, addChild, levelsFor, newPlace, type Place, partsOf, splitUp } from "./place.ts"
 
@@ -72,7 +72,7 @@ type Listener = (place: Place, what: "component" | "second value") => void
 const singleThread: NumberSync = { exclusively: (work) => work(), announceComponent: () => {}, announceValue: () => {} }
 
 export function newCatalogue<S extends object>(model: Pick<Model<S>, "name" | "components" | "initial">): Catalogue<S> {
-  const hashOf = newHasher()
+  const hashOf = newComponentHasher(model.name)
   const slots: Values[] = []
   const numbers: Numbers[] = []
   let places = 0
@@ -113,11 +113,7 @@ export function newCatalogue<S extends object>(model: Pick<Model<S>, "name" | "c
   }
 
   function checkedHash(slot: number, value: unknown): Hash {
-    try {
-      return hashOf(value)
-    } catch (error) {
-      throw error instanceof NotData ? notData(model.name, value, (slots[slot] as Values).place.name) : error
-    }
+    return hashOf(value, (slots[slot] as Values).place.name)
   }
 
   function find(slot: number, value: unknown, hash: Hash): number | undefined {
@@ -205,7 +201,7 @@ export function newCatalogue<S extends object>(model: Pick<Model<S>, "name" | "c
     },
     adopt: {
       component: (path) => addTo(placeAt(path.slice(0, -1)), path.at(-1) as string),
-      value: (slot, value) => addValue(slot, value),
+      value: addValue,
     },
   }
 }

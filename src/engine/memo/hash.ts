@@ -1,3 +1,4 @@
+import { notData } from "../check-model.ts"
 import { isPlainRecord } from "../intern.ts"
 
 /** Two 32-bit hashes. Together they identify a value with very high probability. */
@@ -41,7 +42,7 @@ interface TextHash extends Hash {
 const textHashes = new Map<string, TextHash>()
 const textsMax = 20_000
 
-export function hashText(text: string): TextHash {
+function hashText(text: string): TextHash {
   const known = textHashes.get(text)
   if (known !== undefined) return known
   const hash = { low: murmur(text, seeds.low), high: murmur(text, seeds.high), text, next: null }
@@ -55,7 +56,7 @@ function hashNextName(before: TextHash, name: string): TextHash {
 }
 
 /** Thrown for a value that is not plain data. */
-export class NotData extends Error {}
+class NotData extends Error {}
 
 /** Hashes of values without parts. Strings are hashed with quotation marks, so that "1" and 1 differ. */
 const scalarHashes = new Map<unknown, Hash>()
@@ -77,7 +78,7 @@ const shortArrayStarts = Array.from({ length: 32 }, (_, length) => arrayStart(le
 
 /** Combine the hash of a part with what comes before it. */
 export const combineLow = (before: number, part: number): number => mixed((Math.imul(before, 31) + part) | 0)
-export const combineHigh = (before: number, part: number): number => mixed((Math.imul(before, 37) + part) | 0)
+const combineHigh = (before: number, part: number): number => mixed((Math.imul(before, 37) + part) | 0)
 
 /**
  * Records and arrays with at least this many entries are hashed once and remembered. For smaller ones, hashing again is
@@ -155,6 +156,18 @@ export function newHasher(): (value: unknown) => Hash {
     if (typeof value === "symbol") return hashText(String(value))
     hashValue(value)
     return { low, high }
+  }
+}
+
+/** A hasher for the components of a model. Fails with BAD_MODEL, naming the place, where a value is not plain data. */
+export function newComponentHasher(model: string): (value: unknown, place: string) => Hash {
+  const hashOf = newHasher()
+  return (value, place) => {
+    try {
+      return hashOf(value)
+    } catch (error) {
+      throw error instanceof NotData ? notData(model, value, place) : error
+    }
   }
 }
 

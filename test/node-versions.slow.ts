@@ -44,8 +44,8 @@ const commands = [
 ]
 
 /** What a command prints, except for times and for figures that depend on timing. */
-function outputOf(node: string, command: string): readonly unknown[] {
-  const { status, stdout, stderr } = spawnSync(node, ["dist/src/cli/bin.js", ...command.split(" ")], {
+function outputOf(node: string, command: string, program = ["dist/src/cli/bin.js"]): readonly unknown[] {
+  const { status, stdout, stderr } = spawnSync(node, [...program, ...command.split(" ")], {
     cwd: project,
     encoding: "utf8",
     env: { ...process.env, NODE_OPTIONS: "" },
@@ -58,10 +58,10 @@ function outputOf(node: string, command: string): readonly unknown[] {
   return [status, text, JSON.stringify(JSON.parse(stdout, steady))]
 }
 
-/** The same by the version that runs the tests, which has to run only once. */
+/** The same from the sources, by the version that runs the tests. That has to run only once. */
 const expected = new Map<string, readonly unknown[]>()
 function expectedOf(command: string): readonly unknown[] {
-  const known = expected.get(command) ?? outputOf(process.execPath, command)
+  const known = expected.get(command) ?? outputOf(process.execPath, command, ["--import", "tsx", "src/cli/bin.ts"])
   expected.set(command, known)
   return known
 }
@@ -76,7 +76,7 @@ describe.each([20, 22, 24])("on Node %d", (major) => {
     expect(execFileSync(node, ["--version"], { encoding: "utf8" })).toMatch(new RegExp(`^v${major}\\.`))
   })
 
-  test.each(commands)("the built program prints the same as on this version: %s", (command) => {
+  test.each(commands)("the built program prints the same as the sources on this version: %s", (command) => {
     expect(outputOf(node, command)).toEqual(expectedOf(command))
   })
 

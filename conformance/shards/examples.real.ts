@@ -11,7 +11,7 @@ import { waitFor } from "../waiting.ts"
 
 const examples = join(packageRoot, "examples/shards")
 const bin = join(packageRoot, "dist/src/cli/bin.js")
-execFileSync("npx", ["tsc", "-p", "tsconfig.build.json"], { cwd: packageRoot })
+execFileSync(process.execPath, ["scripts/bundle.js"], { cwd: packageRoot })
 
 /** A check with a violation that shrinks quickly. */
 const check = ["smallest", "--deadlock", "--engine", "random", "--runs", "12"]

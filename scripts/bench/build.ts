@@ -9,8 +9,8 @@ import { build } from "./others/checker.ts"
  */
 export function buildOurs(directory: string): string {
   const dist = join(directory, "dist")
-  const tsc = join(packageRoot, "node_modules/typescript/bin/tsc")
-  build(packageRoot, process.execPath, [tsc, "-p", "scripts/bench/tsconfig.build.json", "--outDir", dist])
+  const measured = ["scripts/bench/judging.ts", "scripts/bench/two-phase.ts"]
+  build(packageRoot, process.execPath, ["scripts/bundle.js", dist, ...measured])
   copyFileSync(join(packageRoot, "package.json"), join(directory, "package.json"))
   for (const folder of ["node_modules", "spec"])
     symlinkSync(join(packageRoot, folder), join(directory, folder), "junction")

@@ -1,0 +1,53 @@
+// Builds the command and the library: `node scripts/bundle.js [FOLDER [MORE ENTRIES…]]`, to `dist` by default. Node would need
+// longer to load each of our modules by itself than most commands need for their work, and would do it again in each thread.
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs"
+import { dirname, join, resolve } from "node:path"
+import { fileURLToPath } from "node:url"
+import { build } from "esbuild"
+
+const root = fileURLToPath(new URL("..", import.meta.url))
+const [folder = "dist", ...more] = process.argv.slice(2)
+const outdir = resolve(root, folder)
+
+/** Entries keep their paths, and the code that they share goes to `chunks`. */
+const entries = ["src/index.ts", "src/cli/bin.ts", "src/cli/worker.ts", "src/cli/search-thread.ts"]
+
+/** Another command may be reading the file, as when shards start together. So it is replaced in one step, and only if it differs. */
+function write({ path, text }) {
+  if (existsSync(path) && readFileSync(path, "utf8") === text) return
+  const temporary = `${path}.${process.pid}`
+  mkdirSync(dirname(path), { recursive: true })
+  writeFileSync(temporary, text, { mode: text.startsWith("#!") ? 0o755 : 0o644 })
+  renameSync(temporary, path)
+}
+
+function removeOldChunks(files) {
+  for (const name of readdirSync(join(outdir, "chunks"))) {
+    const chunk = join(outdir, "chunks", name)
+    if (name.endsWith(".js") && !files.some(({ path }) => path === chunk)) rmSync(chunk, { force: true })
+  }
+}
+
+try {
+  const { outputFiles } = await build({
+    absWorkingDir: root,
+    entryPoints: [...entries, ...more],
+    outbase: ".",
+    outdir,
+    chunkNames: "chunks/[hash]",
+    bundle: true,
+    splitting: true,
+    packages: "external",
+    platform: "node",
+    format: "esm",
+    target: "node20",
+    write: false,
+    logLevel: "warning",
+  })
+  outputFiles.forEach(write)
+  removeOldChunks(outputFiles)
+} catch (error) {
+  // esbuild has already printed the mistakes in the sources.
+  if (error.errors === undefined) throw error
+  process.exitCode = 1
+}

@@ -19,6 +19,7 @@ export type Source =
   | { readonly of: "two-phase"; readonly managers: number; readonly promise: "kept" | "broken" }
   | { readonly of: "ring"; readonly size: number; readonly fault: RingFault }
   | { readonly of: "key-order" }
+  | { readonly of: "lamps"; readonly count: number }
   | { readonly of: "counters"; readonly upTo: number; readonly failsAt: number }
 
 /** A function that takes a model and its properties, whatever the type of the state. */
@@ -39,6 +40,8 @@ export function from<T>(source: Source, use: Use<T>): T {
     }
     case "key-order":
       return use(keyOrder, [])
+    case "lamps":
+      return use(lamps(source.count), [])
     case "counters":
       return use(counters(source), [])
   }
@@ -89,4 +92,29 @@ const keyOrder: Model<Point> = {
       },
     }),
   ],
+}
+
+interface Lamps {
+  readonly isOn: Readonly<Record<number, boolean>>
+  readonly moves: number
+}
+
+/** Twice, any lamp is turned on, even one that is on already. Each takes a bit, so rows can have any length. */
+function lamps(count: number): Model<Lamps> {
+  const all = Array.from({ length: count }, (_, lamp) => lamp)
+  const turnOn = action<Lamps, number>("TurnOn", {
+    kind: "protocol",
+    choices: all,
+    guard: ({ moves }) => moves < 2,
+    effect: (draft, lamp) => {
+      draft.isOn[lamp] = true
+      draft.moves += 1
+    },
+  })
+  return {
+    name: "lamps",
+    initial: { isOn: Object.fromEntries(all.map((lamp) => [lamp, false])), moves: 0 },
+    components: { isOn: "each", moves: "one" },
+    actions: [turnOn],
+  }
 }

@@ -9,6 +9,7 @@ import { runs } from "../../../test/thorough.ts"
 import type { ExhaustiveOptions } from "../options.ts"
 import { exhaustive } from "../search/exhaustive.ts"
 import { MailboxLoops } from "../search/mailbox-loops.ts"
+import { Components } from "./components.ts"
 import { KernelLoops } from "./kernel-loops.ts"
 import { Memory } from "./memory.ts"
 
@@ -85,6 +86,23 @@ describe("the kernel gives the report of the loops in TypeScript", () => {
       return take.call(this, bytes)
     })
     expect(search(twoPhase, {}, 2)).toEqual(expected.get(twoPhase))
+  })
+})
+
+describe.each([1, 2, 3, 4, 5, 8, 9])("rows of %i words", (words) => {
+  const count = words * 32 - 12
+
+  test("are written whole, whichever value a step overwrites", () => {
+    const round = vi.spyOn(KernelLoops.prototype, "round")
+    const { states } = search({ of: "lamps", count })
+    expect(states).toEqual({ distinct: 1 + count + (count * (count + 1)) / 2, generated: 1 + count + count ** 2 })
+    expect((round.mock.contexts[0] as KernelLoops<object>).store.layout.words).toBe(words)
+  })
+
+  test("are told apart by any byte where all hashes are equal", () => {
+    // The kernel then reads the hashes of all values from the zeros at address 0.
+    vi.spyOn(Components.prototype, "addValues").mockReturnValue()
+    expect(search({ of: "lamps", count }, { depth: 2 }).states.distinct).toBe(1 + count)
   })
 })
 

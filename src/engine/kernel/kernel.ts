@@ -10,7 +10,7 @@ import { Permutations } from "./permutations.ts"
 import { columnWords } from "./sizes.ts"
 
 /** The first fields of `Workspace` in assembly/workspace.ts. */
-export const workspace = { written: 0, obstacle: 1, outDegree: 2, rowBytes: 3, layout: 4, words: 20 } as const
+export const workspace = { written: 0, obstacle: 1, outDegree: 2, rowBytes: 3, layout: 4, words: 22 } as const
 
 const memos = { transitions: 0, stateJudge: 1, stepJudge: 2 } as const
 
@@ -128,7 +128,7 @@ export class Kernel<S extends object> {
     this.memory.write(this.space + workspace.layout * 4, [
       ...[this.components.layout, this.row.byteOffset, this.#both.byteOffset],
       ...[columns(capacity), columns(capacity), stepProperties.length === 0 ? 0 : columns(this.#both.length)],
-      ...[columns(2), columns(1), columns(1), this.#rows.take(capacity * 2)],
+      ...[columns(1), columns(2), columns(1), columns(1), this.#rows.take(capacity * 2), this.#rows.take(capacity + 3)],
       ...[this.#rows.take(transitions.queryCount), transitions.queryCount, group],
       ...this.#mirrors.map(({ address }) => address),
     ])

@@ -1,5 +1,5 @@
 import { blockStates, lacksBits, lacksRoom, transitionsMax } from "../sizes"
-import { columnAt, fillColumn, firstStates, gather, hashColumns, laneOf, scatter, unpackColumns } from "./block"
+import { columnAt, fillColumn, firstStates, hashColumns, laneOf, scatter, statesWith, unpackColumns } from "./block"
 import { canonise } from "./canon"
 import { judgeStep, showBefore } from "./judge"
 import { Item, itemBytes, lookUp } from "./lookup"
@@ -49,8 +49,11 @@ export function expand(
 /** The last state also fills the lanes up to the next multiple of four. */
 function loadBlock(space: Workspace, states: Store, first: i32, count: i32): void {
   const layout = space.layout
-  for (let at = 0; at < ((count + 3) & ~3); at += 1)
-    scatter(space.packed, at << 2, packedRow(states, layout, first + min(at, count - 1)), layout.bytes)
+  for (let at = 0; at < ((count + 3) & ~3); at += 1) {
+    const row = packedRow(states, layout, first + min(at, count - 1))
+    store<usize>(space.parents + (at << 2), row)
+    scatter(space.packed, at << 2, row, layout.bytes)
+  }
   unpackColumns(layout, space.packed, space.columns)
   hashColumns(layout, space.columns, count, space.hashes, space.spare)
   if (space.both !== 0) showBefore(space)
@@ -114,41 +117,64 @@ function writeAll(space: Workspace, answers: usize, wanted: u64, first: i32): bo
   return changetype<usize>(space.group) === 0 || canoniseAll(space, load<usize>(space.successors))
 }
 
-/** Copies the packed row and the hash of each parent, and adjusts them. */
+/** A transition flips the same bits of row and hash in all states in which it overwrites the same values. Mostly these are all. */
 function write(space: Workspace, transition: Transition, states: u64, first: i32): bool {
   const bytes = space.layout.bytes
   const components = space.layout.components
-  const ordinals = space.ordinals
-  const columns = space.columns
-  let moved: u64 = 0
-  for (let left = states; left !== 0; left &= left - 1) {
-    const lane = laneOf(left)
-    const ordinal = load<i32>(ordinals + lane)
-    const successor = changetype<Successor>(load<usize>(space.successors + lane) + (successorHead + bytes) * ordinal)
-    store<i32>(ordinals + lane, ordinal + 1)
-    successor.parent = first + i32(lane >> 2)
-    successor.ordinal = u16(ordinal)
-    successor.orbit = 1
-    successor.action = transition.action
-    gather(space.packed, lane, rowOf(successor), bytes)
-    let hash = load<u64>(space.hashes + (lane << 1))
+  const flips = space.flips
+  for (let waiting = states; waiting !== 0; ) {
+    const lane = laneOf(waiting)
+    let alike = waiting
+    let hash: u64 = 0
     let difference: u32 = 0
+    v128.store(flips, i32x4.splat(0))
+    for (let at: usize = 16; at < bytes; at += 16) v128.store(flips + at, i32x4.splat(0))
     for (let at = writesOf(transition), end = transition.end; at < end; at += 8) {
-      const offset = load<usize>(at)
       const value = load<u32>(at, 4)
-      const component = componentAt(components, offset)
+      const component = componentAt(components, load<usize>(at))
       if (value > component.most) return false
-      const old = load<u32>(columnAt(columns + lane, offset))
-      const word = rowOf(successor) + component.word
-      store<u32>(word, load<u32>(word) ^ ((old ^ value) << component.shift))
+      const column = columnAt(space.columns, load<usize>(at))
+      const old = load<u32>(column + lane)
+      alike &= inline.always(statesWith(column, old))
+      flip(flips, bytes - 4 - component.word, (old ^ value) << component.shift)
       hash ^= hashOf(component, old) ^ hashOf(component, value)
       difference |= old ^ value
     }
-    successor.hash = hash
-    moved |= u64(difference !== 0) << ctz(left)
+    writeFlipped(space, alike, first, transition.action, hash)
+    if (difference !== 0) changed |= alike
+    waiting ^= alike
   }
-  changed |= moved
   return true
+}
+
+/** Flips bits of the word that so many bytes follow. It stores a whole vector, since reading one waits long for a smaller store. */
+function flip(flips: usize, following: usize, bits: u32): void {
+  const vector = flips + (following & ~15)
+  const word = i32x4.eq(i32x4.splat(i32(following & 15)), i32x4(12, 8, 4, 0))
+  v128.store(vector, v128.xor(v128.load(vector), v128.and(word, i32x4.splat(bits))))
+}
+
+/** Adds a successor to each of the states. The last vector of a row may reach into the head, so the head is written after it. */
+function writeFlipped(space: Workspace, states: u64, first: i32, action: u32, hash: u64): void {
+  const bytes = space.layout.bytes
+  const flipped = v128.load(space.flips)
+  for (let left = states; left !== 0; left &= left - 1) {
+    const lane = laneOf(left)
+    const ordinal = load<i32>(space.ordinals + lane)
+    store<i32>(space.ordinals + lane, ordinal + 1)
+    const successor = changetype<Successor>(load<usize>(space.successors + lane) + (successorHead + bytes) * ordinal)
+    const from = load<usize>(space.parents + lane) + bytes - 16
+    const to = rowOf(successor) + bytes - 16
+    v128.store(to, v128.xor(v128.load(from), flipped))
+    if (bytes > 16)
+      for (let at: usize = 16; at < bytes; at += 16)
+        v128.store(to - at, v128.xor(v128.load(from - at), v128.load(space.flips + at)))
+    successor.hash = load<u64>(space.hashes + (lane << 1)) ^ hash
+    successor.parent = first + i32(lane >> 2)
+    successor.ordinal = u16(ordinal)
+    successor.orbit = 1
+    successor.action = action
+  }
 }
 
 /** With symmetry: replaces successors by the rows that represent them. Returns false where a number does not fit. */

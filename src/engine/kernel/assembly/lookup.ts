@@ -120,7 +120,7 @@ function divide(bundles: usize, bundlesEnd: usize, columns: usize, parts: usize)
       const waiting = changetype<Item>(item).states
       const column = columnAt(columns, changetype<Bundle>(bundle).offset)
       const value = load<u32>(column + laneOf(waiting))
-      const states = waiting & statesWith(column, value)
+      const states = waiting & inline.always(statesWith(column, value))
       changetype<Item>(end).next = value + 1
       end = push(end, bundle, states)
       push(kept, bundle, waiting ^ states)

@@ -75,8 +75,16 @@ export function copyWords(to: usize, from: usize, bytes: usize): void {
   for (let at: usize = 0; at < bytes; at += 4) store<u32>(to + at, load<u32>(from + at))
 }
 
+/** Compares vectors from the end of the rows. The last one may reach before a row, where there is always memory. */
 export function areEqual(one: usize, other: usize, bytes: usize): bool {
+  let left = bytes
   let difference: u32 = 0
-  for (let at: usize = 0; at < bytes; at += 4) difference |= load<u32>(one + at) ^ load<u32>(other + at)
+  for (; left > 16; left -= 16) difference |= differenceBefore(one + left, other + left)
+  difference |= differenceBefore(one + left, other + left) >> (16 - u32(left))
   return difference === 0
+}
+
+/** A bit for each of the 16 bytes before two addresses. It is set where they differ. */
+function differenceBefore(one: usize, other: usize): u32 {
+  return i8x16.bitmask(i8x16.eq(v128.load(one - 16), v128.load(other - 16))) ^ 0xffff
 }

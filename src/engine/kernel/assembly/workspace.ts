@@ -20,12 +20,15 @@ export class Workspace {
   columns: usize
   /** The columns of a step, and of the components before and after it in turns, as in memo/judges.ts. 0 without such properties. */
   both: usize
-  /** By state of the block: its hash, the address of its first successor, and how many it has so far. */
+  /** By state of the block: the address of its row, its hash, the address of its first successor, and how many it has so far. */
+  parents: usize
   hashes: usize
   successors: usize
   ordinals: usize
   /** Room for two words for each component. */
   spare: usize
+  /** The bits of a packed row that a transition flips, in vectors from the end of the row. */
+  flips: usize
   /** By query of the transitions: a list of its answers. */
   byQuery: usize
   queries: i32

@@ -164,9 +164,12 @@ function searchAll(
   }
 }
 
+/** How long the first thread of a search works alone. */
+const solo = { joinsAt: 120_000, secondsMax: 3 } as const
+
 /** The other threads of a search. They build the same model from the same configuration. */
 function crewOf(
-  { startSearch }: Io,
+  { startSearch, now }: Io,
   { system, config }: Scenario,
   threads: number,
   how: Pick<SearchJob, "symmetry" | "verify">,
@@ -174,7 +177,8 @@ function crewOf(
   if (startSearch === undefined) return undefined
   const start: Crew["start"] = (memory, properties) =>
     startSearch({ system: system.name, config, properties, memory, ...how }, threads)
-  return { threads, start, joinsAt: 120_000 }
+  const overdueAt = now() + solo.secondsMax
+  return { threads, start, joinsAt: solo.joinsAt, isOverdue: () => now() >= overdueAt }
 }
 
 /** Leaves out options that were not given, so that the defaults of the engine apply. */

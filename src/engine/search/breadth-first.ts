@@ -15,7 +15,7 @@ import {
   sumOf,
   workingThreads,
 } from "./shared-board.ts"
-import { newSolo } from "./solo.ts"
+import { type Joining, newSolo } from "./solo.ts"
 import type { SearchThread } from "./thread.ts"
 import { isBefore } from "./thread-report.ts"
 
@@ -26,8 +26,7 @@ export interface Limits {
   readonly maxStates: number
   /** Whether to continue after a violation until all properties are broken. */
   readonly all: boolean
-  /** See `Crew`. */
-  readonly joinsAt: number
+  readonly joining: Joining
   /** Bytes that can still be allocated. */
   readonly memoryLeft: (needed: number) => number
   /**
@@ -104,7 +103,7 @@ export function searchBreadthFirst<S extends object>(
   /** The slice that is being expanded ends here. Until then, mailboxes may hold states that nobody has read. */
   let target = 0
   let beforeSlice = pause()
-  const solo = newSolo(thread, board, rowModel.transitions.memo.counts, limits.joinsAt)
+  const solo = newSolo(thread, board, rowModel.transitions.memo.counts, limits.joining)
 
   function run(): void {
     end = endingFinding(rowModel, board, limits.all)

@@ -91,7 +91,7 @@ function lead<S extends object>(
   const of = searchIdentity(model, judged, options)
   const limits: Limits = {
     ...options,
-    joinsAt: options.crew?.joinsAt ?? 0,
+    joining: options.crew ?? {},
     onLevel: (first, end) => liveness.tryOneRunFromEach(first, end),
     onPause: (pause, isLast) => {
       if (checkpoint === undefined || thread.store.identity !== "rows" || !(isLast || checkpoint.isDue())) return

@@ -1,3 +1,4 @@
+import type { Crew } from "../options.ts"
 import { command } from "./commands.ts"
 import type { SharedBoard } from "./shared-board.ts"
 import type { SearchThread } from "./thread.ts"
@@ -8,6 +9,9 @@ const evaluationCost = 40
 const soloMin = 3
 const preparation = 2
 
+/** When the other threads join. */
+export type Joining = Pick<Crew, "joinsAt" | "isOverdue">
+
 /** Decides how long the first thread works alone. Work is counted in states. */
 export interface Solo {
   onLevel(): void
@@ -16,13 +20,13 @@ export interface Solo {
 
 /**
  * Another thread first has to copy what was learned, and V8 compiles its code again. That pays only in a search that has taken a
- * while, and whose levels are still large.
+ * while, and whose levels are still large, or in one that is overdue.
  */
 export function newSolo<S extends object>(
   thread: SearchThread<S>,
   board: SharedBoard,
   counts: { readonly evaluations: number },
-  joinsAt: number,
+  { joinsAt = 0, isOverdue }: Joining,
 ): Solo {
   let evaluationsBeforeLevel = 0
   let endsAt: number | undefined
@@ -35,6 +39,7 @@ export function newSolo<S extends object>(
       if (!board.isAlone) return
       const done = expanded + counts.evaluations * evaluationCost
       const ofLevel = levelEnd - expanded + (counts.evaluations - evaluationsBeforeLevel) * evaluationCost
+      if (isOverdue?.() === true) endsAt = done
       if (endsAt === undefined && ofLevel >= joinsAt && done >= joinsAt * soloMin) {
         endsAt = done + joinsAt * preparation
         command(thread, board, "prepare")

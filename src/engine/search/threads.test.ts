@@ -108,9 +108,12 @@ test("the other threads can join at any level, or never", () => {
 })
 
 test.each([
-  [30, true],
-  [10 ** 9, false],
-])("with joinsAt %d, the second thread takes part: %s", (joinsAt, takesPart) => {
+  [30, 1_000, true],
+  [10 ** 9, 1_000, false],
+  [10 ** 9, 5, true],
+])("with joinsAt %d, and overdue after %d slices, the second thread takes part: %s", (joinsAt, slices, takesPart) => {
+  let asked = 0
+  const isOverdue = () => ++asked > slices
   const source: Source = { of: "two-phase", managers: 5, promise: "kept" }
   const given = helpers.crew(2, source, {}).crew as Crew
   let board = {} as SharedBoard
@@ -118,7 +121,10 @@ test.each([
     board = boardIn(memory, newMeeting(memory, 2))
     given.start(memory, properties)
   }
-  from(source, (model, properties) => exhaustive(model, properties, { crew: { ...given, start, joinsAt } }))
+  const crew = { ...given, start, joinsAt, isOverdue }
+  expect(from(source, (model, properties) => exhaustive(model, properties, { crew }))).toMatchObject(
+    resultBy(1, source, {}),
+  )
   expect(board.reports[reportFields.words + reportFields.expandedTo] !== noState).toBe(takesPart)
 })
 

@@ -35,7 +35,17 @@ export interface Exports {
     firstParent: number,
     batchStates: number,
   ): number
-  commit(states: number, layout: number, list: number, end: number, first: number): number
+  commit(states: number, layout: number, list: number, end: number, first: number): void
+  addInOrder(
+    states: number,
+    layout: number,
+    from: number,
+    to: number,
+    tally: number,
+    list: number,
+    first: number,
+  ): number
+  represented(list: number, end: number): number
   split(states: number, index: number, pages: number, spare: number): void
   fingerprint(states: number, layout: number, index: number, row: number): void
   repack(states: number, from: number, to: number, row: number, first: number, end: number): void

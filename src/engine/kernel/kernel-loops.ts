@@ -54,14 +54,8 @@ export class KernelLoops<S extends object> implements Loops {
     rowModel.hash(row)
     memory.write(from, [rowModel.hashes.low, rowModel.hashes.high, parent, ordinal])
     pack(layout, row, memory.words, from / 4 + successor.words)
-    if (exports.insert(store.address, components.layout, from, to, this.#single.tally, 0, 0, 1) === 0) return
-    exports.commit(
-      store.address,
-      components.layout,
-      to,
-      exports.listFresh(components.layout, from, to, to),
-      store.count,
-    )
+    const end = exports.addInOrder(store.address, components.layout, from, to, this.#single.tally, to, store.count)
+    if (end >>> 0 === to) return
     store.count += 1
     report.set("states", store.count)
   }
@@ -79,7 +73,7 @@ export class KernelLoops<S extends object> implements Loops {
     const threads = workingThreads(board)
     store.grow(successors, me, threads, this.#wait)
     if (me === 0) store.reserve(successors)
-    if (threads === 1) round.insertAndCommit()
+    if (threads === 1) round.addInOrder()
     else round.insert()
     this.#wait()
     sharedFacts?.catchUp()

@@ -79,13 +79,13 @@ describe("the kernel gives the report of the loops in TypeScript", () => {
     }
   })
 
-  test("at addresses above 2 GB, which are negative as 32-bit integers", () => {
+  test.each([1, 2])("at addresses above 2 GB, which are negative as 32-bit integers (threads: %i)", (threads) => {
     const { take } = Memory.prototype
     vi.spyOn(Memory.prototype, "take").mockImplementationOnce(function (this: Memory, bytes) {
       take.call(this, 2 ** 31)
       return take.call(this, bytes)
     })
-    expect(search(twoPhase, {}, 2)).toEqual(expected.get(twoPhase))
+    expect(search(twoPhase, {}, threads)).toEqual(expected.get(twoPhase))
   })
 })
 

@@ -8,7 +8,7 @@ import type { SharedKernel } from "./shared-kernel.ts"
 import { lacksBits, pageBytes, transitionsMax } from "./sizes.ts"
 import type { StateTable } from "./state-table.ts"
 
-/** The fields of `Tally` in assembly/table.ts. */
+/** The fields of `Tally` in assembly/insert.ts. */
 export const tally = { maxOutDegree: 0, actions: 2 } as const
 
 /** One thread's part in the three phases of a round. The caller lets all threads wait for each other between them. */
@@ -94,59 +94,72 @@ export class Round<S extends object> {
   }
 
   /** Finds out which successors are new states, and counts the transitions. */
-  insert(afterEach?: (batch: number, from: number, to: number) => void): void {
+  insert(): void {
     const { batches } = this
     const { exports, components } = this.#kernel
+    const { address, first, size } = batches
+    this.#counting((counts) =>
+      batches.share(phases.insert, (batch, from, to) => {
+        const fresh = exports.insert(this.#table.address, components.layout, from, to, counts, address, first, size)
+        batches.addFresh(batch, fresh)
+      }),
+    )
+  }
+
+  /** Numbers the new states in the order of the batches, stores them and judges them. */
+  commit(): void {
+    const { exports, components } = this.#kernel
+    const firsts: number[] = []
+    for (let batch = 0; batch < this.batches.count; batch += 1) {
+      firsts.push(this.#table.count)
+      this.#table.count += this.batches.get(batch, "fresh")
+    }
+    this.batches.share(phases.commit, (batch, from, to) => {
+      const list = this.#listFor(from, to)
+      const end = exports.listFresh(components.layout, from, to, list)
+      exports.commit(this.#table.address, components.layout, list, end, firsts[batch] as number)
+      this.#judge(list, end)
+    })
+  }
+
+  /** Does the work of `insert` and `commit` in one pass, for a thread that works alone. */
+  addInOrder(): void {
+    const { exports, components } = this.#kernel
+    const table = this.#table
+    this.#counting((counts) => {
+      for (let batch = 0; batch < this.batches.count; batch += 1) {
+        const from = this.batches.get(batch, "from")
+        const to = this.batches.get(batch, "to")
+        const list = this.#listFor(from, to)
+        const end = exports.addInOrder(table.address, components.layout, from, to, counts, list, table.count) >>> 0
+        table.count += (end - list) / 4
+        this.#judge(list, end)
+      }
+    })
+  }
+
+  /** Passes the address of an empty tally, and then reports what the kernel has counted there. */
+  #counting(work: (counts: number) => void): void {
     const { report } = this.#parts
     const counts = this.#tally.fill(0)
-    const { address, first, size } = batches
-    batches.share(phases.insert, (batch, from, to) => {
-      const fresh = exports.insert(
-        this.#table.address,
-        components.layout,
-        from,
-        to,
-        counts.byteOffset,
-        address,
-        first,
-        size,
-      )
-      batches.addFresh(batch, fresh)
-      afterEach?.(batch, from, to)
-    })
+    work(counts.byteOffset)
     for (let at = tally.actions; at < counts.length; at += 1)
       report.countAction(at - tally.actions, counts[at] as number)
     this.#maxOutDegreeBefore = report.get("maxOutDegree")
     report.set("maxOutDegree", Math.max(this.#maxOutDegreeBefore, counts[tally.maxOutDegree] as number))
   }
 
-  /** Numbers the new states in the order of the batches, stores them and judges them. */
-  commit(): void {
-    const firsts: number[] = []
-    for (let batch = 0; batch < this.batches.count; batch += 1) firsts.push(this.#number(batch))
-    this.batches.share(phases.commit, (batch, from, to) => this.#commitBatch(batch, from, to, firsts[batch] as number))
+  /** Room for the addresses of these successors, and one more. */
+  #listFor(from: number, to: number): number {
+    const words = (to - from) / this.#successorBytes() + 1
+    if (words > this.#fresh.words) this.#fresh = { address: this.#kernel.lasting.take(words * 2), words: words * 2 }
+    return this.#fresh.address
   }
 
-  /** A thread that works alone takes the batches in order. So it can commit each while its entries are still in the cache. */
-  insertAndCommit(): void {
-    this.insert((batch, from, to) => this.#commitBatch(batch, from, to, this.#number(batch)))
-  }
-
-  /** Counts the new states of the next batch, and returns the number of the first. */
-  #number(batch: number): number {
-    const first = this.#table.count
-    this.#table.count += this.batches.get(batch, "fresh")
-    return first
-  }
-
-  #commitBatch(batch: number, from: number, to: number, first: number): void {
-    const { exports, components, space, lasting } = this.#kernel
+  #judge(list: number, end: number): void {
+    const { exports, space } = this.#kernel
     const { report, rowModel } = this.#parts
-    const words = this.batches.get(batch, "fresh") + 1
-    if (words > this.#fresh.words) this.#fresh = { address: lasting.take(words * 2), words: words * 2 }
-    const list = this.#fresh.address
-    const end = exports.listFresh(components.layout, from, to, list)
-    report.addToSum("represented", exports.commit(this.#table.address, components.layout, list, end, first))
+    report.addToSum("represented", exports.represented(list, end))
     if (rowModel.invariants.length > 0) this.#kernel.call(() => exports.judge(space, list, end))
   }
 

@@ -11,6 +11,8 @@ export interface OurCase {
   readonly args: readonly string[]
   /** A script of this folder, by its built name, instead of the command line. */
   readonly script?: string
+  /** Whether the time of the whole process counts, instead of the time that it reports. */
+  readonly includesStart?: boolean
 }
 
 /** What one run of a case came to. */
@@ -92,7 +94,14 @@ const simulation = (name: string, runs: number, args: readonly string[]): OurCas
 /** All that is measured of ours. */
 export const ours: readonly OurCase[] = [
   ...searches("3,2,2,2"),
+  {
+    name: "1 thread, with the start of the program",
+    workload: "KIP-320 3,2,2,2",
+    args: [...published("3,2,2,2"), ...oneThread],
+    includesStart: true,
+  },
   ...searches("3,3,3,2"),
+  ...searches("3,4,4,2").slice(0, 2),
   { name: "1 thread", workload: "two-phase commit of 8", args: ["8"], script: "two-phase.js" },
   {
     name: "1 thread, every promise and fair run",
@@ -126,9 +135,10 @@ export const ours: readonly OurCase[] = [
 ]
 
 /** Runs a case once, with the built code in `dist`. Fails where it does not end well. */
-export function runOurs({ args, script }: OurCase, dist: string): OurRun {
+export function runOurs({ args, script, includesStart }: OurCase, dist: string): OurRun {
   const file = join(dist, script === undefined ? "src/cli/bin.js" : `scripts/bench/${script}`)
   const words = script === undefined ? [...args, "--json"] : args
+  const start = performance.now()
   const { stdout, stderr } = spawnSync(process.execPath, [file, ...words], {
     cwd: packageRoot,
     encoding: "utf8",
@@ -138,7 +148,7 @@ export function runOurs({ args, script }: OurCase, dist: string): OurRun {
   const { verdict, seconds, states, steps = 0, bytesPerState, learned } = JSON.parse(stdout)
   return {
     verdict,
-    seconds,
+    seconds: includesStart === true ? (performance.now() - start) / 1_000 : seconds,
     states: states.distinct,
     steps,
     bytesPerState,

@@ -1,21 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { fileIn, toyRoot } from "../../../test/toy-io.ts"
-import { releaseIn } from "./images.ts"
-import { readOperatorFile } from "./read-file.ts"
-import { type Given, understand } from "./understand.ts"
-
-const root = toyRoot()
-let files = 0
-
-/** What the texts mean, each as a file of its own. */
-function meaning(texts: readonly (string | Uint8Array)[], given: Given = {}) {
-  const described = texts.map((text) => {
-    files += 1
-    return readOperatorFile(fileIn(root, `file-${files}`, text))
-  })
-  return understand(described, given)
-}
-const clusterIn = (...texts: (string | Uint8Array)[]) => meaning(texts).kinds[0].cluster
+import { clusterIn, meaning } from "../../../test/operator-files.ts"
 
 describe("docker-compose.yml", () => {
   test("Confluent's images: a mapping with an anchor, and a tool beside the brokers", () => {
@@ -97,50 +81,6 @@ services:
     expect(kinds[0].cluster).toMatchObject({ brokers: 3, metadata: { kind: "zookeeper", servers: 1 } })
     expect(findings.notes.join()).toContain("the value of $MIN_ISR is not in the file")
     expect(findings.assumed).toContain("min.insync.replicas=1")
-  })
-})
-
-describe("the version in an image's tag", () => {
-  test.each([
-    ["apache/kafka:3.9.0", "3.9.0"],
-    ["docker.io/bitnami/kafka:3.4.1-debian-11-r0", "3.4.1"],
-    ["wurstmeister/kafka:2.13-2.8.1", "2.8.1"],
-    ["registry:5000/confluentinc/cp-kafka:7.6.1", "3.6"],
-    ["confluentinc/cp-server:6.2.0-ubi8", "2.8"],
-    ["confluentinc/cp-kafka:3.3.1", "0.11.0"],
-    ["quay.io/strimzi/kafka:0.45.0-kafka-3.9.0", "3.9.0"],
-    ["zookeeper:3.8", "3.8"],
-    ["apache/kafka@sha256:0a1b2.3", undefined],
-    ["confluentinc/cp-zookeeper:7.6.1", undefined],
-    ["apache/kafka:latest", undefined],
-  ])("%s", (image, release) => {
-    expect(releaseIn(image)).toBe(release)
-  })
-
-  const compose = (...images: readonly string[]) =>
-    `services:\n  zoo: { image: "zookeeper:3.8" }\n${images
-      .map((image, id) => `  k${id}: { image: "${image}", environment: { KAFKA_BROKER_ID: ${id} } }\n`)
-      .join("")}`
-
-  test("during an upgrade the older rules apply, and both releases are named", () => {
-    const { kinds, findings } = meaning([compose("apache/kafka:3.9.0", "apache/kafka:3.7.0")])
-    expect(kinds[0].cluster.profiles).toEqual({ kafka: "kafka-3.6", zookeeper: "zookeeper-3.8.0" })
-    expect(findings.notes.join()).toMatch(/:4: Kafka 3\.7\.0: others have 3\.9\.0/)
-  })
-
-  test.each([
-    ["apache/kafka:latest", /:3: apache\/kafka:latest does not say which release it has, so the current rules/],
-    ["apache/kafka:4.0.0", /:3: Kafka 4\.0\.0: .*Kafka 4 has no ZooKeeper.* The current rules are assumed/],
-  ])("%s has no rules for this cluster, and a note says so", (image, says) => {
-    const { kinds, findings } = meaning([compose(image)])
-    expect(kinds[0].cluster.profiles).toEqual({ zookeeper: "zookeeper-3.8.0" })
-    expect(findings.notes.join()).toMatch(says)
-  })
-
-  test("Kafka 0.10 elects unclean leaders, unless a setting forbids it", () => {
-    const text = compose("wurstmeister/kafka:0.10.2.1")
-    expect(clusterIn(text)).toMatchObject({ uncleanElection: true })
-    expect(meaning([text], { uncleanElection: false }).kinds[0].cluster).toMatchObject({ uncleanElection: false })
   })
 })
 

@@ -86,7 +86,9 @@ describe.each([
     const needed = ["dist/src/index.js", "dist/src/index.d.ts", "dist/src/cli/bin.js", "dist/src/cli/worker.js"]
     const data = ["spec/scenarios/default.yaml", "spec/rules/quorum.yaml", "LICENSE", "README.md", "package.json"]
     expect(files).toEqual(expect.arrayContaining([...needed, ...data]))
-    expect(files.filter((path) => /^(src|test|scripts)\/|^dist\/.*(\.(test|slow)\.|toys)/.test(path))).toEqual([])
+    expect(
+      files.filter((path) => /^(src|test|scripts)\/|tsbuildinfo|^dist\/.*(\.(test|slow)\.|toys)/.test(path)),
+    ).toEqual([])
     const bytes = files
       .map((path) => statSync(join(installed, path)))
       .reduce((sum, stat) => sum + (stat.isFile() ? stat.size : 0), 0)

@@ -62,7 +62,7 @@ function freeEntry(states: Store, layout: Layout, successor: Successor): usize {
   while (true) {
     const seen = load<u64>(entry)
     if (seen === 0) return entry
-    if ((u32(seen) | pending) === tag && inline.always(isSame(states, layout, successor, seen))) return 0
+    if (inline.always(isSame(states, layout, successor, seen))) return 0
     entry = nextEntry(entry)
   }
 }
@@ -106,7 +106,7 @@ function enter(states: Store, layout: Layout, successor: Successor): usize {
     const seen = atomic.load<u64>(entry)
     const other = usize(seen >> 32)
     if (seen !== 0) {
-      if ((u32(seen) | pending) !== tag || !inline.always(isSame(states, layout, successor, seen))) {
+      if (!inline.always(isSame(states, layout, successor, seen))) {
         entry = nextEntry(entry)
         continue
       }

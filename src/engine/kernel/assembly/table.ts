@@ -43,7 +43,9 @@ export function keep(states: Store, layout: Layout, successor: Successor, state:
   store<u64>(successor.entry, (u64(upper) << 32) | (u32(successor.hash) & ~pending))
 }
 
+/** Whether an entry that is not empty holds the state of a successor. */
 export function isSame(states: Store, layout: Layout, successor: Successor, seen: u64): bool {
+  if ((u32(seen) | pending) !== (u32(successor.hash) | pending)) return false
   const upper = u32(seen >> 32)
   const isPending = (u32(seen) & pending) !== 0
   const other = changetype<Successor>(usize(upper))

@@ -99,7 +99,7 @@ interface Lamps {
   readonly moves: number
 }
 
-/** Twice, any lamp is turned on, even one that is on already. Each takes a bit, so rows can have any length. */
+/** Each of two steps turns on a lamp, which may be on already. A lamp takes one bit, so `count` sets the length of a row. */
 function lamps(count: number): Model<Lamps> {
   const all = Array.from({ length: count }, (_, lamp) => lamp)
   const turnOn = action<Lamps, number>("TurnOn", {

@@ -99,7 +99,7 @@ describe.each([1, 2, 3, 4, 5, 8, 9])("rows of %i words", (words) => {
     expect((round.mock.contexts[0] as KernelLoops<object>).store.layout.words).toBe(words)
   })
 
-  test("are told apart by any byte where all hashes are equal", () => {
+  test("stay distinct when their hashes collide", () => {
     // The kernel then reads the hashes of all values from the zeros at address 0.
     vi.spyOn(Components.prototype, "addValues").mockReturnValue()
     expect(search({ of: "lamps", count }, { depth: 2 }).states.distinct).toBe(1 + count)

@@ -117,7 +117,7 @@ function writeAll(space: Workspace, answers: usize, wanted: u64, first: i32): bo
   return changetype<usize>(space.group) === 0 || canoniseAll(space, load<usize>(space.successors))
 }
 
-/** A transition flips the same bits of row and hash in all states in which it overwrites the same values. Mostly these are all. */
+/** A transition flips the same bits of row and hash in all states in which it overwrites the same values. */
 function write(space: Workspace, transition: Transition, states: u64, first: i32): bool {
   const bytes = space.layout.bytes
   const components = space.layout.components
@@ -147,7 +147,10 @@ function write(space: Workspace, transition: Transition, states: u64, first: i32
   return true
 }
 
-/** Flips bits of the word that so many bytes follow. It stores a whole vector, since reading one waits long for a smaller store. */
+/**
+ * Flips bits in one word. `following` counts the bytes between that word and the end of the row. It stores a whole vector, because
+ * the processor stalls when it loads a vector right after a smaller store.
+ */
 function flip(flips: usize, following: usize, bits: u32): void {
   const vector = flips + (following & ~15)
   const word = i32x4.eq(i32x4.splat(i32(following & 15)), i32x4(12, 8, 4, 0))

@@ -37,7 +37,7 @@ const smallNumbers = 32
  * A query runs only where its tree has no branch for the numbers in the row. The look-up gives the same answers as the
  * queries as long as these are deterministic and read the row only through the recorder.
  */
-export function newBundledLookup({ count, evaluate, onConflict, receiveFacts }: Queries): Lookup {
+export function newBundledLookup({ count, evaluate, onConflict, recall }: Queries): Lookup {
   const trees = newDecisionTrees()
   const counts = {
     evaluations: 0,
@@ -82,7 +82,7 @@ export function newBundledLookup({ count, evaluate, onConflict, receiveFacts }: 
   ): TreeNode | number {
     const known = branches.get(number)
     if (known !== undefined) return known
-    receiveFacts?.()
+    recall(query)
     if (branches.get(number) === undefined && !isStale) {
       counts.evaluations += 1
       const { answer, read } = evaluate(query, row)

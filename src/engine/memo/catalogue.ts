@@ -36,6 +36,8 @@ export interface Catalogue<S extends object> {
   readonly model: Pick<Model<S>, "name" | "components" | "initial">
   /** The places of the state's keys. */
   readonly top: ReadonlyMap<string, Place>
+  /** By ID. All threads of a search add them in the same order. */
+  readonly places: readonly Place[]
   /** By slot, which is the index of a component in a row. */
   readonly slots: readonly Values[]
   /** The slot of each value, in the order in which they were added. */
@@ -75,14 +77,20 @@ export function newCatalogue<S extends object>(model: Pick<Model<S>, "name" | "c
   const hashOf = newComponentHasher(model.name)
   const slots: Values[] = []
   const numbers: Numbers[] = []
-  let places = 0
+  const places: Place[] = []
   const added = newIntList()
   const listeners: Listener[] = []
   let sync = singleThread
   const top = new Map<string, Place>()
 
+  function addPlace(name: string, parent: Place | null, slot: number, levels: number): Place {
+    const place = newPlace(places.length, name, parent, slot, levels)
+    places.push(place)
+    return place
+  }
+
   function addComponent(name: string, parent: Place | null, levels: number, initial: unknown): Place {
-    const place = newPlace(places++, name, parent, slots.length, levels)
+    const place = addPlace(name, parent, slots.length, levels)
     slots.push({ place, list: [], low: new Int32Array(4), high: new Int32Array(4) })
     numbers.push({ scalars: new Map(), objects: new Map() })
     addValue(place.slot, initial)
@@ -176,7 +184,7 @@ export function newCatalogue<S extends object>(model: Pick<Model<S>, "name" | "c
       top.set(key, addComponent(key, null, 0, value))
       continue
     }
-    const place = newPlace(places++, key, null, -1, levels)
+    const place = addPlace(key, null, -1, levels)
     const parts = partsOf(place, value)
     if (parts === undefined) throw notARecord(model.name, key, model.components[key])
     top.set(key, place)
@@ -186,6 +194,7 @@ export function newCatalogue<S extends object>(model: Pick<Model<S>, "name" | "c
   return {
     model,
     top,
+    places,
     slots,
     added,
     child,

@@ -53,6 +53,7 @@ export interface DecisionTrees {
 
 export function newDecisionTrees(): DecisionTrees {
   const roots = new Map<number, TreeNode | number>()
+  const sizes = new Map<number, number>()
   let size = 0
   return {
     roots,
@@ -62,6 +63,7 @@ export function newDecisionTrees(): DecisionTrees {
     insert(query, read, numberAt, answer) {
       let branches: Pick<TreeNode, "get" | "set"> = roots
       let at = query
+      const before = size
       for (let index = 0; index < read.length; index += 1) {
         const position = read[index] as number
         const known = branches.get(at)
@@ -80,7 +82,12 @@ export function newDecisionTrees(): DecisionTrees {
       if (known !== undefined) return
       size += 1
       branches.set(at, answer)
+      sizes.set(query, (sizes.get(query) ?? 0) + size - before)
     },
-    forget: (query) => roots.delete(query),
+    forget(query) {
+      size -= sizes.get(query) ?? 0
+      sizes.delete(query)
+      roots.delete(query)
+    },
   }
 }

@@ -10,8 +10,8 @@ export interface Queries {
   evaluate(query: number, row: Int32Array): Evaluation
   /** Called where a query gives two different answers to the same values. It throws an error, or forgets the query. */
   onConflict(query: number, cause: NotDeterministic): void
-  /** Called before a query runs. Other threads may have its answer already and can add it with `insert`. */
-  receiveFacts?(): void
+  /** Called before a query runs. If its answer is known from earlier or from another thread, this adds it with `insert`. */
+  recall(query: number): void
 }
 
 export interface Evaluation {
@@ -26,7 +26,7 @@ export interface Lookup {
   answers: Int32Array
   /** Removes the memoized answers of a query because they are no longer valid. */
   forget(query: number): void
-  /** Adds an answer that another thread has found. */
+  /** Adds an answer that was found earlier, or by another thread. */
   insert(query: number, read: readonly number[], numbers: readonly number[], answer: number): void
   /** How often a query ran, for how many rows answers were looked up, and how many nodes the decision trees have. */
   readonly counts: { readonly evaluations: number; lookUps: number; readonly nodes: number }

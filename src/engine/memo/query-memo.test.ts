@@ -1,5 +1,7 @@
 import { expect, test } from "vitest"
 import { always } from "../property.ts"
+import type { Place } from "./place.ts"
+import type { Fact } from "./query-memo.ts"
 import { newRowModel } from "./row-model.ts"
 
 /** The judge of a thread, for a property that reads only the first of two components. */
@@ -12,7 +14,7 @@ function newJudge() {
   return stateJudge
 }
 
-const readsBoth = { query: 0, read: [0, 1], numbers: [1, 0], words: [1] }
+const readsBoth = { query: 0, read: [0, 1], numbers: [1, 0], listed: [], words: [1] }
 
 test.each(["before", "after"])("another thread may read more for the same answer, %s this one", (when) => {
   const judge = newJudge()
@@ -21,4 +23,84 @@ test.each(["before", "after"])("another thread may read more for the same answer
   expect([judge.lookUp(Int32Array.of(1, 1)), judge.lookUp(Int32Array.of(0, 1))]).toEqual([1, 0])
   judge.learn(readsBoth)
   expect(judge.lookUp(Int32Array.of(1, 0))).toBe(1)
+})
+
+interface Lamps {
+  readonly isChecked: boolean
+  readonly lamps: Readonly<Record<string, boolean>>
+}
+
+/** The judge of a property that lists all lamps once they are checked. The first two slots hold `isChecked` and the lamp `a`. */
+function newLampJudge() {
+  const initial = { isChecked: false, lamps: { a: false } }
+  const model = { name: "lamps", initial, components: { isChecked: "one", lamps: "each" }, actions: [] } as const
+  const allOff = always<Lamps>({
+    name: "all-off",
+    says: "",
+    broken: ({ isChecked, lamps }) => (isChecked && Object.values(lamps).includes(true) ? {} : null),
+  })
+  const { catalogue, stateJudge: judge } = newRowModel<Lamps>(model, [allOff])
+  const facts: Fact[] = []
+  judge.channel = { publish: (fact) => facts.push(fact), receive: () => {} }
+  catalogue.numberOf(0, true)
+  return {
+    judge,
+    facts,
+    allowOn: (name: string) =>
+      catalogue.numberOf(catalogue.child(catalogue.top.get("lamps") as Place, name).slot, true),
+    /** Whether the property is broken, and whether its code had to run. */
+    lookUp(...row: number[]) {
+      const before = judge.counts.evaluations
+      return { isBroken: judge.lookUp(Int32Array.from(row)) === 1, hasRun: judge.counts.evaluations > before }
+    },
+  }
+}
+
+test("when a component gets its second value, earlier answers still count for the first one only", () => {
+  const { lookUp, allowOn } = newLampJudge()
+  expect(lookUp(1, 0)).toEqual({ isBroken: false, hasRun: true })
+  allowOn("a")
+  expect(lookUp(1, 1)).toEqual({ isBroken: true, hasRun: true })
+  expect(lookUp(1, 0)).toEqual({ isBroken: false, hasRun: false })
+})
+
+test("when a record gets a new part, only the answers that listed its names are lost", () => {
+  const { lookUp, allowOn } = newLampJudge()
+  for (const isChecked of [0, 1]) lookUp(isChecked, 0)
+  allowOn("b")
+  expect(lookUp(1, 0, 1)).toEqual({ isBroken: true, hasRun: true })
+  expect(lookUp(0, 0, 1)).toEqual({ isBroken: false, hasRun: false })
+})
+
+test("an answer that listed names serves another thread, unless the record has more parts there", () => {
+  const [first, same, ahead] = [newLampJudge(), newLampJudge(), newLampJudge()]
+  first.lookUp(1, 0)
+  ahead.allowOn("b")
+  for (const { judge } of [same, ahead]) for (const fact of first.facts) judge.learn(fact)
+  expect(same.lookUp(1, 0)).toEqual({ isBroken: false, hasRun: false })
+  expect(ahead.lookUp(1, 0, 1)).toEqual({ isBroken: true, hasRun: true })
+  same.allowOn("b")
+  expect(same.lookUp(1, 0, 1)).toEqual({ isBroken: true, hasRun: true })
+})
+
+test("answers that were forgotten do not come back, and their nodes do not count", () => {
+  const { judge, lookUp, allowOn } = newLampJudge()
+  lookUp(0, 0)
+  judge.forget(0)
+  expect(judge.counts.nodes).toBe(0)
+  lookUp(1, 0)
+  allowOn("a")
+  expect(lookUp(0, 0).hasRun).toBe(true)
+})
+
+test("facts that conflict only when a tree is built again are dropped too", () => {
+  const { judge, lookUp, allowOn } = newLampJudge()
+  const fact = { query: 0, listed: [], words: [0] }
+  const [short, long] = [
+    { ...fact, read: [0], numbers: [0] },
+    { ...fact, read: [0, 1], numbers: [0, 0] },
+  ]
+  for (const one of [short, long, short, long]) judge.learn(one)
+  allowOn("a")
+  expect(lookUp(0, 1)).toEqual({ isBroken: false, hasRun: true })
 })

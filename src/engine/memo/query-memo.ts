@@ -1,6 +1,7 @@
 import { QuorateError } from "../../errors.ts"
 import { newBundledLookup } from "./bundled-lookup.ts"
 import type { Catalogue } from "./catalogue.ts"
+import { KeptAnswers, type Premises } from "./kept-answers.ts"
 import type { Place } from "./place.ts"
 import type { Evaluation, Lookup } from "./queries.ts"
 import type { ReadRecorder } from "./read-recorder.ts"
@@ -31,11 +32,9 @@ export interface FactCodec {
   readonly isRetired: (query: number) => boolean
 }
 
-/** A memoized answer as threads exchange it: the answer to a query where these positions hold these numbers. */
-export interface Fact {
+/** A memoized answer as threads exchange it. */
+export interface Fact extends Premises {
   readonly query: number
-  readonly read: readonly number[]
-  readonly numbers: readonly number[]
   readonly words: readonly number[]
 }
 
@@ -57,9 +56,9 @@ export interface QueryMemo extends Lookup {
 }
 
 /**
- * A component that has had only one value so far cannot change an answer, so it is left out of what a query read. When
- * it gets a second value, the answers that were found without it are removed. The same happens when a record gets a new
- * part after a query has listed its names.
+ * A component that has had only one value so far cannot change an answer, so decision trees leave it out. When it gets a second
+ * value, the trees of the queries that read it are built again from the kept answers. The same happens when a record gets a new
+ * part, but the answers that listed its names are lost then.
  */
 export function newQueryMemo<S extends object>(
   catalogue: Catalogue<S>,
@@ -71,6 +70,9 @@ export function newQueryMemo<S extends object>(
   let isOutdated = false
   /** Queries for which facts of other threads are ignored. */
   const unshared = new Set<number>()
+  const kept = new KeptAnswers()
+  /** Queries whose trees lack the kept answers. */
+  const removed = new Set<number>()
 
   function addDependent(query: number, place: Place): void {
     const others = dependents.get(place)
@@ -80,9 +82,43 @@ export function newQueryMemo<S extends object>(
 
   catalogue.onChange((place) => {
     isOutdated ||= recorder.listed.has(place)
-    for (const query of dependents.get(place) ?? []) forest.forget(query)
+    for (const query of dependents.get(place) ?? []) {
+      removeTree(query)
+      removed.add(query)
+    }
     dependents.delete(place)
   })
+
+  function forget(query: number): void {
+    removeTree(query)
+    kept.drop(query)
+    removed.delete(query)
+  }
+
+  /** Inserts the answers that are known without running the model's code. */
+  function recall(query: number): void {
+    if (removed.has(query)) {
+      for (const one of kept.of(query)) {
+        insert(query, one, one.answer)
+        // A conflict has dropped the other answers.
+        if (!removed.has(query)) break
+      }
+      removed.delete(query)
+    }
+    forest.channel?.receive()
+  }
+
+  /** Skips an answer that listed the names of a record which has more parts now. */
+  function insert(query: number, { read, numbers, listed }: Premises, given: number): void {
+    for (let at = 0; at < listed.length; at += 2) {
+      const place = catalogue.places[listed[at] as number] as Place
+      if (place.children.size !== listed[at + 1]) return
+      addDependent(query, place)
+    }
+    const isNeeded = read.map((position) => isInformative(query, position))
+    const needed = (_: number, index: number) => isNeeded[index] === true
+    forest.insert(query, read.filter(needed), numbers.filter(needed), given)
+  }
 
   /** Whether a position can change the answer. If not yet, the query depends on the component staying as it is. */
   function isInformative(query: number, position: number): boolean {
@@ -96,9 +132,16 @@ export function newQueryMemo<S extends object>(
   function evaluateOnce(query: number, row: Int32Array): Evaluation {
     try {
       const given = evaluateUntilStable(query, row)
-      publish(query, row, given)
-      for (const place of recorder.listed) addDependent(query, place)
-      return { answer: given, read: recorder.read.filter((position) => isInformative(query, position)) }
+      const { read } = recorder
+      const listed: number[] = []
+      for (const place of recorder.listed) {
+        addDependent(query, place)
+        listed.push(place.id, place.children.size)
+      }
+      const premises = { read, numbers: read.map((position) => row[position] ?? 0), listed }
+      kept.add(query, premises, given)
+      publish(query, premises, given)
+      return { answer: given, read: read.filter((position) => isInformative(query, position)) }
     } finally {
       recorder.end()
     }
@@ -114,25 +157,19 @@ export function newQueryMemo<S extends object>(
     }
   }
 
-  /**
-   * Facts from queries that list the names of a record are not published, because other threads may not have all parts
-   * yet.
-   */
-  function publish(query: number, row: Int32Array, given: number): void {
-    if (forest.channel === undefined || recorder.listed.size > 0 || codec === null || codec.isRetired(query)) return
-    const encoded = codec.encode(given)
-    if (encoded === null) return
-    const { read } = recorder
-    const numbers = read.map((position) => row[position] ?? 0)
-    if (read.every((position, index) => codec.isPortable(position, numbers[index] as number)))
-      forest.channel.publish({ query, read, numbers, words: encoded })
+  function publish(query: number, { read, numbers, listed }: Premises, given: number): void {
+    if (forest.channel === undefined || codec === null || codec.isRetired(query)) return
+    const words = codec.encode(given)
+    if (words !== null && read.every((position, index) => codec.isPortable(position, numbers[index] as number)))
+      forest.channel.publish({ query, read, numbers, listed, words })
   }
 
-  function learn({ query, read, numbers, words: encoded }: Fact): void {
+  function learn(fact: Fact): void {
+    const { query } = fact
     if (codec === null || codec.isRetired(query) || unshared.has(query)) return
-    const kept = read.map((position) => isInformative(query, position))
-    const isKept = (_: number, index: number) => kept[index] === true
-    forest.insert(query, read.filter(isKept), numbers.filter(isKept), codec.decode(query, encoded))
+    const given = codec.decode(query, fact.words)
+    kept.add(query, fact, given)
+    insert(query, fact, given)
   }
 
   function evaluate(query: number, row: Int32Array): Evaluation {
@@ -157,16 +194,13 @@ export function newQueryMemo<S extends object>(
   function onConflict(query: number, cause: unknown): void {
     if (forest.channel === undefined || unshared.has(query)) throw notDeterministic(query, cause)
     unshared.add(query)
-    forest.forget(query)
+    forget(query)
   }
 
-  const inner = newBundledLookup({
-    count,
-    evaluate,
-    onConflict,
-    receiveFacts: () => forest.channel?.receive(),
-  })
+  const inner = newBundledLookup({ count, evaluate, onConflict, recall })
+  const removeTree = inner.forget
   const forest: QueryMemo = Object.assign(inner, {
+    forget,
     evaluatesTwice: false,
     channel: undefined,
     learn,

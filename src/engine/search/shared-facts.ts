@@ -52,27 +52,23 @@ export function shareFacts(
   }
 }
 
-function wordsOf(memo: number, { query, read, numbers, words }: Fact): number[] {
-  const all = [memo, query, read.length]
-  for (const position of read) all.push(position)
-  for (const number of numbers) all.push(number)
-  all.push(words.length)
-  for (const word of words) all.push(word)
+/** Each list of a fact begins with its length. */
+function wordsOf(memo: number, { query, read, numbers, listed, words }: Fact): number[] {
+  const all = [memo, query]
+  for (const list of [read, numbers, listed, words]) {
+    all.push(list.length)
+    for (const word of list) all.push(word)
+  }
   return all
 }
 
 function factAt(log: SharedLog, index: number): { readonly memo: number; readonly fact: Fact; readonly end: number } {
-  const count = log.at(index + 2)
-  const wordsAt = index + 3 + 2 * count
-  const size = log.at(wordsAt)
-  return {
-    memo: log.at(index),
-    fact: {
-      query: log.at(index + 1),
-      read: log.list(index + 3, count),
-      numbers: log.list(index + 3 + count, count),
-      words: log.list(wordsAt + 1, size),
-    },
-    end: wordsAt + 1 + size,
+  let end = index + 2
+  const list = (): readonly number[] => {
+    const words = log.list(end + 1, log.at(end))
+    end += 1 + words.length
+    return words
   }
+  const fact = { query: log.at(index + 1), read: list(), numbers: list(), listed: list(), words: list() }
+  return { memo: log.at(index), fact, end }
 }

@@ -162,9 +162,10 @@ function newEndingCheck<S extends object>(
   }
 
   function judgeAll(end: number): void {
+    let row: Int32Array | undefined
     for (const state of statesOf(thread, board, 0, end)) {
       if (open.length === 0) break
-      const row = thread.rowOf(state)
+      row = thread.rowOf(state, row)
       const mask = runs.brokenFrom(row)
       if (mask === null) break
       for (const index of open.filter((property) => (mask & (1 << property)) !== 0)) {

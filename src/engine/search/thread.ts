@@ -68,8 +68,9 @@ export class SearchThread<S extends object> {
     this.#parts.report.set("needsBits", 0)
   }
 
-  rowOf({ words, at }: SentState): Int32Array {
-    const row = new Int32Array(this.#parts.rowModel.catalogue.slots.length)
+  /** Unpacks into a new row, or into one that it has returned since the layout last changed. */
+  rowOf({ words, at }: SentState, reused?: Int32Array): Int32Array {
+    const row = reused ?? new Int32Array(this.#parts.rowModel.catalogue.slots.length)
     unpack(this.store.layout, words, at, row)
     return row
   }

@@ -37,7 +37,7 @@ try {
     .filter(({ name, workload }) => isWanted("Quorate", name, workload))
     .map((one) => ({ one, runs: [] as OurRun[] }))
   for (let round = 1; round <= rounds; round += 1) {
-    for (const { one, runs } of ourRuns) runs.push(runOurs(one, dist))
+    for (const { one, runs } of ourRuns) runs.push(await runOurs(one, dist))
     for (const { search, runs } of others) {
       const outcome = search.run()
       if ("failed" in outcome) say(`${search.tool}, ${search.variant}, ${search.workload}: ${outcome.failed}`)

@@ -1,5 +1,7 @@
-import { spawnSync } from "node:child_process"
+import { spawn } from "node:child_process"
+import { once } from "node:events"
 import { join } from "node:path"
+import { text } from "node:stream/consumers"
 import { packageRoot } from "../../src/spec/package-root.ts"
 import { onePartition } from "./one-partition.ts"
 
@@ -13,6 +15,8 @@ export interface OurCase {
   readonly script?: string
   /** Whether the time of the whole process counts, instead of the time that it reports. */
   readonly includesStart?: boolean
+  /** Whether a second process does the same work at the same time. The slower one counts. */
+  readonly hasTwin?: boolean
 }
 
 /** What one run of a case came to. */
@@ -49,6 +53,21 @@ const searches = (bounds: string): readonly OurCase[] =>
     workload: `KIP-320 ${bounds}`,
     args: [...published(bounds), "--engine", "exhaustive", ...args],
   }))
+
+/** Two processes share nothing, so this shows how much the machine's second core gives. */
+const twice = (one: OurCase): OurCase => ({ ...one, name: `${one.name}, two processes at once`, hasTwin: true })
+
+const onOneAndTwo = (workload: string, args: readonly string[], kind = ""): readonly [OurCase, OurCase] => {
+  const on = (name: string, workers: string): OurCase => ({
+    name: `${kind}${name}`,
+    workload,
+    args: [...args, "--workers", workers],
+  })
+  return [on("1 thread", "1"), on("2 threads", "2")]
+}
+
+const longRuns = onOneAndTwo("the default cluster, 2,500 runs", ["check", "--runs", "2500"], "random, ")
+const lateSearch = ["check", "smallest", ...set({ late: 1 }), "--max-states", "400000"]
 
 const random = (workload: string, args: readonly string[]): readonly OurCase[] => [
   { name: "random, judged", workload, args: [...args, ...oneThread] },
@@ -101,6 +120,7 @@ export const ours: readonly OurCase[] = [
     includesStart: true,
   },
   ...searches("3,3,3,2"),
+  ...searches("3,3,3,2").slice(0, 1).map(twice),
   ...searches("3,4,4,2").slice(0, 2),
   { name: "1 thread", workload: "two-phase commit of 8", args: ["8"], script: "two-phase.js" },
   {
@@ -109,17 +129,20 @@ export const ours: readonly OurCase[] = [
     args: ["check", "smallest", "--engine", "exhaustive"],
   },
   {
+    name: "2 threads, every promise and fair run",
+    workload: "the smallest cluster",
+    args: ["check", "smallest", "--engine", "exhaustive", "--workers", "2"],
+  },
+  {
     name: "1 thread, not judged",
     workload: "the smallest cluster",
     args: ["check", "smallest", "--engine", "exhaustive", "--property", "none"],
   },
+  ...onOneAndTwo("the smallest cluster, a late channel", lateSearch),
   ...random("KIP-320 3,2,2,2", kipRuns),
   ...random("the default cluster", ["check"]),
-  ...ways.slice(0, 2).map(([name, args]) => ({
-    name: `random, ${name}`,
-    workload: "the default cluster, 2,500 runs",
-    args: ["check", "--runs", "2500", ...args],
-  })),
+  ...longRuns,
+  twice(longRuns[0]),
   ...random("the cluster with KRaft", ["check", "kraft"]),
   simulation("cluster with ZooKeeper", 850, ["default", ...oneTopic]),
   simulation("cluster with KRaft", 1_000, ["kraft", ...oneTopic]),
@@ -135,15 +158,17 @@ export const ours: readonly OurCase[] = [
 ]
 
 /** Runs a case once, with the built code in `dist`. Fails where it does not end well. */
-export function runOurs({ args, script, includesStart }: OurCase, dist: string): OurRun {
+export async function runOurs(one: OurCase, dist: string): Promise<OurRun> {
+  const runs = await Promise.all(Array.from({ length: one.hasTwin === true ? 2 : 1 }, () => runProcess(one, dist)))
+  return runs.reduce((slowest, run) => (run.seconds > slowest.seconds ? run : slowest))
+}
+
+async function runProcess({ args, script, includesStart }: OurCase, dist: string): Promise<OurRun> {
   const file = join(dist, script === undefined ? "src/cli/bin.js" : `scripts/bench/${script}`)
   const words = script === undefined ? [...args, "--json"] : args
   const start = performance.now()
-  const { stdout, stderr } = spawnSync(process.execPath, [file, ...words], {
-    cwd: packageRoot,
-    encoding: "utf8",
-    maxBuffer: 2 ** 26,
-  })
+  const child = spawn(process.execPath, [file, ...words], { cwd: packageRoot, stdio: ["ignore", "pipe", "pipe"] })
+  const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")])
   if (stdout === "") throw new Error(`${args.join(" ")} printed nothing: ${stderr}`)
   const { verdict, seconds, states, steps = 0, bytesPerState, learned } = JSON.parse(stdout)
   return {

@@ -8,9 +8,11 @@ const folders = "{src,properties,examples,test}"
 /** Tests of which `npm test` runs a part, and the slow suite all. They ask `test/thorough.ts`. */
 const runInPart = [
   "properties/published/{kip-966/,}tlc.test.ts",
+  "properties/wrong-models/wrong-models.test.ts",
   "properties/zookeeper/{client-history,refinement,zookeeper}.test.ts",
   "src/cli/search-threads.test.ts",
   "src/engine/kernel/kernel.test.ts",
+  "src/engine/random/{explore,priorities}.test.ts",
   "src/engine/search/{fair-runs,reference-generated,threads}.test.ts",
   "src/model/cluster/sizes.test.ts",
   "src/model/kraft/published/quorum/symmetry.test.ts",

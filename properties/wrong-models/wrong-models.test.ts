@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { exhaustive, explore } from "../../src/engine/index.ts"
 import { configsByGrain } from "../../src/spec/grains.ts"
+import { isThorough, some } from "../../test/thorough.ts"
 import { systems } from "../systems.ts"
 import { judged, wrongModels } from "./index.ts"
 
@@ -10,7 +11,7 @@ const find = { runs: 8_000, depth: 80, seed: 1, extraRuns: 0, shrinkStatesMax: 1
 /** The slow suite shrinks the violations of all wrong models. */
 const third = wrongModels.filter(({ isRare }, at) => !isRare && at % 3 === 0)
 
-describe.each(third)("$property, where $wrong", (wrongModel) => {
+describe.skipIf(isThorough).each(third)("$property, where $wrong", (wrongModel) => {
   test("is broken", () => {
     const { model, property } = judged(wrongModel, "wrong")
     const { verdict, violation } = explore(model, [property], find)
@@ -21,7 +22,7 @@ describe.each(third)("$property, where $wrong", (wrongModel) => {
 /** All except LeaderInIsr, which is false from the start in every published model. */
 const withRightModel = wrongModels.filter(({ rightSystem }) => rightSystem !== null)
 
-test.each(withRightModel)("$property holds without the mistake that $wrong", (wrongModel) => {
+test.each(some(withRightModel))("$property holds without the mistake that $wrong", (wrongModel) => {
   const { model, property } = judged(wrongModel, "right")
   const { verdict, steps } = explore(model, [property], { ...find, runs: 100 })
   // Some mistakes show in the initial state already, so their scenarios need no step: a search judges those.

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest"
+import { some } from "../../../test/thorough.ts"
 import { action, type Step } from "../model.ts"
 import { strategies } from "../options.ts"
 import { replay } from "../replay.ts"
@@ -8,7 +9,7 @@ import { budgetsFall, everyoneServed, oneToken, ring, tokenMadeAgain } from "../
 import { consistent, twoPhase } from "../toys/two-phase.ts"
 import { explore } from "./explore.ts"
 
-const seeds = Array.from({ length: 20 }, (_, seed) => seed + 1)
+const seeds = some(Array.from({ length: 20 }, (_, seed) => seed + 1))
 const lengths = {
   jugs: exhaustive(dieHard, [neverFour]).violation?.length,
   promise: exhaustive(twoPhase(4, "broken"), [consistent]).violation?.length,

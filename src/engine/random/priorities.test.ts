@@ -1,5 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
+import { some } from "../../../test/thorough.ts"
 import { action, type Model } from "../model.ts"
 import type { Strategy } from "../options.ts"
 import { always } from "../property.ts"
@@ -36,7 +37,7 @@ const notOvertaken = (letters: number) =>
       a === 0 && Object.values(others).every((count) => count === letters) ? { a } : null,
   })
 
-test.each([1, 2])(
+test.each(some([1, 2]))(
   "a step waits while others are taken over and over, which chance alone does not do (seed %i)",
   (seed) => {
     const found = (strategy: "priorities" | "swarm" | "uniform", runs: number) =>
@@ -68,7 +69,7 @@ const oneReturned = (letters: number) =>
     broken: ({ delivered }) => (Object.values(delivered).every((count) => count === letters) ? { delivered } : null),
   })
 
-test.each([1, 2])("all steps of an action wait while others are taken (seed %i)", (seed) => {
+test.each(some([1, 2]))("all steps of an action wait while others are taken (seed %i)", (seed) => {
   const found = (strategy: "actionPriorities" | "uniform", runs: number) =>
     explore(postWithReturns(13), [oneReturned(13)], { seed, runs, strategy }).violation?.length
   expect([found("actionPriorities", 200), found("uniform", 1_000)]).toEqual([52, undefined])

@@ -57,14 +57,8 @@ const searches = (bounds: string): readonly OurCase[] =>
 /** Two processes share nothing, so this shows how much the machine's second core gives. */
 const twice = (one: OurCase): OurCase => ({ ...one, name: `${one.name}, two processes at once`, hasTwin: true })
 
-const onOneAndTwo = (workload: string, args: readonly string[], kind = ""): readonly [OurCase, OurCase] => {
-  const on = (name: string, workers: string): OurCase => ({
-    name: `${kind}${name}`,
-    workload,
-    args: [...args, "--workers", workers],
-  })
-  return [on("1 thread", "1"), on("2 threads", "2")]
-}
+const onOneAndTwo = (workload: string, args: readonly string[], kind = ""): readonly OurCase[] =>
+  ways.slice(0, 2).map(([name, way]) => ({ name: `${kind}${name}`, workload, args: [...args, ...way] }))
 
 const longRuns = onOneAndTwo("the default cluster, 2,500 runs", ["check", "--runs", "2500"], "random, ")
 const lateSearch = ["check", "smallest", ...set({ late: 1 }), "--max-states", "400000"]
@@ -142,7 +136,7 @@ export const ours: readonly OurCase[] = [
   ...random("KIP-320 3,2,2,2", kipRuns),
   ...random("the default cluster", ["check"]),
   ...longRuns,
-  twice(longRuns[0]),
+  ...longRuns.slice(0, 1).map(twice),
   ...random("the cluster with KRaft", ["check", "kraft"]),
   simulation("cluster with ZooKeeper", 850, ["default", ...oneTopic]),
   simulation("cluster with KRaft", 1_000, ["kraft", ...oneTopic]),

@@ -13,7 +13,7 @@ export interface KeptAnswer extends Premises {
   readonly answer: number
 }
 
-/** 16 MB. Most trees are removed early in a search, so later answers need not be kept. */
+/** 16 MB. Further answers are not kept, so the model's code finds them again if their tree is removed. */
 const wordsMax = 2 ** 22
 
 /** The answers from which a memo builds a decision tree again, without running the model's code. */

@@ -3,6 +3,7 @@ import { parentPort, workerData } from "node:worker_threads"
 import { systems } from "../../properties/systems.ts"
 import { invariant } from "../errors.ts"
 import { checkpointFile } from "./checkpoint-file.ts"
+import { compileQuickly } from "./compiler.ts"
 import type { Io } from "./io.ts"
 import { main } from "./main.ts"
 import { newMemoryWatch } from "./memory-watch.ts"
@@ -37,4 +38,5 @@ const io: Io = {
   isVerbose: input.isVerbose,
 }
 
+compileQuickly()
 send({ kind: "exit", code: main(input.argv, io, { systems }) })

@@ -1,0 +1,10 @@
+import { setFlagsFromString } from "node:v8"
+
+/**
+ * Makes V8 inline less, in all threads. Each thread has its code compiled again, and with V8's default of 920 bytes the compiler
+ * takes several seconds from threads that need every core. The compiled code is 2 % slower. Call this after the program has loaded,
+ * because Node cannot use the cache of its own modules afterwards.
+ */
+export function compileQuickly(): void {
+  setFlagsFromString("--max-inlined-bytecode-size-cumulative=350")
+}

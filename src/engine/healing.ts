@@ -92,10 +92,11 @@ export const isFairIn =
     kind === "protocol" || (kind === "healing" && faultsStay !== true)
 
 /** The step that last ran longest ago, and the first one of several. `takenAt` returns 0 for steps that never ran. */
-export function longestAgo<T>(enabled: readonly T[], takenAt: (one: T) => number): T {
+export function longestAgo<T>(enabled: ArrayLike<T>, takenAt: (one: T) => number): T {
   let oldest = enabled[0] as T
   let oldestAt = Number.POSITIVE_INFINITY
-  for (const one of enabled) {
+  for (let index = 0; index < enabled.length; index += 1) {
+    const one = enabled[index] as T
     const at = takenAt(one)
     if (at === 0) return one
     if (at < oldestAt) [oldest, oldestAt] = [one, at]

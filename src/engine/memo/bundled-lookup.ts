@@ -51,7 +51,10 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: Querie
   const largeResults = newPairMap()
   const results = newIntList()
   let members: (readonly BundledNode[])[] = []
+  const allQueries = Array.from({ length: count }, (_, query) => query)
+  /** The results before anything is read: for all queries, and for some. */
   let start = 0
+  const starts = new Map<readonly number[], number>()
   let isStale = false
   let stack: Int32Array = new Int32Array(64)
   function clear(): void {
@@ -61,6 +64,7 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: Querie
     bundles.push(0, 0, 0)
     members = [[]]
     start = 0
+    starts.clear()
     isStale = false
   }
 
@@ -151,10 +155,20 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: Querie
     smallResults.all[(bundles.all[bundle + 1] as number) + number] = result
   }
 
-  /** The result for all queries before anything is read. */
-  function begin(row: Int32Array): number {
+  /** The result for some queries before anything is read. */
+  function startOf(queries: readonly number[], row: Int32Array): number {
+    if (queries === allQueries) {
+      if (start === 0) start = begin(queries, row)
+      return start
+    }
+    const result = starts.get(queries) ?? begin(queries, row)
+    starts.set(queries, result)
+    return result
+  }
+
+  function begin(queries: readonly number[], row: Int32Array): number {
     const after: Remainder[] = []
-    for (let query = 0; query < count; query += 1) {
+    for (const query of queries) {
       after.push({ query, next: branchAt(query, trees.roots, query, row) })
       if (isStale) return noAnswers
     }
@@ -165,11 +179,10 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: Querie
    * Follows all bundles for a row and returns the number of answers, or -1 where memoized answers were removed
    * meanwhile.
    */
-  function lookUpBundles(row: Int32Array): number {
-    if (start === 0) start = begin(row)
+  function lookUpBundles(row: Int32Array, queries: readonly number[]): number {
     let found = 0
     let depth = 0
-    let result = start
+    let result = startOf(queries, row)
     for (;;) {
       while (result < 0) result = resultFor(-result, row)
       if (isStale) return -1
@@ -205,8 +218,7 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: Querie
 
   function visit(bundle: number, row: Int32Array): boolean {
     if (isStale) clear()
-    if (start === 0) start = begin(row)
-    let at = bundle === 0 ? start : resultFor(bundle, row)
+    let at = bundle === 0 ? startOf(allQueries, row) : resultFor(bundle, row)
     const { answers, next } = single
     answers.length = 0
     next.length = 0
@@ -224,11 +236,11 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: Querie
     bundles: single,
     answers: new Int32Array(64),
     counts,
-    lookUp(row) {
-      counts.lookUps += 1
+    lookUp(row, only = allQueries) {
+      counts.lookUps += only === allQueries ? 1 : only.length / count
       for (;;) {
         if (isStale) clear()
-        const found = lookUpBundles(row)
+        const found = lookUpBundles(row, only)
         if (found >= 0) return found
       }
     },

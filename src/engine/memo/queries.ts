@@ -21,14 +21,20 @@ export interface Evaluation {
 
 /** Answers all queries for a row at once. A query runs only where no memoized answer fits. */
 export interface Lookup {
-  /** Writes all answers except 0 to `answers`, in no particular order, and returns how many there are. */
-  lookUp(row: Int32Array): number
+  /**
+   * Writes all answers except 0 to `answers`, in no particular order, and returns how many there are. With `only`, other queries
+   * do not run. Each such list gets bundles of its own, so pass the same one again.
+   */
+  lookUp(row: Int32Array, only?: readonly number[]): number
   answers: Int32Array
   /** Removes the memoized answers of a query because they are no longer valid. */
   forget(query: number): void
   /** Adds an answer that was found earlier, or by another thread. */
   insert(query: number, read: readonly number[], numbers: readonly number[], answer: number): void
-  /** How often a query ran, for how many rows answers were looked up, and how many nodes the decision trees have. */
+  /**
+   * How often a query ran, for how many rows answers were looked up, and how many nodes the decision trees have. A look-up of
+   * some queries counts as their share of one.
+   */
   readonly counts: { readonly evaluations: number; lookUps: number; readonly nodes: number }
   /** Approximate memory in use. */
   bytes(): number

@@ -12,8 +12,13 @@ import { allStepsOf, type StepNumbers } from "./step-numbers.ts"
 
 /** Finds all transitions of a row. A transition is a step together with what it writes. */
 export interface Transitions<S> {
-  /** Writes the numbers of the transitions to `found`, in the order of actions and choices, and returns how many there are. */
-  find(row: Int32Array): number
+  /**
+   * Writes the numbers of the transitions to `found`, in the order of actions and choices, and returns how many there are. `only` is
+   * a list from `queriesOf`.
+   */
+  find(row: Int32Array, only?: readonly number[]): number
+  /** The queries of some actions. Call it once for them. */
+  queriesOf(isWanted: (action: Action<S>) => boolean): readonly number[]
   readonly found: IntList
   stepOf(transition: number): EnabledStep<S>
   /** By answer of the memo: its query, and its first transition. */
@@ -147,8 +152,9 @@ export function newTransitions<S extends object>(
   })
 
   return {
-    find(row) {
-      const count = memo.lookUp(row)
+    queriesOf: (isWanted) => queries.flatMap(({ definition }, query) => (isWanted(definition) ? [query] : [])),
+    find(row, only) {
+      const count = memo.lookUp(row, only)
       sortFirst(memo.answers, count, (number) => queryOf.all[number] as number)
       found.length = 0
       for (let i = 0; i < count; i += 1) {

@@ -1,4 +1,3 @@
-import { type Ending, isFairIn } from "../healing.ts"
 import { newIntList } from "../memo/int-list.ts"
 import type { RowModel } from "../memo/row-model.ts"
 import { MovingRow } from "./moving-row.ts"
@@ -26,9 +25,11 @@ export interface FairGraph {
   bytes(): number
 }
 
-export function newFairGraph<S extends object>(rowModel: RowModel<S>, ending: Ending): FairGraph {
-  const { catalogue, transitions, model } = rowModel
-  const isFairAction = model.actions.map(isFairIn(ending))
+/** `fair` lists the queries of the actions that still run. */
+export function newFairGraph<S extends object>(
+  { catalogue, transitions }: RowModel<S>,
+  fair: readonly number[],
+): FairGraph {
   const store = new Store(newLayout(new Int32Array(catalogue.slots.length)))
   const here = new MovingRow(store, catalogue.slots)
   const overwritten = newIntList()
@@ -60,12 +61,11 @@ export function newFairGraph<S extends object>(rowModel: RowModel<S>, ending: En
   }
 
   function edges(index: number): readonly Edge[] {
-    const count = transitions.find(row(index))
+    const count = transitions.find(row(index), fair)
     here.extend()
     const found: Edge[] = []
     for (let ordinal = 0; ordinal < count; ordinal += 1) {
       const transition = transitions.found.all[ordinal] as number
-      if (!isFairAction[transitions.actionNumbers.all[transition] as number]) continue
       const to = addAfter(transition)
       if (to !== index) found.push({ to, step: transitions.stepNumbers.all[transition] as number })
     }

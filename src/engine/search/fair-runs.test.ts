@@ -170,3 +170,12 @@ test("the result is the same as when all fair runs are tried", () => {
   fc.assert(check, { seed: 1, numRuns: runs(300) })
   expect(Math.min(...Object.values(seen))).toBeGreaterThan(runs(20))
 })
+
+test("fair runs do not try faults in states beyond the depth", () => {
+  const model = graph("1 a 2, 2 a 3, 3 a 4, 1 !f 4")
+  const [go, fail] = model.actions as [Action<Place>, Action<Place>]
+  const tried = new Set<string>()
+  const watched: Action<Place> = { ...fail, guard: (state, step) => tried.add(state.at) && fail.guard(state, step) }
+  const { verdict } = exhaustive({ ...model, actions: [go, watched] }, [not("1")], { depth: 1 })
+  expect([verdict, [...tried]]).toEqual(["holds-to-bound", ["1"]])
+})

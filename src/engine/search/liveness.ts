@@ -1,4 +1,4 @@
-import type { Ending } from "../healing.ts"
+import { type Ending, isFairIn } from "../healing.ts"
 import { newRowStateJudge } from "../memo/judges.ts"
 import type { RowModel } from "../memo/row-model.ts"
 import type { EnabledStep } from "../model.ts"
@@ -107,7 +107,8 @@ function newEndingCheck<S extends object>(
     rowModel.catalogue,
     rowModel.recorder,
   )
-  const graph = newFairGraph(rowModel, ending)
+  const fair = rowModel.transitions.queriesOf(isFairIn(ending))
+  const graph = newFairGraph(rowModel, fair)
   const runs = newFairRuns(graph, judge, mayGoOn)
   let open = healing.map((_, index) => index)
   let checks = 0
@@ -141,7 +142,7 @@ function newEndingCheck<S extends object>(
       if (state.parent >= levelStart) levelStart = state.global
       share()
       if (open.length === 0 || shouldStop() || memoryLeft(0) <= 0) break
-      const { row, steps, settled } = healRow(rowModel, thread.rowOf(state), triedStepsMax, ending)
+      const { row, steps, settled } = healRow(rowModel, thread.rowOf(state), triedStepsMax, fair)
       if (!settled) continue
       const count = judge.lookUp(row)
       const [answer = 0] = judge.answers.slice(0, count).sort()

@@ -38,7 +38,6 @@ export class KernelLoops<S extends object> implements Loops {
   begin(row: Int32Array): boolean {
     this.relayout()
     if (this.#parts.me === 0) this.add(noState, 0, row)
-    else this.#parts.report.set("expandedTo", noState)
     return this.#parts.me === 0
   }
 

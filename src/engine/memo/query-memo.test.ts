@@ -10,7 +10,7 @@ function newJudge() {
   const zero = always<{ a: number; b: number }>({ name: "zero", says: "", broken: ({ a }) => (a === 0 ? null : { a }) })
   const { catalogue, stateJudge } = newRowModel<{ a: number; b: number }>(model, [zero])
   for (const slot of [0, 1]) catalogue.numberOf(slot, 1)
-  stateJudge.channel = { publish: () => {}, receive: () => {} }
+  stateJudge.connect({ publish: () => {}, receive: () => {} })
   return stateJudge
 }
 
@@ -41,7 +41,7 @@ function newLampJudge() {
   })
   const { catalogue, stateJudge: judge } = newRowModel<Lamps>(model, [allOff])
   const facts: Fact[] = []
-  judge.channel = { publish: (fact) => facts.push(fact), receive: () => {} }
+  judge.connect({ publish: (fact) => facts.push(fact), receive: () => {} })
   catalogue.numberOf(0, true)
   return {
     judge,
@@ -81,6 +81,13 @@ test("an answer that listed names serves another thread, unless the record has m
   expect(ahead.lookUp(1, 0, 1)).toEqual({ isBroken: true, hasRun: true })
   same.allowOn("b")
   expect(same.lookUp(1, 0, 1)).toEqual({ isBroken: true, hasRun: true })
+})
+
+test("a thread that connects late publishes what it has found alone", () => {
+  const [first, second] = [newLampJudge(), newLampJudge()]
+  first.lookUp(1, 0)
+  first.judge.connect({ publish: second.judge.learn, receive: () => {} })
+  expect(second.lookUp(1, 0)).toEqual({ isBroken: false, hasRun: false })
 })
 
 test("answers that were forgotten do not come back, and their nodes do not count", () => {

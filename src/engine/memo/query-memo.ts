@@ -49,8 +49,8 @@ export interface FactChannel {
 export interface QueryMemo extends Lookup {
   /** Runs every query twice to check that it gives the same answer. For the option `verify`. */
   evaluatesTwice: boolean
-  /** Set where there are other threads. */
-  channel: FactChannel | undefined
+  /** Publishes the kept answers, and from now on exchanges answers with other threads. */
+  connect(channel: FactChannel): void
   /** Adds a fact of another thread. */
   learn(fact: Fact): void
 }
@@ -73,6 +73,7 @@ export function newQueryMemo<S extends object>(
   const kept = new KeptAnswers()
   /** Queries whose trees lack the kept answers. */
   const removed = new Set<number>()
+  let channel: FactChannel | undefined
 
   function addDependent(query: number, place: Place): void {
     const others = dependents.get(place)
@@ -105,7 +106,7 @@ export function newQueryMemo<S extends object>(
       }
       removed.delete(query)
     }
-    forest.channel?.receive()
+    channel?.receive()
   }
 
   /** Skips an answer that listed the names of a record which has more parts now. */
@@ -158,10 +159,15 @@ export function newQueryMemo<S extends object>(
   }
 
   function publish(query: number, { read, numbers, listed }: Premises, given: number): void {
-    if (forest.channel === undefined || codec === null || codec.isRetired(query)) return
+    if (channel === undefined || codec === null || codec.isRetired(query)) return
     const words = codec.encode(given)
     if (words !== null && read.every((position, index) => codec.isPortable(position, numbers[index] as number)))
-      forest.channel.publish({ query, read, numbers, listed, words })
+      channel.publish({ query, read, numbers, listed, words })
+  }
+
+  function connect(given: FactChannel): void {
+    channel = given
+    for (let query = 0; query < count; query += 1) for (const one of kept.of(query)) publish(query, one, one.answer)
   }
 
   function learn(fact: Fact): void {
@@ -192,7 +198,7 @@ export function newQueryMemo<S extends object>(
    * there. That is no mistake: this thread finds the answers of such a query by itself.
    */
   function onConflict(query: number, cause: unknown): void {
-    if (forest.channel === undefined || unshared.has(query)) throw notDeterministic(query, cause)
+    if (channel === undefined || unshared.has(query)) throw notDeterministic(query, cause)
     unshared.add(query)
     forget(query)
   }
@@ -202,7 +208,7 @@ export function newQueryMemo<S extends object>(
   const forest: QueryMemo = Object.assign(inner, {
     forget,
     evaluatesTwice: false,
-    channel: undefined,
+    connect,
     learn,
   })
 

@@ -45,6 +45,7 @@ export function command<S extends object>(
 ): void {
   const staysAlone = board.isAlone && !endsSolo.has(order)
   board.isAlone = staysAlone && !interruptsSolo.has(order)
+  if (!board.isAlone && order !== "stop") thread.shareAnswers()
   board.command.set([commands[order], a, b])
   board.waitForAll()
   run(thread, board)
@@ -53,6 +54,7 @@ export function command<S extends object>(
 
 /** Runs the commands of the first thread until it sends `stop`. */
 export function runCommands<S extends object>(thread: SearchThread<S>, board: SharedBoard): void {
+  thread.shareAnswers()
   do board.waitForAll()
   while (run(thread, board))
 }

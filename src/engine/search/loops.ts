@@ -1,6 +1,7 @@
 import type { RowModel } from "../memo/row-model.ts"
 import type { Canon } from "./canon.ts"
 import type { SharedBoard } from "./shared-board.ts"
+import type { SharedFacts } from "./shared-facts.ts"
 import type { Store } from "./store.ts"
 import type { ThreadReport } from "./thread-report.ts"
 import type { Verifier } from "./verify.ts"
@@ -30,7 +31,7 @@ export interface ThreadParts<S extends object> {
   /** Compares each expanded state with the model's own code. Only with the option `verify`. */
   readonly verifier?: Verifier
   /** Absent where there is only one thread. */
-  readonly sharedFacts?: { readonly catchUp: () => void }
+  readonly sharedFacts?: SharedFacts
   readonly heap?: Heap
 }
 

@@ -119,6 +119,9 @@ export function newBoard(sizes: Omit<Sizes, "threads">, shouldStop: () => boolea
 
 export function initialised(board: SharedBoard): SharedBoard {
   board.findings.fill(noState)
+  // A thread that has not joined yet leaves no state behind.
+  for (let thread = 1; thread < board.threads; thread += 1)
+    board.reports[thread * reportFields.words + reportFields.expandedTo] = noState
   return board
 }
 

@@ -2,6 +2,13 @@ import type { Fact, QueryMemo } from "../memo/query-memo.ts"
 import { type SharedLog, sharedLog } from "./shared-log.ts"
 import type { SharedNumbers } from "./shared-numbers.ts"
 
+export interface SharedFacts {
+  /** Begins to publish, with the answers that are known so far. Further calls do nothing. */
+  open(): void
+  /** Reads the values and answers that other threads have published. */
+  catchUp(): void
+}
+
 /**
  * Exchanges memoized answers between threads. Each thread writes what it learns to a log of its own and reads the logs
  * of the others.
@@ -11,11 +18,12 @@ export function shareFacts(
   logs: readonly Int32Array[],
   me: number,
   numbers: SharedNumbers,
-): { readonly catchUp: () => void } {
+): SharedFacts {
   const all = logs.map((memory) => sharedLog(memory))
   const read = all.map(() => 0)
   const ends = all.map(() => 0)
   const ours = all[me] as SharedLog
+  let isOpen = false
   let isFull = false
 
   /** Facts refer to numbers of values, so the numbers are read first. */
@@ -36,15 +44,16 @@ export function shareFacts(
     }
   }
 
-  for (const [index, memo] of memos.entries()) {
-    memo.channel = {
-      publish: (fact) => {
-        if (!isFull) isFull = !ours.append(wordsOf(index, fact))
-      },
-      receive,
-    }
+  function publish(memo: number, fact: Fact): void {
+    if (!isFull) isFull = !ours.append(wordsOf(memo, fact))
   }
+
   return {
+    open() {
+      if (isOpen) return
+      isOpen = true
+      for (const [index, memo] of memos.entries()) memo.connect({ publish: (fact) => publish(index, fact), receive })
+    },
     catchUp() {
       numbers.catchUp()
       receive()

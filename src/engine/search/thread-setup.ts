@@ -40,7 +40,7 @@ export function sizesOf<S extends object>(
   return { threads, properties: properties.length + 1, actions: actions.length }
 }
 
-/** Builds everything that one thread of a search needs, and waits until all threads are ready. */
+/** Builds everything that one thread of a search needs. */
 export function setUpThread<S extends object>(
   model: Model<S>,
   properties: readonly Property<S>[],
@@ -84,7 +84,8 @@ export function setUpThread<S extends object>(
   }
   const thread = new SearchThread(parts, memory === undefined ? newSharedKernel(1, kernelBytes) : memory.kernel)
   thread.begin()
-  board.waitForAll()
+  // Without the kernel, another thread may own the initial state.
+  if (thread.kernel === undefined) board.waitForAll()
   return { rowModel, canon, board, thread }
 }
 

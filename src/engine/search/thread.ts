@@ -40,6 +40,11 @@ export class SearchThread<S extends object> {
     report.judgeState(rowModel, row, -1, 0)
   }
 
+  /** A thread that works alone need not publish its answers. It calls this before it works with others. */
+  shareAnswers(): void {
+    this.#parts.sharedFacts?.open()
+  }
+
   /** Reads what other threads have numbered and memoized, and stops judging goals that an expanded state has reached. */
   catchUp(): void {
     const { sharedFacts, rowModel, report } = this.#parts

@@ -1,5 +1,6 @@
 import fc from "fast-check"
 import { type Action, action, type Model } from "../../src/engine/model.ts"
+import { inStages } from "../../src/engine/stages.ts"
 
 type Entries = Record<string, unknown>
 export type State = { count: number; each: Entries; fields: Record<string, Entries>; other: Entries }
@@ -89,4 +90,22 @@ export function modelOf(all: Effects): Model<State> {
     components: { count: "one", each: "each", fields: "eachField", other: "one" },
     actions,
   }
+}
+
+const hasFewFields = ({ fields }: State): boolean => Object.keys(fields).length < 3
+
+/** The same actions with a stage for each change, until there are three `fields`. Changes that put one object in two places are left out. */
+export function stagedModelOf(all: Effects): Model<State> {
+  const model = modelOf(all)
+  const actions = model.actions.map((whole, index): Action<State> => {
+    const changes = all[index]?.changes.filter(({ what }) => what !== "copy" && what !== "wrap") ?? []
+    const effect = inStages<State, unknown>((stages, of) => {
+      for (const one of changes) {
+        stages.change(apply, typeof of === "string" ? { ...one, name: of } : one)
+        if (!stages.read(hasFewFields)) return
+      }
+    })
+    return { ...whole, effect }
+  })
+  return { ...model, actions }
 }

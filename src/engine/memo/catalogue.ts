@@ -1,10 +1,10 @@
 import { invariant } from "../../errors.ts"
 import { notARecord } from "../check-model.ts"
-import { isObject, sameData } from "../data.ts"
 import type { Model } from "../model.ts"
 import { type Hash, hashAt, newComponentHasher } from "./hash.ts"
 import { doubled, type IntList, newIntList } from "./int-list.ts"
 import { absent, addChild, levelsFor, newPlace, type Place, partsOf, splitUp } from "./place.ts"
+import { ValueList } from "./value-list.ts"
 
 /** The values of one component. Rows refer to them by number. */
 export interface Values {
@@ -49,6 +49,8 @@ export interface Catalogue<S extends object> {
    */
   numberOf(slot: number, value: unknown): number
   valueOf(slot: number, number: number): unknown
+  /** The hash of a value for a component. Fails like `numberOf`. */
+  hashOf(slot: number, value: unknown): Hash
   /**
    * The listener is called when a record gets a new part, or a component its second value. Memoized answers may depend
    * on this.
@@ -63,12 +65,6 @@ export interface Catalogue<S extends object> {
   }
 }
 
-/** The numbers of one component's values. An object is under its hash, or under the next key that was free. */
-interface Numbers {
-  readonly scalars: Map<unknown, number>
-  readonly objects: Map<number, number>
-}
-
 type Listener = (place: Place, what: "component" | "second value") => void
 
 const singleThread: NumberSync = { exclusively: (work) => work(), announceComponent: () => {}, announceValue: () => {} }
@@ -76,7 +72,7 @@ const singleThread: NumberSync = { exclusively: (work) => work(), announceCompon
 export function newCatalogue<S extends object>(model: Pick<Model<S>, "name" | "components" | "initial">): Catalogue<S> {
   const hashOf = newComponentHasher(model.name)
   const slots: Values[] = []
-  const numbers: Numbers[] = []
+  const numbers: ValueList[] = []
   const places: Place[] = []
   const added = newIntList()
   const listeners: Listener[] = []
@@ -91,22 +87,17 @@ export function newCatalogue<S extends object>(model: Pick<Model<S>, "name" | "c
 
   function addComponent(name: string, parent: Place | null, levels: number, initial: unknown): Place {
     const place = addPlace(name, parent, slots.length, levels)
-    slots.push({ place, list: [], low: new Int32Array(4), high: new Int32Array(4) })
-    numbers.push({ scalars: new Map(), objects: new Map() })
+    const values = new ValueList()
+    slots.push({ place, list: values.list, low: new Int32Array(4), high: new Int32Array(4) })
+    numbers.push(values)
     addValue(place.slot, initial)
     return place
   }
 
   function addValue(slot: number, value: unknown, hash: Hash = checkedHash(slot, value)): number {
     const values = slots[slot] as Values
-    const number = values.list.push(value) - 1
+    const number = (numbers[slot] as ValueList).add(value, hash)
     added.add(slot)
-    const { scalars, objects } = numbers[slot] as Numbers
-    if (isObject(value)) {
-      let key = hash.low
-      while (objects.has(key)) key += 1
-      objects.set(key, number)
-    } else scalars.set(value, number)
     if (number >= values.low.length) {
       values.low = doubled(values.low)
       values.high = doubled(values.high)
@@ -125,12 +116,7 @@ export function newCatalogue<S extends object>(model: Pick<Model<S>, "name" | "c
   }
 
   function find(slot: number, value: unknown, hash: Hash): number | undefined {
-    const { scalars, objects } = numbers[slot] as Numbers
-    if (!isObject(value)) return scalars.get(value)
-    for (let key = hash.low; ; key += 1) {
-      const number = objects.get(key)
-      if (number === undefined || sameData((slots[slot] as Values).list[number], value)) return number
-    }
+    return (numbers[slot] as ValueList).find(value, hash)
   }
 
   function numberOf(slot: number, value: unknown): number {
@@ -199,6 +185,7 @@ export function newCatalogue<S extends object>(model: Pick<Model<S>, "name" | "c
     added,
     child,
     numberOf,
+    hashOf: checkedHash,
     valueOf: (slot, number) => {
       const values = slots[slot]
       invariant(values !== undefined && number < values.list.length, "a row has a number that no value has")

@@ -1,10 +1,7 @@
 import type { Draft } from "immer"
-import { runEffect } from "../answers.ts"
 import { assignment } from "../draft/assignment.ts"
 import { backingKey, checkOpen, type StandIn } from "../draft/draft-node.ts"
 import { immerState, immerStateOf } from "../draft/immer-state.ts"
-import type { EnabledStep } from "../model.ts"
-import { brokenAction } from "../walk.ts"
 import type { Catalogue } from "./catalogue.ts"
 import { newEdit, type Writes } from "./edit.ts"
 import { newEditableRecord } from "./editable-record.ts"
@@ -14,8 +11,6 @@ import type { ReadRecorder } from "./read-recorder.ts"
 export interface EffectRunner<S> {
   /** The recorder notes what the effect reads. A component that is replaced without being read does not count as read. */
   run(effect: (draft: Draft<S>) => void): Writes
-  /** Runs the effect of a step. Fails with BAD_MODEL, naming the action, where the effect fails. */
-  runStep(step: EnabledStep<S>): Writes
 }
 
 /**
@@ -61,14 +56,5 @@ export function newEffectRunner<S extends object>(catalogue: Catalogue<S>, recor
     }
   }
 
-  return {
-    run,
-    runStep({ definition, choice }) {
-      try {
-        return run((draft) => runEffect(definition, draft, choice))
-      } catch (cause) {
-        throw brokenAction(definition, "effect", choice, cause)
-      }
-    },
-  }
+  return { run }
 }

@@ -1,10 +1,10 @@
 import type { EnabledStep } from "../model.ts"
 import type { Catalogue } from "./catalogue.ts"
-import { newEffectRunner } from "./effect-runner.ts"
 import { type IntList, newIntList } from "./int-list.ts"
 import { newQueryMemo, type QueryMemo } from "./query-memo.ts"
 import type { ReadRecorder } from "./read-recorder.ts"
 import type { StepNumbers } from "./step-numbers.ts"
+import { newStepRunner } from "./step-runner.ts"
 
 /** Finds what a single step writes. Random walks use it, since they take only one of the enabled steps. */
 export interface StepEffects {
@@ -25,7 +25,7 @@ export function newStepEffects<S extends object>(
   recorder: ReadRecorder,
   { list }: StepNumbers<S>,
 ): StepEffects {
-  const runner = newEffectRunner(catalogue, recorder)
+  const runner = newStepRunner(catalogue, recorder)
   const written = newIntList()
   /** By answer: where its part of `written` begins. */
   const begins = newIntList()
@@ -35,7 +35,7 @@ export function newStepEffects<S extends object>(
   begins.push(0, 0)
 
   function answerFor(step: EnabledStep<S>): number {
-    const writes = runner.runStep(step)
+    const writes = runner.run(step)
     const text = writes.join()
     const known = answers.get(text)
     if (known !== undefined) return known
@@ -69,7 +69,7 @@ export function newStepEffects<S extends object>(
       effects.from = begins.all[answer] as number
       effects.to = begins.all[answer + 1] as number
     },
-    weight: () => memos.reduce((sum, memo) => sum + (memo?.counts.nodes ?? 0), written.length),
+    weight: () => memos.reduce((sum, memo) => sum + (memo?.counts.nodes ?? 0), written.length + runner.weight()),
     evaluations: () => memos.reduce((sum, memo) => sum + (memo?.counts.evaluations ?? 0), 0),
   }
   return effects

@@ -2,13 +2,13 @@ import type { Action, EnabledStep, Model } from "../model.ts"
 import { isEnabled, staticStepsOf } from "../walk.ts"
 import type { Catalogue } from "./catalogue.ts"
 import type { Writes } from "./edit.ts"
-import { newEffectRunner } from "./effect-runner.ts"
 import { combineLow } from "./hash.ts"
 import { type IntList, newIntList, sortFirst } from "./int-list.ts"
 import { newQueryMemo, type QueryMemo } from "./query-memo.ts"
 import type { ReadRecorder } from "./read-recorder.ts"
 import { newRowView, oneState } from "./row-view.ts"
 import { allStepsOf, type StepNumbers } from "./step-numbers.ts"
+import { newStepRunner } from "./step-runner.ts"
 
 /** Finds all transitions of a row. A transition is a step together with what it writes. */
 export interface Transitions<S> {
@@ -65,7 +65,7 @@ export function newTransitions<S extends object>(
   steps: StepNumbers<S>,
 ): Transitions<S> {
   const state = newRowView(catalogue, recorder, oneState)
-  const runner = newEffectRunner(catalogue, recorder)
+  const runner = newStepRunner(catalogue, recorder)
   const { list } = steps
   const queries = actions.flatMap((definition): ActionQuery<S>[] =>
     typeof definition.choices === "function"
@@ -91,7 +91,7 @@ export function newTransitions<S extends object>(
     const candidates = step === undefined ? allStepsOf(definition, state) : [list[step] as EnabledStep<S>]
     const enabled: Found[] = []
     for (const one of candidates)
-      if (isEnabled(state, one)) enabled.push({ writes: runner.runStep(one), step: steps.numberOf(one) })
+      if (isEnabled(state, one)) enabled.push({ writes: runner.run(one), step: steps.numberOf(one) })
     return answerFor(query, enabled)
   }
 

@@ -1,6 +1,7 @@
 import type { Draft } from "immer"
 import { changed } from "../../engine/draft/index.ts"
 import type { Action, Model, Step, Visible } from "../../engine/model.ts"
+import { inStages, type Stages } from "../../engine/stages.ts"
 import type { FinerStep } from "../../engine/story.ts"
 import { type Delivery, deliverInTurn } from "./delivery-cycles.ts"
 import type { Channels, LinkName } from "./state.ts"
@@ -34,14 +35,15 @@ export function withPrompt<S extends object>(
   prompt: readonly Prompt<S>[],
 ): readonly Action<S>[] {
   if (prompt.length === 0) return actions
+  const deliverAll = newDeliverer(prompt)
   return actions
     .filter((action) => !prompt.some((one) => one.action === action))
     .map((action) => ({
       ...action,
-      effect: (draft, choice) => {
-        action.effect(draft, choice)
-        deliver(draft, prompt)
-      },
+      effect: inStages<S, unknown>((stages, choice) => {
+        stages.change(action.effect, choice)
+        deliverAll(stages)
+      }),
     }))
 }
 
@@ -75,9 +77,9 @@ function finerSteps<S extends object>(
   while (steps.length < finerStepsMax) {
     let next: Step | undefined
     after = changed(after, (draft: Draft<S>) => {
-      const delivery = nextBehind(draft, prompt, -1)
-      next = delivery && { action: delivery.action, choice: delivery.choice }
-      delivery?.take()
+      const delivery = nextBehind(draft as S, prompt, -1)
+      next = delivery && { action: delivery.action.name, choice: delivery.choice }
+      delivery?.action.effect(draft, delivery.choice)
     })
     if (next === undefined) break
     steps.push({ ...next, after })
@@ -92,36 +94,51 @@ const placesEach = 1_000_000
  * Runs the enabled actions, the first one first, until none is enabled. This never ends if messages go round in
  * circles, such as those of a follower that asks again whenever it is refused. `deliverInTurn` handles that case.
  */
-export function deliver<S extends object>(draft: Draft<S>, prompt: readonly Prompt<S>[]): void {
-  for (let count = 0; count < deliveriesBeforeCycleCheck; count += 1) {
-    const delivery = nextBehind(draft, prompt, -1)
-    if (delivery === undefined) return
-    delivery.take()
+function newDeliverer<S extends object>(prompt: readonly Prompt<S>[]): (stages: Stages<S>) => void {
+  const first = (state: S): Next<S> | undefined => nextBehind(state, prompt, -1)
+  const inTurn = (draft: Draft<S>): void =>
+    deliverInTurn(draft as object, (behind) => {
+      const next = nextBehind(draft as S, prompt, behind)
+      return next && { place: next.place, take: () => next.action.effect(draft, next.choice) }
+    })
+  return (stages) => {
+    for (let count = 0; count < deliveriesBeforeCycleCheck; count += 1) {
+      const next = stages.read(first)
+      if (next === undefined) return
+      stages.change(next.action.effect, next.choice)
+    }
+    stages.change(inTurn, null)
   }
-  deliverInTurn(draft as object, (place) => nextBehind(draft, prompt, place))
 }
 
-type PromptDelivery = Delivery & Step
+/** The same on a draft. */
+export const deliver = <S extends object>(draft: Draft<S>, prompt: readonly Prompt<S>[]): void =>
+  inStages<S, null>(newDeliverer(prompt))(draft, null)
+
+/** A delivery that is possible now. */
+interface Next<S> extends Pick<Delivery, "place"> {
+  readonly action: Action<S>
+  readonly choice: unknown
+}
 
 /** The first possible delivery after a position, or the very first if there is none. */
-function nextBehind<S>(draft: Draft<S>, prompt: readonly Prompt<S>[], behind: number): PromptDelivery | undefined {
-  const state = draft as Visible<S>
+function nextBehind<S>(state: S, prompt: readonly Prompt<S>[], behind: number): Next<S> | undefined {
   const known = new Map<Carriers<S>, boolean>()
   const areBusy = (carriers: Carriers<S>): boolean => {
     const isBusy = known.get(carriers) ?? carriesSomething(state, carriers)
     known.set(carriers, isBusy)
     return isBusy
   }
-  let first: PromptDelivery | undefined
+  let first: Next<S> | undefined
   let places = 0
   for (const { action, carriers } of prompt) {
     let place = places
     places += placesEach
     if (carriers !== null && !areBusy(carriers)) continue
-    const { choices, guard, effect } = action
+    const { choices, guard } = action
     for (const choice of typeof choices === "function" ? choices(state) : choices) {
       if (guard(state, choice)) {
-        const delivery = { place, action: action.name, choice, take: () => effect(draft, choice) }
+        const delivery = { place, action, choice }
         if (place > behind) return delivery
         first ??= delivery
       }

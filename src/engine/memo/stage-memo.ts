@@ -1,0 +1,104 @@
+import { dataText } from "../data.ts"
+import type { Catalogue } from "./catalogue.ts"
+import { newDecisionTrees, type TreeNode } from "./decision-trees.ts"
+import type { Writes } from "./edit.ts"
+import type { Place } from "./place.ts"
+import type { ReadRecorder } from "./read-recorder.ts"
+
+/** What a stage has returned and written. */
+export interface StageResult {
+  readonly value: unknown
+  readonly writes: Writes
+}
+
+interface Answer extends StageResult {
+  /** The records whose names the stage has listed. */
+  readonly listed: readonly Place[]
+}
+
+/** Tree nodes, at about 100 bytes each. Beyond this, all answers are dropped. */
+const nodesMax = 500_000
+
+/**
+ * Memoizes stages by the components that they read. Unlike a `QueryMemo`, it also says what a known answer has read, because the
+ * whole effect depends on that.
+ */
+export class StageMemo {
+  readonly #recorder: ReadRecorder
+  /** By function, then by the text of the choice. */
+  readonly #queries = new Map<object, Map<string, number>>()
+  #queryCount = 0
+  readonly #texts = new WeakMap<object, string>()
+  #trees = newDecisionTrees()
+  #answers: Answer[] = []
+  /** By record: the queries that have listed its names. */
+  readonly #listers = new Map<Place, Set<number>>()
+  #isOutdated = false
+
+  /** `recorder` notes what the stages read. */
+  constructor(catalogue: Pick<Catalogue<object>, "onChange">, recorder: ReadRecorder) {
+    this.#recorder = recorder
+    catalogue.onChange((place, what) => {
+      if (what !== "component") return
+      this.#isOutdated ||= recorder.listed.has(place)
+      for (const query of this.#listers.get(place) ?? []) this.#trees.forget(query)
+      this.#listers.delete(place)
+    })
+  }
+
+  get nodes(): number {
+    return this.#trees.size
+  }
+
+  queryOf(stage: object, choice: unknown): number {
+    const byChoice = this.#queries.get(stage) ?? new Map<string, number>()
+    const text = this.#textOf(choice)
+    const known = byChoice.get(text)
+    if (known !== undefined) return known
+    this.#queries.set(stage, byChoice.set(text, this.#queryCount))
+    return this.#queryCount++
+  }
+
+  /** The answer for a row. `run` finds it where none is known. `onRead` receives the slots that it depends on, in order. */
+  answer(query: number, row: Int32Array, run: () => StageResult, onRead: (slot: number) => void): Answer {
+    let next: TreeNode | number | undefined = this.#trees.roots.get(query)
+    for (; typeof next === "object"; next = next.get(row[next.position] ?? 0)) onRead(next.position)
+    if (next !== undefined) return this.#answers[next] as Answer
+    const answer = this.#evaluate(row, run)
+    const { read } = this.#recorder
+    for (const slot of read) onRead(slot)
+    if (this.#trees.size > nodesMax) this.#clear()
+    this.#trees.insert(query, read, (slot) => row[slot] ?? 0, this.#answers.push(answer) - 1)
+    for (const place of answer.listed) this.#listers.set(place, (this.#listers.get(place) ?? new Set()).add(query))
+    return answer
+  }
+
+  /** Runs a stage again until it meets no new parts of records whose names it has listed. */
+  #evaluate(row: Int32Array, run: () => StageResult): Answer {
+    const recorder = this.#recorder
+    try {
+      for (;;) {
+        this.#isOutdated = false
+        recorder.begin(row)
+        const { value, writes } = run()
+        if (!this.#isOutdated) return { value, writes, listed: [...recorder.listed] }
+      }
+    } finally {
+      recorder.end()
+    }
+  }
+
+  #textOf(choice: unknown): string {
+    if (typeof choice !== "object" || choice === null) return JSON.stringify(choice)
+    const known = this.#texts.get(choice)
+    if (known !== undefined) return known
+    const text = dataText(choice)
+    this.#texts.set(choice, text)
+    return text
+  }
+
+  #clear(): void {
+    this.#trees = newDecisionTrees()
+    this.#answers = []
+  }
+}

@@ -1,0 +1,30 @@
+import { isObject, sameData } from "../data.ts"
+import type { Hash } from "./hash.ts"
+
+/** Numbers the distinct values of one component. */
+export class ValueList {
+  /** By number. */
+  readonly list: unknown[] = []
+  readonly #scalars = new Map<unknown, number>()
+  /** An object is under its hash, or under the next key that was free. */
+  readonly #objects = new Map<number, number>()
+
+  find(value: unknown, hash: Hash): number | undefined {
+    if (!isObject(value)) return this.#scalars.get(value)
+    for (let key = hash.low; ; key += 1) {
+      const number = this.#objects.get(key)
+      if (number === undefined || sameData(this.list[number], value)) return number
+    }
+  }
+
+  /** Adds a value that `find` does not know, and returns its number. */
+  add(value: unknown, hash: Hash): number {
+    const number = this.list.push(value) - 1
+    if (isObject(value)) {
+      let key = hash.low
+      while (this.#objects.has(key)) key += 1
+      this.#objects.set(key, number)
+    } else this.#scalars.set(value, number)
+    return number
+  }
+}

@@ -1,6 +1,6 @@
+import { BundleTable, bundleWords } from "./bundle-table.ts"
 import { type NumberAt, newDecisionTrees, type TreeNode } from "./decision-trees.ts"
 import { doubled, newIntList } from "./int-list.ts"
-import { newPairMap } from "./pair-map.ts"
 import { type Lookup, NotDeterministic, type Queries } from "./queries.ts"
 
 /** A tree node in a bundle, with its query. */
@@ -21,15 +21,7 @@ interface Remainder {
  * where a list of answers and a list of bundles begin.
  */
 const noAnswers = 1
-/**
- * A bundle is the index of three words: the position that it reads, where its results begin in `smallResults`, and how
- * many there are.
- */
-const bundleWords = 3
-/**
- * Results for numbers below this are in `smallResults`. Larger numbers are rare, so their results are in a hash map.
- */
-const smallNumbers = 32
+
 /**
  * Most queries are settled by one or two components. So all tree nodes that read the same component are grouped into a
  * bundle, and a single look-up resolves the whole bundle. It yields the answers, and the bundles to visit next.
@@ -46,9 +38,7 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: Querie
       return trees.size
     },
   }
-  const bundles = newIntList()
-  const smallResults = newIntList()
-  const largeResults = newPairMap()
+  const table = new BundleTable()
   const results = newIntList()
   let members: (readonly BundledNode[])[] = []
   const allQueries = Array.from({ length: count }, (_, query) => query)
@@ -58,10 +48,10 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: Querie
   let isStale = false
   let stack: Int32Array = new Int32Array(64)
   function clear(): void {
-    for (const numbers of [bundles, smallResults, results]) numbers.length = 0
-    largeResults.clear()
+    table.clear()
+    table.add(0)
+    results.length = 0
     results.push(0, 0)
-    bundles.push(0, 0, 0)
     members = [[]]
     start = 0
     starts.clear()
@@ -121,9 +111,7 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: Querie
 
   function newBundle(position: number, nodes: readonly BundledNode[]): number {
     members.push(nodes)
-    const at = bundles.length
-    bundles.push(position, 0, 0)
-    return at
+    return table.add(position)
   }
 
   function resolve(bundle: number, number: number, row: Int32Array): number {
@@ -134,25 +122,8 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: Querie
       if (isStale) return noAnswers
     }
     const result = resultOf(after)
-    remember(bundle, number, result)
+    table.set(bundle, number, result)
     return result
-  }
-
-  function remember(bundle: number, number: number, result: number): void {
-    if (number >= smallNumbers) {
-      largeResults.set(bundle, number, result)
-      return
-    }
-    const had = bundles.all[bundle + 2] as number
-    if (number >= had) {
-      const has = Math.min(smallNumbers, Math.max(4, had * 2, number + 1))
-      const from = bundles.all[bundle + 1] as number
-      const to = smallResults.length
-      for (let i = 0; i < has; i += 1) smallResults.add(i < had ? (smallResults.all[from + i] as number) : 0)
-      bundles.all[bundle + 1] = to
-      bundles.all[bundle + 2] = has
-    }
-    smallResults.all[(bundles.all[bundle + 1] as number) + number] = result
   }
 
   /** The result for some queries before anything is read. */
@@ -205,14 +176,8 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: Querie
 
   /** Looks up the component that a bundle reads. */
   function resultFor(bundle: number, row: Int32Array): number {
-    const { all } = bundles
-    const number = (row[all[bundle] as number] as number) | 0
-    const result =
-      number < (all[bundle + 2] as number)
-        ? (smallResults.all[(all[bundle + 1] as number) + number] as number)
-        : number < smallNumbers
-          ? 0
-          : largeResults.get(bundle, number)
+    const number = (row[table.positionOf(bundle)] as number) | 0
+    const result = table.get(bundle, number)
     return result === 0 ? resolve(bundle, number, row) : result
   }
 
@@ -230,7 +195,7 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: Querie
     return !isStale
   }
 
-  const positionOf = (bundle: number): number => bundles.all[bundle] as number
+  const positionOf = (bundle: number): number => table.positionOf(bundle)
   const single = { queries: count, version: 0, visit, answers: newIntList(), next: newIntList(), positionOf }
   const forest: Lookup = {
     bundles: single,
@@ -252,8 +217,7 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: Querie
     insert(query, read, numbers, answer) {
       insert(query, read, (_position, index) => numbers[index] as number, answer)
     },
-    bytes: () =>
-      largeResults.bytes() + 4 * [bundles, smallResults, results].reduce((sum, { all }) => sum + all.length, 0),
+    bytes: () => table.bytes() + 4 * results.all.length,
   }
   clear()
   return forest

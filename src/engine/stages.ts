@@ -20,7 +20,7 @@ const programs = new WeakMap<object, unknown>()
 
 /**
  * An effect that consists of many small stages, such as a step and all deliveries that it causes. The whole reads so much that it
- * is often new to a search, but most of its stages are known. Outside a search, the stages simply run on one draft.
+ * is often new to a search, but most of its stages are known. On a plain state, the stages simply run on one draft.
  */
 export function inStages<S, C>(program: Program<S, C>): Effect<S, C> {
   const effect: Effect<S, C> = (draft, choice) => program(stagesOn(draft), choice)

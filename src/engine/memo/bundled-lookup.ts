@@ -132,7 +132,9 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: Querie
       if (start === 0) start = begin(queries, row)
       return start
     }
-    const result = starts.get(queries) ?? begin(queries, row)
+    const known = starts.get(queries)
+    if (known !== undefined) return known
+    const result = begin(queries, row)
     starts.set(queries, result)
     return result
   }

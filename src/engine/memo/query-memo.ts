@@ -5,6 +5,7 @@ import { KeptAnswers, type Premises } from "./kept-answers.ts"
 import type { Place } from "./place.ts"
 import type { Evaluation, Lookup } from "./queries.ts"
 import type { ReadRecorder } from "./read-recorder.ts"
+import { newStableRun } from "./stable-run.ts"
 
 /** The queries of a memo whose rows consist of components of a catalogue. */
 export interface QueryDefinitions {
@@ -66,8 +67,7 @@ export function newQueryMemo<S extends object>(
   { count, nameOf, answer, slotOf, codec }: QueryDefinitions,
 ): QueryMemo {
   const dependents = new Map<Place, Set<number>>()
-  /** Whether a record got a new part after the current query had listed its names. */
-  let isOutdated = false
+  const runUntilStable = newStableRun(catalogue, recorder)
   /** Queries for which facts of other threads are ignored. */
   const unshared = new Set<number>()
   const kept = new KeptAnswers()
@@ -82,7 +82,6 @@ export function newQueryMemo<S extends object>(
   }
 
   catalogue.onChange((place) => {
-    isOutdated ||= recorder.listed.has(place)
     for (const query of dependents.get(place) ?? []) {
       removeTree(query)
       removed.add(query)
@@ -132,7 +131,7 @@ export function newQueryMemo<S extends object>(
 
   function evaluateOnce(query: number, row: Int32Array): Evaluation {
     try {
-      const given = evaluateUntilStable(query, row)
+      const given = runUntilStable(row, () => answer(query))
       const { read } = recorder
       const listed: number[] = []
       for (const place of recorder.listed) {
@@ -145,16 +144,6 @@ export function newQueryMemo<S extends object>(
       return { answer: given, read: read.filter((position) => isInformative(query, position)) }
     } finally {
       recorder.end()
-    }
-  }
-
-  /** Runs a query again until it meets no new parts of records whose names it has listed. */
-  function evaluateUntilStable(query: number, row: Int32Array): number {
-    for (;;) {
-      isOutdated = false
-      recorder.begin(row)
-      const given = answer(query)
-      if (!isOutdated) return given
     }
   }
 

@@ -4,6 +4,7 @@ import { newDecisionTrees, type TreeNode } from "./decision-trees.ts"
 import type { Writes } from "./edit.ts"
 import type { Place } from "./place.ts"
 import type { ReadRecorder } from "./read-recorder.ts"
+import { newStableRun, type StableRun } from "./stable-run.ts"
 
 /** What a stage has returned and written. */
 export interface StageResult {
@@ -16,7 +17,7 @@ interface Answer extends StageResult {
   readonly listed: readonly Place[]
 }
 
-/** Tree nodes, at about 100 bytes each. Beyond this, all answers are dropped. */
+/** Beyond so many tree nodes, all answers are dropped. */
 const nodesMax = 500_000
 
 /**
@@ -33,14 +34,14 @@ export class StageMemo {
   #answers: Answer[] = []
   /** By record: the queries that have listed its names. */
   readonly #listers = new Map<Place, Set<number>>()
-  #isOutdated = false
+  readonly #runUntilStable: StableRun
 
   /** `recorder` notes what the stages read. */
   constructor(catalogue: Pick<Catalogue<object>, "onChange">, recorder: ReadRecorder) {
     this.#recorder = recorder
+    this.#runUntilStable = newStableRun(catalogue, recorder)
     catalogue.onChange((place, what) => {
       if (what !== "component") return
-      this.#isOutdated ||= recorder.listed.has(place)
       for (const query of this.#listers.get(place) ?? []) this.#trees.forget(query)
       this.#listers.delete(place)
     })
@@ -73,18 +74,12 @@ export class StageMemo {
     return answer
   }
 
-  /** Runs a stage again until it meets no new parts of records whose names it has listed. */
   #evaluate(row: Int32Array, run: () => StageResult): Answer {
-    const recorder = this.#recorder
     try {
-      for (;;) {
-        this.#isOutdated = false
-        recorder.begin(row)
-        const { value, writes } = run()
-        if (!this.#isOutdated) return { value, writes, listed: [...recorder.listed] }
-      }
+      const { value, writes } = this.#runUntilStable(row, run)
+      return { value, writes, listed: [...this.#recorder.listed] }
     } finally {
-      recorder.end()
+      this.#recorder.end()
     }
   }
 

@@ -119,7 +119,7 @@ export function newBoard(sizes: Omit<Sizes, "threads">, shouldStop: () => boolea
 
 export function initialised(board: SharedBoard): SharedBoard {
   board.findings.fill(noState)
-  // A thread that has not joined yet leaves no state behind.
+  // The search takes the least `expandedTo` of all threads. Threads that have not joined yet must not count.
   for (let thread = 1; thread < board.threads; thread += 1)
     board.reports[thread * reportFields.words + reportFields.expandedTo] = noState
   return board

@@ -209,7 +209,7 @@
     With ZooKeeper, fetches have no topic id here. In Kafka they have, and the leader also refuses a fetch with
     UNKNOWN_TOPIC_ID or INCONSISTENT_TOPIC_ID. The follower tries again, as after NOT_LEADER_OR_FOLLOWER. A new
     topic can have the name of a deleted one only after all brokers have deleted their replicas. So two topics of one name
-    meet only if ZooKeeper has lost its data, or if a response is still on its way. The model accepts such a response.
+    meet only if ZooKeeper has lost its data, or if a fetch is still on its way (kafka.fetch-after-deletion).
   hides: none found
 
 - id: kafka.follower-state-update

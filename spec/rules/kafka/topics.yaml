@@ -124,6 +124,42 @@
     conditional: This is the safer rule, and no release has it.
   status: modelled
 
+- id: kafka.fetch-after-deletion
+  says: >-
+    A follower applies a late fetch response of a deleted topic to a new topic of the same name only if its fetcher
+    thread has kept running.
+  details: >-
+    One thread fetches all partitions of a leader. After each StopReplica request the broker ends the threads that
+    have no partition left, and closes their connections. So their responses never arrive.
+
+    A thread that keeps running finds the partition of a response by its name. It compares the fetch offset with that
+    of its request, but not the topic id. Under `ignored` it compares the topic id too. Under `applied` no thread
+    ever ends.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: core/src/main/scala/kafka/server/AbstractFetcherManager.scala
+    lines: [191, 214]
+  also:
+    - repo: apache/kafka
+      commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+      path: core/src/main/scala/kafka/server/KafkaApis.scala
+      lines: [322, 381]
+    - repo: apache/kafka
+      commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+      path: core/src/main/scala/kafka/server/AbstractFetcherThread.scala
+      lines: [328, 337]
+  choice: kafka.fetchAfterDeletion
+  unnoticed:
+    ignored: This is the safer rule, and no release has it.
+  status: modelled
+  coarse: >-
+    A broker has one thread for each leader, as with num.replica.fetchers=1. The leader of the new topic refuses the
+    late request of a thread that has ended, and serves that of a thread that runs. In Kafka it refuses both if they
+    have a topic id, and otherwise serves both. With KRaft the model always compares the topic id of a response,
+    although Kafka runs the same fetcher code there.
+  hides: none found
+
 - id: kafka.expansion-in-deletion
   says: >-
     If a topic that is queued for deletion gets new partitions, the controller ignores them and writes the old

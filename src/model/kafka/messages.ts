@@ -120,7 +120,8 @@ export interface LogRange {
 
 /**
  * Messages from a follower to its leader, and the responses. An epoch is null if the version in use does not send it. They have
- * a topic id where a topic can be created again while some brokers still have the old one.
+ * a topic id where a topic can be created again while some brokers still have the old one, and once the follower has
+ * abandoned them.
  */
 export type FetchMessage =
   | {

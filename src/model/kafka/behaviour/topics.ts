@@ -37,6 +37,11 @@ export const topicsBehaviour = {
     "What becomes of a change of a topic's settings that arrives while a broker creates a log. `refreshed`: the log gets the new settings. `missed`: it keeps the old ones (before KAFKA-8813).",
     { before: "refreshed" },
   ),
+  fetchAfterDeletion: choice(
+    ["whileThreadRuns", "ignored", "applied"],
+    "Whether a follower applies a late fetch response of a deleted topic to a new topic of the same name. `whileThreadRuns`: it does if it fetches another partition from that leader, because its fetcher thread then keeps running. `ignored`: it never does. `applied`: it always does, which is wrong.",
+    { before: "applied", unreleased: "ignored" },
+  ),
   topicIds: choice(
     ["on", "off"],
     "Whether topics have ids. `on`: a broker can tell a new topic from a deleted one of the same name. `off`: it cannot.",

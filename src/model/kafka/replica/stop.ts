@@ -2,7 +2,8 @@ import type { Draft } from "immer"
 import type { Behaviour, Kafka } from "../config.ts"
 import { epochDuringDelete, type StopReplica } from "../messages.ts"
 import { replicaName } from "../names.ts"
-import type { BrokerId, DataPlane, Replica } from "../state.ts"
+import type { BrokerId, DataPlane, PartitionName, Replica } from "../state.ts"
+import { abandonFetches } from "./abandoned-fetches.ts"
 import { refuseWaiting } from "./leader.ts"
 import { restarted } from "./log.ts"
 
@@ -16,6 +17,7 @@ export function stopReplicas(
   broker: BrokerId,
   { partitions }: StopReplica,
 ): void {
+  const deleted: { partition: PartitionName; topicId: number }[] = []
   for (const { partition, leaderEpoch, deletePartition } of partitions) {
     const name = replicaName(broker, partition)
     const replica = draft.replicas[name]
@@ -25,9 +27,11 @@ export function stopReplicas(
       if (replica.leadership?.waiting.length && kafka.behaviour.waitingAtStoppedReplica === "refused")
         refuseWaiting(draft, broker, partition)
       const isDeleted = kafka.behaviour.stopReplica === "deletesLog"
+      if (isDeleted) deleted.push({ partition, topicId: replica.topicId })
       draft.replicas[name] = isDeleted ? null : (restarted(replica as Replica) as Draft<Replica>)
     }
   }
+  for (const replica of deleted) abandonFetches(kafka, draft, { broker, ...replica })
 }
 
 /**

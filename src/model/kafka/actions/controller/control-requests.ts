@@ -85,7 +85,13 @@ export function controlRequestActions(kafka: Kafka): Action<KafkaState>[] {
   const handleStopReplica = handle(
     "HandleStopReplica",
     "StopReplica",
-    ["kafka.stop-replica", "kafka.stopped-log", "kafka.waiting-at-stopped-replica", "kafka.topic-deletion"],
+    [
+      "kafka.stop-replica",
+      "kafka.stopped-log",
+      "kafka.waiting-at-stopped-replica",
+      "kafka.topic-deletion",
+      "kafka.fetch-after-deletion",
+    ],
     (draft, broker, request, controller) => {
       stopReplicas(kafka, draft, broker, request)
       const { topic, topicId, partitions, controllerEpoch } = request

@@ -48,7 +48,7 @@ export interface Exports {
   represented(list: number, end: number): number
   split(states: number, index: number, pages: number, spare: number): void
   fingerprint(states: number, layout: number, index: number, row: number): void
-  repack(states: number, from: number, to: number, row: number, first: number, end: number): void
+  repack(states: number, from: number, to: number, columns: number, first: number, end: number): void
 }
 
 interface WebAssemblyApi {

@@ -15,3 +15,6 @@ export const transitionsMax = 65536
 /** Why a state was not expanded: there is no room for its successors, or a number does not fit into its bits. */
 export const lacksRoom = 1
 export const lacksBits = 2
+
+/** Rows that are converted to another layout together. A multiple of 4. */
+export const repackedAtOnce = 32

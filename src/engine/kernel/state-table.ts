@@ -5,7 +5,7 @@ import type { Identity } from "../search/store.ts"
 import type { Kernel } from "./kernel.ts"
 import type { Memory } from "./memory.ts"
 import { rowPagesMax, type SharedKernel } from "./shared-kernel.ts"
-import { linksPerPage, pageBytes } from "./sizes.ts"
+import { linksPerPage, pageBytes, repackedAtOnce } from "./sizes.ts"
 
 /** The fields of `Store` in assembly/store.ts. */
 const field = { table: 0, rows: 1, links: 2, tablePages: 3, usesFingerprints: 4 } as const
@@ -32,6 +32,8 @@ export class StateTable<S extends object> {
   readonly #bytesMax: number
   /** Holds the entries of a page while it is split. */
   readonly #spare: number
+  /** Holds rows while they are converted. */
+  #columns = { address: 0, words: 0 }
   readonly #free: number[] = []
   readonly #lengths: Record<List, number> = { table: 0, rows: 0, links: 0 }
   /** The rows before this one, and their pages before that one, were dropped. */
@@ -92,12 +94,12 @@ export class StateTable<S extends object> {
   /** Converts all rows to a layout whose rows are not shorter. */
   relayout(layout: Layout): void {
     const old = this.#kernel.setLayout(layout)
-    const { exports, components, row } = this.#kernel
+    const { exports, components, lasting } = this.#kernel
     this.#lengths.rows = Math.max(this.#lengths.rows, Math.floor(this.#firstRow / rowsPerPage(layout)))
     this.reserve(0)
-    // Components that had no bits are not unpacked.
-    row.fill(0)
-    exports.repack(this.address, old, components.layout, row.byteOffset, this.#firstRow, this.count)
+    const words = 2 * layout.words * repackedAtOnce
+    if (words > this.#columns.words) this.#columns = { address: lasting.take(2 * words), words: 2 * words }
+    exports.repack(this.address, old, components.layout, this.#columns.address, this.#firstRow, this.count)
   }
 
   /** From now on compares states by 64 bits of hash. */

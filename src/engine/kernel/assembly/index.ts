@@ -2,5 +2,5 @@
 export { expand } from "./expand"
 export { addInOrder, commit, insert, listFresh, represented } from "./insert"
 export { judge } from "./judge"
-export { repack } from "./store"
+export { repack } from "./repack"
 export { fingerprint, split } from "./table"

@@ -1,5 +1,5 @@
 import { linksPerPage, pageBytes } from "../sizes"
-import { Layout, pack, unpack } from "./rows"
+import { Layout } from "./rows"
 
 /** The states of a search, in pages. All threads share this record, and ../state-table.ts writes it. */
 @unmanaged
@@ -29,12 +29,4 @@ export function setLink(states: Store, state: u32, parent: i32, ordinal: u16): v
   const at = state % linksPerPage
   store<i32>(page + (at << 2), parent)
   store<u16>(page + linksPerPage * 4 + (at << 1), ordinal)
-}
-
-/** Converts rows in place. They may get longer, so the last one moves first. */
-export function repack(states: Store, from: Layout, to: Layout, row: usize, first: i32, end: i32): void {
-  for (let state = end - 1; state >= first; state -= 1) {
-    unpack(from, packedRow(states, from, state), row)
-    pack(to, row, packedRow(states, to, state))
-  }
 }

@@ -1,6 +1,5 @@
 import {
   type Checkpoint,
-  type Crew,
   type ExhaustiveOptions,
   type ExploreOptions,
   exhaustive,
@@ -16,9 +15,9 @@ import {
 import { QuorateError } from "../errors.ts"
 import { suggestion } from "../spec/nearest.ts"
 import type { RunSettings, Scenario } from "../spec/scenario.ts"
+import { crewOf } from "./crew.ts"
 import { goalVerdict, neverReached } from "./goal.ts"
 import type { Io } from "./io.ts"
-import type { SearchJob } from "./messages.ts"
 import { progressTo } from "./progress.ts"
 import { newRunCrew } from "./run-crew.ts"
 import type { CheckRequest } from "./run-options.ts"
@@ -162,23 +161,6 @@ function searchAll(
     io.err(`note: ${file}: an earlier version of Quorate saved this search, and the model has changed: it begins again`)
     return searchFrom(defined<Checkpoint>({ ...(checkpoint as Checkpoint), load: undefined }))
   }
-}
-
-/** How long the first thread of a search works alone. */
-const solo = { joinsAt: 120_000, secondsMax: 3 } as const
-
-/** The other threads of a search. They build the same model from the same configuration. */
-function crewOf(
-  { startSearch, now }: Io,
-  { system, config }: Scenario,
-  threads: number,
-  how: Pick<SearchJob, "symmetry" | "verify">,
-): Crew | undefined {
-  if (startSearch === undefined) return undefined
-  const start: Crew["start"] = (memory, properties) =>
-    startSearch({ system: system.name, config, properties, memory, ...how }, threads)
-  const overdueAt = now() + solo.secondsMax
-  return { threads, start, joinsAt: solo.joinsAt, isOverdue: () => now() >= overdueAt }
 }
 
 /** Leaves out options that were not given, so that the defaults of the engine apply. */

@@ -90,7 +90,7 @@ export interface Crew {
    * thread warms up by itself, so the others would only slow down a short search. 0 by default.
    */
   readonly joinsAt?: number
-  /** Once this returns true, the others join whatever `joinsAt` says. Only a clock notices that few states take a long time. */
+  /** Once this returns true, the others prepare and join whatever `joinsAt` says. Only a clock notices that few states take a long time. */
   readonly isOverdue?: () => boolean
   /**
    * Starts the other threads. Each must call `joinSearch` with the same model and options, the properties with these names in

@@ -31,7 +31,7 @@ const names = Object.keys(commands) as readonly Command[]
 const needsNothing: ReadonlySet<Command> = new Set(["stop", "origin", "sendStates", "collectGarbage", "prepare"])
 /** Commands that end the time in which the first thread works alone, and commands that only interrupt it. */
 const endsSolo: ReadonlySet<Command> = new Set(["stop", "leaveKernel", "join"])
-const interruptsSolo: ReadonlySet<Command> = new Set(["catchUp", "collectGarbage", "prepare"])
+const interruptsSolo: ReadonlySet<Command> = new Set(["collectGarbage", "prepare"])
 /** Where the answer to `origin` begins in the board's `command`. */
 const answerAt = 8
 

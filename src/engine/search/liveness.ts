@@ -154,10 +154,10 @@ function newEndingCheck<S extends object>(
     return false
   }
 
-  /** Lets the other threads learn what tried runs have found. They need memory for it too, which should be seen in time. */
+  /** Lets the threads that have joined learn what tried runs have found. They need memory for it too, which should be seen in time. */
   function share(): void {
     const { evaluations } = rowModel.transitions.memo.counts
-    if (evaluations < shared + shareEvery) return
+    if (board.isAlone || evaluations < shared + shareEvery) return
     shared = evaluations
     command(thread, board, "catchUp")
   }

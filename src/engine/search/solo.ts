@@ -8,6 +8,8 @@ const evaluationCost = 40
 /** In multiples of `joinsAt`: the work after which the other threads may begin, and the work while they prepare. */
 const soloMin = 3
 const preparation = 2
+/** To copy what another thread has learned takes about this part of the time that the learning took. */
+const copying = 1 / 8
 
 /** When the other threads join. */
 export type Joining = Pick<Crew, "joinsAt" | "isOverdue">
@@ -39,12 +41,13 @@ export function newSolo<S extends object>(
       if (!board.isAlone) return
       const done = expanded + counts.evaluations * evaluationCost
       const ofLevel = levelEnd - expanded + (counts.evaluations - evaluationsBeforeLevel) * evaluationCost
-      if (isOverdue?.() === true) endsAt = done
-      if (endsAt === undefined && ofLevel >= joinsAt && done >= joinsAt * soloMin) {
-        endsAt = done + joinsAt * preparation
-        command(thread, board, "prepare")
-      } else if (endsAt !== undefined && done >= endsAt)
-        command(thread, board, "join", expanded, thread.store.layout.words)
+      if (endsAt !== undefined) {
+        if (done >= endsAt) command(thread, board, "join", expanded, thread.store.layout.words)
+        return
+      }
+      if (ofLevel >= joinsAt && done >= joinsAt * soloMin) endsAt = done + joinsAt * preparation
+      else if (isOverdue?.() === true) endsAt = done * (1 + copying)
+      if (endsAt !== undefined) command(thread, board, "prepare")
     },
   }
 }

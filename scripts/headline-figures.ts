@@ -11,7 +11,7 @@ export function headlineFigures(): string {
   return [
     "| What | Figure |",
     "|---|---|",
-    `| Published bugs of Kafka and ZooKeeper, each reproduced by a shortest trace | ${readBugs(join(packageRoot, "spec/bugs")).length} |`,
+    `| Bugs of Kafka and ZooKeeper, published or found here, each reproduced by a shortest trace | ${readBugs(join(packageRoot, "spec/bugs")).length} |`,
     `| The smallest cluster, with all promises and every fair run: ${cluster.states} states | ${cluster.seconds} s |`,
     `| The published specification of KIP-320 on one thread: ${large.states} states | ${large.seconds} s |`,
     `| The same with ${small.states} states: how much longer TLC takes | ${Math.round(small.times)} times |`,

@@ -1,11 +1,12 @@
 import { existsSync, readdirSync } from "node:fs"
 import { join } from "node:path"
 import { partAt } from "../spec/check.ts"
-import { ruleChoices } from "../spec/choices.ts"
+import { type RuleChoice, ruleChoices } from "../spec/choices.ts"
 import type { System } from "../spec/system.ts"
 import { judgeTrace } from "../trace/judge.ts"
-import { readTrace } from "../trace/read.ts"
+import { readTrace, type Trace } from "../trace/read.ts"
 import type { Break } from "./breaks.ts"
+import { modelWith, withCurrentValues } from "./rule-change.ts"
 
 /** A trace of `traces/` that breaks its promise because of rules that are not the current ones. */
 export interface KeptTrace extends Break {
@@ -29,10 +30,11 @@ export function readKeptTraces(root: string, systems: readonly System[]): readon
     .map((file) => file.replaceAll("\\", "/"))
     .toSorted()
     .flatMap((file) => {
-      const trace = readTrace(join(folder, file), systems, [], root)
-      const set = changedRules(trace.system, trace.config)
-      if (Object.keys(set).length === 0 || judgeTrace(trace).kind !== "violated") return []
-      const { property, data, system, config } = trace
+      const written = readTrace(join(folder, file), systems, [], root)
+      if (judgeTrace(written).kind !== "violated") return []
+      const { property, data, system, config } = withoutLaterChoices(written)
+      const set = changedRules(system, config)
+      if (Object.keys(set).length === 0) return []
       const length = data.steps.length
       return [
         {
@@ -46,6 +48,29 @@ export function readKeptTraces(root: string, systems: readonly System[]): readon
         },
       ]
     })
+}
+
+/**
+ * A trace replays with the former value of each choice that was added after it. Most of these have no part in its violation. They
+ * get their current value, so that they do not count as changed rules.
+ */
+function withoutLaterChoices(trace: Trace): Trace {
+  const later = ruleChoices(trace.system).filter(
+    ({ path, values, before }) =>
+      before !== values[0] && partAt(trace.config, path) === before && partAt(trace.data.config, path) === undefined,
+  )
+  if (later.length === 0) return trace
+  return withCurrent(trace, later) ?? later.reduce((known, rule) => withCurrent(known, [rule]) ?? known, trace)
+}
+
+/** The trace with the current values of some choices, if all its steps still run and break its promise. */
+function withCurrent(trace: Trace, rules: readonly RuleChoice[]): Trace | undefined {
+  const config = withCurrentValues(trace.system, trace.config, rules)
+  const built = modelWith(trace.system, config, null)
+  const property = built?.promises.find(({ name }) => name === trace.property.name)
+  if (built === undefined || property === undefined) return undefined
+  const changed = { ...trace, config, model: built.model, property }
+  return judgeTrace(changed).kind === "violated" ? changed : undefined
 }
 
 function changedRules(system: System, config: unknown): Readonly<Record<string, string>> {

@@ -23,6 +23,14 @@ export const ruleChanges = (system: System, config: unknown): readonly RuleChang
     return rule.values.filter((value) => value !== instead).map((value) => ({ rule, value, instead }))
   })
 
+/** A configuration in which these rules have their current values. */
+export const withCurrentValues = (system: System, config: unknown, rules: readonly RuleChoice[]): unknown =>
+  override(
+    system,
+    config,
+    rules.map(({ id, path, values }) => ({ text: `${id}=${values[0]}`, path, value: values[0] })),
+  )
+
 /** A model and its promises, without its goals, which nothing can break. */
 export interface ModelWithPromises {
   readonly model: Model<object>

@@ -1,10 +1,9 @@
 import { ruleChoices } from "../spec/choices.ts"
-import { override } from "../spec/overrides.ts"
 import type { System } from "../spec/system.ts"
 import { breaksOf } from "./breaks.ts"
 import type { KeptTrace } from "./kept-traces.ts"
 import type { KnockoutRow, SearchWatch } from "./row.ts"
-import { modelWith, type RuleChange } from "./rule-change.ts"
+import { modelWith, type RuleChange, withCurrentValues } from "./rule-change.ts"
 
 /** The settings of runs in a small scenario: enough to find most violations. */
 const settings = { engine: "random", runs: 300, depth: 80, seed: 1, healEvery: 1 } as const
@@ -61,9 +60,5 @@ function smallScenarios(keptTraces: readonly KeptTrace[]): readonly KeptTrace[] 
 /** The configuration of a trace with the current rules. */
 function withCurrentRules({ system, config, set }: KeptTrace): unknown {
   const rules = ruleChoices(system).filter(({ id }) => set[id] !== undefined)
-  return override(
-    system,
-    config,
-    rules.map(({ id, path, values }) => ({ text: `${id}=${values[0]}`, path, value: values[0] })),
-  )
+  return withCurrentValues(system, config, rules)
 }

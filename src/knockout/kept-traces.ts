@@ -2,6 +2,7 @@ import { existsSync, readdirSync } from "node:fs"
 import { join } from "node:path"
 import { partAt } from "../spec/check.ts"
 import { type RuleChoice, ruleChoices } from "../spec/choices.ts"
+import { choicesAddedAfter } from "../spec/configuration.ts"
 import type { System } from "../spec/system.ts"
 import { judgeTrace } from "../trace/judge.ts"
 import { readTrace, type Trace } from "../trace/read.ts"
@@ -31,7 +32,8 @@ export function readKeptTraces(root: string, systems: readonly System[]): readon
     .toSorted()
     .flatMap((file) => {
       const written = readTrace(join(folder, file), systems, [], root)
-      if (judgeTrace(written).kind !== "violated") return []
+      const hasChanges = Object.keys(changedRules(written.system, written.config)).length > 0
+      if (!hasChanges || judgeTrace(written).kind !== "violated") return []
       const { property, data, system, config } = withoutLaterChoices(written)
       const set = changedRules(system, config)
       if (Object.keys(set).length === 0) return []
@@ -55,10 +57,7 @@ export function readKeptTraces(root: string, systems: readonly System[]): readon
  * get their current value, so that they do not count as changed rules.
  */
 function withoutLaterChoices(trace: Trace): Trace {
-  const later = ruleChoices(trace.system).filter(
-    ({ path, values, before }) =>
-      before !== values[0] && partAt(trace.config, path) === before && partAt(trace.data.config, path) === undefined,
-  )
+  const later = choicesAddedAfter(trace.system, trace.data.config).filter(({ values, before }) => before !== values[0])
   if (later.length === 0) return trace
   return withCurrent(trace, later) ?? later.reduce((known, rule) => withCurrent(known, [rule]) ?? known, trace)
 }

@@ -1,7 +1,7 @@
 import type { ErrorCode } from "../errors.ts"
 import { QuorateError } from "../errors.ts"
 import { checkDocument, partAt } from "./check.ts"
-import { profileChoices, ruleChoices } from "./choices.ts"
+import { profileChoices, type RuleChoice, ruleChoices } from "./choices.ts"
 import type { SpecDocument } from "./document.ts"
 import { hintsFor } from "./known-settings.ts"
 import { meantOverrides } from "./meant-overrides.ts"
@@ -127,11 +127,11 @@ export function notesOnUnreleased(system: System, config: unknown): readonly str
 
 /** The choices that a trace does not mention because they were added later, with what the model did before. */
 const laterChoices = (system: System, written: unknown): readonly Override[] =>
-  ruleChoices(system).flatMap(({ id, path, before }) =>
-    before === undefined || partAt(written, path) !== undefined
-      ? []
-      : [{ text: `${id}=${before}`, path, value: before }],
-  )
+  choicesAddedAfter(system, written).map(({ id, path, before }) => ({ text: `${id}=${before}`, path, value: before }))
+
+/** The choices that did not exist yet when a complete configuration was written. */
+export const choicesAddedAfter = (system: System, written: unknown): readonly RuleChoice[] =>
+  ruleChoices(system).filter(({ path, before }) => before !== undefined && partAt(written, path) === undefined)
 
 /** Where a configuration of a system names a profile. */
 export const profilePath = ({ profileAt }: System): Path | undefined =>

@@ -31,7 +31,7 @@ export function newSolo<S extends object>(
   { joinsAt = 0, isOverdue }: Joining,
 ): Solo {
   let evaluationsBeforeLevel = 0
-  let endsAt: number | undefined
+  let endsAt = Number.POSITIVE_INFINITY
   board.isAlone = thread.kernel !== undefined && board.threads > 1 && joinsAt > 0
   return {
     onLevel() {
@@ -41,13 +41,11 @@ export function newSolo<S extends object>(
       if (!board.isAlone) return
       const done = expanded + counts.evaluations * evaluationCost
       const ofLevel = levelEnd - expanded + (counts.evaluations - evaluationsBeforeLevel) * evaluationCost
-      if (endsAt !== undefined) {
-        if (done >= endsAt) command(thread, board, "join", expanded, thread.store.layout.words)
-        return
-      }
-      if (ofLevel >= joinsAt && done >= joinsAt * soloMin) endsAt = done + joinsAt * preparation
-      else if (isOverdue?.() === true) endsAt = done * (1 + copying)
-      if (endsAt !== undefined) command(thread, board, "prepare")
+      const wasPlanned = Number.isFinite(endsAt)
+      if (ofLevel >= joinsAt && done >= joinsAt * soloMin) endsAt = Math.min(endsAt, done + joinsAt * preparation)
+      if (isOverdue?.() === true) endsAt = Math.min(endsAt, done * (1 + copying))
+      if (!wasPlanned && Number.isFinite(endsAt)) command(thread, board, "prepare")
+      else if (done >= endsAt) command(thread, board, "join", expanded, thread.store.layout.words)
     },
   }
 }

@@ -1,9 +1,9 @@
 import { dataText } from "../src/engine/data.ts"
-import { newStateFinder, type Possible } from "../src/engine/follow/possible-states.ts"
 import { initialState } from "../src/engine/index.ts"
-import { newEventReader } from "../src/history/event-reader.ts"
-import type { JudgedSystem } from "../src/history/judged-system.ts"
-import type { HistoryEvent, Line } from "../src/history/line.ts"
+import { newStateFinder, type Possible } from "../src/judge/follow/possible-states.ts"
+import type { JudgedSystem } from "../src/judge/judged-system.ts"
+import { newEventReader } from "../src/judge/read/event-reader.ts"
+import type { HistoryEvent, Line } from "../src/judge/read/line.ts"
 import type { Automaton } from "./trace-inclusion.ts"
 
 /** Stands for the end of a history among its events. */

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { systems } from "../properties/systems.ts"
-import { historyLine } from "../src/history/judge-history.ts"
+import { historyLine } from "../src/judge/judge-history.ts"
 import { jsonSchemas, schemaFolder, schemaText } from "../src/spec/json-schemas.ts"
 import { packageRoot } from "../src/spec/package-root.ts"
 import { traceSchema } from "../src/trace/trace.ts"

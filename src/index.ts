@@ -23,7 +23,6 @@ export {
   applyStep,
   assertModel,
   type BoundHit,
-  type Care,
   type Checkpoint,
   type Components,
   type Coverage,
@@ -37,11 +36,6 @@ export {
   exhaustive,
   explore,
   type FinerStep,
-  type Followed,
-  type Follower,
-  type FollowOptions,
-  type FollowReport,
-  follow,
   type GraphReport,
   type Happening,
   type Image,
@@ -53,9 +47,7 @@ export {
   type Model,
   modelRun,
   type NoDeadlock,
-  newFollower,
   noDeadlockIn,
-  type Observer,
   original,
   type Progress,
   type Property,
@@ -85,14 +77,24 @@ export {
   type Visible,
   type Watch,
   type Where,
-  type WitnessStep,
   whileFaultsStay,
 } from "./engine/index.ts"
 export { type ErrorCode, errorCodes, QuorateError } from "./errors.ts"
-export { type History, historyOf } from "./history/history.ts"
-export { type HistoryFormat, historyInFile } from "./history/history-file.ts"
-export { type JudgeHistoryOptions, judgeHistory } from "./history/judge-history.ts"
-export type { HistoryReport, HistoryViolation, ToldOperation } from "./history/report.ts"
+export {
+  type Care,
+  type Followed,
+  type Follower,
+  type FollowOptions,
+  type FollowReport,
+  follow,
+  newFollower,
+  type Observer,
+  type WitnessStep,
+} from "./judge/follow/index.ts"
+export { type JudgeHistoryOptions, judgeHistory } from "./judge/judge-history.ts"
+export { type History, historyOf } from "./judge/read/history.ts"
+export { type HistoryFormat, historyInFile } from "./judge/read/history-file.ts"
+export type { HistoryReport, HistoryViolation, ToldOperation } from "./judge/report.ts"
 export { clusterConfig, systems, zooKeeperConfig } from "./library-configs.ts"
 export { type ClusterConfig, type ClusterState, cluster } from "./model/cluster/index.ts"
 export { isQuorum, majority, overlap, tolerated } from "./model/quorum/index.ts"

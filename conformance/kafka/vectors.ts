@@ -1,4 +1,4 @@
-import type { RequestVector } from "../../src/vectors/vector.ts"
+import type { RequestVector } from "../../src/judge/vectors/vector.ts"
 import { History } from "../history.ts"
 import { KafkaCluster } from "../servers/kafka-cluster.ts"
 import { quick } from "../servers/kafka-settings.ts"

@@ -1,4 +1,4 @@
-import type { RequestVector } from "../../src/vectors/vector.ts"
+import type { RequestVector } from "../../src/judge/vectors/vector.ts"
 import { History } from "../history.ts"
 import { ZooKeeperEnsemble } from "../servers/zookeeper-ensemble.ts"
 import type { VectorTarget } from "../vector-target.ts"

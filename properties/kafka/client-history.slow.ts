@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { historyOf } from "../../src/history/history.ts"
-import { judgeHistory } from "../../src/history/judge-history.ts"
+import { judgeHistory } from "../../src/judge/judge-history.ts"
+import { historyOf } from "../../src/judge/read/history.ts"
 import { clusterHistories, kraftHistories } from "../../test/generated/cluster-histories.ts"
 
 const verdict = (events: readonly object[]) => judgeHistory(historyOf(events)).verdict

@@ -1,5 +1,5 @@
 import type { Model } from "../../src/engine/index.ts"
-import { kafkaHistories } from "../../src/history/kafka/index.ts"
+import { kafkaHistories } from "../../src/judge/kafka/index.ts"
 import type { DataPlane } from "../../src/model/kafka/index.ts"
 import { allowedHistories, endOfHistory } from "../allowed-histories.ts"
 import { type Inclusion, inclusionIn } from "../trace-inclusion.ts"

@@ -1,4 +1,4 @@
-import { zooKeeperHistories } from "../../src/history/zookeeper/index.ts"
+import { zooKeeperHistories } from "../../src/judge/zookeeper/index.ts"
 import { type ZooKeeperConfig, type ZooKeeperState, zooKeeper } from "../../src/model/zookeeper/index.ts"
 import { allowedHistories } from "../allowed-histories.ts"
 import { type Inclusion, inclusionIn } from "../trace-inclusion.ts"

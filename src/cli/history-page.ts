@@ -1,6 +1,6 @@
-import type { History } from "../history/history.ts"
-import { timelineOf } from "../history/judge-history.ts"
-import type { HistoryReport } from "../history/report.ts"
+import { timelineOf } from "../judge/judge-history.ts"
+import type { History } from "../judge/read/history.ts"
+import type { HistoryReport } from "../judge/report.ts"
 import type { HistoryPage } from "../page/page-data.ts"
 import { meanings, textOf } from "./judge-lines.ts"
 

@@ -1,5 +1,5 @@
-import type { History } from "../history/history.ts"
-import type { HistoryReport, HistoryViolation, ToldOperation } from "../history/report.ts"
+import type { History } from "../judge/read/history.ts"
+import type { HistoryReport, HistoryViolation, ToldOperation } from "../judge/report.ts"
 import { counted, wrapped } from "../trace/text.ts"
 import { type Io, paintFor } from "./io.ts"
 

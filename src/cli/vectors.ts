@@ -1,5 +1,5 @@
 import { QuorateError } from "../errors.ts"
-import { testVectors, vectorSystems } from "../vectors/index.ts"
+import { testVectors, vectorSystems } from "../judge/vectors/index.ts"
 import { oneOf, parse, wholeNumber } from "./arguments.ts"
 import type { Context } from "./context.ts"
 import { vectorsHelp } from "./help.ts"

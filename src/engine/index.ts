@@ -1,8 +1,5 @@
 export { seedRange } from "./check-options.ts"
 export { changed, current, original } from "./draft/index.ts"
-export { type FollowReport, follow } from "./follow/follow.ts"
-export { type Followed, type Follower, type FollowOptions, newFollower, type WitnessStep } from "./follow/follower.ts"
-export type { Care, Observer, ShownStep } from "./follow/observer.ts"
 export * from "./model.ts"
 export { type Crew, type ExhaustiveOptions, type ExploreOptions, type Strategy, strategies } from "./options.ts"
 export * from "./property.ts"

@@ -1,5 +1,5 @@
 import type { Where } from "../engine/index.ts"
-import type { Timeline } from "../history/timeline.ts"
+import type { Timeline } from "../judge/timeline.ts"
 import type { DrawnStep, Picture } from "../picture/picture.ts"
 
 /** What a page is about, in plain data: it is in the file, and the page draws itself from it. */

@@ -1,6 +1,6 @@
-import { newEventReader } from "../../src/history/event-reader.ts"
-import { newJudge } from "../../src/history/judge.ts"
-import { zooKeeperHistories } from "../../src/history/zookeeper/index.ts"
+import { newJudge } from "../../src/judge/by-model/judge.ts"
+import { newEventReader } from "../../src/judge/read/event-reader.ts"
+import { zooKeeperHistories } from "../../src/judge/zookeeper/index.ts"
 import type { ZooKeeperEvent } from "./zookeeper-history.ts"
 
 /** The verdict on a history of ZooKeeper, without the search for what matters, which takes longer. */

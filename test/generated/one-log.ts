@@ -1,7 +1,7 @@
 import { sameData } from "../../src/engine/data.ts"
+import { answerToRead, answerToWrite, isWrite, written } from "../../src/judge/vectors/zookeeper-store.ts"
 import { emptyTree } from "../../src/model/zookeeper/data/tree.ts"
 import type { Tree } from "../../src/model/zookeeper/state.ts"
-import { answerToRead, answerToWrite, isWrite, written } from "../../src/vectors/zookeeper-store.ts"
 import type { ZooKeeperEvent } from "./zookeeper-history.ts"
 
 interface Client {

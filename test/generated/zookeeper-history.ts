@@ -1,9 +1,9 @@
+import { newRandom } from "../../src/judge/vectors/random.ts"
+import { drawRequest } from "../../src/judge/vectors/zookeeper-requests.ts"
+import { answerToRead, answerToWrite, isWrite, type Moment, written } from "../../src/judge/vectors/zookeeper-store.ts"
 import type { Result } from "../../src/model/zookeeper/data/operations.ts"
 import { treeWith } from "../../src/model/zookeeper/data/tree.ts"
 import type { Tree } from "../../src/model/zookeeper/state.ts"
-import { newRandom } from "../../src/vectors/random.ts"
-import { drawRequest } from "../../src/vectors/zookeeper-requests.ts"
-import { answerToRead, answerToWrite, isWrite, type Moment, written } from "../../src/vectors/zookeeper-store.ts"
 
 export type ZooKeeperEvent = Readonly<Record<string, unknown>>
 

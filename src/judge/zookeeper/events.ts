@@ -1,0 +1,90 @@
+import { z } from "zod"
+import { common, count, label, type Operations, value } from "../read/event-fields.ts"
+import type { HistoryEvent } from "../read/line.ts"
+
+const path = z.string().startsWith("/", "expected a path, such as /a")
+
+/** A zxid or the number of a session: hexadecimal text as ZooKeeper prints it, or a number. */
+const long = z.union([
+  z.string().regex(/^(0x)?[0-9a-f]+$/i, "expected a number in hexadecimal, such as 0x400000013"),
+  z.number(),
+])
+
+/** -1 matches any version. */
+const version = z.int().min(-1)
+
+const stat = z.looseObject({
+  version: count.optional(),
+  czxid: long.optional(),
+  mzxid: long.optional(),
+  /** 0 if the node is not ephemeral. */
+  ephemeralOwner: long.optional(),
+})
+
+const answer = common.extend({ zxid: long.optional(), stat: stat.nullable().optional(), version: count.optional() })
+
+const read = common.extend({
+  path,
+  watch: z.boolean().optional(),
+  /** Everything has healed, so this shows all that was acknowledged before. */
+  final: z.boolean().optional(),
+})
+
+const written = { value: value.optional(), version: version.optional() }
+const kinds = { ephemeral: z.boolean().optional(), sequential: z.boolean().optional() }
+const part = z.looseObject({ f: z.enum(["create", "set", "delete", "check"]), path, ...written, ...kinds })
+const result = z.looseObject({ path: path.optional(), version: count.optional(), stat: stat.nullable().optional() })
+
+const createRequest = common.extend({ path, value: value.optional(), ...kinds })
+const createAnswer = answer.extend({ path: path.optional() })
+const setRequest = common.extend({ path, ...written })
+const deleteRequest = common.extend({ path, version: version.optional() })
+const getAnswer = answer.extend({ value: value.optional() })
+const existsAnswer = answer.extend({ exists: z.boolean().optional() })
+const childrenAnswer = answer.extend({ children: z.array(z.string()).optional() })
+const multiRequest = common.extend({ operations: z.array(part) })
+const multiAnswer = answer.extend({ results: z.array(result).optional() })
+const connectAnswer = common.extend({ session: label.optional() })
+
+/** The operations of ZooKeeper's clients that a history can show. */
+export const zooKeeperOperations = {
+  connect: { request: common, answer: connectAnswer },
+  close: { request: common, answer: answer },
+  create: { request: createRequest, answer: createAnswer },
+  set: { request: setRequest, answer: answer },
+  delete: { request: deleteRequest, answer: answer },
+  check: { request: deleteRequest, answer: answer },
+  get: { request: read, answer: getAnswer },
+  exists: { request: read, answer: existsAnswer },
+  children: { request: read, answer: childrenAnswer },
+  multi: { request: multiRequest, answer: multiAnswer },
+  sync: { request: common, answer: answer },
+} as const satisfies Operations
+
+const watchEvent = common.extend({
+  path,
+  event: z.enum(["NodeCreated", "NodeDeleted", "NodeDataChanged", "NodeChildrenChanged"]),
+  zxid: long.optional(),
+})
+
+/** What a client learns without a request, in events of type `event`. */
+export const zooKeeperNotices = {
+  watch: watchEvent,
+  connected: common,
+  disconnected: common,
+  expired: common,
+} as const
+
+type Fields = z.infer<typeof setRequest> &
+  z.infer<typeof createRequest> &
+  z.infer<typeof read> &
+  z.infer<typeof getAnswer> &
+  z.infer<typeof existsAnswer> &
+  z.infer<typeof childrenAnswer> &
+  z.infer<typeof multiRequest> &
+  z.infer<typeof multiAnswer> &
+  z.infer<typeof connectAnswer> &
+  Pick<z.infer<typeof watchEvent>, "event">
+
+/** An event with the fields of its operation; those of others are absent. */
+export type ZooKeeperEvent = HistoryEvent & Partial<Fields>

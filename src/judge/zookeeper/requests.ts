@@ -1,0 +1,35 @@
+import type { ZooKeeperEvent } from "./events.ts"
+import type { Operation, Write } from "./model/operations.ts"
+
+/** The operation that a client requests. */
+export function operationOf(event: ZooKeeperEvent): Operation {
+  const { f, path = "/", watch, final: isFinal, operations = [] } = event
+  switch (f) {
+    case "get":
+    case "exists":
+    case "children":
+      return { f, path, ...(watch !== undefined && { watch }), ...(isFinal !== undefined && { final: isFinal }) }
+    case "multi":
+      return { f, operations: operations.map(writeOf) }
+    case "create":
+    case "set":
+    case "delete":
+    case "check":
+      return writeOf({ ...event, f, path })
+    case "connect":
+    case "close":
+      return { f }
+    default:
+      return { f: "sync" }
+  }
+}
+
+type Given = Pick<ZooKeeperEvent, "value" | "version" | "ephemeral" | "sequential"> & Pick<Write, "f" | "path">
+
+function writeOf({ f, path, value, version, ephemeral, sequential }: Given): Write {
+  const data = value === undefined ? {} : { value }
+  const expected = version === undefined ? {} : { version }
+  if (f === "set") return { f, path, ...data, ...expected }
+  if (f !== "create") return { f, path, ...expected }
+  return { f, path, ...data, ...(ephemeral && { ephemeral }), ...(sequential && { sequential }) }
+}

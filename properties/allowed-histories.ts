@@ -1,7 +1,7 @@
 import { dataText } from "../src/engine/data.ts"
 import { initialState } from "../src/engine/index.ts"
+import type { ModelledSystem } from "../src/judge/by-model/modelled-system.ts"
 import { newStateFinder, type Possible } from "../src/judge/follow/possible-states.ts"
-import type { JudgedSystem } from "../src/judge/judged-system.ts"
 import { newEventReader } from "../src/judge/read/event-reader.ts"
 import type { HistoryEvent, Line } from "../src/judge/read/line.ts"
 import type { Automaton } from "./trace-inclusion.ts"
@@ -22,7 +22,7 @@ interface Told<E extends HistoryEvent, S> {
  * The histories of one part of a system that `judgeHistory` allows. A label is the JSON text of the events of one step.
  */
 export function allowedHistories<E extends HistoryEvent, C, S extends object>(
-  system: JudgedSystem<E, C, S>,
+  system: ModelledSystem<E, C, S>,
   config: unknown,
   part: string,
 ): Automaton {

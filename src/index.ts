@@ -91,10 +91,11 @@ export {
   type Observer,
   type WitnessStep,
 } from "./judge/follow/index.ts"
-export { type JudgeHistoryOptions, judgeHistory } from "./judge/judge-history.ts"
+export { judgeHistory } from "./judge/judge-history.ts"
 export { type History, historyOf } from "./judge/read/history.ts"
 export { type HistoryFormat, historyInFile } from "./judge/read/history-file.ts"
 export type { HistoryReport, HistoryViolation, ToldOperation } from "./judge/report.ts"
+export type { JudgeHistoryOptions } from "./judge/report-on.ts"
 export { clusterConfig, systems, zooKeeperConfig } from "./library-configs.ts"
 export { type ClusterConfig, type ClusterState, cluster } from "./model/cluster/index.ts"
 export { isQuorum, majority, overlap, tolerated } from "./model/quorum/index.ts"

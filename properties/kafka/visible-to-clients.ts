@@ -1,5 +1,5 @@
 import type { Model } from "../../src/engine/index.ts"
-import { kafkaHistories } from "../../src/judge/kafka/index.ts"
+import { kafkaDefinition } from "../../src/judge/kafka/definition.ts"
 import type { DataPlane } from "../../src/model/kafka/index.ts"
 import { allowedHistories, endOfHistory } from "../allowed-histories.ts"
 import { type Inclusion, inclusionIn } from "../trace-inclusion.ts"
@@ -12,7 +12,7 @@ import { clientEvents, finalReads } from "./client-history.ts"
 export const visibleToClients = <S extends DataPlane>(model: Model<S>, partition: string): Inclusion =>
   inclusionIn<S>(
     model,
-    allowedHistories(kafkaHistories, {}, partition),
+    allowedHistories(kafkaDefinition, {}, partition),
     (before, step, after) => {
       const events = clientEvents(before, step, after)
       return events.length === 0 ? null : JSON.stringify(events)

@@ -1,4 +1,4 @@
-import { zooKeeperHistories } from "../../src/judge/zookeeper/index.ts"
+import { zooKeeperDefinition } from "../../src/judge/zookeeper/definition.ts"
 import { type ZooKeeperConfig, type ZooKeeperState, zooKeeper } from "../../src/model/zookeeper/index.ts"
 import { allowedHistories } from "../allowed-histories.ts"
 import { type Inclusion, inclusionIn } from "../trace-inclusion.ts"
@@ -8,7 +8,7 @@ import { clientEvents, clientHistoryHeader } from "./client-history.ts"
 export const visibleToClients = (config: ZooKeeperConfig): Inclusion =>
   inclusionIn<ZooKeeperState>(
     zooKeeper(config),
-    allowedHistories(zooKeeperHistories, clientHistoryHeader.config, "/"),
+    allowedHistories(zooKeeperDefinition, clientHistoryHeader.config, "/"),
     (before, step, after) => {
       const events = clientEvents(before, step, after)
       return events.length === 0 ? null : JSON.stringify(events)

@@ -1,31 +1,25 @@
 import type { z } from "zod"
-import type { Model } from "../engine/index.ts"
-import type { Observer } from "./follow/index.ts"
+import type { Checker, Surroundings } from "./checker.ts"
 import type { Events } from "./read/event-reader.ts"
-import type { HistoryEvent, Line, Operation } from "./read/line.ts"
+import type { HistoryEvent, Operation } from "./read/line.ts"
+import type { ToldOperation } from "./report.ts"
 
-/**
- * How the histories of a system are judged: a model of what its clients can see, and how the lines of a history are steps of
- * that model. `E` is an event, `C` the settings of the judge, and `S` the state of the model.
- */
-export interface JudgedSystem<E extends HistoryEvent, C, S extends object> extends Events {
+/** How the histories of a system are written and judged. `E` is an event, and `C` the settings of the judge. */
+export interface JudgedSystem<E extends HistoryEvent, C> extends Events {
   readonly name: string
   /** The `config` in the header of a history, and the settings that it gives the judge. */
   readonly settings: z.ZodType<C>
-  /** The parts that a line concerns. Each part is judged by itself, so a promise must not tie two of them together. */
-  partsOf(line: Line<E>): readonly string[] | "all"
-  model(config: C, part: string): Model<S>
-  observer(config: C, part: string): Observer<S, Line<E>>
-  /** A state in a few lines, as the witness of a history. */
-  witness(state: S): readonly string[]
-  /** An event for the end of the history, if only then can something be judged. */
-  readonly end?: E
-  /** What an impossible answer could have been in one of these states, as texts without repetition. */
-  allowed(config: C, line: Line<E>, states: readonly S[]): readonly string[]
-  /** An answer that says less about an operation, so that it allows more; `undefined` where the operation can be left out. */
-  weaker(operation: Operation<E>): E | undefined
-  /** The promises to clients. `without` gives the settings of a judge that does not expect the promise to be kept. */
-  readonly promises: readonly { readonly name: string; readonly says: string; without(config: C): C }[]
+  checker(config: C, around: Surroundings<E>): Checker<E>
   /** A request and its answer in words: `reads /a`, `"d1", version 1`. */
   textOf(operation: Operation<E>): { readonly request: string; readonly answer: string }
+}
+
+/** An operation as a report shows it. */
+export function told<E extends HistoryEvent>(
+  { textOf }: Pick<JudgedSystem<E, unknown>, "textOf">,
+  operation: Operation<E>,
+): ToldOperation {
+  const { request, answer } = operation
+  const lines = [...new Set([request.number, answer?.number ?? request.number])]
+  return { lines, process: request.event.process, ...textOf(operation) }
 }

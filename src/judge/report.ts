@@ -19,6 +19,8 @@ export interface HistoryViolation {
   readonly allowed: readonly string[]
   /** The promise that is broken; absent where no single one is. */
   readonly promise?: { readonly name: string; readonly says: string }
+  /** What Jepsen calls the anomaly, if it has a name for it. */
+  readonly anomaly?: string
   /** The operations that cannot all be true, by line. They are few, and the impossible one is among them. */
   readonly matters: readonly ToldOperation[]
 }
@@ -26,13 +28,15 @@ export interface HistoryViolation {
 /** The verdict on a history: whether a correct system could have given all these answers. */
 export interface HistoryReport {
   readonly system: string
-  /** `unreached` means that the history has no answers to judge. */
+  /** `unreached` means that the history has no answer to judge, or that nothing succeeded. */
   readonly verdict: "allowed" | "violated" | "undecided" | "unreached"
   /** How many lines were explained, before the first one that is impossible. */
   readonly explained: number
   readonly operations: number
   readonly parts: number
   readonly violation?: HistoryViolation
+  /** The first violation of each other kind. Some may follow from the first one. */
+  readonly others?: readonly HistoryViolation[]
   /** For each part, how the answers can come about. */
   readonly witness: readonly { readonly part: string; readonly lines: readonly string[] }[]
   /** Parts that have too many possible states from some line on. */
@@ -41,21 +45,9 @@ export interface HistoryReport {
   readonly leftOut: readonly LeftOut[]
 }
 
-/** The same report with the numbers of the file that the events were made of. */
-export function withOrigins(report: HistoryReport, originOf: (number: number) => number): HistoryReport {
-  const told = (one: ToldOperation): ToldOperation => ({ ...one, lines: one.lines.map(originOf) })
-  const { violation, explained, undecided } = report
-  return {
-    ...report,
-    explained: explained === 0 ? 0 : originOf(explained + 1),
-    undecided: undecided.map(({ part, line }) => ({ part, line: originOf(line) })),
-    ...(violation && {
-      violation: {
-        ...violation,
-        line: originOf(violation.line),
-        operation: told(violation.operation),
-        matters: violation.matters.map(told),
-      },
-    }),
-  }
+/** The same with the numbers of the file that the events were made of. */
+export function withOrigins(violation: HistoryViolation, originOf: (number: number) => number): HistoryViolation {
+  const told = (one: ToldOperation): ToldOperation => ({ ...one, lines: [...new Set(one.lines.map(originOf))] })
+  const { line, operation, matters } = violation
+  return { ...violation, line: originOf(line), operation: told(operation), matters: matters.map(told) }
 }

@@ -35,8 +35,8 @@ const barsMax = 150
  * The operations of a history as bars in time. Of a long one it keeps those that matter, and the last ones before the place
  * where the history ends or becomes impossible.
  */
-export function timelineIn<E extends Event, C, S extends object>(
-  { textOf, ...system }: JudgedSystem<E, C, S>,
+export function timelineIn<E extends Event, C>(
+  { textOf, ...system }: JudgedSystem<E, C>,
   history: History,
   matters: readonly number[],
 ): Timeline {

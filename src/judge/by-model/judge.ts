@@ -1,6 +1,6 @@
 import { type Follower, newFollower } from "../follow/index.ts"
-import type { JudgedSystem } from "../judged-system.ts"
 import type { HistoryEvent, Line } from "../read/line.ts"
+import type { ModelledSystem } from "./modelled-system.ts"
 
 /** An answer that is impossible, or that could not be judged. */
 export interface Stop<E extends HistoryEvent, S> {
@@ -29,7 +29,7 @@ export interface Judge<E extends HistoryEvent, S> {
 }
 
 export function newJudge<E extends HistoryEvent, C, S extends object>(
-  system: JudgedSystem<E, C, S>,
+  system: ModelledSystem<E, C, S>,
   config: C,
   { statesMax }: JudgeOptions = {},
 ): Judge<E, S> {

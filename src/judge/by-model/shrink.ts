@@ -1,6 +1,6 @@
-import type { JudgedSystem } from "../judged-system.ts"
 import type { HistoryEvent, Line, Operation } from "../read/line.ts"
 import { type JudgeOptions, newJudge } from "./judge.ts"
+import type { ModelledSystem } from "./modelled-system.ts"
 
 /** An operation as a smaller history has it: known as well as before, known less well, or left out. */
 interface Kept<E extends HistoryEvent> {
@@ -34,7 +34,7 @@ const linesMax = 50_000
  * more. So what remains is impossible by itself, and names the operations that contradict each other.
  */
 export function shrunk<E extends HistoryEvent, C, S extends object>(
-  system: JudgedSystem<E, C, S>,
+  system: ModelledSystem<E, C, S>,
   config: C,
   lines: readonly Line<E>[],
   options: ShrinkOptions,
@@ -70,7 +70,7 @@ export function shrunk<E extends HistoryEvent, C, S extends object>(
   }
 }
 
-function lessOf<E extends HistoryEvent, C, S extends object>(system: JudgedSystem<E, C, S>, one: Kept<E>): Kept<E> {
+function lessOf<E extends HistoryEvent, C, S extends object>(system: ModelledSystem<E, C, S>, one: Kept<E>): Kept<E> {
   const { operation, known } = one
   if (known !== "all") return one
   return { operation, known: system.weaker(operation) === undefined ? "nothing" : "less" }
@@ -85,7 +85,7 @@ function operationsOf<E extends HistoryEvent>(lines: readonly Line<E>[]): readon
 }
 
 function linesOf<E extends HistoryEvent, C, S extends object>(
-  system: JudgedSystem<E, C, S>,
+  system: ModelledSystem<E, C, S>,
   kept: readonly Kept<E>[],
 ): readonly Line<E>[] {
   const lines = kept.flatMap(({ operation, known }): readonly (Line<E> | undefined)[] => {
@@ -98,7 +98,7 @@ function linesOf<E extends HistoryEvent, C, S extends object>(
 }
 
 function isImpossible<E extends HistoryEvent, C, S extends object>(
-  system: JudgedSystem<E, C, S>,
+  system: ModelledSystem<E, C, S>,
   config: C,
   lines: readonly Line<E>[],
   isWhole: boolean,

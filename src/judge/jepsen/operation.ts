@@ -1,5 +1,7 @@
 import { z } from "zod"
+import { QuorateError } from "../../errors.ts"
 import { label } from "../read/event-fields.ts"
+import { type History, placeIn } from "../read/history.ts"
 
 /**
  * An operation as Jepsen 0.3.13 records it (`jepsen.history/Op`): invoked, and completed later by the same process. The
@@ -26,3 +28,12 @@ export const isJepsenOperation = (data: unknown): boolean =>
 
 export const microOperationsOf = ({ value }: JepsenOperation): readonly MicroOperation[] =>
   Array.isArray(value) && value.every((one) => Array.isArray(one) && typeof one[0] === "string") ? value : []
+
+/** An operation of a client, with its place in the file. */
+export interface Numbered {
+  readonly operation: JepsenOperation
+  readonly number: number
+}
+
+export const refusal = (source: History, number: number, says: string): QuorateError =>
+  new QuorateError("BAD_HISTORY", `${placeIn(source, number)}: ${says}`)

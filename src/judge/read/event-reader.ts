@@ -22,6 +22,11 @@ export interface Events {
   readonly operations: Operations
   /** What a client learns without a request, in events of type `event`. */
   readonly notices: Readonly<Record<string, z.ZodType>>
+  /**
+   * The operations, events and fields that the format got after its release. An older history may use these names in its own
+   * way. So one that does not fit is left out and named, and the history is not refused.
+   */
+  readonly added?: readonly string[]
 }
 
 /** Reads events one after another, and finds the request for each answer. */

@@ -10,7 +10,8 @@ export interface History {
   readonly name: string
   /** What the numbers of the events count: lines, or events where several can share a line. */
   readonly counts?: "lines" | "events"
-  events(): Iterable<NumberedEvent>
+  /** A history may leave out the events that are not wanted, and need not parse them. */
+  events(isWanted?: (number: number) => boolean): Iterable<NumberedEvent>
   /** The number in the file, for events that were made of others. */
   originOf?(number: number): number
   /** What the events do not show of the file. It is known once all of them were read. */

@@ -1,6 +1,6 @@
-import { counted } from "../trace/text.ts"
-import type { LeftOut } from "./read/history.ts"
-import type { HistoryEvent, Line } from "./read/line.ts"
+import { counted } from "../../trace/text.ts"
+import type { LeftOut } from "../read/history.ts"
+import type { HistoryEvent, Line } from "../read/line.ts"
 
 /** Notices where the reads failed that should have shown, after every fault, what is left. */
 export function newLastReads() {

@@ -1,0 +1,39 @@
+import type { LeftOut } from "./read/history.ts"
+import type { HistoryEvent, Line, Operation } from "./read/line.ts"
+import type { HistoryReport, HistoryViolation } from "./report.ts"
+
+/** Judges one history. It gets each line once, in the order of the file. */
+export interface Checker<E extends HistoryEvent> {
+  /** Returns whether it wants more lines. */
+  add(line: Line<E>): boolean
+  /** `isWhole` is false if lines are missing at the end. Then nothing may be blamed for being absent. */
+  end(isWhole: boolean): Checked
+}
+
+export interface Checked extends Pick<HistoryReport, "parts" | "undecided"> {
+  /** The first impossible answer, and after it the first one of each other kind, if the checker knows any. */
+  readonly findings: readonly Finding[]
+  /** What the checker did not judge, and why. */
+  readonly leftOut: readonly LeftOut[]
+  witness(): HistoryReport["witness"]
+}
+
+/** An answer that is certainly impossible. */
+export interface Finding {
+  readonly line: number
+  /** Finds the few operations that contradict each other. This may take time; once `shouldStop`, it returns what it has. */
+  explain(): HistoryViolation
+}
+
+/** What a checker can ask for. */
+export interface Surroundings<E extends HistoryEvent> {
+  /** Every loop that can take long asks this. It reads the clock, so ask once in a thousand quick steps. */
+  shouldStop(): boolean
+  /** Reads the history once more. */
+  lines(): Iterable<Line<E>>
+  /** Reads only these operations once more. Each is given by the numbers of its request and its answer. */
+  operationsAt(places: readonly Place[]): readonly Operation<E>[]
+}
+
+/** Where an operation is. An event, and a request without an answer, have no second number. */
+export type Place = readonly [request: number, answer?: number | undefined]

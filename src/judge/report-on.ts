@@ -1,14 +1,14 @@
-import { QuorateError } from "../errors.ts"
-import { check } from "../spec/check.ts"
-import { dotted } from "../spec/problem.ts"
 import type { JudgedSystem } from "./judged-system.ts"
 import { newEventReader } from "./read/event-reader.ts"
-import { type Header, type History, placeIn } from "./read/history.ts"
+import type { Header, History } from "./read/history.ts"
 import type { HistoryEvent } from "./read/line.ts"
 import { linesIn, operationsAt } from "./read/lines-in.ts"
+import { settingsOf } from "./read/settings.ts"
 import { type HistoryReport, withOrigins } from "./report.ts"
 
 export interface JudgeHistoryOptions {
+  /** Settings that replace those in the `config` of the header. */
+  readonly config?: Readonly<Record<string, unknown>>
   /** Ends the judgement early. Then the verdict is `undecided`, unless something was found. */
   readonly shouldStop?: () => boolean
   /** Gets the verdict as soon as it is known, before a violation is explained. */
@@ -20,9 +20,9 @@ export function reportOn<E extends HistoryEvent, C>(
   system: JudgedSystem<E, C>,
   history: History,
   header: Header,
-  { shouldStop = () => false, onVerdict }: JudgeHistoryOptions,
+  { shouldStop = () => false, onVerdict, config = {} }: JudgeHistoryOptions,
 ): HistoryReport {
-  const checker = system.checker(configOf(system, history, header), {
+  const checker = system.checker(settingsOf(system, history, header, config), {
     shouldStop,
     lines: () => linesIn<E>(system, history),
     operationsAt: (places) => operationsAt<E>(system, history, places),
@@ -67,11 +67,4 @@ export function reportOn<E extends HistoryEvent, C>(
     undecided: undecided.map(({ part, line }) => ({ part, line: originOf(line) })),
     leftOut: [...leftOut, ...reader.leftOut(), ...checked.leftOut],
   }
-}
-
-function configOf<E extends HistoryEvent, C>({ settings }: JudgedSystem<E, C>, history: History, header: Header): C {
-  const config = check(settings, header.config)
-  if (config.ok) return config.value
-  const says = config.mistakes.map(({ path, says: what }) => `${dotted(["config", ...path])}: ${what}`)
-  throw new QuorateError("BAD_HISTORY", `${placeIn(history, 1)}: ${says.join("; ")}`)
 }

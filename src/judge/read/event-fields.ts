@@ -6,8 +6,19 @@ export const label = z.union([z.string(), z.int()]).transform(String)
 /** An offset, a version or another count. */
 export const count = z.int().min(0)
 
-/** Data as clients wrote it. Text stays as it is, and other JSON data is compared by its JSON text. */
-export const value = z.json().transform((data) => (typeof data === "string" ? data : JSON.stringify(data)))
+/** A number of 64 bits, such as the id of a producer, as text. JavaScript would round it. */
+export const longId = z
+  .union([z.int(), z.string().regex(/^-?\d{1,20}$/, "expected a whole number")])
+  .transform((given) => String(typeof given === "string" ? BigInt(given) : given))
+
+/**
+ * Data as clients wrote it. Text stays as it is, and other JSON data is compared by its JSON text. Where a value is required,
+ * `null` is one, as in a tombstone.
+ */
+export const value = z
+  .unknown()
+  .refine((data) => data !== undefined, "expected a value, and it is missing")
+  .transform((data) => (typeof data === "string" ? data : JSON.stringify(data)))
 
 const forPeople = z.unknown().optional().meta({ description: "For people. Only the order of the lines counts." })
 

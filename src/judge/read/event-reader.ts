@@ -1,21 +1,21 @@
 import { z } from "zod"
-import { QuorateError } from "../../errors.ts"
-import { check } from "../../spec/check.ts"
 import { nearest, suggestion } from "../../spec/nearest.ts"
-import { dotted } from "../../spec/problem.ts"
-import { counted } from "../../trace/text.ts"
 import { common, label, type Operations } from "./event-fields.ts"
-import { type History, type LeftOut, placeIn } from "./history.ts"
-import { parsedLeniently } from "./lenient.ts"
+import { newFieldReader } from "./field-reader.ts"
+import { badHistory, type History, type LeftOut } from "./history.ts"
 import type { HistoryEvent, Line } from "./line.ts"
+import { newOpenRequests } from "./open-requests.ts"
+import { newUnused } from "./unused.ts"
 
 /** What tells how to read the rest of an event. */
-const kind = z.looseObject({
+const kind = z.object({
   process: label.optional(),
   type: z.enum(["invoke", "ok", "fail", "info", "event", "note"]),
   f: z.string().optional(),
   op: label.optional(),
 })
+type Kind = z.infer<typeof kind> & { readonly process: string }
+type Data = Readonly<Record<string, unknown>>
 
 /** The events of a system. */
 export interface Events {
@@ -41,86 +41,95 @@ export interface EventReader<E extends HistoryEvent> {
 }
 
 export function newEventReader<E extends HistoryEvent>(
-  { operations, notices }: Events,
+  { operations, notices, added = [] }: Events,
   history: Pick<History, "name" | "counts">,
 ): EventReader<E> {
-  /** The open requests of each process, oldest first. */
-  const open = new Map<string, Line<E>[]>()
-  /** How often the history has each operation that is not judged. */
-  const unknown = new Map<string, number>()
+  const open = newOpenRequests<E>()
+  const unused = newUnused()
+  const fields = newFieldReader(added, history, unused)
+  /** Only a name of the first release can be misspelt. An older history may have any other name. */
+  const released = Object.keys(operations).filter((f) => !added.includes(f))
+  const unknown = new Set<string>()
 
-  const failed = (number: number, says: string) =>
-    new QuorateError("BAD_HISTORY", `${placeIn(history, number)}: ${says}`)
-
-  function checked<T>(schema: z.ZodType<T>, data: unknown, number: number): T {
-    const parsed = parsedLeniently(schema, data)
-    if ("value" in parsed) return parsed.value
-    const result = check(schema, parsed.data)
-    if (result.ok) return result.value
-    const says = result.mistakes.map(({ path, says: what }) => (path.length === 0 ? what : `${dotted(path)}: ${what}`))
-    throw failed(number, says.join("; "))
+  function refuseName(f: string | undefined, all: readonly string[], what: string, number: number): never {
+    const found = f === undefined ? ", and it is missing" : `, found ${f}${suggestion(f, all)}`
+    throw badHistory(history, number, `f: expected ${what}${found}`)
   }
 
-  function named<T>(f: string | undefined, all: Readonly<Record<string, T>>, what: string, number: number): T {
-    const known = f !== undefined && Object.hasOwn(all, f) ? all[f] : undefined
-    if (known !== undefined) return known
-    const found = f === undefined ? ", and it is missing" : `, found ${f}${suggestion(f, Object.keys(all))}`
-    throw failed(number, `f: expected ${what}${found}`)
+  function notice(data: Data, { f }: Kind, number: number): readonly Line<E>[] {
+    const schema = named(notices, f)
+    if (f === undefined || schema === undefined) return refuseName(f, Object.keys(notices), "an event", number)
+    const event = fields.tolerantly(schema, data, number, f, "event") as E | undefined
+    return event === undefined ? [] : [{ number, event }]
   }
 
-  /** The newest request of the process that fits, which is no longer open then. */
-  function requestOf(process: string, { f, op }: z.infer<typeof kind>): Line<E> | undefined {
-    const waiting = open.get(process) ?? []
-    const at = waiting.findLastIndex(
-      ({ event }) => (op === undefined || event.op === op) && (f === undefined || event.f === f),
-    )
-    return at === -1 ? undefined : waiting.splice(at, 1)[0]
+  /** The fields of a request; nothing if it is not judged. */
+  function requestIn(data: Data, f: string | undefined, number: number): E | undefined {
+    if (f === undefined) return refuseName(f, released, "an operation", number)
+    const schema = named(operations, f)?.request
+    if (schema !== undefined) return fields.tolerantly(schema, data, number, f, "request") as E | undefined
+    if (!unknown.has(f) && nearest(f, released) !== undefined) return refuseName(f, released, "an operation", number)
+    unknown.add(f)
+    fields.strictly(common, data, number)
+    unused.add(f, "request", () => "Quorate does not judge it.")
+    return undefined
   }
 
-  /** The request that an answer repeats, for recorders that write one line for an operation. A version is that of the answer. */
-  function repeatedIn(data: unknown, process: string, { f, op }: z.infer<typeof kind>, number: number): Line<E> {
-    const schema = f !== undefined && Object.hasOwn(operations, f) ? operations[f]?.request : undefined
-    const { version: _, ...repeated } = data as { readonly version?: unknown }
-    const request = schema && parsedLeniently(schema, { ...repeated, type: "invoke", error: undefined })
-    if (request !== undefined && "value" in request) return { number, event: request.value as E }
-    const what = [f, op === undefined ? undefined : `with op ${op}`].filter((one) => one !== undefined).join(" ")
-    throw failed(
-      number,
-      `expected an answer to an open request, and process ${process} has none${what && ` (${what})`}`,
-    )
+  function request(data: Data, given: Kind, number: number): readonly Line<E>[] {
+    const event = requestIn(data, given.f, number)
+    const line = { number, event: event ?? (given as E) }
+    open.add(line, event !== undefined)
+    return event === undefined ? [] : [line]
   }
 
-  function read(data: unknown, number: number): readonly Line<E>[] {
-    const event = checked(kind, data, number)
-    const { type, f, process } = event
-    if (type === "note") return []
-    if (process === undefined) throw failed(number, "process: expected a number or a name, and it is missing")
-    if (type === "event") return [{ number, event: checked(named(f, notices, "an event", number), data, number) as E }]
-    if (type !== "invoke") {
-      const open = requestOf(process, event)
-      const request = open ?? repeatedIn(data, process, event, number)
-      if (!Object.hasOwn(operations, request.event.f)) return []
-      const { answer } = operations[request.event.f] as Operations[string]
-      const answered = { number, event: { ...(checked(answer, data, number) as E), f: request.event.f }, request }
-      return open === undefined ? [request, answered] : [answered]
+  /** An answer that does not fit says as little as none. */
+  function answerTo(request: Line<E>, data: Data, { process, type, op }: Kind, number: number): Line<E> {
+    const { f } = request.event
+    const { answer } = operations[f] as Operations[string]
+    const event = (fields.tolerantly(answer, data, number, f, "answer") ?? { process, type: "info", op }) as Data
+    if (data.value === null && type === "ok" && Object.hasOwn(event, "value") && event.value === undefined)
+      unused.add(`the value null of ${f}`, "answer", () => nullIsNoValue)
+    ;(event as { f: string }).f = f
+    return { number, event: event as unknown as E, request }
+  }
+
+  /** For recorders that write one line for an operation. A version is that of the answer. */
+  function wholeOperation(data: Data, given: Kind, number: number): readonly Line<E>[] {
+    const { process, f, op } = given
+    const schema = named(operations, f)?.request
+    const { version: _, ...rest } = data
+    const repeated = { ...rest, type: "invoke", error: undefined }
+    const isAdded = added.includes(f as string)
+    const event = schema && (fields.ifReadable(schema, repeated, number, f as string, "request") as E | undefined)
+    if (event === undefined && !isAdded) {
+      const what = [f, op === undefined ? undefined : `with op ${op}`].filter((one) => one !== undefined).join(" ")
+      const says = `expected an answer to an open request, and process ${process} has none${what && ` (${what})`}`
+      throw badHistory(history, number, says)
     }
-    const isUnknown =
-      f !== undefined && !Object.hasOwn(operations, f) && nearest(f, Object.keys(operations)) === undefined
-    const schema = isUnknown ? common : named(f, operations, "an operation", number).request
-    const request = { number, event: checked(schema, data, number) as E }
-    const waiting = open.get(process)
-    if (waiting === undefined) open.set(process, [request])
-    else waiting.push(request)
-    if (isUnknown) unknown.set(f, (unknown.get(f) ?? 0) + 1)
-    return isUnknown ? [] : [request]
+    const line = event && { number, event }
+    return line === undefined ? [] : [line, answerTo(line, data, given, number)]
+  }
+
+  function answer(data: Data, given: Kind, number: number): readonly Line<E>[] {
+    const asked = open.take(given.process, given.f, given.op)
+    if (asked === undefined) return wholeOperation(data, given, number)
+    return asked.isJudged ? [answerTo(asked.line, data, given, number)] : []
   }
 
   return {
-    read,
-    leftOut: () =>
-      [...unknown].map(([f, times]) => ({
-        what: `${f}, in ${counted(times, "request")}`,
-        why: "Quorate does not judge it.",
-      })),
+    read(data, number) {
+      const given = fields.strictly(kind, data, number)
+      if (given.type === "note") return []
+      if (given.process === undefined)
+        throw badHistory(history, number, "process: expected a number or a name, and it is missing")
+      const read = given.type === "invoke" ? request : given.type === "event" ? notice : answer
+      return read(data as Data, given as Kind, number)
+    },
+    leftOut: unused.leftOut,
   }
 }
+
+const nullIsNoValue = 'It means that the value was not recorded. For no value, record a text such as "nil".'
+
+const named = <T>(all: Readonly<Record<string, T>>, f: string | undefined): T | undefined =>
+  f !== undefined && Object.hasOwn(all, f) ? all[f] : undefined

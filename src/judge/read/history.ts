@@ -1,8 +1,7 @@
 import { z } from "zod"
 import { QuorateError } from "../../errors.ts"
-import { check } from "../../spec/check.ts"
-import { dotted } from "../../spec/problem.ts"
 import { json, parsedLines } from "./event-text.ts"
+import { mistakesIn, parsedFields } from "./fields.ts"
 
 /** A history as a list of events that can be read several times. The first event is the header. */
 export interface History {
@@ -76,16 +75,16 @@ export function remembered<T>(some: Iterable<T>): () => Iterable<T> {
 export const placeIn = ({ name, counts }: Pick<History, "name" | "counts">, number: number): string =>
   counts === "events" ? `${name}: event ${number}` : `${name}:${number}`
 
+/** The refusal of a history because of one event. */
+export const badHistory = (history: Pick<History, "name" | "counts">, number: number, says: string): QuorateError =>
+  new QuorateError("BAD_HISTORY", `${placeIn(history, number)}: ${says}`)
+
 /** Reads the header, which says what kind of history follows. */
 export function headerOf(history: History): Header {
   for (const { data, number } of history.events()) {
-    const header = check(headerSchema, data)
-    if (header.ok) return header.value
-    const says = header.mistakes.map(({ path, says: what }) => (path.length === 0 ? what : `${dotted(path)}: ${what}`))
-    throw new QuorateError(
-      "BAD_HISTORY",
-      `${placeIn(history, number)}: expected the header of a history: ${says.join("; ")}`,
-    )
+    const header = parsedFields(headerSchema, data)
+    if (header.success) return header.data
+    throw badHistory(history, number, `expected the header of a history: ${mistakesIn(headerSchema, data)}`)
   }
   throw new QuorateError("BAD_HISTORY", `${history.name}: expected the header of a history, found nothing`)
 }

@@ -1,28 +1,93 @@
 import type { z } from "zod"
+import { type Shape, shapeOf } from "../../spec/shape.ts"
+import { isMap } from "../../trace/text.ts"
 
-/**
- * Checks an event, and accepts two things that recorders write differently. Numbers may be text, as clients in JavaScript
- * give offsets. `null` means that a field was not recorded. Data that is right already costs nothing more.
- */
-export function parsedLeniently<T>(
-  schema: z.ZodType<T>,
-  data: unknown,
-): { readonly value: T } | { readonly data: unknown } {
-  const strict = schema.safeParse(data)
-  if (strict.success) return { value: strict.data }
-  const copy = structuredClone(data)
-  for (const { path } of strict.error.issues) correct(copy, path)
-  const lenient = schema.safeParse(copy)
-  return lenient.success ? { value: lenient.data } : { data: copy }
+/** Returns the data itself if it needs no correction, and else a copy. */
+type Correction = (data: unknown) => unknown
+
+interface ListShape extends Shape {
+  readonly prefixItems?: readonly Shape[]
 }
 
-/** Corrects the value that a path leads to. */
-function correct(data: unknown, path: readonly PropertyKey[]): void {
-  let part = data as Record<PropertyKey, unknown>
-  for (const key of path.slice(0, -1)) part = part[key] as typeof part
-  const key = path.at(-1)
-  if (key === undefined) return
-  const value = part[key]
-  if (value === null) delete part[key]
-  else if (typeof value === "string" && /^-?\d+$/.test(value)) part[key] = Number(value)
+/**
+ * Corrects two things that recorders write differently, before a schema sees them. Numbers may be text, as clients in
+ * JavaScript give offsets. `null` means that a field was not recorded.
+ */
+export const correctionFor = (schema: z.ZodType): Correction => correctionOf([shapeOf(schema)], false)
+
+const branchesOf = (shape: Shape): readonly Shape[] => (shape.anyOf ?? shape.oneOf)?.flatMap(branchesOf) ?? [shape]
+
+const ofType = (shapes: readonly Shape[], ...types: readonly string[]): readonly Shape[] =>
+  shapes.filter(({ type }) => [type].flat().some((one) => types.includes(one as string)))
+
+/** For a place where any of these shapes may stand. */
+function correctionOf(alternatives: readonly Shape[], isOptional: boolean): Correction {
+  const shapes = alternatives.flatMap(branchesOf)
+  const takesNull = ofType(shapes, "null").length > 0 || (!isOptional && shapes.some(({ type }) => type === undefined))
+  const inText = textCorrection(shapes)
+  const inList = listCorrection(ofType(shapes, "array"))
+  const inMap = mapCorrection(ofType(shapes, "object"))
+  return (data) => {
+    if (typeof data === "string") return inText === undefined ? data : inText(data)
+    if (typeof data !== "object") return data
+    if (data === null) return takesNull ? null : undefined
+    if (Array.isArray(data)) return inList === undefined ? data : inList(data)
+    return inMap !== undefined && isMap(data) ? inMap(data) : data
+  }
+}
+
+function textCorrection(shapes: readonly Shape[]): ((text: string) => unknown) | undefined {
+  const texts = ofType(shapes, "string")
+  const takesAnyText = texts.some((one) => one.pattern === undefined && one.enum === undefined)
+  if (takesAnyText || ofType(shapes, "integer", "number").length === 0) return undefined
+  const words = texts.flatMap((one) => one.enum ?? [])
+  const patterns = texts.flatMap(({ pattern }) => (pattern === undefined ? [] : [new RegExp(pattern)]))
+  return (text) =>
+    !/^-?\d+$/.test(text) || words.includes(text) || patterns.some((one) => one.test(text)) ? text : Number(text)
+}
+
+function listCorrection(shapes: readonly ListShape[]): ((list: readonly unknown[]) => unknown) | undefined {
+  if (shapes.length === 0) return undefined
+  const at = (index: number): Correction =>
+    correctionOf(
+      shapes.map(({ prefixItems, items }) => prefixItems?.[index] ?? items ?? {}),
+      false,
+    )
+  const length = Math.max(...shapes.map(({ prefixItems = [] }) => prefixItems.length))
+  const [first, rest] = [Array.from({ length }, (_, index) => at(index)), at(length)]
+  return (list) => {
+    let copy: unknown[] | undefined
+    for (let index = 0; index < list.length; index += 1) {
+      const item = (index < length ? (first[index] as Correction) : rest)(list[index])
+      if (item === list[index]) continue
+      copy ??= list.slice()
+      copy[index] = item
+    }
+    return copy ?? list
+  }
+}
+
+function mapCorrection(shapes: readonly Shape[]): ((map: Readonly<Record<string, unknown>>) => unknown) | undefined {
+  if (shapes.length === 0) return undefined
+  const fields = new Map<string, Correction>()
+  for (const name of shapes.flatMap(({ properties = {} }) => Object.keys(properties))) {
+    const isOptional = !shapes.some(({ required }) => required?.includes(name))
+    const alternatives = shapes.flatMap(({ properties }) => properties?.[name] ?? [])
+    fields.set(name, correctionOf(alternatives, isOptional))
+  }
+  const open = shapes.flatMap(({ additionalProperties: any }) => (typeof any === "object" && any.type ? [any] : []))
+  const others = open.length === 0 ? undefined : correctionOf(open, false)
+  return (map) => {
+    let copy: Record<string, unknown> | undefined
+    for (const name in map) {
+      const given = map[name]
+      if (typeof given === "number") continue
+      const correct = fields.get(name) ?? others
+      const field = correct === undefined ? given : correct(given)
+      if (field === given) continue
+      copy ??= { ...map }
+      copy[name] = field
+    }
+    return copy ?? map
+  }
 }

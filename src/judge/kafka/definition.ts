@@ -2,11 +2,13 @@ import type { ModelledSystem } from "../by-model/modelled-system.ts"
 import { newFollower } from "../follow/index.ts"
 import type { Line, Operation } from "../read/line.ts"
 import { fateOf } from "./answers.ts"
-import { type KafkaEvent, type KafkaSettings, kafkaOperations, kafkaSettings } from "./events.ts"
+import { type KafkaEvent, kafkaEvents } from "./events.ts"
 import { entryAt } from "./model/log.ts"
 import { visiblePartition } from "./model/partition.ts"
 import type { Partition, Promises } from "./model/state.ts"
 import { fetchedBy, leaderNamed, partitionObserver } from "./observer.ts"
+import { type KafkaSettings, kafkaSettings } from "./settings.ts"
+import { textOf } from "./text.ts"
 
 /** What a cluster with these settings promises. */
 interface Config {
@@ -33,8 +35,7 @@ const without =
 /** Histories of Kafka and of what speaks its protocol. Each partition is judged by itself. */
 export const kafkaDefinition: ModelledSystem<KafkaEvent, Config, Partition> = {
   name: "kafka",
-  operations: kafkaOperations,
-  notices: {},
+  ...kafkaEvents,
   end: { process: "", type: "event", f: "end" },
   settings: kafkaSettings.transform(configOf),
   partsOf({ event, request }) {
@@ -143,43 +144,4 @@ function offsetsFor(config: Config, line: Line<KafkaEvent>, state: Partition): r
         newFollower(model, partitionObserver).add({ ...line, event: { ...line.event, offset } }) === "explained",
     )
     .map((offset) => `offset ${offset}`)
-}
-
-const leadersIn = (topics: NonNullable<KafkaEvent["topics"]>): string =>
-  topics
-    .flatMap(({ name, partitions }) =>
-      partitions.map(({ partition, leader, epoch }) => `${name}-${partition} has leader ${leader} in epoch ${epoch}`),
-    )
-    .join(", ")
-
-const listed = (records: NonNullable<KafkaEvent["records"]>): string =>
-  records.length === 0 ? "no records" : records.map(([offset, value]) => `${value} at ${offset}`).join(", ")
-
-function textOf({ request, answer }: Operation<KafkaEvent>): { readonly request: string; readonly answer: string } {
-  return { request: requestText(request.event), answer: answer === undefined ? "no answer" : answerText(answer) }
-}
-
-function requestText({ f, partition, value, acks, offset, final, at, topic }: KafkaEvent): string {
-  switch (f) {
-    case "produce":
-      return `sends ${value} to ${partition} with acks=${acks}`
-    case "fetch":
-      return `reads ${partition} from offset ${offset}${final === true ? " to the end" : ""}`
-    case "offsets":
-      return `asks for the ${at} offset of ${partition}`
-    case "metadata":
-      return "asks who leads"
-    default:
-      return `${f} ${topic}`
-  }
-}
-
-function answerText(line: Line<KafkaEvent>): string {
-  const { event, request } = line
-  const { type, error, offset, records, highWatermark } = event
-  if (type !== "ok") return error ?? (type === "info" ? "no answer" : "refused")
-  if (event.topics !== undefined) return leadersIn(event.topics)
-  if (request?.event.f !== "fetch") return offset === undefined ? "ok" : `offset ${offset}`
-  const mark = highWatermark === undefined ? "" : ` (high watermark ${highWatermark})`
-  return `${records === undefined ? "ok" : listed(records)}${mark}`
 }

@@ -1,5 +1,6 @@
 import { z } from "zod"
 import { common, count, label, type Operations, value } from "../read/event-fields.ts"
+import type { Events } from "../read/event-reader.ts"
 import type { HistoryEvent } from "../read/line.ts"
 
 /** A partition as Kafka's tools write it: `orders-0`. */
@@ -17,39 +18,48 @@ const acks = z
   .union([z.enum(["all", "0", "1", "-1"]), z.literal([-1, 0, 1])])
   .transform((given) => (`${given}` === "-1" ? "all" : `${given}`) as "all" | "0" | "1")
 
-type Record = readonly [offset: number, value: string, epoch?: number]
+export type ShownRecord = readonly [offset: number, value: string, epoch?: number]
 
 /** An offset, a value, and the leader epoch if it was recorded. */
 const record = z
   .tuple([count, value])
   .rest(z.json())
   .transform(
-    ([offset, data, epoch]): Record =>
+    ([offset, data, epoch]): ShownRecord =>
       typeof epoch === "number" && epoch >= 0 ? [offset, data, epoch] : [offset, data],
   )
 
-const produceRequest = common.extend({
-  partition,
-  acks: acks.default("all"),
-  value,
-  producer: z.looseObject({ id: z.int(), epoch: z.int() }).optional().meta({
-    description: "Of an idempotent producer. A request with the same numbers sends the same record again.",
-  }),
-  sequence: z.int().optional(),
-})
-const produceAnswer = common.extend({ offset })
+/** Producer ids have 64 bits, which only a text holds exactly. */
+const producerId = z.union([z.int(), z.string().regex(/^-?\d+$/)]).transform(String)
 
-const fetchRequest = common.extend({
-  partition,
-  offset: count,
-  final: z
-    .boolean()
-    .optional()
-    .meta({ description: "Every fault is over, and the answer goes to the end of the log." }),
-})
+const isolation = z.enum(["read_committed", "read_uncommitted"])
+const end = z.enum(["latest", "earliest"])
+const final = z.boolean().optional().meta({ description: "Every fault is over, and every transaction has ended." })
+
+const produceRequest = common
+  .extend({
+    partition,
+    acks: acks.default("all"),
+    value: value.optional(),
+    values: z.array(value).min(1).optional().meta({ description: "A batch, in place of one value." }),
+    producer: z.looseObject({ id: producerId, epoch: z.int() }).optional().meta({
+      description: "Of an idempotent producer. A request with the same numbers sends the same records again.",
+    }),
+    sequence: z.int().optional(),
+    input: z.looseObject({ partition, offset: count }).optional().meta({
+      description: "The record of which the application made this one.",
+    }),
+  })
+  .refine((one) => one.value !== undefined || one.values !== undefined, {
+    path: ["value"],
+    message: "expected a value, or a batch as values, and both are missing",
+  })
+const offsetAnswer = common.extend({ offset })
+
+const fetchRequest = common.extend({ partition, offset: count, final, isolation: isolation.optional() })
 const fetchAnswer = common.extend({ records: z.array(record).optional(), highWatermark: offset })
 
-const offsetsRequest = common.extend({ partition, at: z.enum(["latest", "earliest"]) })
+const offsetsRequest = common.extend({ partition, at: end })
 const topicRequest = common.extend({ topic: label })
 
 const metadataRequest = common.extend({ topics: z.array(label).optional() })
@@ -68,39 +78,78 @@ const metadataAnswer = common.extend({
 })
 const epochEndRequest = common.extend({ partition, epoch: z.int() })
 
-/** The operations of Kafka's clients that a history can show. */
-export const kafkaOperations = {
-  produce: { request: produceRequest, answer: produceAnswer },
-  fetch: { request: fetchRequest, answer: fetchAnswer },
-  offsets: { request: offsetsRequest, answer: produceAnswer },
-  metadata: { request: metadataRequest, answer: metadataAnswer },
-  "epoch-end": { request: epochEndRequest, answer: common },
-  "init-producer": { request: common, answer: common },
-  "create-topic": { request: topicRequest, answer: common },
-  "delete-topic": { request: topicRequest, answer: common },
+const deleteRecordsRequest = common.extend({ partition, offset })
+const initRequest = common.extend({ transactionalId: label.optional() })
+
+const partitions = common.extend({ partitions: z.array(partition) })
+const subscribeRequest = common.extend({ topics: z.array(label).optional() })
+const seekRequest = common.extend({ partition, offset, at: end.optional() })
+const pollRequest = common.extend({
+  final,
+  isolation: isolation.optional(),
+  beforeCommit: z.boolean().optional().meta({
+    description: "The client had the answer before it sent the commit of its open transaction, whatever the lines say.",
+  }),
+})
+const pollAnswer = common.extend({ polled: z.record(partition, z.array(record)).optional() })
+const assigned = partitions.extend({
+  group: label.optional(),
+  generation: z.int().optional(),
+  instance: label.optional(),
+})
+
+const commitOffsetsRequest = common.extend({ group: label, partition, offset: count })
+const committedRequest = common.extend({ group: label, partition, final })
+const committedAnswer = common.extend({
+  offset: z.int().min(-1).optional().meta({ description: "-1 where the group has none." }),
+})
+
+const plain = { request: common, answer: common }
+
+const addedOperations = {
+  "delete-records": { request: deleteRecordsRequest, answer: common },
+  begin: plain,
+  commit: plain,
+  abort: plain,
+  "send-offsets": { request: commitOffsetsRequest, answer: common },
+  "commit-offsets": { request: commitOffsetsRequest, answer: common },
+  committed: { request: committedRequest, answer: committedAnswer },
+  assign: { request: partitions, answer: common },
+  subscribe: { request: subscribeRequest, answer: common },
+  seek: { request: seekRequest, answer: common },
+  poll: { request: pollRequest, answer: pollAnswer },
 } as const satisfies Operations
+
+const notices = { assigned, revoked: partitions, lost: partitions }
+
+/** What a history can show of Kafka's clients. */
+export const kafkaEvents = {
+  operations: {
+    produce: { request: produceRequest, answer: offsetAnswer },
+    fetch: { request: fetchRequest, answer: fetchAnswer },
+    offsets: { request: offsetsRequest, answer: offsetAnswer },
+    metadata: { request: metadataRequest, answer: metadataAnswer },
+    "epoch-end": { request: epochEndRequest, answer: common },
+    "init-producer": { request: initRequest, answer: common },
+    "create-topic": { request: topicRequest, answer: common },
+    "delete-topic": { request: topicRequest, answer: common },
+    ...addedOperations,
+  },
+  notices,
+  added: [...Object.keys(addedOperations), ...Object.keys(notices), "values", "input", "isolation", "transactionalId"],
+} as const satisfies Events
 
 type Fields = z.infer<typeof produceRequest> &
   z.infer<typeof fetchRequest> &
   z.infer<typeof fetchAnswer> &
   z.infer<typeof offsetsRequest> &
+  z.infer<typeof initRequest> &
+  z.infer<typeof pollRequest> &
+  z.infer<typeof pollAnswer> &
+  z.infer<typeof assigned> &
   z.infer<typeof topicRequest> & { readonly topics: readonly Topic[] }
 
 type Topic = NonNullable<z.infer<typeof metadataAnswer>["topics"]>[number]
 
 /** An event with the fields of its operation; those of others are absent. */
 export type KafkaEvent = HistoryEvent & Partial<Fields>
-
-const off = (description: string) => z.boolean().default(false).meta({ description })
-
-export const kafkaSettings = z.strictObject({
-  minInsyncReplicas: count.optional().meta({ description: "For people. The verdict does not depend on it." }),
-  replicationFactor: count.optional().meta({ description: "For people. The verdict does not depend on it." }),
-  uncleanElection: off("Whether a replica that lacks acknowledged records may lead (unclean.leader.election.enable)."),
-  retries: off(
-    "Whether producers without idempotence send records again by themselves, so that one can be there twice.",
-  ),
-  otherProducers: off("Whether there are records that no line of the history sends."),
-  gaps: off("Whether offsets can be missing, as with transactions and compaction."),
-})
-export type KafkaSettings = z.infer<typeof kafkaSettings>

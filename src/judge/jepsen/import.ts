@@ -1,9 +1,9 @@
-import { check } from "../../spec/check.ts"
-import { dotted } from "../../spec/problem.ts"
-import type { History } from "../read/history.ts"
+import { isMap, listed, textOf } from "../../trace/text.ts"
+import type { History, LeftOut } from "../read/history.ts"
 import { logsIn } from "./logs.ts"
-import { type JepsenOperation, jepsenOperation, type Numbered, refusal } from "./operation.ts"
-import { hasKeys, isOnRegister, registerEvent } from "./register-events.ts"
+import { isOfClient, type Numbered, operationOf } from "./operation.ts"
+import { registersIn } from "./register-events.ts"
+import { registerShapeOf } from "./register-shape.ts"
 
 /**
  * Translates a history of Jepsen 0.3.13 to ours. It can be of these workloads:
@@ -15,30 +15,33 @@ import { hasKeys, isOnRegister, registerEvent } from "./register-events.ts"
  *
  * Operations without a counterpart are counted as left out.
  */
-export function jepsenHistory(source: History): History {
-  const operations = Array.from(source.events(), ({ data, number }) => ({
-    operation: checked(source, data, number),
-    number,
-  })).filter(({ operation }) => /^\d+$/.test(operation.process)) // The nemesis has a name.
-  const onRegisters = operations.filter(({ operation }) => isOnRegister(operation))
-  return onRegisters.length > 0 && onRegisters.length === operations.length
-    ? registersIn(source, operations)
-    : logsIn(source, () => operations)
+export function jepsenHistory(file: History): History {
+  const source = namingOthers(file)
+  const shape = registerShapeOf(clientOperationsIn(source))
+  return shape === undefined ? logsIn(source, () => clientOperationsIn(source)) : registersIn(source, shape)
 }
 
-function registersIn(source: History, operations: readonly Numbered[]): History {
-  const isKeyed = hasKeys(operations.map(({ operation }) => operation))
-  const events = operations.map(({ operation }, at) => ({ data: registerEvent(operation, isKeyed), number: at + 2 }))
+function* clientOperationsIn(source: History): Iterable<Numbered> {
+  for (const { data, number } of source.events())
+    if (isOfClient(data)) yield { operation: operationOf(source, data, number), number }
+}
+
+/** The same history, which lists the processes that are neither clients nor the nemesis as left out. */
+function namingOthers(file: History): History {
+  const others = new Set<string>()
+  const leftOut = (): LeftOut => ({
+    what: `the operations of ${listed([...others].slice(0, 5))}${others.size > 5 ? ", among others" : ""}`,
+    why: "A client of Jepsen has a number as its process.",
+  })
   return {
-    ...source,
-    events: () => [{ data: { format: "quorate-history/1", system: "register" }, number: 1 }, ...events],
-    originOf: (number) => operations[number - 2]?.number ?? number,
+    ...file,
+    *events(isWanted) {
+      for (const event of file.events(isWanted)) {
+        const { data } = event
+        if (isMap(data) && !isOfClient(data) && data.process !== "nemesis") others.add(textOf(data.process))
+        yield event
+      }
+    },
+    leftOut: () => [...(file.leftOut?.() ?? []), ...(others.size === 0 ? [] : [leftOut()])],
   }
-}
-
-function checked(source: History, data: unknown, number: number): JepsenOperation {
-  const operation = check(jepsenOperation, data)
-  if (operation.ok) return operation.value
-  const says = operation.mistakes.map(({ path, says: what }) => `${dotted(path)}: ${what}`.replace(/^: /, ""))
-  throw refusal(source, number, says.join("; "))
 }

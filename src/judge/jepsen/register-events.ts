@@ -1,28 +1,73 @@
-import type { Fields } from "./log-events.ts"
-import type { JepsenOperation } from "./operation.ts"
+import { counted, cut, isMap, textOf } from "../../trace/text.ts"
+import type { History, LeftOut, NumberedEvent } from "../read/history.ts"
+import { isOfClient, type JepsenOperation, operationOf } from "./operation.ts"
+import { isPair, type RegisterShape, unwrapped } from "./register-shape.ts"
 
-/** Whether an operation is about a register, and not a transaction. */
-export const isOnRegister = ({ f, value }: JepsenOperation): boolean =>
-  f === "write" || f === "cas" || (f === "read" && !(Array.isArray(value) && value.some(Array.isArray)))
+/** Clojure's `nil` is a value here: the register is empty. Jepsen's registers begin with it. */
+const header = { format: "quorate-history/1", system: "register", config: { initial: "nil" } }
 
-/** `jepsen.independent` puts a key before the value, as in `[3 nil]` or `[3 [1 2]]`. */
-export function hasKeys(operations: readonly JepsenOperation[]): boolean {
-  const [one] = operations.filter(({ f, value }) => f !== "cas" || (Array.isArray(value) && Array.isArray(value[1])))
-  return one !== undefined && Array.isArray(one.value)
+/** Translates a history of registers while it is read. Each event keeps its number, and faults become notes. */
+export function registersIn(source: History, shape: RegisterShape): History {
+  let unknown: ReadonlyMap<string, number> = new Map()
+
+  function* events(isWanted?: (number: number) => boolean): Iterable<NumberedEvent> {
+    const counts = new Map<string, number>()
+    /** The processes whose last request is left out. */
+    const skipping = new Set<string>()
+    yield { data: header, number: 0 }
+    for (const { data, number } of source.events(isWanted)) {
+      if (!isOfClient(data)) {
+        yield { data: noteOf(data), number }
+        continue
+      }
+      const operation = operationOf(source, data, number)
+      const { type, f, process } = operation
+      const event = type === "invoke" ? requestOf(operation, shape) : answerOf(operation, shape)
+      if (type === "invoke" && event === undefined) {
+        counts.set(f, (counts.get(f) ?? 0) + 1)
+        skipping.add(process)
+      } else if (!skipping.delete(process) || type === "invoke") if (event !== undefined) yield { data: event, number }
+    }
+    if (isWanted === undefined) unknown = counts
+  }
+
+  const versions = shape.hasVersions ? [{ what: "the versions of the registers", why: "Only values are judged." }] : []
+  return {
+    ...source,
+    events,
+    leftOut: () => [...(source.leftOut?.() ?? []), ...[...unknown].map(leftOut), ...versions],
+  }
 }
 
-/** Our event for an operation on a register. Clojure's `nil` is a value here: the register is empty. */
-export function registerEvent({ process, type, f, value, error }: JepsenOperation, isKeyed: boolean): Fields {
-  const [key, data] = isKeyed && Array.isArray(value) ? value : [undefined, value]
-  const [from, to] = f === "cas" && Array.isArray(data) ? data : [undefined, data]
-  const isShown = type === "invoke" ? f !== "read" : type === "ok" && f === "read"
+const leftOut = ([f, times]: readonly [string, number]): LeftOut => ({
+  what: `${f}, in ${counted(times, "request")}`,
+  why: "Quorate does not know this operation. If it changes a register, a violation may be false.",
+})
+
+function noteOf(data: unknown): object {
+  const { process, f, value = null } = isMap(data) ? data : {}
+  return { type: "note", text: cut([process, f, ...(value === null ? [] : [value])].map(textOf).join(" "), 100) }
+}
+
+/** Nothing for a request of another name or form. */
+function requestOf({ process, type, f, value }: JepsenOperation, shape: RegisterShape): object | undefined {
+  if (shape.hasKeys && !isPair(value)) return undefined
+  const [name, data] = unwrapped(value, shape)
+  const key = name === undefined ? undefined : textOf(name)
+  if (f === "read") return { process, type, f, key }
+  if (f === "write") return { process, type, f, key, value: data ?? "nil" }
+  return f === "cas" && isPair(data)
+    ? { process, type, f, key, from: data[0] ?? "nil", value: data[1] ?? "nil" }
+    : undefined
+}
+
+function answerOf({ process, type, f, value, error }: JepsenOperation, shape: RegisterShape): object | undefined {
+  if (f !== "read" && f !== "write" && f !== "cas") return undefined
   return {
     process,
     type,
     f,
-    ...(key !== undefined && type === "invoke" && { key: String(key) }),
-    ...(isShown && { value: to ?? "nil" }),
-    ...(isShown && f === "cas" && { from: from ?? "nil" }),
-    ...(error !== undefined && error !== null && { error: JSON.stringify(error) }),
+    value: type === "ok" && f === "read" ? (unwrapped(value, shape)[1] ?? "nil") : undefined,
+    error: error === undefined || error === null ? undefined : JSON.stringify(error),
   }
 }

@@ -1,4 +1,8 @@
-import { judgedByModel } from "../by-model/model-checker.ts"
-import { registerDefinition } from "./definition.ts"
+import type { JudgedSystem } from "../judged-system.ts"
+import { newRegisterChecker } from "./checker.ts"
+import { type RegisterEvent, type RegisterSettings, registerEvents } from "./events.ts"
 
-export const registerHistories = judgedByModel(registerDefinition)
+export const registerHistories: JudgedSystem<RegisterEvent, RegisterSettings> = {
+  ...registerEvents,
+  checker: newRegisterChecker,
+}

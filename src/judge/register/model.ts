@@ -24,13 +24,8 @@ export interface Register {
   readonly reads: readonly OpenRead[]
 }
 
-export interface RegisterOptions {
-  /** Whether each operation takes effect at one moment between its request and its answer. */
-  readonly isLinearizable?: boolean
-}
-
 /** A register that clients read, write, and compare and set. A history brings the requests. */
-export function visibleRegister({ isLinearizable = true }: RegisterOptions = {}): Model<Register> {
+export function visibleRegister(initial?: string): Model<Register> {
   /** An action that is possible where `next` finds a state. */
   const step = <C>(
     name: string,
@@ -49,7 +44,7 @@ export function visibleRegister({ isLinearizable = true }: RegisterOptions = {})
 
   return {
     name: "register",
-    initial: { value: null, writes: [], reads: [] },
+    initial: { value: initial ?? null, writes: [], reads: [] },
     components: { value: "one", writes: "one", reads: "one" },
     actions: [
       step<Pick<OpenWrite, "id" | "value" | "from">>("Write", "workload", ({ writes }, request) => ({
@@ -68,9 +63,7 @@ export function visibleRegister({ isLinearizable = true }: RegisterOptions = {})
         writes: writes.flatMap((one) => (one.id !== id ? [one] : one.isDone ? [] : [{ ...one, isLost: true }])),
       })),
       step<number>("Read", "workload", ({ value, reads }, id) => ({ reads: [...reads, { id, seen: [value] }] })),
-      step<{ readonly id: number; readonly value: string | undefined }>("HasRead", "protocol", (state, answer) =>
-        hasRead(state, answer, isLinearizable),
-      ),
+      step<{ readonly id: number; readonly value: string | undefined }>("HasRead", "protocol", hasRead),
     ],
   }
 }
@@ -97,11 +90,10 @@ function takesEffect(state: Visible<Register>, id: number): Partial<Register> | 
 function hasRead(
   state: Visible<Register>,
   { id, value }: { readonly id: number; readonly value: string | undefined },
-  isLinearizable: boolean,
 ): Partial<Register> | undefined {
   const read = state.reads.find((one) => one.id === id)
   const reads = without(state.reads, id)
-  if (read === undefined || value === undefined || !isLinearizable || read.seen.includes(value)) return { reads }
+  if (read === undefined || value === undefined || read.seen.includes(value)) return { reads }
   return read.seen.includes(null) ? startedWith({ ...state, reads }, value) : undefined
 }
 

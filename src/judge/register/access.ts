@@ -1,0 +1,59 @@
+/** An operation on a register, reduced to what the search needs. */
+export interface Access {
+  /** The lines of the request and of its answer. Without an answer that says what happened, it is open for ever. */
+  readonly request: number
+  readonly answer: number
+  /** The value that it must find. A write has none. */
+  readonly from: string | undefined
+  /** The value that it leaves. A read has none. */
+  readonly to: string | undefined
+  /** Whether it took effect between the two lines. */
+  readonly effect: "certain" | "possible" | "refused"
+}
+
+/** The history of one register. */
+export interface Accesses {
+  /** Absent where the first value may be any. */
+  readonly initial: string | undefined
+  /** In the order of their requests. */
+  readonly all: readonly Access[]
+}
+
+/** The answer of an access that has none. */
+export const never = Number.POSITIVE_INFINITY
+
+/** The accesses that took effect, in the order of their answers. */
+export const certainIn = ({ all }: Accesses): readonly Access[] =>
+  all.filter(({ effect }) => effect === "certain").sort((a, b) => a.answer - b.answer)
+
+/** What is known after a line. A write whose answer comes later may take effect, even if it is refused then. */
+export function knownAt(line: number, { initial, all }: Accesses): Accesses {
+  const begun = all.filter(({ request, answer, to }) => request <= line && (answer <= line || to !== undefined))
+  return { initial, all: begun.map((one) => (one.answer <= line ? one : { ...one, effect: "possible" })) }
+}
+
+/**
+ * A short history that allows at least as much: only the answers of `kept` count. Other reads are left out, and other writes
+ * may or may not have taken effect. Writes that were over before the first kept request leave any value.
+ */
+export function relyingOn(kept: readonly Access[], history: Accesses): Accesses {
+  const start = kept.reduce((first, { request }) => Math.min(first, request), never)
+  const end = kept.reduce((last, { answer }) => Math.max(last, answer), 0)
+  const isKept = new Set(kept)
+  const all: Access[] = []
+  let { initial } = history
+  for (const one of history.all) {
+    if (one.request > end) break
+    if (isKept.has(one)) all.push(one)
+    else if (one.to === undefined || one.effect === "refused") continue
+    else if (one.answer < start) initial = undefined
+    else all.push(one.effect === "certain" ? { ...one, effect: "possible" } : one)
+  }
+  return { initial, all: observable(all) }
+}
+
+/** Leaves out the possible writes of values that no access needs. */
+function observable(all: readonly Access[]): readonly Access[] {
+  const needed = new Set(all.map(({ from }) => from))
+  return all.filter(({ effect, to }) => effect === "certain" || needed.has(to))
+}

@@ -1,0 +1,84 @@
+import { counted } from "../../trace/text.ts"
+import type { Checked, Checker, Surroundings } from "../checker.ts"
+import type { LeftOut } from "../read/history.ts"
+import type { Line } from "../read/line.ts"
+import { type Access, type Accesses, knownAt, never } from "./access.ts"
+import { decide, lineOf } from "./decide.ts"
+import { outcomeOf, partOf, type RegisterEvent, type RegisterSettings } from "./events.ts"
+import { explained } from "./explain.ts"
+import { firstImpossible, type Impossible } from "./first-impossible.ts"
+
+/** An access that its answer completes. */
+type Open = { -readonly [Field in keyof Access]: Access[Field] }
+
+/** Collects the accesses of each register, and looks for their order at the end. */
+export function newRegisterChecker(
+  { initial }: RegisterSettings,
+  around: Surroundings<RegisterEvent>,
+): Checker<RegisterEvent> {
+  const registers = new Map<string, Access[]>()
+  /** By the line of the request. */
+  const open = new Map<number, Open>()
+  let doubted = 0
+
+  function requested({ number, event }: Line<RegisterEvent>): void {
+    const [from, to] = event.f === "read" ? [] : [event.f === "cas" ? event.from : undefined, event.value]
+    const access: Open = { request: number, answer: never, from, to, effect: "possible" }
+    const all = registers.get(partOf(event))
+    if (all === undefined) registers.set(partOf(event), [access])
+    else all.push(access)
+    open.set(number, access)
+  }
+
+  function answered({ number, event }: Line<RegisterEvent>, access: Open): void {
+    const outcome = outcomeOf(event)
+    const isRead = access.to === undefined
+    open.delete(access.request)
+    if (!isRead && outcome !== event.type) doubted += 1
+    if (outcome === "info" || (isRead && (outcome === "fail" || event.value === undefined))) return
+    access.answer = number
+    access.effect = outcome === "ok" ? "certain" : "refused"
+    if (isRead) access.from = event.value
+  }
+
+  return {
+    add(line) {
+      const access = line.request && open.get(line.request.number)
+      if (access === undefined) requested(line)
+      else answered(line, access)
+      return true
+    },
+    end: () => ({
+      ...judged(new Map([...registers].map(([part, all]) => [part, { initial, all }])), around),
+      parts: registers.size,
+      leftOut: doubted === 0 ? [] : [doubts(doubted)],
+    }),
+  }
+}
+
+const doubts = (count: number): LeftOut => ({
+  what: `the failure of ${counted(count, "write")}`,
+  why: "After a timeout or a lost connection, nobody knows whether a write was done.",
+})
+
+/** After a violation, the other registers are judged only up to its line. */
+function judged(
+  registers: ReadonlyMap<string, Accesses>,
+  around: Surroundings<RegisterEvent>,
+): Pick<Checked, "findings" | "undecided" | "witness"> {
+  const undecided: { part: string; line: number }[] = []
+  const witness: { part: string; lines: readonly string[] }[] = []
+  let first: (Impossible & { readonly part: string }) | undefined
+  for (const [part, whole] of registers) {
+    const history = first === undefined ? whole : knownAt(first.line, whole)
+    const decision = decide(history, around.shouldStop)
+    if (decision.outcome === "impossible") first = { part, ...firstImpossible(history, decision) }
+    if (decision.outcome === "given up") undecided.push({ part, line: lineOf(decision) })
+    witness.push({ part, lines: [`ends with ${decision.furthest.value ?? "the value that it had at the start"}`] })
+  }
+  const findings = (first === undefined ? [] : [first]).map((one) => ({
+    line: one.line,
+    explain: () => explained(one.part, one, around),
+  }))
+  return { findings, undecided, witness: () => witness }
+}

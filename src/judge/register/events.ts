@@ -1,0 +1,58 @@
+import { z } from "zod"
+import type { JudgedSystem } from "../judged-system.ts"
+import { common, label, type Operations, value } from "../read/event-fields.ts"
+import type { HistoryEvent, Operation } from "../read/line.ts"
+
+const key = label.optional().meta({ description: "Which register it is, where there are several." })
+
+const operations = {
+  read: { request: common.extend({ key }), answer: common.extend({ value: value.optional() }) },
+  write: { request: common.extend({ key, value }), answer: common },
+  cas: {
+    request: common.extend({
+      key,
+      from: value.meta({ description: "Only if the register has this value, it gets the new one." }),
+      value,
+    }),
+    answer: common,
+  },
+} as const satisfies Operations
+
+export interface RegisterEvent extends HistoryEvent {
+  readonly key?: string | undefined
+  readonly value?: string | undefined
+  readonly from?: string | undefined
+}
+
+const settings = z.strictObject({
+  initial: value.optional().meta({ description: "The first value of each register. Without it, any value." }),
+})
+export type RegisterSettings = z.infer<typeof settings>
+
+/** How histories of registers are written: single values that clients read, write, and compare and set. */
+export const registerEvents: Omit<JudgedSystem<RegisterEvent, RegisterSettings>, "checker"> = {
+  name: "register",
+  operations,
+  notices: {},
+  settings,
+  textOf,
+}
+
+export const partOf = ({ key }: RegisterEvent): string => key ?? "register"
+
+/** Errors after which a client cannot know whether its request has arrived. */
+const doubtful = /time[d _-]*out|deadline|indeterminate|connection[ _-]?(loss|lost|reset|closed)|broken[ _-]?pipe/i
+
+/** What an answer says. A timeout leaves it open whether a write was done, also where the history says `fail`. */
+export const outcomeOf = ({ type, error }: RegisterEvent): RegisterEvent["type"] =>
+  type === "fail" && error !== undefined && doubtful.test(error) ? "info" : type
+
+function textOf({ request, answer }: Operation<RegisterEvent>): { readonly request: string; readonly answer: string } {
+  const { f, value, from } = request.event
+  const { type, error, value: shown } = answer?.event ?? {}
+  const done = f === "read" ? (shown ?? "ok") : "ok"
+  return {
+    request: f === "read" ? "reads" : f === "write" ? `writes ${value}` : `sets ${value} if it is ${from}`,
+    answer: type === "ok" ? done : (error ?? (type === "fail" ? "not done" : "no answer")),
+  }
+}

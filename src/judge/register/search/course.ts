@@ -1,0 +1,55 @@
+import { type Access, type Accesses, certainIn, never } from "../access.ts"
+
+/** A request or an answer. */
+export interface Moment {
+  readonly line: number
+  readonly access: Access
+  readonly isAnswer: boolean
+}
+
+/** Equal writes without an answer, oldest first. They are interchangeable, so a search only counts how many it has used. */
+export type Stock = readonly [Access, ...Access[]]
+
+/** A history, prepared for a search. */
+export interface Course {
+  readonly moments: readonly Moment[]
+  /** By the value that they write. */
+  readonly stocks: ReadonlyMap<string, readonly Stock[]>
+  /** The first values that are worth trying. `undefined` is a value that nobody reads. */
+  readonly initials: readonly (string | undefined)[]
+}
+
+export function courseOf(history: Accesses): Course {
+  const moments: Moment[] = []
+  const unanswered: Access[] = []
+  for (const access of history.all)
+    if (access.effect === "refused") continue
+    else if (access.answer === never) unanswered.push(access)
+    else
+      moments.push({ line: access.request, access, isAnswer: false }, { line: access.answer, access, isAnswer: true })
+  return {
+    moments: moments.sort((a, b) => a.line - b.line),
+    stocks: stocksOf(unanswered),
+    initials: initialsOf(history),
+  }
+}
+
+function stocksOf(unanswered: readonly Access[]): Course["stocks"] {
+  const stocks = new Map<string, Map<string | undefined, [Access, ...Access[]]>>()
+  for (const access of unanswered) {
+    const { from, to } = access
+    if (to === undefined) continue
+    const byFrom = stocks.get(to) ?? new Map<string | undefined, [Access, ...Access[]]>()
+    const equal = byFrom.get(from)
+    if (equal === undefined) stocks.set(to, byFrom.set(from, [access]))
+    else equal.push(access)
+  }
+  return new Map([...stocks].map(([to, byFrom]) => [to, [...byFrom.values()]]))
+}
+
+/** At the first certain answer, an unknown first value has been seen or overwritten. */
+function initialsOf(history: Accesses): Course["initials"] {
+  if (history.initial !== undefined) return [history.initial]
+  const first = certainIn(history)[0]?.answer ?? 0
+  return [...new Set([undefined, ...history.all.filter(({ request }) => request <= first).map(({ from }) => from)])]
+}

@@ -1,0 +1,43 @@
+import type { Stock } from "./course.ts"
+
+/** The unanswered writes in an order, newest first. Orders share their common start. */
+export interface Used {
+  readonly stock: Stock
+  /** How many writes the order has used from this stock, and from all stocks. */
+  readonly count: number
+  readonly total: number
+  readonly earlier: Used | undefined
+}
+
+export function countOf(used: Used | undefined, stock: Stock): number {
+  let one = used
+  while (one !== undefined && one.stock !== stock) one = one.earlier
+  return one?.count ?? 0
+}
+
+export const oneMore = (used: Used | undefined, stock: Stock): Used => ({
+  stock,
+  count: countOf(used, stock) + 1,
+  total: (used?.total ?? 0) + 1,
+  earlier: used,
+})
+
+/** Whether one order has used at most as many writes as another, from each stock that is counted. */
+export function usesNoMore(
+  one: Used | undefined,
+  other: Used | undefined,
+  isCounted: (stock: Stock) => boolean,
+): boolean {
+  if (one === other) return true
+  const surplus = new Map<Stock, number>()
+  let [mine, theirs] = [one, other]
+  while (mine !== theirs)
+    if (mine !== undefined && mine.total >= (theirs?.total ?? 0)) {
+      surplus.set(mine.stock, (surplus.get(mine.stock) ?? 0) + 1)
+      mine = mine.earlier
+    } else if (theirs !== undefined) {
+      surplus.set(theirs.stock, (surplus.get(theirs.stock) ?? 0) - 1)
+      theirs = theirs.earlier
+    }
+  return [...surplus].every(([stock, more]) => more <= 0 || !isCounted(stock))
+}

@@ -1,0 +1,43 @@
+import { type Meaning, spellings } from "./phrases.ts"
+
+const patterns = spellings.map((one) => ({ ...one, pattern: new RegExp(`\\b(?:${one.phrases.join("|")})\\b`) }))
+
+/** A history has few different errors, but each may name another partition or time. */
+const remembered = new Map<string, Meaning | undefined>()
+const rememberedMax = { texts: 1000, characters: 2000 } as const
+
+/** What the text of an error says of its request, in the spelling of any common client. None if it is not known. */
+export function meaningOf(text: string): Meaning | undefined {
+  if (remembered.has(text)) return remembered.get(text)
+  const meaning = lookUp(text)
+  if (remembered.size === rememberedMax.texts) remembered.clear()
+  if (text.length <= rememberedMax.characters) remembered.set(text, meaning)
+  return meaning
+}
+
+function lookUp(text: string): Meaning | undefined {
+  const code = codeIn(text)
+  if (code !== undefined) return meaningOfCode(code)
+  const words = wordsOf(text)
+  return patterns.find(({ pattern }) => pattern.test(words))?.meaning
+}
+
+/** Only a text such as `6` or `error code: 6` is a code. A number in a sentence could be anything. */
+function codeIn(text: string): number | undefined {
+  const code = /^(?:kafka|error|err|code|[ _:=[]){0,9}(-?\d{1,3})\]?$/i.exec(text)?.[1]
+  return code === undefined ? undefined : Number(code)
+}
+
+/** librdkafka numbers its own errors from -200 to -100. */
+function meaningOfCode(code: number): Meaning | undefined {
+  return code >= -200 && code <= -100 ? "open" : patterns.find(({ codes }) => codes.includes(code))?.meaning
+}
+
+/** `NotLeaderOrFollower`, `NOT_LEADER_OR_FOLLOWER` and `:not-leader-or-follower` have the same words. */
+function wordsOf(text: string): string {
+  return text
+    .replace(/(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/g, " ")
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, " ")
+    .trim()
+}

@@ -93,7 +93,7 @@ export {
 } from "./judge/follow/index.ts"
 export { judgeHistory } from "./judge/judge-history.ts"
 export { type History, historyOf } from "./judge/read/history.ts"
-export { type HistoryFormat, historyInFile } from "./judge/read/history-file.ts"
+export { type HistoryFileOptions, type HistoryFormat, historyInFile } from "./judge/read/history-file.ts"
 export type { HistoryReport, HistoryViolation, ToldOperation } from "./judge/report.ts"
 export type { JudgeHistoryOptions } from "./judge/report-on.ts"
 export { clusterConfig, systems, zooKeeperConfig } from "./library-configs.ts"

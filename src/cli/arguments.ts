@@ -1,9 +1,9 @@
 import { type ParseArgsConfig, parseArgs } from "node:util"
-import { seedRange } from "../engine/index.ts"
+import { seedRange } from "../engine/check-options.ts"
 import { QuorateError } from "../errors.ts"
 import { suggestion } from "../spec/nearest.ts"
 
-type Options = NonNullable<ParseArgsConfig["options"]>
+export type Options = NonNullable<ParseArgsConfig["options"]>
 
 /** Options that every command has. */
 const commonOptions = {

@@ -1,4 +1,5 @@
 import { explainHelp } from "./explain-help.ts"
+import { judgeHelp } from "./judge/help.ts"
 import { mergeHelp } from "./merge-help.ts"
 import { quorumHelp } from "./quorum-help.ts"
 import { surviveHelp } from "./survive/help.ts"
@@ -35,21 +36,6 @@ Examples
 $ quorate demo
 $ quorate check smallest
 $ quorate help check`
-
-export const judgeHelp = `quorate judge HISTORY…
-
-Reads what the clients of a real system saw, and says whether a correct system could have given all these answers. If
-not, it names the first impossible one, what would have been right, and the few operations that contradict each other.
-HISTORY is a file with one JSON object a line, or - for standard input. docs/judge.md describes the format. Histories of
-Jepsen's Kafka and list-append tests are read too.
-
-  --format NAME  quorate or jepsen, where the file does not show it
-  --witness      also print how the answers can come about
-  --html FILE    write a page with the operations of each client in time, and those that contradict each other
-  --budget 60s   stop after this time; what is not judged by then is undecided
-
-Example
-$ quorate judge examples/lost-record.ndjson`
 
 export const vectorsHelp = `quorate vectors --system kafka|zookeeper
 

@@ -17,6 +17,8 @@ export function supervise(argv: readonly string[], output: Output): void {
   const input: WorkerInput = { argv, interrupted, ...terminal() }
   const resourceLimits = { maxOldGenerationSizeMb: heapMegabytes() }
   const searchThreads = newSearchThreads(workersIn(argv) - 1)
+  // Node opens standard input so that reads do not block. Then a pipe that gives nothing cannot keep a command from stopping.
+  if (argv[0] === "judge" && argv.includes("-")) process.stdin.pause()
   let stopCode: number = exitInterrupted
   onStopSignal((signal) => {
     stopCode = stopExitCodes[signal]

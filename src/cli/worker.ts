@@ -1,13 +1,12 @@
 import { availableParallelism } from "node:os"
 import { parentPort, workerData } from "node:worker_threads"
-import { systems } from "../../properties/systems.ts"
 import { invariant } from "../errors.ts"
 import { checkpointFile } from "./checkpoint-file.ts"
 import { compileQuickly } from "./compiler.ts"
 import type { Io } from "./io.ts"
-import { main } from "./main.ts"
 import { newMemoryWatch } from "./memory-watch.ts"
 import type { WorkerInput, WorkerMessage } from "./messages.ts"
+import { runCommand } from "./run-command.ts"
 
 const input = workerData as WorkerInput
 const flag = new Int32Array(input.interrupted)
@@ -38,5 +37,15 @@ const io: Io = {
   isVerbose: input.isVerbose,
 }
 
-compileQuickly()
-send({ kind: "exit", code: main(input.argv, io, { systems }) })
+/** `judge` needs none of the models of servers, and a short history takes less time than loading them. */
+async function run(argv: readonly string[]): Promise<number> {
+  if (argv[0] === "judge") {
+    const { judge } = await import("./judge/command.ts")
+    return runCommand(argv, io, (help) => judge(argv.slice(1), { io, help }))
+  }
+  const [{ main }, { systems }] = await Promise.all([import("./main.ts"), import("../../properties/systems.ts")])
+  compileQuickly()
+  return main(argv, io, { systems })
+}
+
+send({ kind: "exit", code: await run(input.argv) })

@@ -1,8 +1,10 @@
 import { invariant, QuorateError } from "../errors.ts"
 import { suggestion } from "../spec/nearest.ts"
+import { type Shape, shapeOf } from "../spec/shape.ts"
 import type { JudgedSystem } from "./judged-system.ts"
 import { kafkaHistories } from "./kafka/index.ts"
 import { type History, headerOf, placeIn } from "./read/history.ts"
+import { unlessStopped } from "./read/limits.ts"
 import type { HistoryEvent } from "./read/line.ts"
 import { lineSchema } from "./read/line-schema.ts"
 import { registerHistories } from "./register/index.ts"
@@ -18,25 +20,39 @@ const systems = [kafkaHistories, zooKeeperHistories, registerHistories] as unkno
 >[]
 
 /** What a timeline needs to know of a verdict. */
-type Judged = Pick<HistoryReport, "system"> & {
+type Judged = Pick<HistoryReport, "system" | "stoppedAt"> & {
   readonly violation?: Pick<HistoryViolation, "line"> & {
     readonly matters: readonly Pick<ToldOperation, "lines">[]
   }
 }
 
 /** The operations of a history that was judged, as bars in time. */
-export function timelineOf(history: History, { system, violation }: Judged): Timeline {
+export function timelineOf(history: History, { system, violation, stoppedAt }: Judged): Timeline {
+  if (stoppedAt === 0) return { bars: [], remarks: [], hidden: 0 }
   const known = systems.find(({ name }) => name === system)
   invariant(known !== undefined, "a history that was judged has a known system")
-  const lines = [violation?.line ?? [], ...(violation?.matters ?? []).map((one) => one.lines)].flat()
+  const lines = [violation?.line ?? stoppedAt ?? [], ...(violation?.matters ?? []).map((one) => one.lines)].flat()
   return timelineIn(known, history, lines)
 }
 
 /** Any line of a history that can be judged. */
 export const historyLine = lineSchema(systems)
 
+/** The keys that the `config` of each system can have. */
+export const settingsBySystem: ReadonlyMap<string, Readonly<Record<string, Shape>>> = new Map(
+  systems.map(({ name, settings }) => [name, shapeOf(settings).properties ?? {}]),
+)
+
 /** Whether a correct system could have given the answers in a history. */
 export function judgeHistory(history: History, options: JudgeHistoryOptions = {}): HistoryReport {
+  const report = unlessStopped(() => reportBySystem(history, options))
+  if (report !== undefined) return report
+  options.onVerdict?.("undecided")
+  const nothing = { explained: 0, operations: 0, parts: 0, witness: [], undecided: [], leftOut: [] }
+  return { system: "unknown", verdict: "undecided", ...nothing, stoppedAt: 0 }
+}
+
+function reportBySystem(history: History, options: JudgeHistoryOptions): HistoryReport {
   const header = headerOf(history)
   const system = systems.find(({ name }) => name === header.system)
   if (system !== undefined) return reportOn(system, history, header, options)

@@ -1,10 +1,15 @@
+import { QuorateError } from "../errors.ts"
+import type { Checked, Finding } from "./checker.ts"
+import { type Fed, feed } from "./feed.ts"
 import type { JudgedSystem } from "./judged-system.ts"
 import { newEventReader } from "./read/event-reader.ts"
-import type { Header, History } from "./read/history.ts"
+import type { Header, History, LeftOut } from "./read/history.ts"
+import { unlessStopped } from "./read/limits.ts"
 import type { HistoryEvent } from "./read/line.ts"
 import { linesIn, operationsAt } from "./read/lines-in.ts"
 import { settingsOf } from "./read/settings.ts"
-import { type HistoryReport, withOrigins } from "./report.ts"
+import { type HistoryReport, type HistoryViolation, withOrigins } from "./report.ts"
+import { shortened } from "./shortened.ts"
 
 export interface JudgeHistoryOptions {
   /** Settings that replace those in the `config` of the header. */
@@ -22,37 +27,30 @@ export function reportOn<E extends HistoryEvent, C>(
   header: Header,
   { shouldStop = () => false, onVerdict, config = {} }: JudgeHistoryOptions,
 ): HistoryReport {
+  /** A wrong line must not end an explanation. */
+  let lastGood = Number.POSITIVE_INFINITY
   const checker = system.checker(settingsOf(system, history, header, config), {
     shouldStop,
-    lines: () => linesIn<E>(system, history),
+    lines: () => linesIn<E>(system, history, lastGood),
     operationsAt: (places) => operationsAt<E>(system, history, places),
   })
   const reader = newEventReader<E>(system, history)
-  /** The numbers of the lines that were read. */
-  const requests: number[] = []
-  const answers: number[] = []
-  let hasSucceeded = false
-  let isStopped = false
-  for (const line of linesIn(system, history, reader)) {
-    isStopped = shouldStop()
-    if (isStopped) break
-    if (line.request === undefined) requests.push(line.number)
-    else answers.push(line.number)
-    hasSucceeded ||= line.event.type === "ok"
-    if (!checker.add(line)) break
-  }
+  const fed = feed(checker, history, reader, shouldStop)
+  if (fed.end instanceof QuorateError) lastGood = fed.last
   const leftOut = history.leftOut?.() ?? []
   // What was left out may show what is missing at the end.
-  const checked = checker.end(!isStopped && leftOut.length === 0)
+  const checked = checker.end(fed.end === "whole" && leftOut.length === 0)
   const { findings, undecided } = checked
-  const isOpen = isStopped || undecided.length > 0
-  const verdict = findings.length > 0 ? "violated" : isOpen ? "undecided" : hasSucceeded ? "allowed" : "unreached"
+  if (fed.end instanceof QuorateError && findings.length === 0) throw fed.end
+  if (findings.length > 0 && fed.end !== "whole") unlessStopped(() => history.verify?.())
+  const verdict = verdictOn(checked, fed)
   onVerdict?.(verdict)
   const originOf = history.originOf ?? ((number: number) => number)
-  const [violation, ...others] = findings.map((one) => withOrigins(one.explain(), originOf))
+  const [violation, ...others] = findings.map((one) => shortened(withOrigins(explanationOf(one), originOf)))
   const until = findings[0]?.line ?? Number.POSITIVE_INFINITY
-  const operations = answers.findLastIndex((number) => number < until) + 1
-  const explained = operations + requests.findLastIndex((number) => number <= until) + 1
+  const operations = fed.answers.findLastIndex((number) => number < until) + 1
+  const explained = operations + fed.requests.findLastIndex((number) => number <= until) + 1
+  const isStopped = verdict === "undecided" && (fed.end === "stopped" || shouldStop())
   return {
     system: system.name,
     verdict,
@@ -65,6 +63,23 @@ export function reportOn<E extends HistoryEvent, C>(
     ...(violation && { violation }),
     ...(others.length > 0 && { others }),
     undecided: undecided.map(({ part, line }) => ({ part, line: originOf(line) })),
-    leftOut: [...leftOut, ...reader.leftOut(), ...checked.leftOut],
+    ...(isStopped && { stoppedAt: fed.last && originOf(fed.last) }),
+    leftOut: [leftOut, reader.leftOut(), checked.leftOut, unread(fed)].flat(),
   }
 }
+
+function verdictOn({ findings, undecided }: Checked, { end, hasSucceeded }: Fed): HistoryReport["verdict"] {
+  if (findings.length > 0) return "violated"
+  if (end === "stopped" || undecided.length > 0) return "undecided"
+  return hasSucceeded ? "allowed" : "unreached"
+}
+
+/** An explanation may read the file again, and that can be stopped too. */
+function explanationOf(finding: Finding): HistoryViolation {
+  const { line } = finding
+  const operation = { lines: [line], process: "?", request: "?", answer: "?" }
+  return unlessStopped(() => finding.explain()) ?? { line, part: "?", operation, allowed: [], matters: [] }
+}
+
+const unread = ({ end }: Fed): readonly LeftOut[] =>
+  end instanceof QuorateError ? [{ what: "the rest of the history", why: `It cannot be read: ${end.message}` }] : []

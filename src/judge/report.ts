@@ -41,6 +41,8 @@ export interface HistoryReport {
   readonly witness: readonly { readonly part: string; readonly lines: readonly string[] }[]
   /** Parts that have too many possible states from some line on. */
   readonly undecided: readonly { readonly part: string; readonly line: number }[]
+  /** Present if `shouldStop` made the verdict `undecided`: the last line that was read, or 0. */
+  readonly stoppedAt?: number
   /** What the history has and nobody judged. */
   readonly leftOut: readonly LeftOut[]
 }

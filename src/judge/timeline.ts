@@ -1,7 +1,10 @@
+import { QuorateError } from "../errors.ts"
 import type { JudgedSystem } from "./judged-system.ts"
 import { newEventReader } from "./read/event-reader.ts"
 import type { History } from "./read/history.ts"
+import { unlessStopped } from "./read/limits.ts"
 import type { Line, Operation } from "./read/line.ts"
+import { short } from "./shortened.ts"
 
 /** An operation of a client, from its request to its answer. */
 export interface Bar {
@@ -41,31 +44,27 @@ export function timelineIn<E extends Event, C>(
   matters: readonly number[],
 ): Timeline {
   const originOf = history.originOf ?? ((number: number) => number)
-  const operations = new Map<Line<E>, Line<E> | undefined>()
+  const meant = new Set(matters)
+  const until = matters.reduce((last, one) => Math.max(last, one), 0) || Number.POSITIVE_INFINITY
+  const kept = newKept<E>((line) => meant.has(originOf(line.number)))
   const remarks: Remark[] = []
   const reader = newEventReader<E>(system, history)
-  const until = matters.length === 0 ? Number.POSITIVE_INFINITY : Math.max(...matters)
   let isHeader = true
-  for (const { data, number } of history.events()) {
-    if (originOf(number) > until) break
-    const remark = isHeader ? undefined : remarkIn(data)
-    if (remark !== undefined) remarks.push({ at: number, text: remark })
-    if (!isHeader)
-      for (const line of reader.read(data, number))
-        if (line.request === undefined) operations.set(line, undefined)
-        else operations.set(line.request, line)
-    isHeader = false
-  }
-  const all = [...operations].map(([request, answer]): Operation<E> => ({ request, answer }))
-  const isMeant = ({ request, answer }: Operation<E>): boolean =>
-    [request, answer].some((line) => line !== undefined && matters.includes(originOf(line.number)))
-  const shown = nearTheEnd(all, isMeant)
-  const bars = shown.map((operation) => barOf(operation, textOf(operation)))
-  const first = Math.min(...bars.map(({ from }) => from))
+  readAsFarAsPossible(() => {
+    for (const { data, number } of history.events()) {
+      if (originOf(number) > until) return
+      const remark = isHeader ? undefined : remarkIn(data)
+      if (remark !== undefined && remarks.push({ at: number, text: remark }) > barsMax) remarks.shift()
+      if (!isHeader) for (const line of reader.read(data, number)) kept.add(line)
+      isHeader = false
+    }
+  })
+  const bars = kept.operations().map((operation) => barOf(operation, textOf(operation)))
+  const first = bars[0]?.from ?? Number.POSITIVE_INFINITY
   return {
     bars: bars.map((bar) => ({ ...bar, from: originOf(bar.from), to: bar.to === null ? null : originOf(bar.to) })),
     remarks: remarks.filter(({ at }) => at >= first).map(({ at, text }) => ({ at: originOf(at), text })),
-    hidden: all.length - shown.length,
+    hidden: kept.hidden(),
   }
 }
 
@@ -78,21 +77,47 @@ function barOf<E extends Event>(
   const { process, type } = request.event
   const outcome = answer === undefined ? (type === "event" ? "event" : "open") : answer.event.type
   return {
-    process,
-    ...text,
+    process: short(process),
+    request: short(text.request),
+    answer: short(text.answer),
     outcome: outcome === "invoke" ? "open" : outcome,
     from: request.number,
     to: answer?.number ?? (type === "event" ? request.number : null),
   }
 }
 
-/** All operations, or those that are meant and the last others. */
-function nearTheEnd<T>(all: readonly T[], isMeant: (one: T) => boolean): readonly T[] {
-  if (all.length <= barsMax) return all
-  const meant = all.filter(isMeant).slice(-barsMax)
-  const others = all.filter((one) => !isMeant(one)).slice(meant.length - barsMax)
-  const shown = new Set([...meant, ...(meant.length < barsMax ? others : [])])
-  return all.filter((one) => shown.has(one))
+/** Keeps the operations that are meant, and the last others. */
+function newKept<E extends Event>(isMeant: (line: Line<E>) => boolean) {
+  const meant = new Map<Line<E>, Line<E> | undefined>()
+  const others = new Map<Line<E>, Line<E> | undefined>()
+  let count = 0
+  return {
+    add(line: Line<E>): void {
+      const { request = line } = line
+      const answer = request === line ? undefined : line
+      if (answer === undefined) count += 1
+      if (isMeant(line) || isMeant(request)) {
+        others.delete(request)
+        meant.set(request, answer)
+      } else if (answer === undefined || others.has(request)) others.set(request, answer)
+      const fuller = others.size > 0 ? others : meant
+      if (meant.size + others.size > barsMax) fuller.delete(fuller.keys().next().value as Line<E>)
+    },
+    operations: (): readonly Operation<E>[] =>
+      [...meant, ...others]
+        .map(([request, answer]) => ({ request, answer }))
+        .sort((a, b) => a.request.number - b.request.number),
+    hidden: (): number => count - meant.size - others.size,
+  }
+}
+
+/** The verdict has already said if the reading was stopped, or a line is wrong. */
+function readAsFarAsPossible(read: () => void): void {
+  try {
+    unlessStopped(read)
+  } catch (error) {
+    if (!(error instanceof QuorateError)) throw error
+  }
 }
 
 /** The text of a note. Recorders give it different names. */
@@ -103,5 +128,5 @@ function remarkIn(data: unknown): string | undefined {
     if (value === null || typeof value === "object") return []
     return [name === "text" || name === "note" ? String(value) : `${name} ${value}`]
   })
-  return texts.length === 0 ? undefined : texts.join(", ")
+  return texts.length === 0 ? undefined : short(texts.join(", "))
 }

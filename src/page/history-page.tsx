@@ -77,11 +77,12 @@ export function HistoryView({ page }: { readonly page: HistoryPage }) {
   )
 }
 
-function Reasons({ allowed, promise }: NonNullable<HistoryPage["impossible"]>) {
+function Reasons({ allowed, promise, anomaly }: NonNullable<HistoryPage["impossible"]>) {
   return (
     <>
       {allowed.length > 0 && <p class="reason">Right would be: {allowed.join(", or ")}</p>}
       {promise !== undefined && <p class="reason">Broken promise: {promise}</p>}
+      {anomaly !== undefined && <p class="reason">Jepsen calls this {anomaly}.</p>}
     </>
   )
 }

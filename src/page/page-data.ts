@@ -46,6 +46,8 @@ export interface HistoryPage {
     readonly allowed: readonly string[]
     /** The promise that is broken, in a sentence. */
     readonly promise?: string
+    /** What Jepsen calls it. */
+    readonly anomaly?: string
   }
   /** The first lines of the operations that contradict each other. */
   readonly matters: readonly number[]

@@ -17,7 +17,7 @@ export function textOf(bytes: Uint8Array, file: string): string {
 }
 
 /** Reads from an open file, a pipe or a terminal, and waits if that has nothing yet. Returns 0 at the end. */
-export function readSome(descriptor: number, bytes: Uint8Array): number {
+export function readSome(descriptor: number, bytes: Uint8Array, onWait?: () => void): number {
   for (;;)
     try {
       return readSync(descriptor, bytes)
@@ -25,6 +25,7 @@ export function readSome(descriptor: number, bytes: Uint8Array): number {
       const code = codeOf(error)
       if (code === "EOF") return 0
       if (code !== "EAGAIN" && code !== "EINTR") throw error
+      onWait?.()
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2)
     }
 }

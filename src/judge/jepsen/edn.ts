@@ -1,29 +1,144 @@
-import { parseEDNString } from "edn-data"
-import { type Syntax, unclosed } from "../read/event-text.ts"
+import { BadText, checkSize } from "../read/limits.ts"
+import type { Syntax } from "../read/syntax.ts"
+import { characterOf, endOfWord, skip, unescaped, wordOf } from "./edn-words.ts"
 
 /** Whether a text is EDN and not JSON: its first word is a keyword, a comment or a tag. */
-export function isEdn(lines: Iterable<string>): boolean {
-  for (const line of lines) {
-    const [first] = /[^[({\s]/.exec(line) ?? []
-    if (first !== undefined) return /[:;#]/.test(first)
-  }
-  return false
-}
+export const isEdn = (start: string): boolean => /[:;#]/.test(/[^[({\s]/.exec(start)?.[0] ?? "")
 
-/** The notation of Clojure, in which Jepsen saves `history.edn`. Keywords become texts. */
+/**
+ * What Clojure prints, as in Jepsen's `history.edn`. Keywords, symbols, characters and regular expressions become texts, and
+ * sets become lists. A tag is dropped, so a record is a map.
+ */
 export const edn: Syntax = {
   event: "operation in EDN",
-  parse(text) {
-    if (unclosed(text) !== 0) throw new Error("a bracket or a text has no beginning or no end")
-    return parseEDNString(text, {
-      mapAs: "object",
-      setAs: "array",
-      listAs: "array",
-      keywordAs: "string",
-      symbolAs: "string",
-      charAs: "string",
-      tagHandlers: { "jepsen.history.Op": (operation: unknown) => operation },
-    })
+  separator: "",
+  skip(text, from) {
+    const at = skip(text, from)
+    return text.charCodeAt(at) === 0x23 ? (attempt({ text, at, items: 0 }, afterDiscarded) ?? at) : at
   },
-  isComment: (line) => line.trimStart().startsWith(";"),
+  read: (text, at) => attempt({ text, at, items: 0 }, (cursor) => ({ data: form(cursor, 0), end: cursor.at })),
+}
+
+interface Cursor {
+  readonly text: string
+  at: number
+  items: number
+}
+
+/** Thrown where the text ends within a form. */
+const unfinished = new Error("the text ends here")
+
+function attempt<T>(cursor: Cursor, read: (cursor: Cursor) => T): T | undefined {
+  try {
+    return read(cursor)
+  } catch (error) {
+    if (error === unfinished) return undefined
+    throw error
+  }
+}
+
+/** Moves past blanks, comments and the forms that `#_` discards. */
+function afterDiscarded(cursor: Cursor, depth = 0): number {
+  const { text } = cursor
+  cursor.at = skip(text, cursor.at)
+  while (text.charCodeAt(cursor.at) === 0x23 && text[cursor.at + 1] === "_") {
+    cursor.at += 2
+    form(cursor, depth + 1)
+    cursor.at = skip(text, cursor.at)
+  }
+  return cursor.at
+}
+
+/** The first character of the next form, or a closing bracket. */
+function peek(cursor: Cursor, depth: number): string {
+  if (afterDiscarded(cursor, depth) >= cursor.text.length) throw unfinished
+  return cursor.text[cursor.at] as string
+}
+
+function form(cursor: Cursor, depth: number): unknown {
+  checkSize(++cursor.items, depth)
+  switch (peek(cursor, depth)) {
+    case ":":
+      return word(cursor, 1)
+    case "[":
+      return list(cursor, "]", depth + 1)
+    case "(":
+      return list(cursor, ")", depth + 1)
+    case "{":
+      return map(cursor, depth + 1)
+    case '"':
+      return unescaped(quoted(cursor))
+    case "\\":
+      return characterOf(word(cursor, 1, 2))
+    case "#":
+      return dispatched(cursor, depth + 1)
+    case "^":
+      cursor.at += 1
+      form(cursor, depth + 1)
+      return form(cursor, depth + 1)
+    case "]":
+    case ")":
+    case "}":
+      throw new BadText(`a bracket ${cursor.text[cursor.at]} stands where a value should`)
+    default:
+      return wordOf(word(cursor, 0))
+  }
+}
+
+/** The word at the cursor without its `prefix`. Its first characters, as many as `least`, may be of any kind. */
+function word(cursor: Cursor, prefix: number, least = 1): string {
+  const { text, at } = cursor
+  cursor.at = endOfWord(text, at + least)
+  if (cursor.at >= text.length) throw unfinished
+  return text.slice(at + prefix, cursor.at)
+}
+
+/** What stands between quotes. */
+function quoted(cursor: Cursor): string {
+  const { text, at: from } = cursor
+  let at = from + 1
+  while (at < text.length && text[at] !== '"') at += text[at] === "\\" ? 2 : 1
+  if (at >= text.length) throw unfinished
+  cursor.at = at + 1
+  return text.slice(from + 1, at)
+}
+
+function list(cursor: Cursor, end: string, depth: number): unknown[] {
+  const items: unknown[] = []
+  cursor.at += 1
+  while (peek(cursor, depth) !== end) items.push(form(cursor, depth))
+  cursor.at += 1
+  // A list that has grown has room for many more items, and a copy has none.
+  return items.slice()
+}
+
+function map(cursor: Cursor, depth: number, namespace?: string): Record<string, unknown> {
+  const entries: Record<string, unknown> = {}
+  cursor.at += 1
+  while (peek(cursor, depth) !== "}") {
+    const key = nameOf(form(cursor, depth), namespace)
+    const value = form(cursor, depth)
+    if (key === "__proto__") Object.defineProperty(entries, key, { value, enumerable: true, configurable: true })
+    else entries[key] = value
+  }
+  cursor.at += 1
+  return entries
+}
+
+function nameOf(key: unknown, namespace: string | undefined): string | number {
+  if (typeof key === "number") return key
+  if (typeof key !== "string") return JSON.stringify(key)
+  if (namespace === undefined) return key
+  return key.includes("/") ? key.replace(/^_\//, "") : `${namespace}/${key}`
+}
+
+/** A form that begins with `#`. */
+function dispatched(cursor: Cursor, depth: number): unknown {
+  const kind = cursor.text[cursor.at + 1]
+  if (kind === "#" || kind === "'") return word(cursor, 0)
+  if (kind === "{" || kind === '"') cursor.at += 1
+  if (kind === "{") return list(cursor, "}", depth)
+  if (kind === '"') return quoted(cursor)
+  const tag = word(cursor, 1)
+  return kind === ":" && peek(cursor, depth) === "{" ? map(cursor, depth, tag.slice(1)) : form(cursor, depth)
 }

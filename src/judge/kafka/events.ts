@@ -23,7 +23,7 @@ export type ShownRecord = readonly [offset: number, value: string, epoch?: numbe
 /** An offset, a value, and the leader epoch if it was recorded. */
 const record = z
   .tuple([count, value])
-  .rest(z.json())
+  .rest(z.unknown())
   .transform(
     ([offset, data, epoch]): ShownRecord =>
       typeof epoch === "number" && epoch >= 0 ? [offset, data, epoch] : [offset, data],

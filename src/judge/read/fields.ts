@@ -1,6 +1,7 @@
 import { z } from "zod"
 import { check } from "../../spec/check.ts"
 import { dotted } from "../../spec/problem.ts"
+import { isMap } from "../../trace/text.ts"
 import { correctionFor } from "./lenient.ts"
 
 type Parser = (data: unknown) => z.ZodSafeParseResult<unknown>
@@ -11,11 +12,20 @@ const parsers = new WeakMap<z.ZodType, Parser>()
 export function parsedFields<T>(schema: z.ZodType<T>, data: unknown): z.ZodSafeParseResult<T> {
   let parser = parsers.get(schema)
   if (parser === undefined) {
-    const [corrected, compiled] = [correctionFor(schema), z.compile(schema)]
-    parser = (given) => compiled.safeParse(corrected(given))
+    parser = parserOf(schema)
     parsers.set(schema, parser)
   }
   return parser(data) as z.ZodSafeParseResult<T>
+}
+
+function parserOf(schema: z.ZodType): Parser {
+  const [corrected, compiled] = [correctionFor(schema), z.compile(schema)]
+  return (data) => {
+    const parsed = compiled.safeParse(corrected(data))
+    if (parsed.success || !isMap(data) || data.value !== null) return parsed
+    // A request that needs a value sends null, as a tombstone does.
+    return compiled.safeParse({ ...(corrected(data) as object), value: null })
+  }
 }
 
 /** Why data does not fit a schema, in words. `within` names the field that holds the data. */

@@ -1,35 +1,76 @@
 import { edn, isEdn } from "../jepsen/edn.ts"
 import { jepsenHistory } from "../jepsen/import.ts"
 import { isJepsenOperation } from "../jepsen/operation.ts"
-import { json, parsedArray, type Syntax } from "./event-text.ts"
-import { type History, historyOf, historyOfLines, remembered } from "./history.ts"
-import { linesOfFile } from "./text-lines.ts"
+import { eventsOfList } from "./event-list.ts"
+import { eventsInSequence } from "./event-sequence.ts"
+import { textOfFile } from "./file-text.ts"
+import { type History, historyOfLines, historyWithEnd } from "./history.ts"
+import { json } from "./json.ts"
+import { BadText, ReadingStopped } from "./limits.ts"
+import type { Syntax } from "./syntax.ts"
+import { linesOf, windowsOver } from "./text-window.ts"
 
 /** Who wrote a history: a recorder in our own format, or Jepsen. */
 export const historyFormats = ["quorate", "jepsen"] as const
 export type HistoryFormat = (typeof historyFormats)[number]
 
-/**
- * The history in a file, with one event a line or with a list of events. Standard input (`-`) is kept in memory; a file is
- * read again where needed. Without a format, the first event shows it.
- */
-export function historyInFile(path: string, { format }: { readonly format?: HistoryFormat } = {}): History {
-  const name = path === "-" ? "standard input" : path
-  const lines = path === "-" ? remembered(linesOfFile(path)) : () => linesOfFile(path)
-  const syntax = isEdn(lines()) ? edn : json
-  const history = eventsIn(name, lines, syntax)
-  const isJepsen = format === undefined ? syntax === edn || isJepsenOperation(firstOf(history)) : format === "jepsen"
-  return isJepsen ? jepsenHistory(history) : history
+export interface HistoryFileOptions {
+  /** Without it, the first event shows the format. */
+  readonly format?: HistoryFormat | undefined
+  /** Ends all reading of the file, also the wait for a pipe. Then the verdict is `undecided`, unless something was found. */
+  readonly shouldStop?: () => boolean
 }
 
-function eventsIn(name: string, lines: () => Iterable<string>, syntax: Syntax): History {
-  for (const line of lines())
-    if (/^\s*[[(]/.test(line)) return { ...historyOf(parsedArray(lines(), name, syntax), name), counts: "events" }
-    else if (line.trim() !== "" && !syntax.isComment(line)) break
-  return historyOfLines(name, lines, syntax)
+type Text = () => Iterable<string>
+
+/** The history in a file, a pipe, or standard input (`-`), with one event a line or with a list of events. */
+export function historyInFile(path: string, { format, shouldStop = () => false }: HistoryFileOptions = {}): History {
+  const name = path === "-" ? "standard input" : path
+  const { text, verify } = textOfFile(path, name, shouldStop)
+  try {
+    const { syntax, isList } = layoutOf(text)
+    const history = { ...(isList ? listIn : sequenceIn)(text, name, syntax), verify }
+    const isJepsen = format === undefined ? syntax === edn || isJepsenOperation(firstOf(history)) : format === "jepsen"
+    return isJepsen ? jepsenHistory(history) : history
+  } catch (error) {
+    if (!(error instanceof ReadingStopped)) throw error
+    return {
+      name,
+      events: () => {
+        throw error
+      },
+    }
+  }
+}
+
+/** What the start of a text shows. The reader of lines says what is wrong with a text that shows nothing. */
+function layoutOf(text: Text): { readonly syntax: Syntax; readonly isList: boolean } {
+  try {
+    for (const { text: start, isLast } of windowsOver(text())) {
+      const syntax = isEdn(start) ? edn : json
+      const rest = start.slice(syntax.skip(start, 0))
+      if (isLast || /[^[({\s]/.test(rest)) return { syntax, isList: /^[[(]/.test(rest) }
+    }
+  } catch (error) {
+    if (!(error instanceof BadText)) throw error
+  }
+  return { syntax: json, isList: false }
+}
+
+const listIn = (text: Text, name: string, syntax: Syntax): History => ({
+  name,
+  counts: "events",
+  events: () => eventsOfList(text(), name, syntax),
+})
+
+function sequenceIn(text: Text, name: string, syntax: Syntax): History {
+  if (syntax === json) return historyOfLines(name, () => linesOf(text()))
+  const history = historyWithEnd(name, (onCutOff) => eventsInSequence(text(), name, syntax, onCutOff))
+  const [first, second] = eventsInSequence(text(), name, syntax, () => undefined)
+  return second !== undefined && second.line === first?.line ? { ...history, counts: "events" } : history
 }
 
 function firstOf({ events }: History): unknown {
-  for (const { data } of events()) return data
-  return undefined
+  const [first] = events()
+  return first?.data
 }

@@ -1,7 +1,9 @@
 import { z } from "zod"
 import { QuorateError } from "../../errors.ts"
-import { json, parsedLines } from "./event-text.ts"
+import { cut } from "../../trace/text.ts"
 import { mistakesIn, parsedFields } from "./fields.ts"
+import { eventsOfLines } from "./json-lines.ts"
+import { remembered } from "./remembered.ts"
 
 /** A history as a list of events that can be read several times. The first event is the header. */
 export interface History {
@@ -15,6 +17,8 @@ export interface History {
   originOf?(number: number): number
   /** What the events do not show of the file. It is known once all of them were read. */
   leftOut?(): readonly LeftOut[]
+  /** Fails with BAD_HISTORY if the checksum at the end of the file shows that its events were changed. */
+  verify?(): void
 }
 
 export interface NumberedEvent {
@@ -43,32 +47,19 @@ export const historyOf = (events: Iterable<unknown>, name = "history"): History 
   historyOfLines(name, remembered(events))
 
 /** The same for lines that can be read again, instead of being kept. */
-export function historyOfLines(name: string, lines: () => Iterable<unknown>, syntax = json): History {
-  let leftOut: readonly LeftOut[] = []
-  return {
-    name,
-    events: () =>
-      parsedLines(lines(), name, syntax, (number) => {
-        leftOut = [{ what: `line ${number}`, why: "The file ends in the middle of it." }]
-      }),
-    leftOut: () => leftOut,
-  }
-}
+export const historyOfLines = (name: string, lines: () => Iterable<unknown>): History =>
+  historyWithEnd(name, (onCutOff, isWanted) => eventsOfLines(lines(), name, onCutOff, isWanted))
 
-/** A list that is read once, as far as needed, and kept. */
-export function remembered<T>(some: Iterable<T>): () => Iterable<T> {
-  const iterator = some[Symbol.iterator]()
-  const known: T[] = []
-  return function* () {
-    for (let at = 0; ; at += 1) {
-      if (at === known.length) {
-        const next = iterator.next()
-        if (next.done === true) return
-        known.push(next.value)
-      }
-      yield known[at] as T
-    }
+/** A history whose last line may have been cut off. */
+export function historyWithEnd(
+  name: string,
+  events: (onCutOff: (line: number) => void, isWanted?: (number: number) => boolean) => Iterable<NumberedEvent>,
+): History {
+  let leftOut: readonly LeftOut[] = []
+  const onCutOff = (line: number): void => {
+    leftOut = [{ what: `line ${line}`, why: "The file ends in the middle of it." }]
   }
+  return { name, events: (isWanted) => events(onCutOff, isWanted), leftOut: () => leftOut }
 }
 
 /** The place of an event for messages: `history.ndjson:14`. */
@@ -77,7 +68,7 @@ export const placeIn = ({ name, counts }: Pick<History, "name" | "counts">, numb
 
 /** The refusal of a history because of one event. */
 export const badHistory = (history: Pick<History, "name" | "counts">, number: number, says: string): QuorateError =>
-  new QuorateError("BAD_HISTORY", `${placeIn(history, number)}: ${says}`)
+  new QuorateError("BAD_HISTORY", `${placeIn(history, number)}: ${cut(says, 1000)}`)
 
 /** Reads the header, which says what kind of history follows. */
 export function headerOf(history: History): Header {

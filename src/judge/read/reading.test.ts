@@ -86,7 +86,7 @@ test.each<[string, string | Uint8Array, RegExp]>([
   ["objects over several lines", events.map((one) => JSON.stringify(one, null, 2)).join("\n"), /FILE:1: .* jq -c/],
   [
     "an array without an end",
-    `[${lines.join(",\n")}`,
+    `[${lines.slice(0, 3).join(",\n")}`,
     /FILE: expected a list with one JSON object for each event: it has no end; /,
   ],
   [

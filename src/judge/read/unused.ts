@@ -1,4 +1,4 @@
-import { counted } from "../../trace/text.ts"
+import { counted, cut } from "../../trace/text.ts"
 import type { LeftOut } from "./history.ts"
 
 /** Counts the parts of a history that the reader does not pass on. */
@@ -23,7 +23,7 @@ export function newUnused(): Unused {
     },
     leftOut: () => [
       ...[...kinds.values()].map(({ what, unit, why, times }) => ({
-        what: `${what}, in ${counted(times, unit)}`,
+        what: `${cut(what, 100)}, in ${counted(times, unit)}`,
         why,
       })),
       ...(others === 0

@@ -1,0 +1,93 @@
+import { QuorateError } from "../../errors.ts"
+import { judgeHistory } from "../../judge/judge-history.ts"
+import { historyFormats, historyInFile } from "../../judge/read/history-file.ts"
+import type { HistoryReport } from "../../judge/report.ts"
+import { duration, oneOf, parse } from "../arguments.ts"
+import type { Context } from "../context.ts"
+import { exitCodes, exitInterrupted, worst } from "../exit.ts"
+import type { Io } from "../io.ts"
+import { pageFile, writePages } from "../page-file.ts"
+import { judgeHelp } from "./help.ts"
+import { detailLines, verdictLines, witnessLines } from "./lines.ts"
+import { historyPage } from "./page.ts"
+import { type Judged, printable } from "./sentences.ts"
+import { configFor, settingOptions } from "./settings.ts"
+import { newStopping, type Stopping } from "./stopping.ts"
+
+const parsed = (args: readonly string[]) =>
+  parse("judge", args, {
+    budget: { type: "string" },
+    format: { type: "string" },
+    witness: { type: "boolean" },
+    html: { type: "string" },
+    ...settingOptions,
+  })
+type Values = ReturnType<typeof parsed>["values"]
+
+/** `quorate judge HISTORY…`: whether a correct system could have given the answers that clients recorded. */
+export function judge(args: readonly string[], { io, help }: Pick<Context, "io" | "help">): number {
+  const { values, positionals } = parsed(args)
+  if (values.help === true) return help(judgeHelp)
+  if (positionals.length === 0)
+    throw new QuorateError("USAGE", "judge: expected a history file, or - for standard input, found none")
+  const stopping = newStopping(io, duration("budget", values.budget))
+  const html = pageFile(values.html)
+  const results = positionals.map((file) => {
+    const judged = withPrintableErrors(() => judgeFile(file, values, stopping, io))
+    return {
+      code: exitCodeOf(judged.report, io),
+      json: values.json === true && jsonOf(judged, values.witness === true),
+      pages: html === undefined ? [] : [historyPage(judged, stopping)],
+    }
+  })
+  if (values.json === true) {
+    const documents = results.map(({ json }) => json)
+    const text = JSON.stringify(documents.length === 1 ? documents[0] : { results: documents }, null, 2)
+    io.out(text.split("\n").map(printable).join("\n"))
+  }
+  writePages(
+    html,
+    results.flatMap(({ pages }) => pages),
+    io,
+  )
+  return worst(results.map(({ code }) => code))
+}
+
+/** Prints the verdict as soon as it is known, unless the result is JSON. */
+function judgeFile(file: string, values: Values, { shouldStop, isOverdue, cause }: Stopping, io: Io): Judged {
+  const print = (lines: () => readonly string[]): void => {
+    if (values.json !== true) for (const line of lines()) io.out(line)
+  }
+  const history = historyInFile(file, { format: oneOf("format", values.format, historyFormats), shouldStop: isOverdue })
+  const report = judgeHistory(history, {
+    shouldStop,
+    config: configFor(history, values),
+    onVerdict: (verdict) => print(() => verdictLines(history.name, verdict, io)),
+  })
+  const judged = { history, report, cause: cause() }
+  print(() => detailLines(judged, io))
+  if (values.witness === true) print(() => witnessLines(report, io))
+  return judged
+}
+
+/** A refusal may quote the file. */
+function withPrintableErrors<T>(work: () => T): T {
+  try {
+    return work()
+  } catch (error) {
+    if (error instanceof Error) error.message = printable(error.message)
+    throw error
+  }
+}
+
+function exitCodeOf({ verdict, stoppedAt }: HistoryReport, io: Io): number {
+  if (stoppedAt !== undefined && io.isInterrupted()) return exitInterrupted
+  return verdict === "allowed" ? 0 : exitCodes[verdict]
+}
+
+/** The witness is made only when it is read. */
+function jsonOf({ history, report }: Judged, isWitness: boolean): object {
+  const keys = Object.keys(report).filter((key) => key !== "violation" && key !== "witness")
+  const fields = Object.fromEntries(keys.map((key) => [key, report[key as keyof HistoryReport]]))
+  return { history: history.name, ...fields, ...report.violation, ...(isWitness && { witness: report.witness }) }
+}

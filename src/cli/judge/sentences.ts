@@ -1,0 +1,62 @@
+import type { History } from "../../judge/read/history.ts"
+import type { HistoryReport, HistoryViolation, ToldOperation } from "../../judge/report.ts"
+import { grouped } from "../../trace/text.ts"
+
+/** A history with its verdict. */
+export interface Judged {
+  readonly history: History
+  readonly report: HistoryReport
+  /** What has stopped the work, if anything has. */
+  readonly cause: string
+}
+
+/** What a verdict on a history means. */
+export const meanings = {
+  allowed: "a correct system can give all these answers.",
+  violated: "no correct system gives all these answers.",
+  undecided: "no impossible answer was found, but not everything could be judged.",
+  unreached: "there is no answer to judge, or no operation succeeded.",
+} as const satisfies Record<HistoryReport["verdict"], string>
+
+export const marks = { allowed: "✓", violated: "✗", undecided: "?", unreached: "?" } as const
+
+/** What the numbers of a history count. */
+export const placeOf = ({ counts }: History): string => (counts === "events" ? "Event" : "Line")
+
+/** An operation in a sentence. */
+export const textOf = ({ process, request, answer }: ToldOperation): string =>
+  `client ${process} ${request} → ${answer}`
+
+/** The impossible answer in a sentence. */
+export const impossibleText = ({ operation, matters }: HistoryViolation): string =>
+  matters.length === 0 ? "this answer is impossible. There was no time left to explain it." : textOf(operation)
+
+/** One entry for each further kind of violation. */
+export const otherViolations = ({ history, report }: Judged): readonly string[] =>
+  (report.others ?? []).map((one) => {
+    const names = [one.promise?.name, one.anomaly && `Jepsen: ${one.anomaly}`].filter(Boolean).join("; ")
+    return `Also ${placeOf(history).toLowerCase()} ${one.line}${names && ` (${names})`}: ${impossibleText(one)}`
+  })
+
+/** What was not judged, and why. */
+export function notJudged({ history, report, cause }: Judged): readonly string[] {
+  const { stoppedAt, undecided, leftOut } = report
+  const place = placeOf(history).toLowerCase()
+  const when = stoppedAt ? `after ${place} ${grouped(stoppedAt)} was read` : "before the first operation was judged"
+  return [
+    ...(stoppedAt === undefined ? [] : [`${cause} ${when}.`]),
+    ...undecided.map(({ part, line }) =>
+      stoppedAt === undefined
+        ? `Too many states are possible for ${part} from ${place} ${line} on.`
+        : `${part} is not decided from ${place} ${line} on.`,
+    ),
+    ...leftOut.map(({ what, why }) => `Left out: ${what}. ${why}`),
+  ]
+}
+
+/** Text from a file must not steer the terminal. Control characters are written as JSON writes them. */
+export const printable = (text: string): string =>
+  text.replaceAll(
+    /[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu,
+    (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  )

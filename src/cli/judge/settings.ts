@@ -1,0 +1,64 @@
+import { QuorateError } from "../../errors.ts"
+import { settingsBySystem } from "../../judge/judge-history.ts"
+import { type History, headerOf } from "../../judge/read/history.ts"
+import { unlessStopped } from "../../judge/read/limits.ts"
+import type { Shape } from "../../spec/shape.ts"
+import { listed } from "../../trace/text.ts"
+import { type Options, oneOf } from "../arguments.ts"
+
+/** A key of a system's `config`, as an option. */
+export interface Setting {
+  readonly system: string
+  readonly key: string
+  /** Without the hyphens before it. */
+  readonly option: string
+  readonly shape: Shape
+}
+
+export const settings: readonly Setting[] = [...settingsBySystem].flatMap(([system, keys]) =>
+  Object.entries(keys).map(([key, shape]) => ({
+    system,
+    key,
+    option: key.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`),
+    shape,
+  })),
+)
+
+export const settingOptions: Options = Object.fromEntries(
+  settings.flatMap(({ option, shape }): [string, Options[string]][] =>
+    shape.type === "boolean"
+      ? [option, `no-${option}`].map((name) => [name, { type: "boolean" }])
+      : [[option, { type: "string" }]],
+  ),
+)
+
+type Values = Readonly<Record<string, unknown>>
+
+/** The `config` that the options give a history. */
+export function configFor(history: History, values: Values): Values {
+  const given = settings.filter(({ option }) => (values[option] ?? values[`no-${option}`]) !== undefined)
+  const system = given.length === 0 ? undefined : unlessStopped(() => headerOf(history).system)
+  if (system === undefined || !settingsBySystem.has(system)) return {}
+  const own = given.filter((one) => one.system === system)
+  const foreign = given.find(({ option }) => !own.some((one) => one.option === option))
+  if (foreign !== undefined) throw notFor(history, system, foreign)
+  return Object.fromEntries(own.map((one) => [one.key, givenValue(one, values)]))
+}
+
+function notFor({ name }: History, system: string, { option, system: owner }: Setting): QuorateError {
+  const valid = settings.filter((one) => one.system === system).map((one) => `--${one.option}`)
+  const has = valid.length === 0 ? "no settings" : listed(valid)
+  return new QuorateError(
+    "USAGE",
+    `--${option} is for ${owner}, and ${name} is a history of ${system}, which has ${has}`,
+  )
+}
+
+function givenValue({ option, shape }: Setting, values: Values): unknown {
+  const given = values[option]
+  if (given === true && values[`no-${option}`] === true)
+    throw new QuorateError("USAGE", `judge: expected --${option} or --no-${option}, found both`)
+  if (typeof given !== "string") return given === true
+  if (shape.type === "array") return given.split(",").flatMap((item) => item.trim() || [])
+  return shape.type === "string" && shape.enum !== undefined ? oneOf(option, given, shape.enum.map(String)) : given
+}

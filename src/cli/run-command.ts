@@ -1,0 +1,87 @@
+import { isOutOfMemory, QuorateError } from "../errors.ts"
+import { commandLine } from "./command-line.ts"
+import type { Context } from "./context.ts"
+import { errorExitCodes, exitBug } from "./exit.ts"
+import { helpOf } from "./help.ts"
+import type { Io } from "./io.ts"
+import { memoryRanOut } from "./machine-memory.ts"
+
+/** Runs a command, prints its error if it has one, and gives the exit code. Never throws. */
+export function runCommand(argv: readonly string[], io: Io, command: (help: Context["help"]) => number): number {
+  const printHelp = (text: string): number => {
+    for (const line of text.replaceAll(/^\$ quorate/gm, `  ${io.program}`).split("\n")) io.out(line)
+    return 0
+  }
+  try {
+    return command(printHelp)
+  } catch (error) {
+    io.status("")
+    const { exitCode, json, lines } = mistakeOrBug(error, argv, io)
+    if (argv.includes("--json")) io.out(JSON.stringify({ error: json }, null, 2))
+    for (const line of lines) io.err(line)
+    return exitCode
+  }
+}
+
+/** What is printed of an error. */
+interface ErrorReport {
+  readonly exitCode: number
+  readonly json: { readonly code: string; readonly message: string }
+  readonly lines: readonly string[]
+}
+
+function mistakeOrBug(error: unknown, argv: readonly string[], io: Io): ErrorReport {
+  const message = error instanceof Error ? error.message : String(error)
+  const stack =
+    io.isVerbose || argv.includes("--verbose") ? [String((error instanceof Error && error.stack) || error)] : []
+  if (isOutOfMemory(error)) {
+    const fewer = argv.some((word) => word.startsWith("--workers"))
+    return {
+      exitCode: errorExitCodes.MEMORY,
+      json: { code: "MEMORY", message: memoryRanOut },
+      lines: [
+        memoryRanOut,
+        ...(fewer ? ["Each thread needs memory of its own, so fewer --workers need less."] : []),
+        ...stack,
+      ],
+    }
+  }
+  if (error instanceof QuorateError) {
+    const next = nextStep(error, argv, io.program)
+    return {
+      exitCode: errorExitCodes[error.code],
+      json: { code: error.code, message },
+      lines: [message, ...next, ...stack],
+    }
+  }
+  const lines = [
+    `quorate has a bug: ${message.replace(/^this is a bug in quorate: /, "")}`,
+    `Please report it with this command line: ${commandLine(io.program, ...argv)}`,
+    ...(stack.length > 0
+      ? stack
+      : ["Run it again with --verbose or QUORATE_DEBUG=1 to see where it happened, and add that to the report."]),
+  ]
+  return { exitCode: exitBug, json: { code: "BUG", message }, lines }
+}
+
+/** What to do after a mistake; nothing more where the message names a command. */
+function nextStep(
+  { code, message }: QuorateError,
+  [command = ""]: readonly string[],
+  program: string,
+): readonly string[] {
+  if (message.includes(`\n  ${program} `)) return []
+  if (["merge", "survive", "judge"].includes(command)) return [`See ${program} help ${command}`]
+  switch (code) {
+    case "USAGE":
+      return [`See ${program} help${Object.hasOwn(helpOf, command) ? ` ${command}` : ""}`]
+    case "UNKNOWN_MODEL":
+    case "UNKNOWN_PROPERTY":
+    case "UNKNOWN_SCENARIO":
+      return [`To see what exists: ${program} list`]
+    case "UNKNOWN_RULE":
+      return [`To see what exists: ${program} rules`]
+    default:
+      return [`Fix it and try again. For examples: ${program} list`]
+  }
+}

@@ -1,0 +1,73 @@
+import { BadText, checkSize, limits } from "./limits.ts"
+import type { Syntax } from "./syntax.ts"
+
+const blanks = /\s*/y
+
+export const json: Syntax = {
+  event: "JSON object",
+  separator: ",",
+  skip(text, at) {
+    blanks.lastIndex = at
+    blanks.test(text)
+    return blanks.lastIndex
+  },
+  read(text, at) {
+    const end = endOf(text, at)
+    return end === undefined ? undefined : { data: parsed(text.slice(at, end)), end }
+  },
+}
+
+/** The data in a line of JSON. Throws `BadText` where it is wrong. */
+export function parsedLine(line: string): unknown {
+  if (line.length > 2 * limits.depth) endOf(line, json.skip(line, 0))
+  return parsed(line)
+}
+
+/** Whether a line ends inside a text, an object or a list. */
+export const isUnclosed = (line: string): boolean =>
+  /^\s*[{["]/.test(line) && endOf(line, json.skip(line, 0)) === undefined
+
+/** A whole number that JavaScript may round. Times are only for people, and in nanoseconds they are all this long. */
+const longNumber = /(?<!"time")[:,[]\s*-?\d{16}/
+const textOrLongNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|(?<![\d.eE+-])-?[1-9]\d{15,}(?![\d.eE])/g
+
+const exactly = (word: string): string =>
+  word.startsWith('"') || Number.isSafeInteger(Number(word)) ? word : `"${word}"`
+
+/** Whole numbers beyond 2^53 become text. */
+function parsed(text: string): unknown {
+  try {
+    const isExact = !/\d{16}/.test(text) || !longNumber.test(text)
+    return JSON.parse(isExact ? text : text.replace(textOrLongNumber, exactly))
+  } catch (error) {
+    throw new BadText((error as Error).message, { cause: error })
+  }
+}
+
+const [quote, backslash, comma, colon] = [0x22, 0x5c, 0x2c, 0x3a]
+const [openList, closeList, openObject, closeObject] = [0x5b, 0x5d, 0x7b, 0x7d]
+
+/** Where the value that begins at a place ends, going by its brackets. It must keep the limits. */
+function endOf(text: string, from: number): number | undefined {
+  let [depth, items] = [0, 0]
+  for (let at = from; at < text.length; at += 1) {
+    const code = text.charCodeAt(at)
+    if (code === quote) at = endOfText(text, at)
+    else if (code === openList || code === openObject) checkSize(++items, ++depth)
+    else if (code === closeList || code === closeObject) {
+      if (depth <= 1) return at + depth
+      depth -= 1
+    } else if (code === comma || code === colon) {
+      if (depth === 0) return at
+      checkSize(++items, depth)
+    }
+  }
+  return undefined
+}
+
+/** The place of the closing quote. */
+function endOfText(text: string, from: number): number {
+  let at = from + 1
+  while (at < text.length && text.charCodeAt(at) !== quote) at += text.charCodeAt(at) === backslash ? 2 : 1
+  return at
+}

@@ -1,0 +1,28 @@
+import { grouped } from "../../trace/text.ts"
+
+/** Says why a text cannot be read. Whoever knows the place turns it into a refusal. */
+export class BadText extends Error {}
+
+/** Ends the reading of a file, because the user or the budget says so. */
+export class ReadingStopped extends Error {}
+
+/** The result of work that reads a file; nothing if the reading was stopped. */
+export function unlessStopped<T>(work: () => T): T | undefined {
+  try {
+    return work()
+  } catch (error) {
+    if (error instanceof ReadingStopped) return undefined
+    throw error
+  }
+}
+
+/** Limits of one event. They leave room for a read of a million records, and keep memory and stack from running out. */
+export const limits = { characters: 64_000_000, items: 5_000_000, depth: 500 } as const
+
+export const tooLong = (): BadText => new BadText(`found no end within ${grouped(limits.characters)} characters`)
+
+/** `items` counts the brackets, names and values of an event, and `depth` the brackets that are open. */
+export function checkSize(items: number, depth: number): void {
+  if (depth > limits.depth) throw new BadText(`found more than ${limits.depth} levels of nesting`)
+  if (items > limits.items) throw new BadText(`found more than ${grouped(limits.items)} items; split a long read`)
+}

@@ -1,0 +1,40 @@
+import { limits, tooLong } from "./limits.ts"
+
+/** A part of a text. Its reader sets `used` to the number of characters that it is done with. */
+export interface TextWindow {
+  readonly text: string
+  readonly isLast: boolean
+  used: number
+}
+
+/** From this length on, a rest is doubled before it is read again. So a long event takes linear time. */
+const longRest = 2 ** 16
+
+/** Moves a window over a text. Each one begins with the rest of the one before. */
+export function* windowsOver(pieces: Iterable<string>): Iterable<TextWindow> {
+  let text = ""
+  let wanted = 0
+  for (const piece of pieces) {
+    text += piece
+    if (text.length < wanted) continue
+    const window = { text, isLast: false, used: 0 }
+    yield window
+    text = text.slice(window.used)
+    if (text.length >= limits.characters) throw tooLong()
+    wanted = text.length < longRest ? 0 : Math.min(text.length * 2, limits.characters)
+  }
+  yield { text, isLast: true, used: 0 }
+}
+
+export function* linesOf(pieces: Iterable<string>): Iterable<string> {
+  for (const window of windowsOver(pieces)) {
+    const { text, isLast } = window
+    let at = 0
+    for (let end = text.indexOf("\n"); end !== -1; end = text.indexOf("\n", at)) {
+      yield text.slice(at, end)
+      at = end + 1
+    }
+    window.used = at
+    if (isLast && at < text.length) yield text.slice(at)
+  }
+}

@@ -19,6 +19,6 @@ export const isKnownError = (text: string): boolean => meaningOf(text) !== undef
 
 /**
  * With acks=all the leader appends first and waits then. If it loses its leadership meanwhile, it answers
- * NOT_LEADER_OR_FOLLOWER for a record that is in its log and may stay. A controller does the same with a deletion.
+ * NOT_LEADER_OR_FOLLOWER for a record that is in its log and may stay. Controllers and coordinators do the same.
  */
 const isAnsweredAtOnce = (request: KafkaEvent | undefined): boolean => request?.acks === "1" || request?.acks === "0"

@@ -75,6 +75,11 @@ test("a duplicate was written, and a failure without an error was not", () => {
   expect(fate({ acks: "all" })).toBe("not written")
 })
 
+test("a coordinator that was replaced may have written the offset", () => {
+  const errors = ["NOT_COORDINATOR", "CoordinatorNotAvailableException", "ILLEGAL_GENERATION"]
+  expect(errors.map((error) => fate({ f: "commit-offsets" }, error))).toEqual(["unknown", "unknown", "not written"])
+})
+
 test("a controller that was replaced may have deleted the topic", () => {
   const errors = ["NOT_CONTROLLER", "REQUEST_TIMED_OUT", "TOPIC_DELETION_DISABLED"]
   expect(errors.map((error) => fate({ f: "delete-topic" }, error))).toEqual(["unknown", "unknown", "not written"])

@@ -2,7 +2,7 @@
 export type Meaning =
   /** Nothing: the request may have taken effect. */
   | "open"
-  /** The broker or the controller is not in charge. It may have been when the request came. */
+  /** The leader, controller or coordinator is not in charge. It may have been when the request came. */
   | "moved"
   /** The log has this batch already. */
   | "duplicate"
@@ -37,12 +37,14 @@ const open: Spellings = {
 
 const moved: Spellings = {
   meaning: "moved",
-  codes: [3, 5, 6, 9, 11, 41, 74, 75, 80, 100, 103],
+  codes: [3, 5, 6, 9, 11, 14, 15, 16, 41, 52, 74, 75, 80, 100, 103],
   phrases: [
     "not (the )?(current )?leader|no leader|leader not available|leader epoch|replica (is |information )?not available",
     "unknown (topic|partition)|inconsistent topic id|does not host this topic|topic id did not match",
     "topic (or )?partition (that )?does not exist",
     "not (the correct )?controller|controller (moved|epoch|is not available)",
+    "coordinator (is )?(still )?(load|loading|not available|fenced)|not (the correct )?coordinator|not coordinated by",
+    "(group|offsets) load in progress",
   ],
 }
 
@@ -51,9 +53,8 @@ const duplicate: Spellings = { meaning: "duplicate", codes: [46], phrases: ["dup
 const refused: Spellings = {
   meaning: "refused",
   codes: [
-    1, 2, 4, 10, 12, 14, 15, 16, 17, 18, 19, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39,
-    40, 42, 43, 44, 45, 47, 48, 49, 50, 51, 52, 53, 55, 58, 59, 69, 73, 76, 78, 79, 81, 82, 84, 87, 88, 89, 90, 110,
-    111, 112, 113, 120,
+    1, 2, 4, 10, 12, 17, 18, 19, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 42, 43,
+    44, 45, 47, 48, 49, 50, 51, 53, 55, 58, 59, 69, 73, 76, 78, 79, 81, 82, 84, 87, 88, 89, 90, 110, 111, 112, 113, 120,
   ],
   phrases: [
     // The leader checks these before it appends.
@@ -67,13 +68,12 @@ const refused: Spellings = {
     "out of order sequence|invalid (producer|pid|txn)|old epoch|unknown producer|locate the producer metadata",
     "producer fenced|newer producer|concurrent (transactions|operation)|transaction abortable|in an invalid state",
     "producer id which is not|error with the transaction|in (an )?error state|not in a transaction",
-    "coordinator (is )?(still )?(load|loading|not available|fenced)|not (the correct )?coordinator",
     // Consumers and groups.
     "offset out of range|range of offsets|offset not available|no offset for partition|invalid fetch size",
     "rebalance in progress|is rebalancing|illegal generation|generation id is not|unknown member|aware of this member",
     "member id required|member epoch|(fenced|unreleased) instance|unstable offsets?|commit failed|invalid commit offset",
-    "invalid group|inconsistent group|group id not found|group max size|(group|offsets) load in progress",
-    "not coordinated by|member is not known|group is in progress|valid member id|static consumer|not caught up",
+    "invalid group|inconsistent group|group id not found|group max size",
+    "member is not known|group is in progress|valid member id|static consumer|not caught up",
     // Topics.
     "topic (already )?exists|name already exists|deletion (is )?disabled|throttling quota|operation not attempted",
     "invalid (partitions|replication factor|replica assignment|config|configuration)",

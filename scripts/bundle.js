@@ -28,22 +28,33 @@ function removeOldChunks(files) {
   }
 }
 
+const options = {
+  absWorkingDir: root,
+  outbase: ".",
+  outdir,
+  bundle: true,
+  packages: "external",
+  platform: "node",
+  format: "esm",
+  target: "node20",
+  write: false,
+  logLevel: "warning",
+}
+
+/** The start counts most for `judge`. Its thread is one file, which also holds the hundred modules of zod. */
+const judgeThread = {
+  entryPoints: ["src/cli/judge-worker.ts"],
+  alias: { zod: fileURLToPath(import.meta.resolve("zod")) },
+  minifyWhitespace: true,
+  lineLimit: 160,
+}
+
 try {
-  const { outputFiles } = await build({
-    absWorkingDir: root,
-    entryPoints: [...entries, ...more],
-    outbase: ".",
-    outdir,
-    chunkNames: "chunks/[hash]",
-    bundle: true,
-    splitting: true,
-    packages: "external",
-    platform: "node",
-    format: "esm",
-    target: "node20",
-    write: false,
-    logLevel: "warning",
-  })
+  const builds = await Promise.all([
+    build({ ...options, entryPoints: [...entries, ...more], chunkNames: "chunks/[hash]", splitting: true }),
+    build({ ...options, ...judgeThread }),
+  ])
+  const outputFiles = builds.flatMap((one) => one.outputFiles)
   outputFiles.forEach(write)
   removeOldChunks(outputFiles)
 } catch (error) {

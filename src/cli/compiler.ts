@@ -8,3 +8,11 @@ import { setFlagsFromString } from "node:v8"
 export function compileQuickly(): void {
   setFlagsFromString("--max-inlined-bytecode-size-cumulative=350")
 }
+
+/**
+ * Makes V8 wait four times as long before it optimises a function. A short history is over before that work pays. Only Node 20
+ * has this flag. Call this after the program has loaded too.
+ */
+export function compileLate(): void {
+  if (process.versions.node.startsWith("20.")) setFlagsFromString("--interrupt-budget=500000")
+}

@@ -17,8 +17,9 @@ export function supervise(argv: readonly string[], output: Output): void {
   const input: WorkerInput = { argv, interrupted, ...terminal() }
   const resourceLimits = { maxOldGenerationSizeMb: heapMegabytes() }
   const searchThreads = newSearchThreads(workersIn(argv) - 1)
+  const isJudge = argv[0] === "judge"
   // Node opens standard input so that reads do not block. Then a pipe that gives nothing cannot keep a command from stopping.
-  if (argv[0] === "judge" && argv.includes("-")) process.stdin.pause()
+  if (isJudge && argv.includes("-")) process.stdin.pause()
   let stopCode: number = exitInterrupted
   onStopSignal((signal) => {
     stopCode = stopExitCodes[signal]
@@ -34,7 +35,7 @@ export function supervise(argv: readonly string[], output: Output): void {
   }
   const noteFailure = ({ message }: Error): void =>
     output.err(`note: a thread has failed, and the others make its runs: ${message}`)
-  const worker = startThread("worker", { workerData: input, resourceLimits })
+  const worker = startThread(isJudge ? "judge-worker" : "worker", { workerData: input, resourceLimits })
   worker.on("message", (message: WorkerMessage) => {
     if ("line" in message) output[message.kind](message.line)
     else if (message.kind === "search") searchThreads.start(message.job, message.threads)

@@ -1,51 +1,7 @@
-import { availableParallelism } from "node:os"
-import { parentPort, workerData } from "node:worker_threads"
-import { invariant } from "../errors.ts"
-import { checkpointFile } from "./checkpoint-file.ts"
+import { systems } from "../../properties/systems.ts"
 import { compileQuickly } from "./compiler.ts"
-import type { Io } from "./io.ts"
-import { newMemoryWatch } from "./memory-watch.ts"
-import type { WorkerInput, WorkerMessage } from "./messages.ts"
-import { runCommand } from "./run-command.ts"
+import { main } from "./main.ts"
+import { work } from "./worker-io.ts"
 
-const input = workerData as WorkerInput
-const flag = new Int32Array(input.interrupted)
-const width = new Int32Array(input.width)
-const port = parentPort
-invariant(port !== null, "the worker runs in a thread of its own")
-const send = (message: WorkerMessage): void => port.postMessage(message)
-const now = (): number => performance.now() / 1000
-
-const io: Io = {
-  out: (line) => send({ kind: "out", line }),
-  err: (line) => send({ kind: "err", line }),
-  status: (line) => input.isTerminal && send({ kind: "status", line }),
-  now,
-  isInterrupted: () => Atomics.load(flag, 0) > 0,
-  memory: newMemoryWatch(now),
-  checkpoint: (file, every) => checkpointFile(file, every, now),
-  startSearch: (job, threads) => send({ kind: "search", job, threads }),
-  startRuns: (job, ports) => port.postMessage({ kind: "runs", job, ports } satisfies WorkerMessage, ports),
-  cores: availableParallelism(),
-  settled: (code) => send({ kind: "settled", code }),
-  isTerminal: input.isTerminal,
-  hasColour: input.hasColour,
-  get width() {
-    return Atomics.load(width, 0)
-  },
-  program: input.program,
-  isVerbose: input.isVerbose,
-}
-
-/** `judge` needs none of the models of servers, and a short history takes less time than loading them. */
-async function run(argv: readonly string[]): Promise<number> {
-  if (argv[0] === "judge") {
-    const { judge } = await import("./judge/command.ts")
-    return runCommand(argv, io, (help) => judge(argv.slice(1), { io, help }))
-  }
-  const [{ main }, { systems }] = await Promise.all([import("./main.ts"), import("../../properties/systems.ts")])
-  compileQuickly()
-  return main(argv, io, { systems })
-}
-
-send({ kind: "exit", code: await run(input.argv) })
+compileQuickly()
+work((argv, io) => main(argv, io, { systems }))

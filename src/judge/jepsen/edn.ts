@@ -81,7 +81,7 @@ function form(cursor: Cursor, depth: number): unknown {
     case "}":
       throw new BadText(`a bracket ${cursor.text[cursor.at]} stands where a value should`)
     default:
-      return wordOf(word(cursor, 0))
+      return smallNumber(cursor) ?? wordOf(word(cursor, 0))
   }
 }
 
@@ -91,6 +91,21 @@ function word(cursor: Cursor, prefix: number, least = 1): string {
   cursor.at = endOfWord(text, at + least)
   if (cursor.at >= text.length) throw unfinished
   return text.slice(at + prefix, cursor.at)
+}
+
+/** Most words are such numbers, and need no text of their own. */
+function smallNumber(cursor: Cursor): number | undefined {
+  const { text, at: from } = cursor
+  const end = endOfWord(text, from)
+  if (end >= text.length || end - from > 15) return undefined
+  let number = 0
+  for (let at = from; at < end; at += 1) {
+    const digit = text.charCodeAt(at) - 0x30
+    if (digit < 0 || digit > 9) return undefined
+    number = number * 10 + digit
+  }
+  cursor.at = end
+  return number
 }
 
 /** What stands between quotes. */

@@ -1,4 +1,4 @@
-import { original } from "../../../engine/index.ts"
+import { original } from "../../../engine/draft/index.ts"
 import type { ProcessName } from "../../network/state.ts"
 import type { Path, Session, SessionId, Tree, Txn, Znode } from "../state.ts"
 import { type Zxid, zxid } from "./zxid.ts"

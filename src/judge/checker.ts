@@ -13,6 +13,8 @@ export interface Checker<E extends HistoryEvent> {
 export interface Checked extends Pick<HistoryReport, "parts" | "undecided"> {
   /** The first impossible answer, and after it the first one of each other kind, if the checker knows any. */
   readonly findings: readonly Finding[]
+  /** Whether all that succeeded were requests that no server answers. */
+  readonly isUnreached?: boolean
   /** What the checker did not judge, and why. */
   readonly leftOut: readonly LeftOut[]
   witness(): HistoryReport["witness"]

@@ -68,10 +68,13 @@ export function reportOn<E extends HistoryEvent, C>(
   }
 }
 
-function verdictOn({ findings, undecided }: Checked, { end, hasSucceeded }: Fed): HistoryReport["verdict"] {
+function verdictOn(
+  { findings, undecided, isUnreached }: Checked,
+  { end, hasSucceeded }: Fed,
+): HistoryReport["verdict"] {
   if (findings.length > 0) return "violated"
   if (end === "stopped" || undecided.length > 0) return "undecided"
-  return hasSucceeded ? "allowed" : "unreached"
+  return hasSucceeded && isUnreached !== true ? "allowed" : "unreached"
 }
 
 /** An explanation may read the file again, and that can be stopped too. */

@@ -1,4 +1,4 @@
-import { cached } from "./collections.ts"
+import { cached } from "../collections.ts"
 import { type Failure, nothing, theseFail, thisRack } from "./failures.ts"
 import { type Layout, nameOf, racksOf, type Topic } from "./layout.ts"
 import { type Placement, placementOf } from "./placements.ts"

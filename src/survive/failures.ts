@@ -1,5 +1,5 @@
+import { groupedBy } from "../collections.ts"
 import { counted } from "../trace/text.ts"
-import { groupedBy } from "./collections.ts"
 import { brokersOf, isQuorumIn, kindNames, type Layout, nameOf, racksOf, type Server, votersOf } from "./layout.ts"
 import { rackTraitsOf, traitsOf } from "./placements.ts"
 import type { Incident } from "./runs/run.ts"

@@ -1,5 +1,5 @@
+import { groupedBy } from "../collections.ts"
 import type { TopicSettings } from "./cluster.ts"
-import { groupedBy } from "./collections.ts"
 import type { Topic } from "./layout.ts"
 
 /** The topics that have the same settings. */

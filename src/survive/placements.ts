@@ -1,6 +1,6 @@
+import { cached, groupedBy } from "../collections.ts"
 import { invariant } from "../errors.ts"
 import { modelledMost, type TopicSettings } from "./cluster.ts"
-import { cached, groupedBy } from "./collections.ts"
 import type { ObservedPartition } from "./files/setting.ts"
 import { brokersOf, canExist, type Layout, racksOf, type Server, type Topic } from "./layout.ts"
 

@@ -1,11 +1,11 @@
 import { systems } from "../../properties/systems.ts"
+import { cached } from "../collections.ts"
 import { invariant } from "../errors.ts"
 import { type Override, override } from "../spec/overrides.ts"
 import { packageRoot } from "../spec/package-root.ts"
 import { type Named, profileFor } from "../spec/profiles.ts"
 import type { System } from "../spec/system.ts"
 import type { Cluster } from "./cluster.ts"
-import { cached } from "./collections.ts"
 
 type SystemName = "cluster" | "kraft" | "zookeeper"
 

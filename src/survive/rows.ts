@@ -1,6 +1,6 @@
+import { cached } from "../collections.ts"
 import { upTo } from "../model/up-to.ts"
 import type { TopicSettings } from "./cluster.ts"
-import { cached } from "./collections.ts"
 import {
   both,
   brokersWithoutClients,

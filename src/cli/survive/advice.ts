@@ -1,5 +1,5 @@
+import { groupedBy } from "../../collections.ts"
 import type { Advice, Difference } from "../../survive/advice.ts"
-import { groupedBy } from "../../survive/collections.ts"
 import type { Survival } from "../../survive/survival.ts"
 import { counted, listed, wrapped } from "../../trace/text.ts"
 import { type Io, paintFor } from "../io.ts"

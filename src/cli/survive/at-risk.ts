@@ -1,6 +1,6 @@
+import { groupedBy } from "../../collections.ts"
 import { list } from "../../spec/nearest.ts"
 import type { Harm, Risk, TopicAtRisk } from "../../survive/at-risk.ts"
-import { groupedBy } from "../../survive/collections.ts"
 import { counted, cut, grouped, wrapped } from "../../trace/text.ts"
 import { type Io, paintFor } from "../io.ts"
 

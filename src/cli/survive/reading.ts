@@ -1,4 +1,4 @@
-import { groupedBy } from "../../survive/collections.ts"
+import { groupedBy } from "../../collections.ts"
 import type { Taken } from "../../survive/understand/findings.ts"
 import type { Reading } from "../../survive/understand/understand.ts"
 import { counted, wrapped } from "../../trace/text.ts"

@@ -79,10 +79,10 @@ test("transactions leave gaps, and a record of one that failed is never read", (
   const read = polls(1, "{11 [[0 1]], 12 [[5 2]]}")
   expect(judged(edn(...transaction("ok"), ...read))).toMatchObject({
     verdict: "allowed",
-    leftOut: [{ what: "the isolation of 1 transaction" }],
+    leftOut: [],
   })
   expect(judged(edn(...transaction("info"), ...read)).verdict).toBe("allowed")
-  expect(judged(edn(...transaction("fail"), ...read)).violation?.promise?.name).toBe("consumers-read-what-was-sent")
+  expect(judged(edn(...transaction("fail"), ...read)).violation?.promise?.name).toBe("only-committed-is-visible")
 })
 
 test("an error that does not say whether a record was written leaves both open", () => {
@@ -121,7 +121,10 @@ test("operations that cannot be judged are counted", () => {
   const report = judged(
     edn(...sent, ...seeks(3), "3 invoke crash nil", "3 info crash nil", "4 invoke dance [[:jump 1]]"),
   )
-  expect(report.leftOut.map(({ what }) => what)).toEqual(["2 operations (1 assign, 1 crash)", "1 operation (1 dance)"])
+  expect(report.leftOut.map(({ what }) => what)).toEqual([
+    "1 operation (1 dance)",
+    "3 acknowledged records that nobody read",
+  ])
 })
 
 test("the same history is read as JSON, as a vector and with tags", () => {
@@ -146,7 +149,7 @@ test("a last operation that was cut off is left out", () => {
   expect(judged(history.slice(0, -30))).toMatchObject({
     verdict: "allowed",
     operations: 2,
-    leftOut: [{ what: "line 6" }],
+    leftOut: [{ what: "line 6" }, { what: "2 acknowledged records that nobody read" }],
   })
 })
 

@@ -1,5 +1,5 @@
 import { z } from "zod"
-import { common, count, label, type Operations, value } from "../read/event-fields.ts"
+import { common, count, label, longId, type Operations, value } from "../read/event-fields.ts"
 import type { Events } from "../read/event-reader.ts"
 import type { HistoryEvent } from "../read/line.ts"
 
@@ -29,9 +29,6 @@ const record = z
       typeof epoch === "number" && epoch >= 0 ? [offset, data, epoch] : [offset, data],
   )
 
-/** Producer ids have 64 bits, which only a text holds exactly. */
-const producerId = z.union([z.int(), z.string().regex(/^-?\d+$/)]).transform(String)
-
 const isolation = z.enum(["read_committed", "read_uncommitted"])
 const end = z.enum(["latest", "earliest"])
 const final = z.boolean().optional().meta({ description: "Every fault is over, and every transaction has ended." })
@@ -42,7 +39,7 @@ const produceRequest = common
     acks: acks.default("all"),
     value: value.optional(),
     values: z.array(value).min(1).optional().meta({ description: "A batch, in place of one value." }),
-    producer: z.looseObject({ id: producerId, epoch: z.int() }).optional().meta({
+    producer: z.looseObject({ id: longId, epoch: z.int() }).optional().meta({
       description: "Of an idempotent producer. A request with the same numbers sends the same records again.",
     }),
     sequence: z.int().optional(),
@@ -55,6 +52,11 @@ const produceRequest = common
     message: "expected a value, or a batch as values, and both are missing",
   })
 const offsetAnswer = common.extend({ offset })
+const produceAnswer = offsetAnswer.extend({
+  ifCommitted: z.boolean().optional().meta({
+    description: "The acknowledgement counts only if the transaction turns out to be committed.",
+  }),
+})
 
 const fetchRequest = common.extend({ partition, offset: count, final, isolation: isolation.optional() })
 const fetchAnswer = common.extend({ records: z.array(record).optional(), highWatermark: offset })
@@ -125,7 +127,7 @@ const notices = { assigned, revoked: partitions, lost: partitions }
 /** What a history can show of Kafka's clients. */
 export const kafkaEvents = {
   operations: {
-    produce: { request: produceRequest, answer: offsetAnswer },
+    produce: { request: produceRequest, answer: produceAnswer },
     fetch: { request: fetchRequest, answer: fetchAnswer },
     offsets: { request: offsetsRequest, answer: offsetAnswer },
     metadata: { request: metadataRequest, answer: metadataAnswer },
@@ -136,10 +138,19 @@ export const kafkaEvents = {
     ...addedOperations,
   },
   notices,
-  added: [...Object.keys(addedOperations), ...Object.keys(notices), "values", "input", "isolation", "transactionalId"],
+  added: [
+    ...Object.keys(addedOperations),
+    ...Object.keys(notices),
+    "values",
+    "input",
+    "ifCommitted",
+    "isolation",
+    "transactionalId",
+  ],
 } as const satisfies Events
 
 type Fields = z.infer<typeof produceRequest> &
+  z.infer<typeof produceAnswer> &
   z.infer<typeof fetchRequest> &
   z.infer<typeof fetchAnswer> &
   z.infer<typeof offsetsRequest> &

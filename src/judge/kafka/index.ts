@@ -1,4 +1,14 @@
-import { judgedByModel } from "../by-model/model-checker.ts"
-import { kafkaDefinition } from "./definition.ts"
+import type { JudgedSystem } from "../judged-system.ts"
+import { newKafkaChecker } from "./checker/index.ts"
+import { type KafkaEvent, kafkaEvents } from "./events.ts"
+import { type KafkaSettings, kafkaSettings } from "./settings.ts"
+import { textOf } from "./text.ts"
 
-export const kafkaHistories = judgedByModel(kafkaDefinition)
+/** Histories of Kafka and of what speaks its protocol. */
+export const kafkaHistories: JudgedSystem<KafkaEvent, KafkaSettings> = {
+  name: "kafka",
+  ...kafkaEvents,
+  settings: kafkaSettings,
+  checker: newKafkaChecker,
+  textOf,
+}

@@ -1,7 +1,7 @@
+import { cached } from "../../collections.ts"
 import { type BrokerId, brokerProcess, clientProcess, type DataPlane } from "../../model/kafka/index.ts"
 import { controllerProcess } from "../../model/kraft/names.ts"
 import { serverProcess } from "../../model/zookeeper/state.ts"
-import { cached } from "../collections.ts"
 import { write } from "./clients.ts"
 import { type QuorumChange, withQuorum } from "./controllers.ts"
 import { withCuts } from "./cuts.ts"

@@ -1,6 +1,6 @@
+import { cached } from "../../collections.ts"
 import { upTo } from "../../model/up-to.ts"
 import { modelledMost, type TopicSettings } from "../cluster.ts"
-import { cached } from "../collections.ts"
 import { brokersOf } from "../layout.ts"
 import { canCreateTopic, canRead, write } from "./clients.ts"
 import { withQuorum } from "./controllers.ts"

@@ -1,10 +1,10 @@
+import { cached } from "../../collections.ts"
 import { type EnabledStep, initialState, type Model } from "../../engine/index.ts"
 import { clusterConfig, cluster as clusterModel, noBudgets } from "../../model/cluster/index.ts"
 import { type BrokerId, type DataPlane, metadataInZooKeeper, type StoredMetadata } from "../../model/kafka/index.ts"
 import { kraftCluster, kraftClusterConfig, metadataInLog, noKraftBudgets } from "../../model/kraft/index.ts"
 import { upTo } from "../../model/up-to.ts"
 import { type Cluster, modelledMost } from "../cluster.ts"
-import { cached } from "../collections.ts"
 import { withRulesOf } from "../release.ts"
 
 /** The partition that is written and read, and the topic that is created, to see whether that still works. */

@@ -1,4 +1,4 @@
-import { cached, groupedBy } from "../collections.ts"
+import { cached, groupedBy } from "../../collections.ts"
 import type { Configured } from "../files/setting.ts"
 import { type Address, controllersOf, isOwn, peersOf, resolverFor, zooKeeperOf } from "./addresses.ts"
 import { settingOf } from "./values.ts"

@@ -1,6 +1,6 @@
+import { groupedBy } from "../../collections.ts"
 import { QuorateError } from "../../errors.ts"
 import { list, suggestion } from "../../spec/nearest.ts"
-import { groupedBy } from "../collections.ts"
 import { mistakeAt } from "../files/mistake.ts"
 import type { Configured, ConfiguredTopic, Described, Observed, Place, Setting, Unused } from "../files/setting.ts"
 import { clustersOf, type Processes } from "./clusters.ts"

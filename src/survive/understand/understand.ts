@@ -1,5 +1,5 @@
+import { groupedBy } from "../../collections.ts"
 import { list } from "../../spec/nearest.ts"
-import { groupedBy } from "../collections.ts"
 import { type Described, isRelevant, type Unused } from "../files/setting.ts"
 import { type Layout, votersOf } from "../layout.ts"
 import { Findings, type Taken } from "./findings.ts"

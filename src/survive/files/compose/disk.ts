@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from "node:fs"
 import { isAbsolute, join } from "node:path"
-import { cached } from "../../collections.ts"
+import { cached } from "../../../collections.ts"
 import { inputText } from "../text.ts"
 
 const bytesMost = 2 ** 20

@@ -1,5 +1,5 @@
 import { dirname, join, resolve } from "node:path"
-import { cached } from "../../collections.ts"
+import { cached } from "../../../collections.ts"
 import { mistakeAt } from "../mistake.ts"
 import { type YamlPart, yamlDocuments } from "../yaml-part.ts"
 import { type Disk, pathFrom } from "./disk.ts"

@@ -1,4 +1,4 @@
-import { cached } from "../../collections.ts"
+import { cached } from "../../../collections.ts"
 import { mistakeAt } from "../mistake.ts"
 import { type Configured, type Note, type Place, placeOf } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"

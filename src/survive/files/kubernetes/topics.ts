@@ -1,4 +1,4 @@
-import { groupedBy } from "../../collections.ts"
+import { groupedBy } from "../../../collections.ts"
 import { type ConfiguredTopic, type Note, type Place, placeOf } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
 import { type Inventory, labelOf, meant, type Named, type Resource } from "./inventory.ts"

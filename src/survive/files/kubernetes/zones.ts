@@ -1,4 +1,4 @@
-import { groupedBy } from "../../collections.ts"
+import { groupedBy } from "../../../collections.ts"
 import { type Configured, type Place, placeOf, type Setting } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
 import { type Inventory, meant, type Resource } from "./inventory.ts"

@@ -1,5 +1,5 @@
 // `kafka-configs --describe`. Source: apache/kafka, ConfigCommand.scala of 0.10.2, 2.2, 2.5 and 3.9.
-import { cached } from "../../collections.ts"
+import { cached } from "../../../collections.ts"
 import { mistakeAt } from "../mistake.ts"
 import { isRelevant, isTopicDefault, type Place, type Setting } from "../setting.ts"
 import type { Seen } from "./seen.ts"

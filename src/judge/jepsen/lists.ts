@@ -1,0 +1,37 @@
+import { microOperationsOf, type Numbered } from "./operation.ts"
+import { outcomeOf, partitionOf, type Workload } from "./workload.ts"
+
+/**
+ * `jepsen.tests.cycle.append`. A list is read from its start, so the place of a value is as good as an offset. One transaction
+ * with several parts keeps all lists from being judged, since the others read what it appends.
+ */
+export function listWorkload(operations: Iterable<Numbered>): Workload {
+  const isJudged = !hasTransactions(operations)
+  return {
+    config: {},
+    invoked(operation) {
+      const [[name, key, value] = []] = microOperationsOf(operation)
+      if (!isJudged) return undefined
+      if (name === "append") return [{ type: "invoke", f: "produce", partition: partitionOf(key), value }]
+      return name === "r" ? [{ type: "invoke", f: "fetch", partition: partitionOf(key), offset: 0 }] : undefined
+    },
+    completed(operation) {
+      const [[name, , list] = []] = microOperationsOf(operation)
+      const records = name === "r" && Array.isArray(list) ? list.map((value, offset) => [offset, value]) : undefined
+      return [{ ...outcomeOf(operation), records }]
+    },
+  }
+}
+
+/** Whether a transaction has several parts, or is about a register. */
+function hasTransactions(operations: Iterable<Numbered>): boolean {
+  for (const { operation } of operations) {
+    const parts = microOperationsOf(operation)
+    if (
+      parts.length > 1 ||
+      parts.some(([name, , value]) => name === "w" || (name === "r" && !Array.isArray(value ?? [])))
+    )
+      return true
+  }
+  return false
+}

@@ -1,0 +1,85 @@
+import type { Place } from "../../checker.ts"
+import type { Blame } from "./blames.ts"
+import type { Batch, Entry, Mark } from "./facts.ts"
+import { beginsAnew, type Cluster, entryAt, type Partition, replaced } from "./partition.ts"
+
+/** Puts a batch into its log, since it was acknowledged with acks=all. */
+export function acknowledge(
+  cluster: Cluster,
+  partition: Partition,
+  batch: Batch,
+  offset: number | undefined,
+  by: Place,
+): void {
+  if (batch.promise !== "given") batch.place = by
+  batch.promise = "given"
+  if (offset === undefined) return
+  // Nobody knows which log has a batch that was under way while its topic was deleted.
+  const isOfThisLog = batch.log === partition.log
+  const blame = isOfThisLog ? contradiction(cluster, partition, batch, offset, by) : undefined
+  if (!isOfThisLog || (blame !== undefined && !beginsAnew(cluster, partition, blame))) {
+    batch.claimed = offset
+    return
+  }
+  if (batch.entries[0] === undefined) partition.settled += batch.values.length
+  for (const [index, value] of batch.values.entries()) {
+    const entry = entryAt(partition.log, offset + index, value, by)
+    entry.batch = batch
+    entry.index = index
+    batch.entries[index] = entry
+  }
+}
+
+/** Why the batch cannot be at this offset of the log. */
+function contradiction(
+  { settings }: Cluster,
+  partition: Partition,
+  batch: Batch,
+  offset: number,
+  by: Place,
+): Blame | undefined {
+  const [first] = batch.entries
+  if (first !== undefined && first.offset !== offset && !settings.retries) {
+    const allowed = `offset ${first.offset}`
+    return {
+      promise: "records-appear-once",
+      anomaly: "duplicate",
+      part: partition.name,
+      matters: [batch.place, by],
+      allowed,
+    }
+  }
+  for (const [index, value] of batch.values.entries()) {
+    const entry = partition.log.entries.get(offset + index)
+    if (entry !== undefined && (entry.value !== value || isOfAnother(entry, batch)))
+      return replaced(partition, entry, by, freeOffsets(partition, batch))
+  }
+  const { after } = batch
+  return after !== undefined && offset <= after.offset
+    ? tooEarly(partition, batch, after, by, freeOffsets(partition, batch))
+    : undefined
+}
+
+/** Batches with the same `sentAt` are one batch that was sent again. */
+const isOfAnother = ({ batch: owner }: Entry, { sentAt }: Batch): boolean =>
+  owner !== undefined && owner.sentAt !== sentAt
+
+/** A batch lies before an offset that was known to stay when it was sent. */
+export function tooEarly({ name }: Partition, batch: Batch, after: Mark, by: Place, allowed?: string): Blame {
+  const earlier = (after as Partial<Entry>).batch
+  return {
+    promise: "records-keep-their-order",
+    anomaly: earlier?.request.process === batch.request.process ? "nonmonotonic-send" : undefined,
+    part: name,
+    offset: after.offset,
+    matters: [after.by, batch.place, by],
+    allowed,
+  }
+}
+
+function freeOffsets({ log, sent, settled }: Partition, { values, after }: Batch): string {
+  const isAlone = sent - settled <= values.length
+  return isAlone
+    ? `offset ${(log.marks.at(-1)?.offset ?? -1) + 1}`
+    : `a free offset from ${(after?.offset ?? -1) + 1} on`
+}

@@ -1,0 +1,83 @@
+import type { Finding, Place, Surroundings } from "../../checker.ts"
+import { told } from "../../judged-system.ts"
+import type { Operation } from "../../read/line.ts"
+import type { HistoryViolation } from "../../report.ts"
+import type { KafkaEvent } from "../events.ts"
+import { type Anomaly, type PromiseName, promises } from "../promises.ts"
+import { type Focus, textOf } from "../text.ts"
+
+/** A broken promise, with the operations that show it. */
+export interface Blame extends Focus {
+  readonly promise: PromiseName
+  readonly anomaly?: Anomaly | undefined
+  /** The operations that cannot all be true. The one that ends last has the impossible answer. */
+  readonly matters: readonly (Place | undefined)[]
+  /** What that answer could have been. */
+  readonly allowed?: string | undefined
+  /** Whether a later answer could have made up for it, so that it is impossible only once the history ends. */
+  readonly isAtEnd?: boolean
+}
+
+/** The earliest blame of each kind. */
+export interface Blames {
+  add(blame: Blame): void
+  all(): readonly Blame[]
+}
+
+export function newBlames(): Blames {
+  const earliest = new Map<string, Blame>()
+  return {
+    add(blame) {
+      const kind = `${blame.promise} ${blame.anomaly}`
+      const known = earliest.get(kind)
+      if (known === undefined || inOrder(blame, known) < 0) earliest.set(kind, blame)
+    },
+    all: () => [...earliest.values()],
+  }
+}
+
+const lastLine = (place: Place | undefined): number => place?.[1] ?? place?.[0] ?? 0
+
+export const lineOf = ({ matters }: Blame): number => matters.reduce((line, one) => Math.max(line, lastLine(one)), 0)
+
+const names = Object.keys(promises)
+
+/** Of two blames of one answer, that comes first which needs no other answer. */
+const rankOf = ({ promise, matters }: Blame): number =>
+  matters.filter(Boolean).length === 1 ? -1 : names.indexOf(promise)
+
+const inOrder = (a: Blame, b: Blame): number =>
+  Number(a.isAtEnd === true) - Number(b.isAtEnd === true) || lineOf(a) - lineOf(b) || rankOf(a) - rankOf(b)
+
+/** The blames in the order of their lines. All their operations are read again in one pass. */
+export function findingsOf(blames: Blames, { operationsAt }: Surroundings<KafkaEvent>): readonly Finding[] {
+  const sorted = blames.all().toSorted(inOrder)
+  const places = sorted.flatMap(placesOf)
+  let operations: readonly Operation<KafkaEvent>[] | undefined
+  const operationAt = (place: Place): Operation<KafkaEvent> => {
+    operations ??= operationsAt(places)
+    return operations[places.indexOf(place)] as Operation<KafkaEvent>
+  }
+  return sorted.map((blame) => ({ line: lineOf(blame), explain: () => violationOf(blame, operationAt) }))
+}
+
+/** Each operation once, in the order of the requests. */
+const placesOf = ({ matters }: Blame): readonly Place[] =>
+  [...new Map(matters.flatMap((one) => (one === undefined ? [] : [[one[0], one] as const]))).values()].sort(
+    (a, b) => a[0] - b[0],
+  )
+
+function violationOf(blame: Blame, operationAt: (place: Place) => Operation<KafkaEvent>): HistoryViolation {
+  const { part, promise, anomaly, allowed } = blame
+  const toldAt = (place: Place) => told({ textOf: (one) => textOf(one, blame) }, operationAt(place))
+  const places = placesOf(blame)
+  return {
+    line: lineOf(blame),
+    part,
+    operation: toldAt(places.reduce((last, one) => (lastLine(one) > lastLine(last) ? one : last))),
+    allowed: allowed === undefined ? [] : [allowed],
+    promise: { name: promise, says: promises[promise] },
+    ...(anomaly && { anomaly }),
+    matters: places.map(toldAt),
+  }
+}

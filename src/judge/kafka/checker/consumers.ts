@@ -1,0 +1,141 @@
+import type { Place } from "../../checker.ts"
+import type { Line } from "../../read/line.ts"
+import type { KafkaEvent, ShownRecord } from "../events.ts"
+import type { Position, Read, Transaction } from "./facts.ts"
+import { type Cluster, type Partition, partitionOf } from "./partition.ts"
+import { logShownBy, shown } from "./reads.ts"
+
+/** A partition that a consumer has. */
+interface Held {
+  position: Position | undefined
+  /** The event by which a group gave it, until the consumer has a position. */
+  given: { readonly group: string | undefined; readonly by: Place } | undefined
+}
+
+interface Consumer {
+  /** Whether a group may move its partitions at any time. Then it holds only those that an event gave it. */
+  isInGroup: boolean
+  held: Map<string, Held>
+}
+
+/** The first records that a consumer gets of a partition, without a seek before. */
+export interface Start extends Read {
+  readonly partition: Partition
+  readonly offset: number
+  readonly given: Held["given"]
+}
+
+/** One of the last polls, with what its consumer held when it was sent. */
+export interface LastPoll {
+  readonly by: Place
+  readonly positions: readonly (readonly [partition: string, next: number | undefined])[]
+}
+
+/** Follows the positions of consumers. */
+export function newConsumers(cluster: Cluster) {
+  const consumers = new Map<string, Consumer>()
+  const starts: Start[] = []
+  /** By the line of the request: the last polls that have brought nothing, and the transactions that polls precede. */
+  const fruitless = new Map<number, LastPoll>()
+  const preceded = new Map<number, Transaction>()
+
+  function consumerOf(process: string): Consumer {
+    if (!consumers.has(process)) consumers.set(process, { isInGroup: false, held: new Map() })
+    return consumers.get(process) as Consumer
+  }
+
+  function heldBy({ isInGroup, held }: Consumer, name: string): Held | undefined {
+    if (!isInGroup && !held.has(name)) held.set(name, { position: undefined, given: undefined })
+    return held.get(name)
+  }
+
+  function joins(consumer: Consumer): void {
+    if (!consumer.isInGroup) consumer.held.clear()
+    consumer.isInGroup = true
+  }
+
+  function polledIn(name: string, held: Held | undefined, records: readonly ShownRecord[], read: Read, moves: boolean) {
+    const partition = partitionOf(cluster, name)
+    const log = logShownBy(cluster, partition, records, read.by)
+    const position = held?.position?.log === log ? held?.position : undefined
+    const [[offset], [last]] = [records[0], records.at(-1)] as [ShownRecord, ShownRecord]
+    if (held?.position === undefined) starts.push({ ...read, partition, offset, given: held?.given })
+    if (last > (partition.polledTo?.offset ?? -1)) partition.polledTo = { offset: last, by: read.by }
+    if (held === undefined) cluster.notes.count("pollsInGroups")
+    if (position !== undefined && offset < position.next) {
+      const [matters, allowed] = [[position.by, read.by], `records from offset ${position.next} on`]
+      log?.blames.add({
+        promise: "polls-go-forward",
+        anomaly: "nonmonotonic-poll",
+        part: name,
+        offset,
+        matters,
+        allowed,
+      })
+    }
+    if (held !== undefined && moves) held.position = log && { next: last + 1, log, by: read.by, after: "poll" }
+    return shown(cluster, partition, log, records, read, position)
+  }
+
+  return {
+    starts,
+    lastPolls: (): readonly LastPoll[] => [...fruitless.values()],
+    subscribes: ({ process }: KafkaEvent): void => joins(consumerOf(process)),
+    assigned({ process, partitions = [] }: KafkaEvent, { type }: KafkaEvent): void {
+      if (type === "fail") return
+      const consumer = consumerOf(process)
+      const { held, isInGroup } = consumer
+      const kept = (name: string): Held => ({
+        position: isInGroup ? undefined : held.get(name)?.position,
+        given: undefined,
+      })
+      consumer.held = new Map(partitions.map((name) => [name, kept(name)]))
+      consumer.isInGroup = isInGroup && type === "info"
+      if (consumer.isInGroup) consumer.held.clear()
+    },
+    notified({ number, event: { process, f, group, partitions = [] } }: Line<KafkaEvent>): void {
+      const consumer = consumerOf(process)
+      if (f === "assigned") joins(consumer)
+      for (const name of partitions)
+        if (f === "assigned") consumer.held.set(name, { position: undefined, given: { group, by: [number] } })
+        else consumer.held.delete(name)
+    },
+    sought({ process, partition: name, offset, at }: KafkaEvent, { type }: KafkaEvent, by: Place): void {
+      if (type === "fail") return
+      const partition = partitionOf(cluster, name as string)
+      const next = offset ?? (at === "earliest" ? 0 : undefined)
+      partition.jumpedTo = Math.max(partition.jumpedTo, next ?? Number.POSITIVE_INFINITY)
+      const held = heldBy(consumerOf(process), partition.name)
+      if (held === undefined) return
+      const after = offset === undefined ? "earliest" : "seek"
+      held.position = type === "ok" && next !== undefined ? { next, log: partition.log, by, after } : undefined
+      held.given = undefined
+    },
+    polls({ number, event }: Line<KafkaEvent>, transaction: Transaction | undefined): void {
+      if (event.beforeCommit === true && transaction !== undefined) preceded.set(number, transaction)
+      if (event.final !== true) return
+      const positions = [...consumerOf(event.process).held].map(([name, one]) => [name, one.position?.next] as const)
+      fruitless.set(number, { by: [number], positions })
+    },
+    polled(
+      { process, isolation = cluster.settings.isolation }: KafkaEvent,
+      { type, polled }: KafkaEvent,
+      by: Place,
+    ): void {
+      const consumer = consumerOf(process)
+      const all = Object.entries(polled ?? {}).filter(([, records]) => records.length > 0)
+      for (const [name, records] of all) {
+        const entries = polledIn(name, heldBy(consumer, name), records, { by, isolation, isPoll: true }, type === "ok")
+        if (isolation === "read_committed") preceded.get(by[0])?.reads.push({ part: name, by, entries })
+      }
+      if (polled === undefined && type !== "fail")
+        for (const held of consumer.held.values()) Object.assign(held, { position: undefined, given: undefined })
+      const last = fruitless.get(by[0])
+      if (all.length > 0 || (type === "ok" && polled === undefined)) fruitless.delete(by[0])
+      else if (last !== undefined) fruitless.set(by[0], { ...last, by })
+      preceded.delete(by[0])
+    },
+  }
+}
+
+export type Consumers = ReturnType<typeof newConsumers>

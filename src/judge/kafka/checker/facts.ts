@@ -1,0 +1,127 @@
+import type { Place } from "../../checker.ts"
+import type { KafkaEvent } from "../events.ts"
+import type { Blames } from "./blames.ts"
+
+/** Undefined where it was not recorded. */
+export type Isolation = KafkaEvent["isolation"]
+
+/** The line at which an operation ends. */
+export const endOf = (place: Place): number => place[1] ?? place[0]
+
+/** The records of one request, and of all requests that send them again. */
+export interface Batch {
+  readonly request: { readonly [Key in "process" | "producer" | "sequence" | "input"]: KafkaEvent[Key] }
+  readonly values: readonly string[]
+  readonly sentAt: number
+  /** The log when it was sent, and the highest offset that was known to stay then. */
+  readonly log: Log
+  readonly after: Mark | undefined
+  readonly transaction: Transaction | undefined
+  /** The request whose answer says most. */
+  place: Place
+  /** How many requests have sent it, and how many of them were certainly refused. */
+  requests: number
+  refusals: number
+  /** Whether it was acknowledged at all. */
+  isWritten: boolean
+  /** Whether it was acknowledged with acks=all: yes, or in case its transaction commits. */
+  promise: "given" | "if committed" | undefined
+  /** The offset that an answer gave it, if that leaves open whether it stays. */
+  claimed: number | undefined
+  /** By index, the entry of each record whose offset is known. */
+  readonly entries: (Entry | undefined)[]
+}
+
+/** Kafka writes -1 for the numbers of a producer that has none. */
+export const isIdempotent = ({ producer, sequence = -1 }: Pick<KafkaEvent, "producer" | "sequence">): boolean =>
+  producer !== undefined && producer.id !== "-1" && sequence >= 0
+
+export const isRefused = ({ requests, refusals }: Batch): boolean => refusals === requests
+
+/** An offset that an answer has shown to exist for good. */
+export interface Mark {
+  readonly offset: number
+  readonly by: Place
+}
+
+/** A record at its offset. */
+export interface Entry extends Mark {
+  readonly value: string
+  /** The batch that it comes from, and its place in that. Unknown where several unanswered requests have this value. */
+  batch: Batch | undefined
+  index: number
+  /** The first read that showed it, and the first with read_committed. */
+  read: Place | undefined
+  committedRead: Place | undefined
+  /** Its leader epoch, and the read that showed it. */
+  epoch: { readonly epoch: number; readonly by: Place } | undefined
+}
+
+/** Offsets that a reader has passed over: from `from` up to the record at `to`. */
+export interface Skip {
+  readonly from: number
+  readonly to: number
+  readonly read: Read
+  /** For a skip at the start of a poll: the operation that left the consumer at `from`. */
+  readonly position: Position | undefined
+}
+
+/** An answer to a fetch or a poll. */
+export interface Read {
+  readonly by: Place
+  readonly isolation: Isolation
+  readonly isPoll: boolean
+}
+
+/** Where a reader goes on. */
+export interface Position {
+  readonly next: number
+  readonly log: Log
+  readonly by: Place
+  /** `earliest` is a seek to the start, which may lie beyond offset 0. */
+  readonly after: "fetch" | "poll" | "seek" | "earliest"
+}
+
+/** A read to the end of a log, after every fault. */
+export interface FinalRead extends Read {
+  readonly end: number
+}
+
+/** What is known of a partition between two deletions of its topic. */
+export interface Log {
+  readonly entries: Map<number, Entry>
+  /** Each time that the log was seen to grow. */
+  readonly marks: Mark[]
+  readonly skips: Skip[]
+  readonly finals: FinalRead[]
+  /** What is impossible, unless the topic was deleted before. */
+  readonly blames: Blames
+}
+
+export interface Transaction {
+  /** The `init-producer` of its instance. */
+  readonly instance: Instance | undefined
+  readonly begin: Place
+  readonly batches: Batch[]
+  /** What it read before its commit, where the lines do not show that. */
+  readonly reads: { readonly part: string; readonly by: Place; readonly entries: readonly Entry[] }[]
+  /** An acknowledged request that wrote something in it. */
+  written: Place | undefined
+  /** Its first commit, and a later instance that was initialised before that. */
+  commit: Place | undefined
+  successor: Instance | undefined
+  /** The commit or abort that succeeded, or the read that shows that it is committed. */
+  outcome: { readonly is: "committed" | "aborted" | "visible"; readonly by: Place } | undefined
+}
+
+export interface Instance {
+  readonly id: string
+  readonly by: Place
+}
+
+export const isAborted = ({ outcome, commit }: Transaction): boolean =>
+  outcome?.is === "aborted" || commit === undefined
+
+/** What is written outside a transaction is committed at once. */
+export const isCommitted = (transaction: Transaction | undefined): boolean =>
+  transaction === undefined || (transaction.outcome !== undefined && !isAborted(transaction))

@@ -1,0 +1,107 @@
+import type { Checker, Place, Surroundings } from "../../checker.ts"
+import type { Line } from "../../read/line.ts"
+import { fateOf, isKnownError } from "../answers.ts"
+import type { KafkaEvent } from "../events.ts"
+import type { KafkaSettings } from "../settings.ts"
+import { findingsOf, newBlames } from "./blames.ts"
+import { newConsumers } from "./consumers.ts"
+import { newGroups } from "./groups.ts"
+import { newLeaders } from "./leaders.ts"
+import { newNotes } from "./notes.ts"
+import { type Cluster, deletionsOf, partitionOf } from "./partition.ts"
+import { newProducers } from "./producers.ts"
+import { fetched } from "./reads.ts"
+import { checkAll } from "./rules/index.ts"
+import { newTransactions } from "./transactions.ts"
+import { witnessOf } from "./witness.ts"
+
+/** What a client does by itself. */
+const local = ["assign", "subscribe", "seek", "begin"]
+
+/**
+ * Judges a history of Kafka without a search, since offsets say where each record is. One pass gathers the facts, and the
+ * rules then run over them. Each fact keeps the operation that showed it, so a violation comes with its explanation.
+ */
+export function newKafkaChecker(settings: KafkaSettings, around: Surroundings<KafkaEvent>): Checker<KafkaEvent> {
+  const notes = newNotes()
+  const cluster: Cluster = { settings, blames: newBlames(), notes, partitions: new Map(), deletions: new Map() }
+  const producers = newProducers(cluster)
+  const transactions = newTransactions()
+  const consumers = newConsumers(cluster)
+  const groups = newGroups(cluster)
+  let isUnreached = true
+  const named = newLeaders(cluster)
+
+  function requested(line: Line<KafkaEvent>): void {
+    const { number, event } = line
+    const { f, process } = event
+    if (f === "produce") producers.sends(line, transactions.openIn(process))
+    else if (f === "fetch" && event.final === true) notes.awaitFinal(event.partition as string)
+    else if (f === "poll") consumers.polls(line, transactions.openIn(process))
+    else if (f === "subscribe") consumers.subscribes(event)
+    else if (f === "commit" || f === "abort") transactions.ends(line)
+    else if (f === "commit-offsets") groups.commits(line, undefined)
+    else if (f === "send-offsets") groups.commits(line, transactions.openIn(process))
+    else if (f === "delete-topic") deletionsOf(cluster, event.topic as string).push([number])
+    else if (f === "delete-records") {
+      const partition = partitionOf(cluster, event.partition as string)
+      partition.start = Math.max(partition.start, event.offset ?? partition.sent)
+    }
+  }
+
+  function answered(line: Line<KafkaEvent>, request: KafkaEvent, by: Place): void {
+    const { event } = line
+    const { f } = request
+    if (isUnreached && event.type === "ok") isUnreached = local.includes(f)
+    if (event.type === "fail" && event.error !== undefined && !isKnownError(event.error))
+      notes.unknownError(event.error)
+    if (f === "produce") producers.isAnswered(line, by)
+    else if (f === "poll") consumers.polled(request, event, by)
+    else if (f === "assign") consumers.assigned(request, event)
+    else if (f === "seek") consumers.sought(request, event, by)
+    else if (f === "commit" || f === "abort") transactions.hasEnded(request, event, by)
+    else if (f === "commit-offsets" || f === "send-offsets") groups.hasCommitted(event, by)
+    else if (f === "delete-topic" && fateOf(line) === "not written") {
+      const deletions = deletionsOf(cluster, request.topic as string)
+      deletions.splice(
+        deletions.findLastIndex(([number]) => number === by[0]),
+        1,
+      )
+    } else if (event.type === "ok") succeeded(line, request, by)
+  }
+
+  function succeeded(line: Line<KafkaEvent>, request: KafkaEvent, by: Place): void {
+    const { f, at, process } = request
+    if (f === "epoch-end" || (f === "offsets" && at === "earliest")) notes.count("unjudgedAnswers")
+    else if (f === "fetch" || f === "offsets") fetched(cluster, request, line, by)
+    else if (f === "metadata") named(line.event, by)
+    else if (f === "init-producer") transactions.initialised(request, by)
+    else if (f === "begin") transactions.begun(process, by)
+    else if (f === "committed") groups.isTold(request, line.event, by)
+  }
+
+  return {
+    add(line) {
+      const { request, event } = line
+      if (request !== undefined) answered(line, request.event, [request.number, line.number])
+      else if (event.type === "invoke") requested(line)
+      else {
+        consumers.notified(line)
+        if (event.f === "assigned") groups.gives(line)
+      }
+      return true
+    },
+    end(isWhole) {
+      checkAll({ cluster, transactions, consumers, offsets: groups.all(), isWhole })
+      const findings = findingsOf(cluster.blames, around)
+      return {
+        findings,
+        parts: cluster.partitions.size,
+        undecided: [],
+        isUnreached,
+        leftOut: findings.length > 0 ? [] : notes.leftOut(),
+        witness: () => [...cluster.partitions.values()].map((one) => ({ part: one.name, lines: witnessOf(one) })),
+      }
+    },
+  }
+}

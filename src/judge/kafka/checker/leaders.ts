@@ -1,0 +1,22 @@
+import type { Place } from "../../checker.ts"
+import type { KafkaEvent } from "../events.ts"
+import { type Cluster, partitionOf } from "./partition.ts"
+
+/** Takes the answers to `metadata`. No two may name different leaders for one epoch. */
+export function newLeaders(cluster: Cluster): (answer: KafkaEvent, by: Place) => void {
+  const named = new Map<string, { readonly leader: number; readonly by: Place }>()
+  return ({ topics = [] }, by) => {
+    for (const { name, partitions } of topics)
+      for (const { partition: index, leader = -1, epoch = -1 } of partitions) {
+        const { name: part, log, deleted } = partitionOf(cluster, `${name}-${index}`)
+        // Of a topic that was created again, nobody knows which one a broker means.
+        if (leader < 0 || epoch < 0 || deleted.length > 0) continue
+        const known = named.get(`${part} ${epoch}`)
+        if (known === undefined) named.set(`${part} ${epoch}`, { leader, by })
+        else if (known.leader !== leader) {
+          const allowed = `leader ${known.leader} in epoch ${epoch}`
+          log.blames.add({ promise: "one-leader-per-epoch", part, matters: [known.by, by], allowed })
+        }
+      }
+  }
+}

@@ -1,0 +1,124 @@
+import type { Place } from "../../checker.ts"
+import type { KafkaSettings } from "../settings.ts"
+import { type Blame, type Blames, newBlames } from "./blames.ts"
+import type { Batch, Entry, Log, Mark } from "./facts.ts"
+import type { Notes } from "./notes.ts"
+
+/** What all parts of the checker share. */
+export interface Cluster {
+  readonly settings: KafkaSettings
+  readonly blames: Blames
+  readonly notes: Notes
+  readonly partitions: Map<string, Partition>
+  /** By topic: the requests to delete it that were not refused. */
+  readonly deletions: Map<string, Place[]>
+}
+
+/** What the history says of one partition. */
+export interface Partition {
+  readonly name: string
+  readonly batches: Batch[]
+  /** How many records were sent, and how many of them were refused or have their offset. */
+  sent: number
+  settled: number
+  log: Log
+  readonly deletions: readonly Place[]
+  /** The logs before, each with the answer that is impossible unless it was deleted. */
+  readonly deleted: { readonly log: Log; readonly blame: Blame }[]
+  /** Records that were read and are in no log: they need not stay, or contradict it. */
+  readonly strays: Map<string, Entry>
+  /** The first answer that is impossible if each offset has a record. */
+  gap: Blame | undefined
+  /** How many reads with records do not name their isolation level. */
+  withoutIsolation: number
+  /** Records below this offset may have been deleted on request. */
+  start: number
+  /** Consumers may have been sent past the records below this offset, by a seek or a commit. */
+  jumpedTo: number
+  /** The highest offset that a poll has shown. */
+  polledTo: Mark | undefined
+}
+
+const newLog = (): Log => ({ entries: new Map(), marks: [], skips: [], finals: [], blames: newBlames() })
+
+export function partitionOf(cluster: Cluster, name: string): Partition {
+  const known = cluster.partitions.get(name)
+  if (known !== undefined) return known
+  const partition: Partition = {
+    name,
+    batches: [],
+    sent: 0,
+    settled: 0,
+    log: newLog(),
+    deletions: deletionsOf(cluster, name.replace(/-\d+$/, "")),
+    deleted: [],
+    strays: new Map(),
+    gap: undefined,
+    withoutIsolation: 0,
+    start: 0,
+    jumpedTo: 0,
+    polledTo: undefined,
+  }
+  cluster.partitions.set(name, partition)
+  return partition
+}
+
+export function deletionsOf({ deletions }: Cluster, topic: string): Place[] {
+  if (!deletions.has(topic)) deletions.set(topic, [])
+  return deletions.get(topic) as Place[]
+}
+
+/**
+ * Takes an answer that contradicts the log. A topic is deleted some time after the request, and only such an answer shows that
+ * it has happened. Returns whether the partition has begun anew.
+ */
+export function beginsAnew({ blames }: Cluster, partition: Partition, blame: Blame): boolean {
+  if (partition.deletions.length <= partition.deleted.length) {
+    blames.add(blame)
+    return false
+  }
+  partition.deleted.push({ log: partition.log, blame })
+  partition.log = newLog()
+  return true
+}
+
+export const newEntry = (offset: number, value: string, by: Place): Entry => ({
+  offset,
+  value,
+  by,
+  batch: undefined,
+  index: 0,
+  read: undefined,
+  committedRead: undefined,
+  epoch: undefined,
+})
+
+/** The entry of a record that stays. The offset must be free or have this value. */
+export function entryAt({ entries, marks }: Log, offset: number, value: string, by: Place): Entry {
+  const known = entries.get(offset)
+  if (known !== undefined) return known
+  const entry = newEntry(offset, value, by)
+  entries.set(offset, entry)
+  if (offset > (marks.at(-1)?.offset ?? -1)) marks.push(entry)
+  return entry
+}
+
+/** The promise that keeps a record in its log. */
+export const keptBy = ({ batch }: Entry): "acknowledged-records-survive" | "consumers-read-what-stays" =>
+  batch?.promise === undefined ? "consumers-read-what-stays" : "acknowledged-records-survive"
+
+/** Another record is shown at the offset of an entry. */
+export const replaced = ({ name }: Partition, entry: Entry, by: Place, allowed?: string): Blame => ({
+  promise: keptBy(entry),
+  anomaly: "inconsistent-offsets",
+  part: name,
+  offset: entry.offset,
+  matters: [entry.by, by],
+  allowed,
+})
+
+/** No log is longer than the number of records that were sent, also if its end may be lost. */
+export function checkLength({ settings }: Cluster, partition: Partition, length: number, by: Place): void {
+  if (length > partition.sent && !settings.otherProducers && !(settings.retries && partition.sent > 0))
+    partition.gap ??= { promise: "logs-have-no-gaps", part: partition.name, offset: length - 1, matters: [by] }
+}

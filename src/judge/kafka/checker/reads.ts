@@ -1,0 +1,138 @@
+import type { Place } from "../../checker.ts"
+import type { Line } from "../../read/line.ts"
+import type { KafkaEvent, ShownRecord } from "../events.ts"
+import type { Entry, Log, Position, Read } from "./facts.ts"
+import {
+  beginsAnew,
+  type Cluster,
+  checkLength,
+  entryAt,
+  newEntry,
+  type Partition,
+  partitionOf,
+  replaced,
+} from "./partition.ts"
+
+/** Takes the answer to `fetch`, or to `offsets`: the latest offset that a consumer can ask for is the high watermark. */
+export function fetched(cluster: Cluster, request: KafkaEvent, { event }: Line<KafkaEvent>, by: Place): void {
+  const { f, offset: next = 0, final, isolation = cluster.settings.isolation } = request
+  const { records = [], highWatermark = f === "offsets" ? event.offset : undefined } = event
+  const partition = partitionOf(cluster, request.partition as string)
+  const read: Read = { by, isolation, isPoll: false }
+  const isFinal = final === true && event.records !== undefined
+  const log = logShownBy(cluster, partition, records, by, isFinal)
+  shown(cluster, partition, log, records, read, { next, log: log ?? partition.log, by, after: "fetch" })
+  if (log === undefined) {
+    checkLength(cluster, partition, highWatermark ?? 0, by)
+    return
+  }
+  if (highWatermark !== undefined && highWatermark - 1 > (log.marks.at(-1)?.offset ?? -1))
+    log.marks.push({ offset: highWatermark - 1, by })
+  if (isFinal) log.finals.push({ ...read, end: Math.max(next, (records.at(-1)?.[0] ?? -1) + 1) })
+}
+
+/** The log that these records come from. Undefined where they need not stay, or may be those of a deleted topic. */
+export function logShownBy(
+  cluster: Cluster,
+  partition: Partition,
+  records: readonly ShownRecord[],
+  by: Place,
+  isFinal = false,
+): Log | undefined {
+  if (cluster.settings.uncleanElection) return undefined
+  if (partition.deletions.length === 0) return partition.log
+  const other = replacedIn(partition.log, records)
+  // A broker that missed a deletion goes on serving the old log.
+  const isKnown = other === undefined && records.some(([offset]) => partition.log.entries.has(offset))
+  if (!isFinal && !isKnown && partition.deleted.some(({ log }) => replacedIn(log, records) === undefined))
+    return undefined
+  if (other !== undefined) beginsAnew(cluster, partition, replaced(partition, other, by, rightAt(other)))
+  return partition.log
+}
+
+function replacedIn({ entries }: Log, records: readonly ShownRecord[]): Entry | undefined {
+  const other = records.find(([offset, value]) => (entries.get(offset)?.value ?? value) !== value)
+  return other && entries.get(other[0])
+}
+
+export const rightAt = ({ value, offset }: Pick<Entry, "value" | "offset">): string => `${value} at offset ${offset}`
+
+/** Takes the records that a reader gets from a position on, and returns their entries. */
+export function shown(
+  cluster: Cluster,
+  partition: Partition,
+  log: Log | undefined,
+  records: readonly ShownRecord[],
+  read: Read,
+  position: Position | undefined,
+): readonly Entry[] {
+  const { by, isolation } = read
+  const [first] = records
+  if (first === undefined) return []
+  if (isolation === undefined) partition.withoutIsolation += 1
+  if (position !== undefined && first[0] > position.next)
+    skipped(partition, log, position.next, first[0], read, position)
+  let last = first[0] - 1
+  const entries = records.map(([offset, value, epoch]) => {
+    if (offset > last + 1) skipped(partition, log, last + 1, offset, read, undefined)
+    if (offset <= last)
+      cluster.blames.add({
+        promise: "polls-go-forward",
+        anomaly: "int-nonmonotonic-poll",
+        part: partition.name,
+        offset,
+        matters: [by],
+      })
+    last = offset
+    const entry = entryOf(cluster, partition, log, offset, value, by)
+    entry.read ??= by
+    if (isolation === "read_committed") entry.committedRead ??= by
+    if (epoch !== undefined && entry.epoch?.epoch !== epoch) learnEpoch(cluster, partition, entry, epoch, by)
+    return entry
+  })
+  if (log === undefined) checkLength(cluster, partition, last + 1, by)
+  return entries
+}
+
+function skipped(
+  partition: Partition,
+  log: Log | undefined,
+  from: number,
+  to: number,
+  read: Read,
+  position: Position | undefined,
+): void {
+  log?.skips.push({ from, to, read, position })
+  if (position?.after === "earliest" || to <= partition.start) return
+  const matters = [position?.by, read.by]
+  partition.gap ??= {
+    promise: "logs-have-no-gaps",
+    part: partition.name,
+    offset: from,
+    matters,
+    allowed: `a record at offset ${from}`,
+  }
+}
+
+function entryOf(
+  { blames }: Cluster,
+  partition: Partition,
+  log: Log | undefined,
+  offset: number,
+  value: string,
+  by: Place,
+): Entry {
+  const entry = log && entryAt(log, offset, value, by)
+  if (entry?.value === value) return entry
+  if (entry !== undefined) blames.add(replaced(partition, entry, by, rightAt(entry)))
+  const key = `${offset} ${value}`
+  const stray = partition.strays.get(key) ?? newEntry(offset, value, by)
+  partition.strays.set(key, stray)
+  return stray
+}
+
+function learnEpoch({ blames }: Cluster, { name, deletions }: Partition, entry: Entry, epoch: number, by: Place): void {
+  if (entry.epoch === undefined) entry.epoch = { epoch, by }
+  else if (deletions.length === 0)
+    blames.add({ promise: "one-leader-per-epoch", part: name, offset: entry.offset, matters: [entry.epoch.by, by] })
+}

@@ -1,0 +1,55 @@
+import type { Batch, Entry, Log } from "../facts.ts"
+import { isCommitted } from "../facts.ts"
+import { type Cluster, entryAt, type Partition, replaced } from "../partition.ts"
+import { rightAt } from "../reads.ts"
+
+/** A batch is written as a whole. So one record that was read shows where the others are. */
+export function placeNeighbours(partition: Partition): void {
+  if (partition.deleted.length > 0) return
+  const { log } = partition
+  for (const batch of partition.batches) {
+    if (batch.values.length === 1) continue
+    const known = batch.entries.find((entry) => entry?.batch === batch && log.entries.get(entry.offset) === entry)
+    if (known === undefined) continue
+    const { offset, index, by } = known
+    const misfit = offset < index ? { entry: known, index } : place(log, batch, offset - index, by)
+    if (misfit === undefined) continue
+    const allowed =
+      offset < index
+        ? undefined
+        : rightAt({ value: batch.values[misfit.index] as string, offset: offset - index + misfit.index })
+    const matters = [batch.place, by, misfit.entry.by]
+    log.blames.add({ promise: "records-keep-their-order", part: partition.name, offset, matters, allowed })
+  }
+}
+
+/** Puts the records into the log whose acknowledgements count now that their transaction is known to be committed. */
+export function placeCommitted({ blames }: Cluster, partition: Partition): void {
+  for (const batch of partition.batches) {
+    const { promise, transaction, claimed, log } = batch
+    if (promise !== "if committed") continue
+    batch.promise = transaction !== undefined && isCommitted(transaction) ? "given" : undefined
+    const misfit = batch.promise && claimed !== undefined ? place(log, batch, claimed, batch.place) : undefined
+    // A record of the batch that lies elsewhere is a duplicate, and blamed as that.
+    if (misfit === undefined || misfit.entry.batch === batch) continue
+    const blame = replaced(partition, misfit.entry, batch.place)
+    blames.add({ ...blame, matters: [...blame.matters, transaction?.outcome?.by] })
+  }
+}
+
+/** Puts a batch at an offset. Returns the first of its records that does not fit, with the entry that is in the way. */
+function place(
+  log: Log,
+  batch: Batch,
+  first: number,
+  by: Entry["by"],
+): { readonly entry: Entry; readonly index: number } | undefined {
+  for (const [index, value] of batch.values.entries()) {
+    const placed = batch.entries[index]
+    if (placed?.batch === batch && placed.offset !== first + index) return { entry: placed, index }
+    const entry = entryAt(log, first + index, value, by)
+    if (entry.value !== value) return { entry, index }
+    if (entry.batch === undefined) batch.entries[index] = Object.assign(entry, { batch, index })
+  }
+  return undefined
+}

@@ -1,0 +1,64 @@
+import type { LastPoll, Start } from "../consumers.ts"
+import { endOf, isAborted } from "../facts.ts"
+import type { Offsets } from "../groups.ts"
+import { isUnread, missing } from "./losses.ts"
+import { firstIn, firstIndex, owedTo, type SortedLog } from "./sorted.ts"
+
+/**
+ * With `reset: earliest`, a consumer begins at the start, or at an offset of its group. Where the commits are not recorded,
+ * that is an offset up to which some consumer has read.
+ */
+export function checkStarts(
+  log: SortedLog,
+  starts: readonly Start[],
+  offsets: readonly Offsets[],
+  isWhole: boolean,
+): void {
+  const { partition, blames } = log
+  const unread = firstIn(log.visible.filter(isUnread), Math.max(partition.start, partition.jumpedTo))
+  const { polledTo } = partition
+  if (isWhole && unread !== undefined && polledTo !== undefined && unread.offset < polledTo.offset) {
+    const beyond = starts.find(({ offset }) => offset > unread.offset) ?? polledTo
+    blames.add(missing(log, unread, "lost-write", [beyond.by]))
+  }
+  const committed = new Map(offsets.map(({ group, commits }) => [group, offsetsIn(commits)]))
+  for (const { offset, given, by, isolation } of starts) {
+    const candidates = given?.group === undefined ? undefined : committed.get(given.group)
+    const owed = owedTo(log, isolation)
+    const before = owed[firstIndex(owed, (one) => one.offset >= offset) - 1]
+    if (candidates === undefined || candidates.length === 0 || before === undefined || before.offset < partition.start)
+      continue
+    const next = candidates[firstIndex(candidates, (one) => one > before.offset)]
+    if (next === undefined || next > offset)
+      blames.add({
+        ...missing(log, before, "poll-skip", [given?.by, by]),
+        promise: "polls-skip-nothing",
+        allowed: `a start at an offset of ${given?.group}`,
+      })
+  }
+}
+
+const offsetsIn = (commits: Offsets["commits"]): readonly number[] =>
+  commits
+    .filter(({ transaction }) => transaction === undefined || !isAborted(transaction))
+    .map(({ offset }) => offset)
+    .sort((a, b) => a - b)
+
+/** One of the last polls has brought nothing at this position, so some consumer has read all that comes after it. */
+export function checkUnseen(
+  log: SortedLog,
+  polls: readonly { readonly poll: LastPoll; readonly from: number }[],
+): void {
+  const unread = log.visible.filter(isUnread)
+  for (const { poll, from } of polls.toReversed()) {
+    const entry = firstIn(unread, Math.max(from, log.partition.start))
+    if (
+      entry === undefined ||
+      endOf(entry.by) > poll.by[0] ||
+      (entry.batch?.transaction?.commit?.[0] ?? 0) > poll.by[0]
+    )
+      continue
+    log.blames.add(missing(log, entry, "unseen", [poll.by]))
+    return
+  }
+}

@@ -1,0 +1,65 @@
+import { type Batch, isIdempotent, isRefused } from "../facts.ts"
+import { isOwned, type Owned } from "./order.ts"
+import type { SortedLog } from "./sorted.ts"
+
+/** Sequence numbers begin again at 0 after the largest 32-bit number. */
+const sequences = 2 ** 31
+
+interface Numbers {
+  readonly id: string
+  readonly epoch: number
+  readonly sequence: number
+}
+
+const numbersOf = ({ request: { producer, sequence } }: Batch, index: number): Numbers | undefined =>
+  producer === undefined || sequence === undefined || !isIdempotent({ producer, sequence })
+    ? undefined
+    : { id: producer.id, epoch: producer.epoch, sequence: (sequence + index) % sequences }
+
+const keyOf = ({ id, epoch, sequence }: Numbers): string => `${id} ${epoch} ${sequence}`
+
+/**
+ * A broker takes only the next sequence number of a producer, and 0 with a new epoch (`ProducerAppendInfo.checkSequence`). Of a
+ * producer that it does not know, it takes any. `isComplete` says that the history shows all records, and that none vanishes.
+ */
+export function checkSequences(log: SortedLog, isComplete: boolean): void {
+  const { all, blames, partition } = log
+  const lastOf = new Map<string, { readonly entry: Owned; readonly numbers: Numbers }>()
+  const unplaced = new Set<string>()
+  for (const batch of partition.batches)
+    for (const [index, entry] of batch.entries.entries()) {
+      const numbers = entry?.batch === batch || isRefused(batch) ? undefined : numbersOf(batch, index)
+      if (numbers !== undefined) unplaced.add(keyOf(numbers))
+    }
+
+  /** Whether so many records before this one were sent, and may lie unseen in the log. */
+  function mayPrecede(numbers: Numbers, missing: number): boolean {
+    for (let back = 1; back <= missing; back += 1)
+      if (!unplaced.has(keyOf({ ...numbers, sequence: (numbers.sequence - back + sequences) % sequences })))
+        return false
+    return true
+  }
+
+  for (const entry of all) {
+    const numbers = isOwned(entry) ? numbersOf(entry.batch, entry.index) : undefined
+    if (numbers === undefined || !isOwned(entry)) continue
+    const last = lastOf.get(numbers.id)
+    lastOf.set(numbers.id, { entry, numbers })
+    if (last === undefined || last.entry.offset < partition.start) continue
+    const missing = missingBetween(last.numbers, numbers)
+    if (
+      missing === 0 ||
+      (missing > 0 && (!isComplete || mayPrecede(numbers, missing)) && missing < entry.offset - last.entry.offset)
+    )
+      continue
+    const matters = [last.entry.batch.place, entry.batch.place, last.entry.by, entry.by]
+    blames.add({ promise: "sequences-are-in-order", part: partition.name, offset: entry.offset, matters })
+  }
+}
+
+/** How many records must lie between two of one producer. Negative where the second cannot follow the first. */
+function missingBetween(first: Numbers, second: Numbers): number {
+  if (first.epoch !== second.epoch) return second.epoch > first.epoch ? second.sequence : -1
+  const ahead = (second.sequence - first.sequence + sequences) % sequences
+  return ahead > sequences / 2 ? -1 : ahead - 1
+}

@@ -1,0 +1,49 @@
+import { counted } from "../../../../trace/text.ts"
+import type { LeftOut } from "../../../read/history.ts"
+import type { Gathered } from "./gathered.ts"
+import { isUnread } from "./losses.ts"
+import type { SortedLog } from "./sorted.ts"
+
+/** What each setting keeps from being judged. */
+const excused = {
+  uncleanElection: {
+    what: "lost records and offsets",
+    why: "With uncleanElection, a new leader may lack any of them.",
+  },
+  compaction: {
+    what: "lost and skipped records",
+    why: "With compaction, which gaps implies, any record may vanish. If yours cannot, set compaction to false.",
+  },
+  retries: { what: "duplicates", why: "With retries, a record may be written several times." },
+  otherProducers: {
+    what: "records and offsets that nobody sent",
+    why: "With otherProducers, anybody may have sent them.",
+  },
+} as const satisfies Record<string, LeftOut>
+
+/** Notes what the rules could not judge. */
+export function noteUncovered(
+  { cluster: { settings, notes }, transactions, consumers }: Gathered,
+  logs: readonly SortedLog[],
+  mayVanish: boolean,
+): void {
+  for (const name of ["uncleanElection", "retries", "otherProducers"] as const)
+    if (settings[name]) notes.add(excused[name])
+  if (transactions.withoutBegin() > 0) notes.count("withoutBegin", transactions.withoutBegin())
+  else if (mayVanish) notes.add(excused.compaction)
+  if (settings.reset !== "earliest") notes.count("unknownStarts", consumers.starts.length)
+  const unanswered: string[] = []
+  for (const { partition, finals, visible } of logs) {
+    const { name, deletions, batches } = partition
+    if (deletions.length > 0) notes.count("deletedTopics")
+    if (batches.some(({ transaction }) => transaction !== undefined))
+      notes.count("unknownIsolation", partition.withoutIsolation)
+    if (mayVanish || settings.uncleanElection) continue
+    if (finals.length === 0 && notes.isFinalAwaited(name)) unanswered.push(name)
+    else notes.count("unread", visible.filter((entry) => isUnread(entry) && entry.offset >= partition.start).length)
+  }
+  const [first, ...others] = unanswered
+  if (first === undefined) return
+  const all = others.length === 0 ? first : `${first} and ${counted(others.length, "other part")}`
+  notes.add({ what: `the last read of ${all}`, why: "It has no answer, so what was lost at the end is not noticed." })
+}

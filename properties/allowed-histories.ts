@@ -2,7 +2,7 @@ import { dataText } from "../src/engine/data.ts"
 import { initialState } from "../src/engine/index.ts"
 import type { ModelledSystem } from "../src/judge/by-model/modelled-system.ts"
 import { newStateFinder, type Possible } from "../src/judge/follow/possible-states.ts"
-import { newEventReader } from "../src/judge/read/event-reader.ts"
+import { type Events, newEventReader } from "../src/judge/read/event-reader.ts"
 import type { HistoryEvent, Line } from "../src/judge/read/line.ts"
 import type { Automaton } from "./trace-inclusion.ts"
 
@@ -19,10 +19,10 @@ interface Told<E extends HistoryEvent, S> {
 }
 
 /**
- * The histories of one part of a system that `judgeHistory` allows. A label is the JSON text of the events of one step.
+ * The histories of one part of a system that its visible model allows. A label is the JSON text of the events of one step.
  */
 export function allowedHistories<E extends HistoryEvent, C, S extends object>(
-  system: ModelledSystem<E, C, S>,
+  system: Events & Pick<ModelledSystem<E, C, S>, "settings" | "model" | "observer" | "end">,
   config: unknown,
   part: string,
 ): Automaton {

@@ -1,102 +1,66 @@
-import { cutEpochsAt, type Epochs, withLeaderOf, withRecordOf } from "./epochs.ts"
-import { cutAt, entryAt, type Log } from "./log.ts"
-import { canFillGaps, grownTo, type Next, shownAt } from "./records.ts"
-import type { Done, Partition, Promises } from "./state.ts"
-
-type FetchedRecord = readonly [offset: number, value: string, epoch?: number | undefined]
+import type { ShownRecord } from "../events.ts"
+import { answering, type Entry, type Log, type Next, type Partition, type Rules } from "./state.ts"
 
 /** What a consumer reads from an offset on. */
 export interface Fetched {
   readonly offset: number
-  readonly records: readonly FetchedRecord[]
-  readonly highWatermark?: number | undefined
-  /** Whether everything has healed and the answer goes to the end of the log. */
-  readonly isFinal?: boolean
+  readonly records: readonly ShownRecord[]
+  readonly highWatermark: number
+  /** Whether every fault is over. */
+  readonly isFinal: boolean
 }
 
-/** A consumer reads records. All that consumers are shown stays. */
-export function read(state: Partition, fetched: Fetched, promises: Promises): Next {
-  const { offset, records, highWatermark = 0, isFinal = false } = fetched
-  if (promises.noGaps && !isWithoutGaps(fetched)) return undefined
-  let next: Next = state
-  for (const [at, value] of records) {
-    next = shownAt(next, at, value, promises)
-    if (next === undefined) return undefined
-  }
-  const end = Math.max(offset, (records.at(-1)?.[0] ?? -1) + 1)
-  if (isFinal && promises.noGaps) {
-    const isAll = isWhole(next, offset, end)
-    if (!isAll && fetched.highWatermark !== end) return undefined
-    next = isAll ? { ...next, isReadWhole: true } : { ...next, shortRead: end }
-  }
-  const shown = grownTo(next, highWatermark)
-  const firm = promises.readStay ? Math.max(shown.firm, highWatermark, records.length === 0 ? 0 : end) : shown.firm
-  if (!canFillGaps(shown, promises)) return undefined
-  const epochs = promises.oneLeader ? epochsAfter(state, records, firm) : state.epochs
-  return epochs && { ...shown, firm, epochs }
+/** How long a log must be to give this answer. A record may lie above the high watermark of its own answer. */
+export const lengthFor = ({ records, highWatermark }: Fetched): number =>
+  Math.max(highWatermark, ...records.map(([offset]) => offset + 1))
+
+/** A broker with this log answers a consumer. It may be late, so it may show less than the log has. */
+export function read(state: Partition, { log, ...fetched }: Fetched & { readonly log: number }, rules: Rules): Next {
+  const before = answering(state, log)
+  if (before === undefined || before.length < lengthFor(fetched)) return undefined
+  const after = shown(before, fetched, rules)
+  if (after === undefined) return undefined
+  const next = { ...state, logs: state.logs.with(log, after), changed: null }
+  if (!fetched.isFinal || rules.uncleanElection) return next
+  const end = Math.max(fetched.offset, ...fetched.records.map(([offset]) => offset + 1))
+  return log === state.logs.length - 1 ? { ...next, reached: Math.max(state.reached ?? 0, end) } : undefined
 }
 
-function epochsAfter({ epochs }: Partition, records: readonly FetchedRecord[], firm: number): Epochs | undefined {
-  let next: Epochs | undefined = epochs
-  for (const [offset, , epoch] of records)
-    if (next !== undefined && epoch !== undefined && offset < firm) next = withRecordOf(next, epoch, offset)
-  return next
+/** A log with all that a read shows of it, as far as the log goes. Undefined where they differ. */
+export function shown(log: Log, { offset, records }: Fetched, rules: Rules): Log | undefined {
+  const offsets = records.map(([at]) => at)
+  if (!isSorted(offsets) || new Set(offsets).size < offsets.length) return undefined
+  // An answer begins with a whole batch, so it may begin before the offset.
+  const isPassed = (at: number): boolean => at >= Math.min(offset, ...offsets) && at < Math.max(...offsets)
+  const entries = log.map((entry, at) => {
+    const record = records[offsets.indexOf(at)]
+    if (record !== undefined) return asRecord(entry, record, rules)
+    return isPassed(at) ? asGap(entry, rules) : entry
+  })
+  if (!entries.every((entry) => entry !== undefined)) return undefined
+  return isSorted(entries.flatMap(({ epoch }) => epoch ?? [])) ? entries : undefined
 }
 
-/** What a broker says of the leader. */
-export interface Leader {
-  readonly epoch: number
-  readonly leader: number
+const isSorted = (numbers: readonly number[]): boolean => numbers.every((one, at) => one >= (numbers[at - 1] ?? one))
+
+function asRecord(entry: Entry, [, value, epoch]: ShownRecord, { otherProducers }: Rules): Entry | undefined {
+  const hasValue = entry.value === null ? otherProducers && !entry.isGap : entry.value === value
+  const hasEpoch = epoch === undefined || entry.epoch === null || entry.epoch === epoch
+  return hasValue && hasEpoch ? { ...entry, value, epoch: epoch ?? entry.epoch } : undefined
 }
 
-/** Of a topic that was deleted and created again, nobody knows which one a broker means. */
-export function learnsLeader(state: Partition, { epoch, leader }: Leader, { oneLeader }: Promises): Next {
-  if (!oneLeader || state.deleted.length > 0) return state
-  const epochs = withLeaderOf(state.epochs, epoch, leader)
-  return epochs && { ...state, epochs }
+/** An entry that a reader does not get. Each replica compacts by itself, so another one may still show the record. */
+function asGap(entry: Entry, { gaps, compaction }: Rules): Entry | undefined {
+  if (compaction) return entry
+  return gaps && entry.value === null ? { ...entry, isGap: true } : undefined
 }
 
-function isWithoutGaps({ offset, records }: Fetched): boolean {
-  const first = records[0]?.[0] ?? offset
-  return first <= offset && records.every(([at], index) => at === first + index)
-}
+/** A consumer sends a final read. All that is committed by now must be read. */
+export const sendsFinalRead = (state: Partition): Partition => ({ ...state, due: state.logs.at(-1)?.length ?? 0 })
 
-/** Whether a read to the end shows all records that must be there. */
-const isWhole = ({ firm, sent }: Partition, from: number, end: number): boolean =>
-  firm <= end && !sent.some((one) => one.isPromised && one.from >= from)
-
-/** A broker that missed the deletion of a topic still answers from the old log. */
-export const readsOldLog = ({ deleted }: Partition, { records, isFinal = false }: Fetched): boolean =>
-  !isFinal && deleted.some((log) => records.every(([offset, value]) => isIn(log, offset, value)))
-
-const isIn = (log: Log, offset: number, value: string): boolean => {
-  const entry = entryAt(log, offset)
-  return entry === value || entry === null
-}
-
-/** The topic starts anew with an empty log, if it is created again. Nothing that was promised for the old one counts. */
-export function deletesTopic(state: Partition): Partition {
-  const { sent, ...emptied } = losesEnd(state, 0)
-  return {
-    ...emptied,
-    sent: sent.map((one) => ({ ...one, isPromised: false })),
-    deletions: state.deletions - 1,
-    deleted: [...state.deleted, state.log],
-    epochs: [],
-  }
-}
-
-/** Another replica leads, and its log ends here. */
-export function losesEnd(state: Partition, length: number): Partition {
-  const firm = Math.min(state.firm, length)
-  const canComeEarlier = <T extends Done>(one: T): T => (one.from > firm ? { ...one, from: firm } : one)
-  return {
-    ...state,
-    log: cutAt(state.log, length),
-    epochs: cutEpochsAt(state.epochs, length),
-    firm,
-    unseen: state.unseen.filter(({ offset }) => offset < length),
-    sent: state.sent.map(canComeEarlier),
-    done: firm === state.firm ? state.done : state.done.map((piece) => piece.map(canComeEarlier)),
-  }
+/** The history ends. Pages and late replicas may be short, but one final read must have gone far enough. */
+export function ends(state: Partition, rules: Rules): Next {
+  const { logs, reached, due } = state
+  const unread = logs.at(-1)?.slice(reached ?? due, due) ?? []
+  return unread.every((entry) => asGap(entry, rules) !== undefined) ? state : undefined
 }

@@ -1,0 +1,33 @@
+import type { Next, Partition } from "./state.ts"
+
+/** A client requests the deletion of the topic (1), or learns that its request was refused (-1). */
+export function requestsDeletion(state: Partition, change: 1 | -1): Next {
+  const { requested, done } = state.deletions
+  return requested + change < done ? undefined : { ...state, deletions: { requested: requested + change, done } }
+}
+
+/** The topic is deleted and created again. Its new log knows no records and no producers. */
+export function deletesTopic(state: Partition): Next {
+  const { logs, changed, deletions } = state
+  if (deletions.done === deletions.requested || changed !== null) return undefined
+  return {
+    ...state,
+    logs: [...logs, []],
+    deletions: { ...deletions, done: deletions.done + 1 },
+    due: 0,
+    reached: null,
+  }
+}
+
+/** What a broker says of the leader. */
+export interface Leader {
+  readonly epoch: number
+  readonly leader: number
+}
+
+/** An epoch has one leader. After a deletion, nobody knows which topic of this name a broker means. */
+export function namesLeader(state: Partition, { epoch, leader }: Leader): Next {
+  const { leaders, deletions } = state
+  if (deletions.done > 0) return state
+  return (leaders[epoch] ?? leader) === leader ? { ...state, leaders: { ...leaders, [epoch]: leader } } : undefined
+}

@@ -1,0 +1,61 @@
+import { answering, type Entry, type Log, type Next, type Partition, type Produce, type Rules } from "./state.ts"
+
+/** A batch is committed at an offset of a log. Without an `id`, the offset is used in a way that the history does not show. */
+export interface Write {
+  readonly id: number | null
+  readonly log: number
+  readonly offset: number
+}
+
+/**
+ * A log grows at its end. After an unclean election, it goes on from an earlier offset. Its former end stays as a log of its
+ * own, since a replica that has it may lead again.
+ */
+export function written(state: Partition, { id, log, offset }: Write, rules: Rules): Next {
+  const old = answering(state, log)
+  if (old === undefined) return undefined
+  const isAtEnd = offset === old.length
+  if (!isAtEnd && !(rules.uncleanElection && state.changed === null && old[offset]?.place === 0)) return undefined
+  const before = old.slice(0, offset)
+  const entries = id === null ? unknownEntry(rules) : batchAfter(before, state, id, rules)
+  if (entries === undefined) return undefined
+  const changed = isAtEnd ? log : state.logs.length
+  return { ...state, logs: state.logs.toSpliced(changed, 1, [...before, ...entries]), changed }
+}
+
+const unseen: Entry = { request: null, place: 0, value: null, isGap: false, epoch: null }
+
+const unknownEntry = ({ gaps, otherProducers }: Rules): Log | undefined =>
+  gaps || otherProducers ? [unseen] : undefined
+
+/** The records of a request, if they can follow those before. */
+function batchAfter(before: Log, state: Partition, id: number, rules: Rules): Log | undefined {
+  const sent = state.sent.find((one) => one.id === id)
+  if (sent === undefined) return undefined
+  const { offset, newest, ...request } = sent
+  // A leader had the batch, and all before it, when it acknowledged it. With acks=1 they are committed later, or never.
+  const isAsAcknowledged =
+    (offset === null || offset === before.length) &&
+    (newest === null || before.every((one) => (one.request?.id ?? 0) <= newest))
+  const isFirstTime = isAsAcknowledged && !isWritten(state, id)
+  if (!(isFirstTime || isRetried(request, rules)) || !isInSequence(before, request)) return undefined
+  return request.values.map((value, place) => ({ ...unseen, request, place, value }))
+}
+
+export const isWritten = ({ logs }: Partition, id: number): boolean =>
+  logs.some((log) => log.some(({ request }) => request?.id === id))
+
+/** Whether the client may have sent the request several times. Its answer is that of the last time. */
+export const isRetried = ({ numbers }: Produce, { retries }: Rules): boolean => retries && numbers === null
+
+/** Sequences begin at 0 again after the largest number of 31 bits. */
+const sequences = 2 ** 31
+
+/** The rule of Kafka's ProducerAppendInfo. A log takes any sequence from a producer that it does not know. */
+function isInSequence(log: Log, { numbers }: Produce): boolean {
+  if (numbers === null) return true
+  const last = log.findLast(({ request }) => request?.numbers?.producer === numbers.producer)?.request
+  if (!last?.numbers) return true
+  if (numbers.epoch !== last.numbers.epoch) return numbers.epoch > last.numbers.epoch && numbers.sequence === 0
+  return numbers.sequence === (last.numbers.sequence + last.values.length) % sequences
+}

@@ -31,29 +31,3 @@ export function knownAt(line: number, { initial, all }: Accesses): Accesses {
   const begun = all.filter(({ request, answer, to }) => request <= line && (answer <= line || to !== undefined))
   return { initial, all: begun.map((one) => (one.answer <= line ? one : { ...one, effect: "possible" })) }
 }
-
-/**
- * A short history that allows at least as much: only the answers of `kept` count. Other reads are left out, and other writes
- * may or may not have taken effect. Writes that were over before the first kept request leave any value.
- */
-export function relyingOn(kept: readonly Access[], history: Accesses): Accesses {
-  const start = kept.reduce((first, { request }) => Math.min(first, request), never)
-  const end = kept.reduce((last, { answer }) => Math.max(last, answer), 0)
-  const isKept = new Set(kept)
-  const all: Access[] = []
-  let { initial } = history
-  for (const one of history.all) {
-    if (one.request > end) break
-    if (isKept.has(one)) all.push(one)
-    else if (one.to === undefined || one.effect === "refused") continue
-    else if (one.answer < start) initial = undefined
-    else all.push(one.effect === "certain" ? { ...one, effect: "possible" } : one)
-  }
-  return { initial, all: observable(all) }
-}
-
-/** Leaves out the possible writes of values that no access needs. */
-function observable(all: readonly Access[]): readonly Access[] {
-  const needed = new Set(all.map(({ from }) => from))
-  return all.filter(({ effect, to }) => effect === "certain" || needed.has(to))
-}

@@ -3,7 +3,8 @@ import type { Checked, Checker, Surroundings } from "../checker.ts"
 import type { LeftOut } from "../read/history.ts"
 import type { Line } from "../read/line.ts"
 import { type Access, type Accesses, knownAt, never } from "./access.ts"
-import { decide, lineOf } from "./decide.ts"
+import { lineOf } from "./conflict.ts"
+import { decide } from "./decide.ts"
 import { outcomeOf, partOf, type RegisterEvent, type RegisterSettings } from "./events.ts"
 import { explained } from "./explain.ts"
 import { firstImpossible, type Impossible } from "./first-impossible.ts"
@@ -74,6 +75,7 @@ function judged(
     const decision = decide(history, around.shouldStop)
     if (decision.outcome === "impossible") first = { part, ...firstImpossible(history, decision) }
     if (decision.outcome === "given up") undecided.push({ part, line: lineOf(decision) })
+    if (decision.outcome === "given up" && around.shouldStop()) break
     witness.push({ part, lines: [`ends with ${decision.furthest.value ?? "the value that it had at the start"}`] })
   }
   const findings = (first === undefined ? [] : [first]).map((one) => ({

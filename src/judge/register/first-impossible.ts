@@ -1,5 +1,6 @@
 import { type Accesses, knownAt } from "./access.ts"
-import { type Decision, decide, lineOf } from "./decide.ts"
+import { conflictIn, lineOf } from "./conflict.ts"
+import { type Decision, decide } from "./decide.ts"
 
 /** The first line after which no order is left. */
 export interface Impossible {
@@ -16,19 +17,25 @@ export interface Impossible {
 export function firstImpossible(history: Accesses, decision: Decision): Impossible {
   const line = lineOf(decision)
   const refusals = history.all.filter((one) => one.effect === "refused" && one.request < line && one.answer > line)
+  if (refusals.length === 0) return { line, history, decision }
+  const known = knownAt(line, history)
+  const conflict = conflictIn(known, decision)
+  if (conflict !== undefined) return { line, history: known, decision: { ...decision, conflict } }
   const last = refusals.reduce((latest, { answer }) => Math.max(latest, answer), line)
-  const lines = history.all
-    .map(({ answer }) => answer)
-    .filter((answer) => answer >= line && answer <= last)
-    .sort((a, b) => a - b)
-  let first: Impossible = { line: last, history, decision }
-  // A binary search. It tries the first line first, which is nearly always the right one.
-  for (let [low, high, middle] = [0, lines.length - 1, 0]; low < high; middle = (low + high) >> 1) {
-    const known = knownAt(lines[middle] ?? last, history)
-    const earlier = decide(known, decision.options.shouldStop)
-    if (earlier.outcome === "impossible")
-      [first, high] = [{ line: lines[middle] ?? last, history: known, decision: earlier }, middle]
-    else low = middle + 1
+  return earliest(line, { line: last, history, decision })
+}
+
+/** A binary search among the answers from a line on. */
+function earliest(from: number, latest: Impossible): Impossible {
+  const lines = latest.history.all.map(({ answer }) => answer).filter((line) => line >= from && line < latest.line)
+  let first = latest
+  for (let left = lines.sort((a, b) => a - b); left.length > 0; ) {
+    const middle = left.length >> 1
+    const line = left[middle] ?? from
+    const history = knownAt(line, latest.history)
+    const decision = decide(history, latest.decision.options.shouldStop)
+    if (decision.outcome === "impossible") first = { line, history, decision }
+    left = decision.outcome === "impossible" ? left.slice(0, middle) : left.slice(middle + 1)
   }
   return first
 }

@@ -1,48 +1,43 @@
-import type { Access } from "./access.ts"
-import type { Decision } from "./decide.ts"
-import type { Moment } from "./search/course.ts"
+import type { Progress } from "./conflict.ts"
 import { newSearch } from "./search/search.ts"
 import type { State } from "./search/state.ts"
 
-/** How many moments before the read the order may change, how many values are tried, and with how much work each. */
-const momentsMax = 100
+/** How many moments before the read the order may change, how many other values are tried, and with how much work each. */
+const momentsMax = 40
 const valuesMax = 20
-const patience = 1_000
+const patience = 500
 
 /**
- * The values that the impossible read could have shown. For each one, the best order is continued from a state before the read.
- * So every value is right, but in a long history one may be missing.
+ * The values that an impossible read could have shown: those of the best order while the read was open, and those that a
+ * change at the end of this order explains. So every value is right, but in a long history one may be missing.
  */
-export function readable({ course, furthest, options }: Decision): readonly string[] {
-  const read = course.moments[furthest.at]?.access
-  if (read === undefined || read.to !== undefined) return []
-  const asked = course.moments.findIndex(({ access }) => access === read)
-  const start = stateBefore(asked - momentsMax, furthest)
+export function readable({ course, furthest, options }: Progress): readonly string[] {
+  const answer = course.moments[furthest.at]
+  if (answer === undefined || answer.access.to !== undefined) return []
+  const read = answer.access
+  const asked = course.moments.findLastIndex(({ access, isAnswer }) => access === read && !isAnswer)
+  const path = pathSince(asked - momentsMax, furthest)
+  const held = new Set(path.filter(({ at }) => at > asked).map(({ value }) => value))
+  const start = path.at(-1)?.previous
   const moments = course.moments.slice(0, furthest.at + 1)
-  const written = moments.slice(Math.max(asked - momentsMax, 0)).map(({ access }) => access.to)
-  const values = new Set([
-    furthest.value,
-    ...written.reverse(),
-    ...[...course.stocks.keys()].reverse(),
-    ...course.initials,
-  ])
+  const written = moments.slice(start?.at).map(({ access }) => access.to)
+  const others = [...new Set([...written.reverse(), ...[...course.stocks.keys()].reverse(), ...course.initials])]
 
-  function canRead(from: string): boolean {
-    const access = { ...(read as Access), from }
-    const changed = moments.slice()
-    for (const at of [asked, furthest.at]) changed[at] = { ...(moments[at] as Moment), access }
-    const search = newSearch({ ...course, moments: changed }, { ...options, isCounted: () => true, start })
-    return search.run(patience) === "found"
+  function canRead(from: string | undefined): boolean {
+    if (from === undefined || from === read.from || held.has(from)) return false
+    const access = { ...read, from }
+    moments[asked] = { line: read.request, access, isAnswer: false }
+    moments[furthest.at] = { line: read.answer, access, isAnswer: true }
+    return newSearch({ ...course, moments }, { ...options, isCounted: () => true, start }).run(patience) === "found"
   }
 
-  return [...values]
-    .filter((value) => value !== undefined)
-    .slice(0, valuesMax)
-    .filter(canRead)
+  return [...held, ...others.slice(0, valuesMax).filter(canRead)].filter((value) => value !== undefined)
 }
 
-function stateBefore(at: number, last: State): State | undefined {
-  let state: State | undefined = last
-  while (state !== undefined && state.at > at) state = state.previous
-  return state
+/** The states of an order after a moment, newest first. */
+function pathSince(at: number, last: State): readonly State[] {
+  const path: State[] = []
+  for (let state: State | undefined = last; state !== undefined && state.at > at; state = state.previous)
+    path.push(state)
+  return path
 }

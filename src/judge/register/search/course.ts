@@ -15,6 +15,8 @@ export interface Course {
   readonly moments: readonly Moment[]
   /** By the value that they write. */
   readonly stocks: ReadonlyMap<string, readonly Stock[]>
+  /** The values that an unanswered compare-and-set must find. */
+  readonly awaited: ReadonlySet<string | undefined>
   /** The first values that are worth trying. `undefined` is a value that nobody reads. */
   readonly initials: readonly (string | undefined)[]
 }
@@ -30,6 +32,7 @@ export function courseOf(history: Accesses): Course {
   return {
     moments: moments.sort((a, b) => a.line - b.line),
     stocks: stocksOf(unanswered),
+    awaited: new Set(unanswered.map(({ from }) => from)),
     initials: initialsOf(history),
   }
 }

@@ -7,13 +7,13 @@ import { usesNoMore } from "./used.ts"
 export interface Memo {
   /** Returns false if the state can reach no more than one that is known. */
   add(state: State): boolean
-  /** The work so far: states that were compared or kept. */
-  work(): number
+  /** How many pairs of states it has compared, at most. */
+  comparisons(): number
 }
 
 export function newMemo(isCounted: (stock: Stock) => boolean): Memo {
   const visited = new Map<string, State[]>()
-  let work = 0
+  let comparisons = 0
 
   /** A state that prepares a compare-and-set has fewer moves, so it stands only for states with the same due accesses. */
   const dominates = (one: State, other: State): boolean =>
@@ -26,13 +26,13 @@ export function newMemo(isCounted: (stock: Stock) => boolean): Memo {
     add(state) {
       const key = keyOf(state)
       const similar = visited.get(key)
-      work += 1 + (similar?.length ?? 0) / 32
+      comparisons += similar?.length ?? 0
       if (similar === undefined) visited.set(key, [state])
       else if (similar.some((one) => dominates(one, state))) return false
       else similar.push(state)
       return true
     },
-    work: () => work,
+    comparisons: () => comparisons,
   }
 }
 

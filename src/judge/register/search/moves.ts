@@ -1,43 +1,49 @@
 import type { Access } from "../access.ts"
-import type { Course, Stock } from "./course.ts"
+import type { Course, Moment, Stock } from "./course.ts"
 import type { State } from "./state.ts"
 
-/** What can take effect next in a state. */
-export interface Moves {
-  /** The most promising one comes last. */
-  readonly open: readonly Access[]
-  readonly stocks: readonly Stock[]
+/** Whether an answer needs a value that nobody can write any more. */
+export function isHopeless(course: Course, { value, usable }: State, { access: { from }, line }: Moment): boolean {
+  if (from === undefined || from === value) return false
+  return !usable.some(({ to }) => to === from) && stocksOf(course, from, line).length === 0
 }
 
-/** The moves that can help before the answer to `next`, on the given line. A write helps only if an access needs its value. */
-export function movesIn(course: Course, state: State, next: Access, line: number): Moves {
-  const { value, usable, isPreparing } = state
-  const stocksOf = (to: string | undefined): readonly Stock[] =>
-    (to === undefined ? undefined : course.stocks.get(to))?.filter(([oldest]) => oldest.request < line) ?? []
-  const isWritten = (to: string): boolean => usable.some((one) => one.to === to) || stocksOf(to).length > 0
-  if (next.from !== undefined && next.from !== value && !isWritten(next.from)) return { open: [], stocks: [] }
-
-  const needed = new Set([next.from])
-  for (const { from } of state.due) needed.add(from)
-  const stocks: Stock[] = []
-  // The set grows in this loop: a compare-and-set that writes a needed value needs another one.
-  for (const to of needed) {
-    if (to === undefined) continue
-    for (const one of usable) if (one.to === to) needed.add(one.from)
-    for (const stock of stocksOf(to)) {
-      needed.add(stock[0].from)
-      stocks.push(stock)
-    }
-  }
+/** The open accesses that can help before an answer, with the most urgent one last. A write helps only if its value is needed. */
+export function openMoves({ awaited }: Course, state: State, { access: next }: Moment): readonly Access[] {
+  const { due, usable } = state
+  const isNeeded = (to: string | undefined): boolean =>
+    due.some(({ from }) => from === to) || usable.some(({ from }) => from === to) || awaited.has(to)
   const helps = (one: Access): boolean =>
-    one === next || needed.has(one.to) || (one.from !== undefined && one.effect === "certain")
-  const isFirstChoice = (one: Access): boolean =>
-    (one.from === undefined ? !isPreparing : one.from === value) && !usable.some((other) => replaces(other, one))
-  return {
-    open: usable.filter((one) => helps(one) && isFirstChoice(one)).sort((a, b) => b.answer - a.answer),
-    stocks: stocks.filter(([oldest]) => isFirstChoice(oldest)).reverse(),
-  }
+    one === next || (one.from !== undefined && one.effect === "certain") || isNeeded(one.to)
+  return usable.filter((one) => isFirstChoice(one, state) && helps(one)).sort((a, b) => b.answer - a.answer)
 }
+
+/** An unanswered write that can take effect, and how many more accesses lie between it and the one that it helps. */
+export interface StockMove {
+  readonly stock: Stock
+  readonly distance: number
+}
+
+/** The unanswered writes that can help before an answer. They matter only just before an access that needs their value. */
+export function stockMoves(course: Course, state: State, { access: next, line }: Moment): readonly StockMove[] {
+  const distances = new Map([...state.due.map(({ from }) => [from, 1] as const), [next.from, 0]])
+  const moves: StockMove[] = []
+  // The map grows in this loop: a compare-and-set that writes a needed value needs another one.
+  for (const [to, distance] of distances) {
+    if (to === undefined) continue
+    const stocks = stocksOf(course, to, line)
+    for (const { from } of [...state.usable.filter((one) => one.to === to), ...stocks.map(([oldest]) => oldest)])
+      if (!distances.has(from)) distances.set(from, distance + 1)
+    for (const stock of stocks) if (isFirstChoice(stock[0], state)) moves.push({ stock, distance })
+  }
+  return moves
+}
+
+const stocksOf = ({ stocks }: Course, value: string, line: number): readonly Stock[] =>
+  stocks.get(value)?.filter(([oldest]) => oldest.request < line) ?? []
+
+const isFirstChoice = (access: Access, { value, usable, isPreparing }: State): boolean =>
+  (access.from === undefined ? !isPreparing : access.from === value) && !usable.some((one) => replaces(one, access))
 
 /** Of two equal accesses, the one with the earlier answer goes first, unless only the other must find its value. */
 const replaces = (one: Access, other: Access): boolean =>

@@ -1,10 +1,9 @@
-import type { Access } from "../access.ts"
 import { newAgenda } from "./agenda.ts"
-import type { Course, Stock } from "./course.ts"
+import type { Course, Moment, Stock } from "./course.ts"
 import { newMemo } from "./memo.ts"
-import { movesIn } from "./moves.ts"
+import { isHopeless, openMoves, stockMoves } from "./moves.ts"
 import { afterDropping, afterEffect, firstState, type State } from "./state.ts"
-import { countOf } from "./used.ts"
+import { countOf, hasEnough } from "./used.ts"
 
 /** `stalled`: the search can go on. `given up`: time or memory has run out. */
 export type Outcome = "found" | "impossible" | "stalled" | "given up"
@@ -39,54 +38,48 @@ export function newSearch(course: Course, { isCounted, shouldStop, start }: Sear
   const starts = start === undefined ? course.initials.map((value) => firstState(course, value)) : [start]
   let furthest = starts[0] as State
   let size = 0
-  for (const state of starts) agenda.add(rankOf(state), () => state)
+  let tasks = 0
+  const work = (): number => tasks + memo.comparisons() / 8
+  for (const state of starts) agenda.add(state.at, () => state)
 
-  function expand(state: State, next: Access, line: number): void {
-    const { open, stocks } = movesIn(course, state, next, line)
-    const rank = rankOf(state)
-    for (const access of open) agenda.add(rank, () => afterEffect(course, state, access))
-    if (!state.isPreparing && !state.due.includes(next)) agenda.add(rank, () => afterDropping(course, state, next))
-    if (stocks.length > 0) agenda.add(rank - detour, () => void offer(stocks, state, line))
+  function expand(state: State, moment: Moment): void {
+    const { at, isPreparing, due } = state
+    if (!isHopeless(course, state, moment)) {
+      for (const access of openMoves(course, state, moment)) agenda.add(at, () => afterEffect(course, state, access))
+      if (course.stocks.size > 0) agenda.add(at - detour, () => void offerStocks(state, moment))
+    }
+    if (!isPreparing && !due.includes(moment.access)) agenda.add(at, () => afterDropping(course, state, moment.access))
   }
 
-  function offer(stocks: readonly Stock[], state: State, line: number): void {
-    for (const stock of stocks) {
-      const isLeft = (stock[countOf(state.used, stock)]?.request ?? line) < line
-      const rank = rankOf(state) - (isLeft ? detour : 4 * detour)
+  function offerStocks(state: State, moment: Moment): void {
+    const moves = stockMoves(course, state, moment)
+    tasks += moves.length
+    for (const { stock, distance } of moves) {
+      const isLeft = hasEnough(stock, countOf(state.used, stock) + 1, moment.line)
+      const rank = state.at - (isLeft ? detour : 4 * detour) - 4 * distance - (stock[0].from === undefined ? 1 : 0)
       if (isLeft || !isCounted(stock)) agenda.add(rank, () => afterEffect(course, state, stock[0], stock))
     }
   }
 
   function run(patience: number): Outcome {
-    let limit = memo.work() + patience
-    for (let steps = 1; memo.work() < limit; steps += 1) {
-      if (steps % 256 === 1 && (shouldStop() || size > sizeMax + 4 * stateSize * furthest.at)) return "given up"
+    let limit = work() + patience
+    for (let pause = 0; work() < limit; tasks += 1) {
+      if (work() >= pause) {
+        if (shouldStop() || size > sizeMax + 4 * stateSize * furthest.at) return "given up"
+        pause = work() + 1_000
+      }
       const task = agenda.next()
       if (task === undefined) return "impossible"
       const state = task()
       if (state === undefined || !memo.add(state)) continue
       size += stateSize + state.due.length + state.usable.length
-      if (state.at > furthest.at) [furthest, limit] = [state, memo.work() + patience]
+      if (state.at > furthest.at) [furthest, limit] = [state, work() + patience]
       const moment = course.moments[state.at]
       if (moment === undefined) return "found"
-      expand(state, moment.access, moment.line)
+      expand(state, moment)
     }
     return "stalled"
   }
 
   return { run, furthest: () => furthest }
-}
-
-const rankOf = ({ at, used }: State): number => at - detour * (used?.total ?? 0)
-
-/** The stocks from which an order has used a write too early, or too many. */
-export function overdrawnIn({ moments }: Course, last: State): readonly Stock[] {
-  const stocks: Stock[] = []
-  for (let state = last; state.previous !== undefined; state = state.previous) {
-    const { used, previous } = state
-    if (used === undefined || used === previous.used) continue
-    const line = moments[previous.at]?.line ?? 0
-    if ((used.stock[used.count - 1]?.request ?? line) >= line) stocks.push(used.stock)
-  }
-  return stocks
 }

@@ -1,5 +1,5 @@
 import type { Access } from "../access.ts"
-import type { Course, Stock } from "./course.ts"
+import type { Course, Moment, Stock } from "./course.ts"
 import { oneMore, type Used } from "./used.ts"
 
 /** The end of an order of accesses. An access joins the order as late as it can: when an answer needs it. */
@@ -27,17 +27,17 @@ export function firstState(course: Course, value: string | undefined): State {
  * come just before, where nobody saw it. It stays usable, since it can also come later.
  */
 export function afterEffect(course: Course, state: State, access: Access, stock?: Stock): State {
+  const { access: next, line } = course.moments[state.at] as Moment
   const value = access.to
   const isWrite = access.from === undefined
   const sees = ({ from, to }: Access): boolean => to === undefined && from === value
-  const isNeeded =
-    access === course.moments[state.at]?.access || (!isWrite && access.effect === "certain") || state.due.some(sees)
+  const isNeeded = access === next || (!isWrite && access.effect === "certain") || state.due.some(sees)
   return advanced(course, {
     at: state.at,
     value,
     due: state.due.filter((one) => one !== access && !sees(one) && !(isWrite && one.from === undefined)),
     usable: state.usable.filter((one) => one !== access),
-    used: stock === undefined ? state.used : oneMore(state.used, stock),
+    used: stock === undefined ? state.used : oneMore(state.used, stock, line),
     isPreparing: !isNeeded,
     previous: state,
   })

@@ -6,8 +6,20 @@ export interface Used {
   /** How many writes the order has used from this stock, and from all stocks. */
   readonly count: number
   readonly total: number
+  /** The line of the answer before which the write took effect. */
+  readonly line: number
   readonly earlier: Used | undefined
 }
+
+export function listOf(used: Used | undefined): readonly Used[] {
+  const all: Used[] = []
+  for (let one = used; one !== undefined; one = one.earlier) all.push(one)
+  return all
+}
+
+/** Whether so many writes of a stock were sent before a line. */
+export const hasEnough = (stock: Stock, count: number, line: number): boolean =>
+  (stock[count - 1]?.request ?? line) < line
 
 export function countOf(used: Used | undefined, stock: Stock): number {
   let one = used
@@ -15,8 +27,9 @@ export function countOf(used: Used | undefined, stock: Stock): number {
   return one?.count ?? 0
 }
 
-export const oneMore = (used: Used | undefined, stock: Stock): Used => ({
+export const oneMore = (used: Used | undefined, stock: Stock, line: number): Used => ({
   stock,
+  line,
   count: countOf(used, stock) + 1,
   total: (used?.total ?? 0) + 1,
   earlier: used,

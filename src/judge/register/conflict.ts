@@ -1,0 +1,63 @@
+import { type Access, type Accesses, certainIn } from "./access.ts"
+import { relyingOn } from "./relying-on.ts"
+import { type Course, courseOf } from "./search/course.ts"
+import { newSearch, type SearchOptions } from "./search/search.ts"
+import type { State } from "./search/state.ts"
+import { listOf } from "./search/used.ts"
+
+/** How far a search has come. */
+export interface Progress {
+  readonly course: Course
+  /** The end of the order that explains the most answers. */
+  readonly furthest: State
+  readonly options: SearchOptions
+}
+
+/** The line of the first answer that the best order does not explain. */
+export const lineOf = ({ course, furthest }: Progress): number => course.moments[furthest.at]?.line ?? 0
+
+/** The work that the trial of a short history may take without getting further. */
+const usualPatience = 10_000
+
+/**
+ * Some answers that have no order, and that end where a search is stuck. It tries more and more of the last ones. If the best
+ * order has used up unanswered writes, it also tries the answers around each use.
+ */
+export function conflictIn(
+  history: Accesses,
+  progress: Progress,
+  patience = usualPatience,
+): readonly Access[] | undefined {
+  const { furthest, options } = progress
+  const answered = certainIn(history).filter(({ answer }) => answer <= lineOf(progress))
+  const uses = listOf(furthest.used).filter(({ stock }) => options.isCounted(stock))
+  const places = uses.map(({ line }) => answered.findLastIndex(({ answer }) => answer <= line))
+  for (let count = 1; count < patience / 16 && count < 4 * answered.length; count *= 4) {
+    const last = answered.slice(-count)
+    const earlier = places.flatMap((at) => answered.slice(Math.max(at - count, 0), at + count))
+    const both = [...new Set([...earlier, ...last])].sort((a, b) => a.answer - b.answer)
+    for (const kept of both.length > last.length ? [last, both] : [last])
+      if (isImpossible(relyingOn(kept, history), options, patience)) return kept
+  }
+  return undefined
+}
+
+/** The fewest of these answers that still have no order. The last one stays; halves, quarters and so on of the others go. */
+export function shrunk(conflict: readonly Access[], history: Accesses, options: SearchOptions): readonly Access[] {
+  let core = conflict
+  let rest = relyingOn(core, history)
+  let allowance = 50_000 + 2 * history.all.length
+  for (let size = core.length >> 1; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2))
+    for (let start = 0; start < core.length - 1 && allowance > 0 && !options.shouldStop(); ) {
+      const fewer = core.toSpliced(start, Math.min(size, core.length - 1 - start))
+      const shorter = relyingOn(fewer, rest)
+      allowance -= rest.all.length
+      if (isImpossible(shorter, options, usualPatience)) [core, rest] = [fewer, shorter]
+      else start += size
+    }
+  return core
+}
+
+/** False also where a search needs more patience. */
+const isImpossible = (history: Accesses, options: SearchOptions, patience: number): boolean =>
+  !options.shouldStop() && newSearch(courseOf(history), options).run(patience) === "impossible"

@@ -1,0 +1,51 @@
+import type { Access, Accesses } from "./access.ts"
+
+/**
+ * A short history that allows at least as much as the whole one: only the answers of `kept` count. Other reads are left out,
+ * and other writes may or may not have taken effect.
+ */
+export function relyingOn(kept: readonly Access[], { initial, all }: Accesses): Accesses {
+  const { near, gaps } = around(kept, all)
+  const needed = new Set(near.map(({ from }) => from))
+  const helps = ({ effect, to }: Access): boolean => effect === "certain" || needed.has(to)
+  const some = [...near.filter(helps), ...gaps.flatMap((gap) => merged(gap.filter(({ to }) => needed.has(to))))]
+  return { initial, all: some.sort((a, b) => a.request - b.request) }
+}
+
+/** The kept accesses with the writes that overlap them, and the writes in each gap between them. */
+function around(kept: readonly Access[], all: readonly Access[]): { near: Access[]; gaps: Access[][] } {
+  const ahead = kept.toSorted((a, b) => b.request - a.request)
+  const end = kept.reduce((last, { answer }) => Math.max(last, answer), 0)
+  const near: Access[] = []
+  const gaps: Access[][] = [[]]
+  let busyUntil = 0
+  for (const one of all) {
+    if (one.request > end) break
+    const next = ahead.at(-1)
+    if (one === next) {
+      ahead.pop()
+      near.push(one)
+      gaps.push([])
+      busyUntil = Math.max(busyUntil, one.answer)
+    } else if (one.to === undefined || one.effect === "refused") continue
+    else if (one.request > busyUntil && one.answer < (next?.request ?? 0)) gaps.at(-1)?.push(one)
+    else near.push(one.effect === "certain" ? { ...one, effect: "possible" } : one)
+  }
+  return { near, gaps }
+}
+
+/** Only the last write of a gap can be seen. So one possible write of each value stands for all of them. */
+function merged(gap: readonly Access[]): readonly Access[] {
+  const byValue = new Map<string | undefined, Access>()
+  for (const { request, answer, to } of gap) {
+    const first = byValue.get(to) ?? { request, answer }
+    byValue.set(to, {
+      request: first.request,
+      answer: Math.max(first.answer, answer),
+      from: undefined,
+      to,
+      effect: "possible",
+    })
+  }
+  return [...byValue.values()]
+}

@@ -4,6 +4,7 @@ import { join } from "node:path"
 import { parseArgs } from "node:util"
 import { packageRoot } from "../../src/spec/package-root.ts"
 import { buildOurs } from "./build.ts"
+import { judgeTable } from "./judge/judge-table.ts"
 import { type Measured, type Prepared, prepareOthers, prepareSimulations } from "./others.ts"
 import { type OurCase, type OurRun, ours, runOurs } from "./ours.ts"
 import { surviveTable } from "./survive.ts"
@@ -54,6 +55,7 @@ try {
   const text = [...table(rows), "", machine, "", ...missing].join("\n").trimEnd()
   if (rows.length > 0) report("measured", text, (old) => (values.only === undefined ? text : withRowsOf(old, text)))
   if (isWanted("survive")) report("survive", [...surviveTable(dist, directory, rounds), "", machine].join("\n"))
+  if (isWanted("judging")) report("judging", [...judgeTable(dist, directory, rounds), "", machine].join("\n"))
 } finally {
   rmSync(directory, { recursive: true, force: true })
 }

@@ -68,13 +68,6 @@ const random = (workload: string, args: readonly string[]): readonly OurCase[] =
   { name: "random, not judged", workload, args: [...args, ...oneThread, "--property", "none"] },
 ]
 
-const judging = ([system, operations, parts, of]: readonly [string, number, number, string]): OurCase => ({
-  name: "judge, 1 thread",
-  workload: `a history of ${operations.toLocaleString("en")} answers, ${parts} ${of}`,
-  args: [system, `${operations}`, `${parts}`],
-  script: "judging.js",
-})
-
 const kipRuns = [...published("3,2,2,2"), "--engine", "random", "--runs", "100000"]
 
 /** The constants of the published `kafka_replication_kip_966.cfg`, where they differ from our scenario. */
@@ -141,14 +134,6 @@ export const ours: readonly OurCase[] = [
   simulation("cluster with ZooKeeper", 850, ["default", ...oneTopic]),
   simulation("cluster with KRaft", 1_000, ["kraft", ...oneTopic]),
   simulation("published KIP-966", 2_500, ["spec/scenarios/published/kip-966.yaml", ...kip966Constants]),
-  ...(
-    [
-      ["kafka", 30, 1, "partition"],
-      ["kafka", 100_000, 100, "partitions"],
-      ["zookeeper", 30, 3, "znodes"],
-      ["zookeeper", 100_000, 100, "znodes"],
-    ] as const
-  ).map(judging),
 ]
 
 /** Runs a case once, with the built code in `dist`. Fails where it does not end well. */

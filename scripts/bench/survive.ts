@@ -4,7 +4,7 @@ import { join } from "node:path"
 import fc from "fast-check"
 import { upTo } from "../../src/model/up-to.ts"
 import { described } from "../../test/operator-files.ts"
-import { median } from "./table.ts"
+import { markdown, median } from "./table.ts"
 
 const brokers = upTo(60)
 const partitions = 12
@@ -89,5 +89,5 @@ export function surviveTable(dist: string, directory: string, rounds: number): r
     (median(seconds) / usual).toFixed(2),
   ])
   const head = ["Input of survive", "Seconds", "Range", "MB at most", "Times the usual cluster"]
-  return [head, ["---", "--:", "--:", "--:", "--:"], ...rows].map((cells) => `| ${cells.join(" | ")} |`)
+  return markdown([head, ["---", "--:", "--:", "--:", "--:"], ...rows])
 }

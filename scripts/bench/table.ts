@@ -20,6 +20,9 @@ const text = (seconds: number): string => seconds.toFixed(seconds < 0.1 ? 4 : 2)
 
 const grouped = (number: number): string => String(Math.round(number)).replaceAll(/\B(?=(\d{3})+$)/g, ",")
 
+export const markdown = (rows: readonly (readonly string[])[]): readonly string[] =>
+  rows.map((cells) => `| ${cells.join(" | ")} |`)
+
 /** Markdown: a line a row, ordered by workload, with what it is to the row of one thread of ours. */
 export function table(rows: readonly Row[]): readonly string[] {
   const head = [
@@ -37,9 +40,7 @@ export function table(rows: readonly Row[]): readonly string[] {
   const body = workloads.flatMap((workload) =>
     rows.filter((row) => row.workload === workload).map((row) => line(row, rows)),
   )
-  return [head, ["---", "---", "--:", "--:", "--:", "--:", "--:", "--:", "--:"], ...body].map(
-    (cells) => `| ${cells.join(" | ")} |`,
-  )
+  return markdown([head, ["---", "---", "--:", "--:", "--:", "--:", "--:", "--:", "--:"], ...body])
 }
 
 function line(row: Row, rows: readonly Row[]): readonly string[] {

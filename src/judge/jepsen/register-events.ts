@@ -10,25 +10,28 @@ const header = { format: "quorate-history/1", system: "register", config: { init
 export function registersIn(source: History, shape: RegisterShape): History {
   let unknown: ReadonlyMap<string, number> = new Map()
 
-  function* events(isWanted?: (number: number) => boolean): Iterable<NumberedEvent> {
+  function* events(): Iterable<NumberedEvent> {
     const counts = new Map<string, number>()
     /** The processes whose last request is left out. */
     const skipping = new Set<string>()
-    yield { data: header, number: 0 }
-    for (const { data, number } of source.events(isWanted)) {
-      if (!isOfClient(data)) {
-        yield { data: noteOf(data), number }
-        continue
-      }
-      const operation = operationOf(source, data, number)
+
+    function eventOf(operation: JepsenOperation): object | undefined {
       const { type, f, process } = operation
-      const event = type === "invoke" ? requestOf(operation, shape) : answerOf(operation, shape)
-      if (type === "invoke" && event === undefined) {
+      if (type !== "invoke") return skipping.delete(process) ? undefined : answerOf(operation, shape)
+      const request = requestOf(operation, shape)
+      if (request === undefined) {
         counts.set(f, (counts.get(f) ?? 0) + 1)
         skipping.add(process)
-      } else if (!skipping.delete(process) || type === "invoke") if (event !== undefined) yield { data: event, number }
+      } else skipping.delete(process)
+      return request
     }
-    if (isWanted === undefined) unknown = counts
+
+    yield { data: header, number: 0 }
+    unknown = counts
+    for (const { data, number } of source.events()) {
+      const event = isOfClient(data) ? eventOf(operationOf(source, data, number)) : noteOf(data)
+      if (event !== undefined) yield { data: event, number }
+    }
   }
 
   const versions = shape.hasVersions ? [{ what: "the versions of the registers", why: "Only values are judged." }] : []

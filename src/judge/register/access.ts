@@ -9,6 +9,9 @@ export interface Access {
   readonly to: string | undefined
   /** Whether it took effect between the two lines. */
   readonly effect: "certain" | "possible" | "refused"
+  /** For reports. */
+  readonly process: string
+  readonly error: string | undefined
 }
 
 /** The history of one register. */

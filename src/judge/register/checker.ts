@@ -1,3 +1,4 @@
+import type { Draft } from "immer"
 import { counted } from "../../trace/text.ts"
 import type { Checked, Checker, Surroundings } from "../checker.ts"
 import type { LeftOut } from "../read/history.ts"
@@ -9,35 +10,34 @@ import { outcomeOf, partOf, type RegisterEvent, type RegisterSettings } from "./
 import { explained } from "./explain.ts"
 import { firstImpossible, type Impossible } from "./first-impossible.ts"
 
-/** An access that its answer completes. */
-type Open = { -readonly [Field in keyof Access]: Access[Field] }
-
 /** Collects the accesses of each register, and looks for their order at the end. */
 export function newRegisterChecker(
   { initial }: RegisterSettings,
-  around: Surroundings<RegisterEvent>,
+  { shouldStop }: Surroundings<RegisterEvent>,
 ): Checker<RegisterEvent> {
   const registers = new Map<string, Access[]>()
   /** By the line of the request. */
-  const open = new Map<number, Open>()
+  const open = new Map<number, Draft<Access>>()
   let doubted = 0
 
   function requested({ number, event }: Line<RegisterEvent>): void {
     const [from, to] = event.f === "read" ? [] : [event.f === "cas" ? event.from : undefined, event.value]
-    const access: Open = { request: number, answer: never, from, to, effect: "possible" }
+    const { process } = event
+    const access: Access = { request: number, answer: never, from, to, effect: "possible", process, error: undefined }
     const all = registers.get(partOf(event))
     if (all === undefined) registers.set(partOf(event), [access])
     else all.push(access)
     open.set(number, access)
   }
 
-  function answered({ number, event }: Line<RegisterEvent>, access: Open): void {
+  function answered({ number, event }: Line<RegisterEvent>, access: Draft<Access>): void {
     const outcome = outcomeOf(event)
     const isRead = access.to === undefined
     open.delete(access.request)
     if (!isRead && outcome !== event.type) doubted += 1
     if (outcome === "info" || (isRead && (outcome === "fail" || event.value === undefined))) return
     access.answer = number
+    access.error = event.error
     access.effect = outcome === "ok" ? "certain" : "refused"
     if (isRead) access.from = event.value
   }
@@ -50,7 +50,7 @@ export function newRegisterChecker(
       return true
     },
     end: () => ({
-      ...judged(new Map([...registers].map(([part, all]) => [part, { initial, all }])), around),
+      ...judged(new Map([...registers].map(([part, all]) => [part, { initial, all }])), shouldStop),
       parts: registers.size,
       leftOut: doubted === 0 ? [] : [doubts(doubted)],
     }),
@@ -65,22 +65,22 @@ const doubts = (count: number): LeftOut => ({
 /** After a violation, the other registers are judged only up to its line. */
 function judged(
   registers: ReadonlyMap<string, Accesses>,
-  around: Surroundings<RegisterEvent>,
+  shouldStop: () => boolean,
 ): Pick<Checked, "findings" | "undecided" | "witness"> {
   const undecided: { part: string; line: number }[] = []
   const witness: { part: string; lines: readonly string[] }[] = []
   let first: (Impossible & { readonly part: string }) | undefined
   for (const [part, whole] of registers) {
     const history = first === undefined ? whole : knownAt(first.line, whole)
-    const decision = decide(history, around.shouldStop)
+    const decision = decide(history, shouldStop)
     if (decision.outcome === "impossible") first = { part, ...firstImpossible(history, decision) }
     if (decision.outcome === "given up") undecided.push({ part, line: lineOf(decision) })
-    if (decision.outcome === "given up" && around.shouldStop()) break
+    if (decision.outcome === "given up" && shouldStop()) break
     witness.push({ part, lines: [`ends with ${decision.furthest.value ?? "the value that it had at the start"}`] })
   }
   const findings = (first === undefined ? [] : [first]).map((one) => ({
     line: one.line,
-    explain: () => explained(one.part, one, around),
+    explain: () => explained(one.part, one),
   }))
   return { findings, undecided, witness: () => witness }
 }

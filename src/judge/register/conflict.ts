@@ -33,6 +33,7 @@ export function conflictIn(
   const uses = listOf(furthest.used).filter(({ stock }) => options.isCounted(stock))
   const places = uses.map(({ line }) => answered.findLastIndex(({ answer }) => answer <= line))
   for (let count = 1; count < patience / 16 && count < 4 * answered.length; count *= 4) {
+    if (options.shouldStop()) break
     const last = answered.slice(-count)
     const earlier = places.flatMap((at) => answered.slice(Math.max(at - count, 0), at + count))
     const both = [...new Set([...earlier, ...last])].sort((a, b) => a.answer - b.answer)
@@ -60,4 +61,4 @@ export function shrunk(conflict: readonly Access[], history: Accesses, options: 
 
 /** False also where a search needs more patience. */
 const isImpossible = (history: Accesses, options: SearchOptions, patience: number): boolean =>
-  !options.shouldStop() && newSearch(courseOf(history), options).run(patience) === "impossible"
+  newSearch(courseOf(history), options).run(patience) === "impossible"

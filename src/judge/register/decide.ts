@@ -33,8 +33,9 @@ function searched(history: Accesses, course: Course, options: SearchOptions): De
   for (let patience = 2_000; ; patience *= 2) {
     const outcome = search.run(patience)
     const progress = { course, furthest: search.furthest(), options }
-    if (outcome !== "stalled") return { outcome, ...progress }
+    if (outcome === "found" || outcome === "impossible") return { outcome, ...progress }
     const conflict = conflictIn(history, progress, patience)
     if (conflict !== undefined) return { outcome: "impossible", ...progress, conflict }
+    if (outcome === "given up") return { outcome, ...progress }
   }
 }

@@ -1,29 +1,36 @@
-import type { Surroundings } from "../checker.ts"
 import { told } from "../judged-system.ts"
 import type { HistoryViolation, ToldOperation } from "../report.ts"
 import { type Access, type Accesses, certainIn, knownAt } from "./access.ts"
 import { conflictIn, lineOf, shrunk } from "./conflict.ts"
 import { type Decision, decide } from "./decide.ts"
-import { type RegisterEvent, registerEvents } from "./events.ts"
+import { registerEvents } from "./events.ts"
 import type { Impossible } from "./first-impossible.ts"
 import { readable } from "./readable.ts"
 
 /** Why a line about a register is impossible. */
-export function explained(part: string, impossible: Impossible, around: Surroundings<RegisterEvent>): HistoryViolation {
+export function explained(part: string, impossible: Impossible): HistoryViolation {
   const { line, history, decision } = impossible
   const core = coreOf(history, decision)
-  const culprit = history.all.filter(({ answer }) => answer === line)
-  const matters = [...new Set([...core, ...culprit, ...sourceOf(core, history)])].sort((a, b) => a.request - b.request)
-  const places = matters.map(({ request, answer }) => [request, answer > line ? undefined : answer] as const)
-  const operations = around.operationsAt(places).map((one) => told(registerEvents, one))
+  const last = history.all.findLast(({ answer }) => answer === line) as Access
+  const matters = [...new Set([...core, last, ...sourceOf(core, history)])].sort((a, b) => a.request - b.request)
   return {
     line,
     part,
-    operation: operations[matters.findIndex(({ answer }) => answer === line)] as ToldOperation,
+    operation: toldAt(line, last),
     allowed: line === lineOf(decision) ? readable(decision) : [],
     promise: blamesStart(core, impossible) ? beginsAs(history.initial) : linearizable,
-    matters: operations,
+    matters: matters.map((one) => toldAt(line, one)),
   }
+}
+
+/** An access as the history shows it up to a line. */
+function toldAt(line: number, { request, answer, from, to, effect, process, error }: Access): ToldOperation {
+  const f = to === undefined ? "read" : from === undefined ? "write" : "cas"
+  const type = effect === "refused" ? "fail" : "ok"
+  return told(registerEvents, {
+    request: { number: request, event: { process, type: "invoke", f, from, value: to } },
+    answer: answer > line ? undefined : { number: answer, event: { process, type, f, value: from, error } },
+  })
 }
 
 /** The few answers that contradict each other. */

@@ -1,6 +1,6 @@
 import type { Progress } from "./conflict.ts"
 import { newSearch } from "./search/search.ts"
-import type { State } from "./search/state.ts"
+import { pathSince } from "./search/state.ts"
 
 /** How many moments before the read the order may change, how many other values are tried, and with how much work each. */
 const momentsMax = 40
@@ -32,12 +32,4 @@ export function readable({ course, furthest, options }: Progress): readonly stri
   }
 
   return [...held, ...others.slice(0, valuesMax).filter(canRead)].filter((value) => value !== undefined)
-}
-
-/** The states of an order after a moment, newest first. */
-function pathSince(at: number, last: State): readonly State[] {
-  const path: State[] = []
-  for (let state: State | undefined = last; state !== undefined && state.at > at; state = state.previous)
-    path.push(state)
-  return path
 }

@@ -60,6 +60,46 @@ test("each key is a register of its own", () => {
   expect(verdict(keyed("x", 1), keyed("y", 2), read("x", 2))).toBe("violated")
 })
 
+test("a first value that is set counts, and a violation says when another one would do", () => {
+  const from = (initial: unknown, ...events: readonly (readonly Fields[])[]) =>
+    judgeHistory(
+      historyOf([{ format: "quorate-history/1", system: "register", config: { initial } }, ...events.flat()]),
+    )
+  expect(from(7, reads(0, 7)).verdict).toBe("allowed")
+  expect(from(0, reads(0, 7)).violation).toMatchObject({
+    allowed: ["0"],
+    promise: { says: expect.stringContaining("--initial") },
+  })
+  expect(from(0, sets(0, 7, 8)).violation?.promise?.name).toBe("registers-begin-with-their-first-value")
+  expect(from(0, reads(0, 0), reads(0, 7)).violation?.promise?.name).toBe("registers-are-linearizable")
+  expect(from(0, writes(0, 1), reads(0, 7)).violation?.promise?.name).toBe("registers-are-linearizable")
+})
+
+test("a write that fails with a timeout may have been done, and the verdict says so", () => {
+  const fails = (error: string) => [asks(0, "write", { value: 2 }), gets(0, { error }, "fail")]
+  expect(judged(writes(1, 1), fails("context deadline exceeded"), reads(1, 2))).toMatchObject({
+    verdict: "allowed",
+    leftOut: [{ what: "the failure of 1 write" }],
+  })
+  expect(verdict(writes(1, 1), fails("connection refused"), reads(1, 2))).toBe("violated")
+})
+
+test("a refusal is the impossible answer if somebody has seen the write before", () => {
+  const { violation } = judged(writes(1, 1), [asks(0, "write", { value: 2 })], reads(1, 2), [gets(0, {}, "fail")])
+  expect(violation).toMatchObject({ line: 7, operation: { request: "writes 2", answer: "not done" } })
+})
+
+test("the first violation of all registers is reported", () => {
+  const read = (key: string, value: number) => [asks(1, "read", { key }), gets(1, { value })]
+  expect(judged(read("x", 1), read("y", 1), read("y", 2), read("x", 2)).violation).toMatchObject({ part: "y", line: 7 })
+})
+
+test("null is a value that can be written and expected", () => {
+  const clears = [asks(0, "write", { value: null }), gets(0)]
+  expect(verdict(writes(0, 1), clears, reads(0, 1))).toBe("violated")
+  expect(verdict(writes(0, 1), [asks(0, "cas", { from: null, value: 2 }), gets(0)])).toBe("violated")
+})
+
 interface Open {
   readonly request: Fields
   /** What it has read or written, once it has taken effect. */

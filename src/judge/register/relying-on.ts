@@ -1,3 +1,4 @@
+import type { Draft } from "immer"
 import type { Access, Accesses } from "./access.ts"
 
 /**
@@ -36,16 +37,11 @@ function around(kept: readonly Access[], all: readonly Access[]): { near: Access
 
 /** Only the last write of a gap can be seen. So one possible write of each value stands for all of them. */
 function merged(gap: readonly Access[]): readonly Access[] {
-  const byValue = new Map<string | undefined, Access>()
-  for (const { request, answer, to } of gap) {
-    const first = byValue.get(to) ?? { request, answer }
-    byValue.set(to, {
-      request: first.request,
-      answer: Math.max(first.answer, answer),
-      from: undefined,
-      to,
-      effect: "possible",
-    })
+  const byValue = new Map<string | undefined, Draft<Access>>()
+  for (const one of gap) {
+    const first = byValue.get(one.to)
+    if (first === undefined) byValue.set(one.to, { ...one, from: undefined, effect: "possible" })
+    else first.answer = Math.max(first.answer, one.answer)
   }
   return [...byValue.values()]
 }

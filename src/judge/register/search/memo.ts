@@ -7,13 +7,10 @@ import { usesNoMore } from "./used.ts"
 export interface Memo {
   /** Returns false if the state can reach no more than one that is known. */
   add(state: State): boolean
-  /** How many pairs of states it has compared, at most. */
-  comparisons(): number
 }
 
-export function newMemo(isCounted: (stock: Stock) => boolean): Memo {
+export function newMemo(isCounted: (stock: Stock) => boolean, onCompared: (pairs: number) => void): Memo {
   const visited = new Map<string, State[]>()
-  let comparisons = 0
 
   /** A state that prepares a compare-and-set has fewer moves, so it stands only for states with the same due accesses. */
   const dominates = (one: State, other: State): boolean =>
@@ -26,21 +23,21 @@ export function newMemo(isCounted: (stock: Stock) => boolean): Memo {
     add(state) {
       const key = keyOf(state)
       const similar = visited.get(key)
-      comparisons += similar?.length ?? 0
+      onCompared(similar?.length ?? 0)
       if (similar === undefined) visited.set(key, [state])
       else if (similar.some((one) => dominates(one, state))) return false
       else similar.push(state)
       return true
     },
-    comparisons: () => comparisons,
   }
 }
 
 /** One state can dominate another only if the same compare-and-sets are due. */
 function keyOf({ at, due, value }: State): string {
-  let sum = 0
-  for (const { from, to, request } of due) if (from !== undefined && to !== undefined) sum += request
-  return `${at} ${sum} ${value}`
+  let hash = 0
+  for (const { from, to, request } of due)
+    if (from !== undefined && to !== undefined) hash = Math.imul(hash ^ request, 16_777_619)
+  return `${at} ${hash} ${value}`
 }
 
 /** Both lists are in the same order. */

@@ -2,7 +2,7 @@ import { newAgenda } from "./agenda.ts"
 import type { Course, Moment, Stock } from "./course.ts"
 import { newMemo } from "./memo.ts"
 import { isHopeless, openMoves, stockMoves } from "./moves.ts"
-import { afterDropping, afterEffect, firstState, type State } from "./state.ts"
+import { afterDropping, afterEffect, firstState, pathSince, type State } from "./state.ts"
 import { countOf, hasEnough } from "./used.ts"
 
 /** `stalled`: the search can go on. `given up`: time or memory has run out. */
@@ -28,19 +28,38 @@ export interface SearchOptions {
 const detour = 64
 
 /** The memory of a search, in open accesses of all its states. A state without any counts as `stateSize`. */
-const sizeMax = 20_000_000
+const sizeMax = 10_000_000
 const stateSize = 30
+
+/** When memory is full, the search keeps its best order up to so many moments before the end, and forgets all others. */
+const momentsKept = 2_000
 
 /** Depth first with a memo. A task finds a state, or adds more tasks. */
 export function newSearch(course: Course, { isCounted, shouldStop, start }: SearchOptions): Search {
-  const agenda = newAgenda<() => State | undefined>()
-  const memo = newMemo(isCounted)
   const starts = start === undefined ? course.initials.map((value) => firstState(course, value)) : [start]
+  let agenda = newAgenda<() => State | undefined>()
+  let memo = newMemo(isCounted, onCompared)
   let furthest = starts[0] as State
+  let forgottenAt = 0
   let size = 0
-  let tasks = 0
-  const work = (): number => tasks + memo.comparisons() / 8
+  let work = 0
   for (const state of starts) agenda.add(state.at, () => state)
+
+  function onCompared(pairs: number): void {
+    work += pairs / 8
+  }
+
+  /** Returns false if the search has not come far enough since it last forgot. */
+  function forget(): boolean {
+    const kept = pathSince(furthest.at - momentsKept, furthest).at(-1)
+    if (kept === undefined || kept.at < forgottenAt + momentsKept) return false
+    agenda = newAgenda()
+    memo = newMemo(isCounted, onCompared)
+    agenda.add(kept.at, () => ({ ...kept, previous: undefined }))
+    forgottenAt = kept.at
+    size = 0
+    return true
+  }
 
   function expand(state: State, moment: Moment): void {
     const { at, isPreparing, due } = state
@@ -53,7 +72,7 @@ export function newSearch(course: Course, { isCounted, shouldStop, start }: Sear
 
   function offerStocks(state: State, moment: Moment): void {
     const moves = stockMoves(course, state, moment)
-    tasks += moves.length
+    work += moves.length
     for (const { stock, distance } of moves) {
       const isLeft = hasEnough(stock, countOf(state.used, stock) + 1, moment.line)
       const rank = state.at - (isLeft ? detour : 4 * detour) - 4 * distance - (stock[0].from === undefined ? 1 : 0)
@@ -62,18 +81,18 @@ export function newSearch(course: Course, { isCounted, shouldStop, start }: Sear
   }
 
   function run(patience: number): Outcome {
-    let limit = work() + patience
-    for (let pause = 0; work() < limit; tasks += 1) {
-      if (work() >= pause) {
-        if (shouldStop() || size > sizeMax + 4 * stateSize * furthest.at) return "given up"
-        pause = work() + 1_000
+    let limit = work + patience
+    for (let pause = 0; work < limit; work += 1) {
+      if (work >= pause) {
+        if (shouldStop() || (size > sizeMax && !forget())) return "given up"
+        pause = work + 1_000
       }
       const task = agenda.next()
-      if (task === undefined) return "impossible"
+      if (task === undefined) return forgottenAt === 0 ? "impossible" : "given up"
       const state = task()
       if (state === undefined || !memo.add(state)) continue
       size += stateSize + state.due.length + state.usable.length
-      if (state.at > furthest.at) [furthest, limit] = [state, work() + patience]
+      if (state.at > furthest.at) [furthest, limit] = [state, work + patience]
       const moment = course.moments[state.at]
       if (moment === undefined) return "found"
       expand(state, moment)

@@ -63,3 +63,11 @@ function advanced({ moments }: Course, state: State): State {
   }
   return { at, value, due, usable, used, isPreparing, previous }
 }
+
+/** The states of an order after a moment, newest first. */
+export function pathSince(at: number, last: State): readonly State[] {
+  const path: State[] = []
+  for (let state: State | undefined = last; state !== undefined && state.at > at; state = state.previous)
+    path.push(state)
+  return path
+}

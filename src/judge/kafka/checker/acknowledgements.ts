@@ -16,12 +16,12 @@ export function acknowledge(
   if (offset === undefined) return
   // Nobody knows which log has a batch that was under way while its topic was deleted.
   const isOfThisLog = batch.log === partition.log
-  const blame = isOfThisLog ? contradiction(cluster, partition, batch, offset, by) : undefined
+  const blame = isOfThisLog ? contradiction(partition, batch, offset, by) : undefined
   if (!isOfThisLog || (blame !== undefined && !beginsAnew(cluster, partition, blame))) {
     batch.claimed = offset
     return
   }
-  if (batch.entries[0] === undefined) partition.settled += batch.values.length
+  if (batch.entries[0] === undefined) partition.placed += batch.values.length
   for (const [index, value] of batch.values.entries()) {
     const entry = entryAt(partition.log, offset + index, value, by)
     entry.batch = batch
@@ -31,15 +31,9 @@ export function acknowledge(
 }
 
 /** Why the batch cannot be at this offset of the log. */
-function contradiction(
-  { settings }: Cluster,
-  partition: Partition,
-  batch: Batch,
-  offset: number,
-  by: Place,
-): Blame | undefined {
+function contradiction(partition: Partition, batch: Batch, offset: number, by: Place): Blame | undefined {
   const [first] = batch.entries
-  if (first !== undefined && first.offset !== offset && !settings.retries) {
+  if (first !== undefined && first.offset !== offset && !batch.mayRepeat) {
     const allowed = `offset ${first.offset}`
     return {
       promise: "records-appear-once",
@@ -77,8 +71,8 @@ export function tooEarly({ name }: Partition, batch: Batch, after: Mark, by: Pla
   }
 }
 
-function freeOffsets({ log, sent, settled }: Partition, { values, after }: Batch): string {
-  const isAlone = sent - settled <= values.length
+function freeOffsets({ log, sent, refused, placed }: Partition, { values, after }: Batch): string {
+  const isAlone = sent - refused - placed <= values.length
   return isAlone
     ? `offset ${(log.marks.at(-1)?.offset ?? -1) + 1}`
     : `a free offset from ${(after?.offset ?? -1) + 1} on`

@@ -23,6 +23,8 @@ export interface Start extends Read {
   readonly partition: Partition
   readonly offset: number
   readonly given: Held["given"]
+  /** No consumer can have committed more than this, since none had come further. Unknown where lines may be late. */
+  readonly reached: number | undefined
 }
 
 /** One of the last polls, with what its consumer held when it was sent. */
@@ -54,12 +56,28 @@ export function newConsumers(cluster: Cluster) {
     consumer.isInGroup = true
   }
 
-  function polledIn(name: string, held: Held | undefined, records: readonly ShownRecord[], read: Read, moves: boolean) {
+  /** After a poll whose records nobody knows. A member of a group may have got any partition meanwhile. */
+  function losePositions({ held, isInGroup }: Consumer): void {
+    for (const name of isInGroup ? cluster.partitions.keys() : held.keys())
+      partitionOf(cluster, name).jumpedTo = Number.POSITIVE_INFINITY
+    for (const name of held.keys()) held.set(name, { position: undefined, given: undefined })
+  }
+
+  function polledIn(
+    name: string,
+    held: Held | undefined,
+    records: readonly ShownRecord[],
+    read: Read,
+    { moves, isPrompt }: { readonly moves: boolean; readonly isPrompt: boolean },
+  ) {
     const partition = partitionOf(cluster, name)
     const log = logShownBy(cluster, partition, records, read.by)
     const position = held?.position?.log === log ? held?.position : undefined
     const [[offset], [last]] = [records[0], records.at(-1)] as [ShownRecord, ShownRecord]
-    if (held?.position === undefined) starts.push({ ...read, partition, offset, given: held?.given })
+    if (held?.position === undefined) {
+      const reached = Math.max((partition.polledTo?.offset ?? -1) + 1, partition.jumpedTo)
+      starts.push({ ...read, partition, offset, given: held?.given, reached: isPrompt && held ? reached : undefined })
+    }
     if (last > (partition.polledTo?.offset ?? -1)) partition.polledTo = { offset: last, by: read.by }
     if (held === undefined) cluster.notes.count("pollsInGroups")
     if (position !== undefined && offset < position.next) {
@@ -118,18 +136,23 @@ export function newConsumers(cluster: Cluster) {
       fruitless.set(number, { by: [number], positions })
     },
     polled(
-      { process, isolation = cluster.settings.isolation }: KafkaEvent,
+      { process, beforeCommit, isolation = cluster.settings.isolation }: KafkaEvent,
       { type, polled }: KafkaEvent,
       by: Place,
     ): void {
       const consumer = consumerOf(process)
       const all = Object.entries(polled ?? {}).filter(([, records]) => records.length > 0)
       for (const [name, records] of all) {
-        const entries = polledIn(name, heldBy(consumer, name), records, { by, isolation, isPoll: true }, type === "ok")
+        const entries = polledIn(
+          name,
+          heldBy(consumer, name),
+          records,
+          { by, isolation, isPoll: true },
+          { moves: type === "ok", isPrompt: beforeCommit !== true },
+        )
         if (isolation === "read_committed") preceded.get(by[0])?.reads.push({ part: name, by, entries })
       }
-      if (polled === undefined && type !== "fail")
-        for (const held of consumer.held.values()) Object.assign(held, { position: undefined, given: undefined })
+      if (polled === undefined && type !== "fail") losePositions(consumer)
       const last = fruitless.get(by[0])
       if (all.length > 0 || (type === "ok" && polled === undefined)) fruitless.delete(by[0])
       else if (last !== undefined) fruitless.set(by[0], { ...last, by })

@@ -22,6 +22,10 @@ export interface Batch {
   /** How many requests have sent it, and how many of them were certainly refused. */
   requests: number
   refusals: number
+  /** Whether its client may have sent it again by itself, without idempotence. Then an answer tells only of the last attempt. */
+  readonly mayRepeat: boolean
+  /** Whether a record that was read may be one of these, or another with the same value. */
+  isAlike: boolean
   /** Whether it was acknowledged at all. */
   isWritten: boolean
   /** Whether it was acknowledged with acks=all: yes, or in case its transaction commits. */
@@ -37,6 +41,10 @@ export const isIdempotent = ({ producer, sequence = -1 }: Pick<KafkaEvent, "prod
   producer !== undefined && producer.id !== "-1" && sequence >= 0
 
 export const isRefused = ({ requests, refusals }: Batch): boolean => refusals === requests
+
+/** Whether a batch can lie only at the offset that it was given. One that was lost and sent again may lie elsewhere. */
+export const isPinned = (batch: Batch): batch is Batch & { readonly claimed: number } =>
+  batch.claimed !== undefined && batch.requests === 1 && !batch.mayRepeat
 
 /** An offset that an answer has shown to exist for good. */
 export interface Mark {
@@ -110,6 +118,8 @@ export interface Transaction {
   /** Its first commit, and a later instance that was initialised before that. */
   commit: Place | undefined
   successor: Instance | undefined
+  /** A read_committed read of one of its records. */
+  shown: Place | undefined
   /** The commit or abort that succeeded, or the read that shows that it is committed. */
   outcome: { readonly is: "committed" | "aborted" | "visible"; readonly by: Place } | undefined
 }

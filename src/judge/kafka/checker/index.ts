@@ -8,7 +8,7 @@ import { newConsumers } from "./consumers.ts"
 import { newGroups } from "./groups.ts"
 import { newLeaders } from "./leaders.ts"
 import { newNotes } from "./notes.ts"
-import { type Cluster, deletionsOf, partitionOf } from "./partition.ts"
+import { type Cluster, deletionIsAnswered, deletionsOf, partitionOf } from "./partition.ts"
 import { newProducers } from "./producers.ts"
 import { fetched } from "./reads.ts"
 import { checkAll } from "./rules/index.ts"
@@ -61,13 +61,9 @@ export function newKafkaChecker(settings: KafkaSettings, around: Surroundings<Ka
     else if (f === "seek") consumers.sought(request, event, by)
     else if (f === "commit" || f === "abort") transactions.hasEnded(request, event, by)
     else if (f === "commit-offsets" || f === "send-offsets") groups.hasCommitted(event, by)
-    else if (f === "delete-topic" && fateOf(line) === "not written") {
-      const deletions = deletionsOf(cluster, request.topic as string)
-      deletions.splice(
-        deletions.findLastIndex(([number]) => number === by[0]),
-        1,
-      )
-    } else if (event.type === "ok") succeeded(line, request, by)
+    else if (f === "delete-topic")
+      deletionIsAnswered(cluster, request.topic as string, by, fateOf(line) === "not written")
+    else if (event.type === "ok") succeeded(line, request, by)
   }
 
   function succeeded(line: Line<KafkaEvent>, request: KafkaEvent, by: Place): void {

@@ -8,6 +8,11 @@ const kinds = {
     "acknowledged records that nobody read",
     "Their loss would not be noticed. End the history with a final read.",
   ],
+  holes: [
+    "offset whose record nobody read",
+    "offsets whose records nobody read",
+    "Only their number is compared with that of the records that were sent.",
+  ],
   repeatedValues: [
     "record whose value several requests sent",
     "records whose values several requests sent",

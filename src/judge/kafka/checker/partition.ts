@@ -18,9 +18,10 @@ export interface Cluster {
 export interface Partition {
   readonly name: string
   readonly batches: Batch[]
-  /** How many records were sent, and how many of them were refused or have their offset. */
+  /** How many records were sent, and how many of them were refused or acknowledged at an offset. */
   sent: number
-  settled: number
+  refused: number
+  placed: number
   log: Log
   readonly deletions: readonly Place[]
   /** The logs before, each with the answer that is impossible unless it was deleted. */
@@ -48,7 +49,8 @@ export function partitionOf(cluster: Cluster, name: string): Partition {
     name,
     batches: [],
     sent: 0,
-    settled: 0,
+    refused: 0,
+    placed: 0,
     log: newLog(),
     deletions: deletionsOf(cluster, name.replace(/-\d+$/, "")),
     deleted: [],
@@ -66,6 +68,12 @@ export function partitionOf(cluster: Cluster, name: string): Partition {
 export function deletionsOf({ deletions }: Cluster, topic: string): Place[] {
   if (!deletions.has(topic)) deletions.set(topic, [])
   return deletions.get(topic) as Place[]
+}
+
+export function deletionIsAnswered(cluster: Cluster, topic: string, by: Place, isRefused: boolean): void {
+  const deletions = deletionsOf(cluster, topic)
+  const at = deletions.findLastIndex(([number]) => number === by[0])
+  deletions.splice(at, 1, ...(isRefused ? [] : [by]))
 }
 
 /**
@@ -119,6 +127,10 @@ export const replaced = ({ name }: Partition, entry: Entry, by: Place, allowed?:
 
 /** No log is longer than the number of records that were sent, also if its end may be lost. */
 export function checkLength({ settings }: Cluster, partition: Partition, length: number, by: Place): void {
-  if (length > partition.sent && !settings.otherProducers && !(settings.retries && partition.sent > 0))
+  if (
+    length > partition.sent - partition.refused &&
+    !settings.otherProducers &&
+    !(settings.retries && partition.sent > 0)
+  )
     partition.gap ??= { promise: "logs-have-no-gaps", part: partition.name, offset: length - 1, matters: [by] }
 }

@@ -22,19 +22,21 @@ export function newProducers(cluster: Cluster): Producers {
 
   function batchOf(partition: Partition, line: Line<KafkaEvent>, transaction: Transaction | undefined): Batch {
     const { producer, sequence } = line.event
-    if (producer === undefined || sequence === undefined || !isIdempotent(line.event))
-      return added(partition, line, transaction)
-    const key = `${partition.name} ${producer.id} ${producer.epoch} ${sequence}`
-    const first = numbered.get(key)
-    const isSame = first !== undefined && hasValues(first, valuesOf(line.event))
+    if (!isIdempotent(line.event)) return added(partition, line, { transaction, mayRepeat: cluster.settings.retries })
+    const key = `${partition.name} ${producer?.id} ${producer?.epoch} ${sequence}`
+    const known = numbered.get(key)
+    const first = known === undefined || isRefused(known) ? undefined : known
+    const repeated = first !== undefined && hasValues(first, valuesOf(line.event)) ? first : undefined
     // A new topic of the same name knows no producers.
-    const isRemembered = first !== undefined && first.sentAt > (partition.deletions.at(-1)?.[0] ?? 0)
-    if (isSame && isRemembered && !isRefused(first)) return first
-    const batch = added(partition, line, transaction, isSame && !isRefused(first) ? first : undefined)
-    if (isRemembered && !isRefused(first)) {
+    const deletion = first && partition.deletions.findLast(([number]) => number > first.sentAt)
+    if (repeated !== undefined && deletion === undefined) return repeated
+    const batch = added(partition, line, { transaction, mayRepeat: false }, repeated)
+    if (first === undefined || deletion?.[1] !== undefined) numbered.set(key, batch)
+    else {
       confused.add(first).add(batch)
+      first.isAlike ||= repeated !== undefined
       cluster.notes.count("reusedNumbers")
-    } else numbered.set(key, batch)
+    }
     return batch
   }
 
@@ -50,12 +52,10 @@ export function newProducers(cluster: Cluster): Producers {
       waiting.delete(by[0])
       const { partition: name, acks } = (line.request as Line<KafkaEvent>).event
       const partition = partitionOf(cluster, name as string)
-      // A client that retries by itself tells only of its last attempt.
-      const isRetried = cluster.settings.retries && !isIdempotent(batch.request)
       const fate = fateOf(line)
       if (!batch.isWritten) batch.place = by
-      if (fate === "not written" && !isRetried) batch.refusals += 1
-      if (isRefused(batch)) partition.settled += batch.values.length
+      if (fate === "not written" && !batch.mayRepeat) batch.refusals += 1
+      if (isRefused(batch)) partition.refused += batch.values.length
       if (fate !== "written" || confused.has(batch)) return
       batch.isWritten = true
       const { type, offset: given, ifCommitted } = line.event
@@ -82,7 +82,7 @@ const hasValues = ({ values }: Batch, others: readonly string[]): boolean =>
 function added(
   partition: Partition,
   { number, event }: Line<KafkaEvent>,
-  transaction: Transaction | undefined,
+  { transaction, mayRepeat }: Pick<Batch, "transaction" | "mayRepeat">,
   repeated?: Batch,
 ): Batch {
   const { process, producer, sequence, input } = event
@@ -97,6 +97,8 @@ function added(
     place: [number],
     requests: 0,
     refusals: 0,
+    mayRepeat,
+    isAlike: false,
     isWritten: false,
     promise: undefined,
     claimed: undefined,

@@ -87,7 +87,8 @@ export function shown(
     const entry = entryOf(cluster, partition, log, offset, value, by)
     entry.read ??= by
     if (isolation === "read_committed") entry.committedRead ??= by
-    if (epoch !== undefined && entry.epoch?.epoch !== epoch) learnEpoch(cluster, partition, entry, epoch, by)
+    if (log !== undefined && epoch !== undefined && entry.epoch?.epoch !== epoch)
+      learnEpoch(cluster, partition, entry, epoch, by)
     return entry
   })
   if (log === undefined) checkLength(cluster, partition, last + 1, by)

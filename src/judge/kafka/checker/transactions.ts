@@ -54,6 +54,7 @@ export function newTransactions(): Transactions {
         written: undefined,
         commit: undefined,
         successor: undefined,
+        shown: undefined,
         outcome: undefined,
       }
       all.push(transaction)

@@ -8,7 +8,7 @@ export function placeNeighbours(partition: Partition): void {
   if (partition.deleted.length > 0) return
   const { log } = partition
   for (const batch of partition.batches) {
-    if (batch.values.length === 1) continue
+    if (batch.values.length === 1 || batch.mayRepeat) continue
     const known = batch.entries.find((entry) => entry?.batch === batch && log.entries.get(entry.offset) === entry)
     if (known === undefined) continue
     const { offset, index, by } = known

@@ -1,6 +1,5 @@
-import { type Batch, endOf, isCommitted, isRefused } from "../facts.ts"
+import { type Batch, endOf, isCommitted, isPinned, isRefused } from "../facts.ts"
 import { newSentAfter } from "./order.ts"
-import { isPinned } from "./origins.ts"
 import { firstIndex, type SortedLog } from "./sorted.ts"
 
 /** Offsets whose records nobody has shown. */
@@ -25,20 +24,25 @@ const floorOf = ({ after }: Batch): number => (after?.offset ?? -1) + 1
  * Without gaps, each hole has a record that was sent in time. A record that can be in one hole can be in each later one, so it
  * is enough to count.
  */
-export function checkHoles(log: SortedLog, retries: boolean): void {
+export function checkHoles(log: SortedLog): void {
   const { marks, partition, blames } = log
   const floors: number[] = []
   const claimed = new Set<number>()
-  for (const batch of partition.batches)
+  /** From here on, one record that was sent again and again can fill all holes. */
+  let repeatedFrom = (marks.at(-1)?.offset ?? -1) + 1
+  for (const batch of partition.batches) {
+    if (isRefused(batch)) continue
+    if (batch.mayRepeat) repeatedFrom = Math.min(repeatedFrom, floorOf(batch))
     for (const [index, entry] of batch.entries.entries()) {
-      if (isRefused(batch) || (entry !== undefined && !retries)) continue
-      if (retries || !isPinned(batch)) floors.push(floorOf(batch))
+      if (entry !== undefined) continue
+      if (!isPinned(batch)) floors.push(floorOf(batch))
       else if (batch.claimed >= floorOf(batch)) claimed.add(batch.claimed + index)
     }
+  }
   floors.sort((a, b) => a - b)
   let used = 0
-  for (const { from, to } of holesIn(log, (marks.at(-1)?.offset ?? -1) + 1))
-    for (let offset = from; offset < to; offset += 1) {
+  for (const { from, to } of holesIn(log, repeatedFrom))
+    for (let offset = from; offset < Math.min(to, repeatedFrom); offset += 1) {
       if (claimed.has(offset)) continue
       if ((floors[used] ?? Number.POSITIVE_INFINITY) > offset) {
         const mark = marks[firstIndex(marks, (one) => one.offset >= offset)]
@@ -46,19 +50,21 @@ export function checkHoles(log: SortedLog, retries: boolean): void {
         blames.add({ promise: "logs-have-no-gaps", part: partition.name, offset, matters: [mark?.by], allowed })
         return
       }
-      // One record can fill all holes.
-      if (retries) return
       used += 1
     }
 }
+
+/** Whether a batch must be in the log, and nobody knows where. */
+export const isOwedUnplaced = ({ promise, claimed, isAlike, entries, transaction }: Batch): boolean =>
+  promise !== undefined && claimed === undefined && !isAlike && isCommitted(transaction) && entries.every((one) => !one)
 
 /**
  * A record that was acknowledged without an offset, and that nobody has read, lies in a hole that no reader has passed over. That
  * is before each record that was sent later, and before the end of the final read.
  */
-export function checkUnplaced(log: SortedLog, unplaced: readonly Batch[], isWhole: boolean): void {
+export function checkUnplaced(log: SortedLog, isWhole: boolean): void {
   const { partition, blames, finals } = log
-  const promised = unplaced.filter((one) => one.log.marks === log.marks && one.promise && isCommitted(one.transaction))
+  const promised = partition.batches.filter((one) => one.log.marks === log.marks && isOwedUnplaced(one))
   if (promised.length === 0 || partition.start > 0) return
   const holes = withoutSkips(log, holesIn(log, Number.POSITIVE_INFINITY))
   const sentAfter = newSentAfter(log)
@@ -73,25 +79,24 @@ export function checkUnplaced(log: SortedLog, unplaced: readonly Batch[], isWhol
   // The record that must come first chooses first, and takes the earliest offsets.
   const filled = new Map<Hole, number>()
   for (const { batch, end, shownBy } of limited.sort((a, b) => a.end - b.end)) {
-    const size = batch.values.length
-    const hasRoom = (one: Hole): boolean => one.from + (filled.get(one) ?? 0) + size <= Math.min(one.to, end)
-    let at = firstIndex(holes, ({ to }) => to > floorOf(batch))
-    while (at < holes.length && (holes[at] as Hole).from < end && !hasRoom(holes[at] as Hole)) at += 1
-    const hole = holes[at]
-    if (hole !== undefined && hasRoom(hole)) filled.set(hole, (filled.get(hole) ?? 0) + size)
-    else {
-      const matters = [batch.place, batch.transaction?.outcome?.by, ...shownBy]
-      const allowed = `${batch.values[0]} before offset ${end}`
-      blames.add({
-        promise: "acknowledged-records-survive",
-        anomaly: "lost-write",
-        part: partition.name,
-        offset: end,
-        matters,
-        allowed,
-      })
-      return
+    let left = batch.values.length
+    for (let at = firstIndex(holes, ({ to }) => to > floorOf(batch)); left > 0; at += 1) {
+      const hole = holes[at]
+      if (hole === undefined || hole.from >= end) break
+      const taken = Math.min(left, Math.min(hole.to, end) - hole.from - (filled.get(hole) ?? 0))
+      filled.set(hole, (filled.get(hole) ?? 0) + taken)
+      left -= taken
     }
+    if (left === 0) continue
+    blames.add({
+      promise: "acknowledged-records-survive",
+      anomaly: "lost-write",
+      part: partition.name,
+      offset: end,
+      matters: [batch.place, batch.transaction?.outcome?.by, ...shownBy],
+      allowed: `${batch.values.at(-left)} before offset ${end}`,
+    })
+    return
   }
 }
 

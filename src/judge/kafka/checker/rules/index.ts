@@ -1,6 +1,5 @@
 import { groupedBy } from "../../../../collections.ts"
 import { lineOf } from "../blames.ts"
-import type { Batch } from "../facts.ts"
 import type { Cluster, Partition } from "../partition.ts"
 import { placeCommitted, placeNeighbours } from "./batches.ts"
 import { checkCycles } from "./cycles.ts"
@@ -22,8 +21,8 @@ export function checkAll(gathered: Gathered): void {
   const { cluster, transactions, offsets } = gathered
   const { settings, blames } = cluster
   const partitions = [...cluster.partitions.values()]
-  const alike = new Map(partitions.map((partition) => [partition, findOrigins(cluster, partition)]))
-  if (!settings.retries) partitions.forEach(placeNeighbours)
+  for (const partition of partitions) findOrigins(cluster, partition)
+  for (const partition of partitions) placeNeighbours(partition)
   if (transactions.all.length > 0)
     for (const partition of partitions)
       for (const entries of [partition.strays, ...logsOf(partition).map((log) => log.entries)])
@@ -36,7 +35,7 @@ export function checkAll(gathered: Gathered): void {
 
   const mayVanish =
     transactions.withoutBegin() > 0 || (settings.compaction ?? (settings.gaps && transactions.all.length === 0))
-  const logs = partitions.map((one) => checkPartition(gathered, one, alike.get(one) as ReadonlySet<Batch>, mayVanish))
+  const logs = partitions.map((one) => checkPartition(gathered, one, mayVanish))
   if (!mayVanish) checkConsumers(gathered, logs)
   for (const partition of partitions) excuseByDeletions(cluster, partition)
   noteUncovered(gathered, logs, mayVanish)
@@ -48,25 +47,21 @@ const logsOf = ({ deleted, log }: Partition) => [...deleted.map((one) => one.log
 function checkPartition(
   { cluster: { settings, blames }, isWhole }: Gathered,
   partition: Partition,
-  alike: ReadonlySet<Batch>,
   mayVanish: boolean,
 ): SortedLog {
-  const { retries, otherProducers } = settings
+  const { otherProducers } = settings
   const hasGaps = settings.gaps || mayVanish || partition.batches.some((one) => one.transaction !== undefined)
   if (!hasGaps && partition.gap !== undefined) blames.add(partition.gap)
-  const unplaced = partition.batches.filter(
-    (one) => one.claimed === undefined && !alike.has(one) && one.entries.every((entry) => !entry),
-  )
   const logs = logsOf(partition).map((log) => sortedLog(partition, log, hasGaps))
   for (const [index, log] of logs.entries()) {
-    checkOrder(log, retries)
+    checkOrder(log)
     checkEpochs(log)
     // What came before a deletion was noticed may belong to the next log, and is missing there.
-    if (index === 0 && !retries) checkSequences(log, !otherProducers)
-    if (index === 0 && !hasGaps && !otherProducers) checkHoles(log, retries)
+    if (index === 0) checkSequences(log, !otherProducers)
+    if (index === 0 && !hasGaps && !otherProducers) checkHoles(log)
     if (mayVanish) continue
     checkSkips(log)
-    checkUnplaced(log, unplaced, isWhole)
+    checkUnplaced(log, isWhole)
     if (isWhole) checkFinalReads(log, !hasGaps)
   }
   return logs.at(-1) as SortedLog

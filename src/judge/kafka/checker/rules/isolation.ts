@@ -10,6 +10,7 @@ export function checkVisible({ blames }: Cluster, { name: part }: Partition, ent
     const transaction = batch?.transaction
     if (batch === undefined || transaction === undefined || by === undefined) continue
     const { begin, commit, outcome } = transaction
+    transaction.shown ??= by
     const isEarly = commit !== undefined && endOf(by) < commit[0]
     if (isAborted(transaction))
       blames.add({ promise, anomaly: "G1a", part, offset, matters: [begin, batch.place, outcome?.by, by] })

@@ -39,6 +39,9 @@ export function checkSkips(log: SortedLog): void {
     const lost = firstIn(owedTo(unread, read.isolation), from, to)
     if (lost !== undefined) blames.add(missing(log, lost, "lost-write", reads))
     const blame = missing(log, entry, anomalyOf(skip), reads)
+    const { outcome, shown } = lost?.batch?.transaction ?? {}
+    if (lost !== undefined && outcome?.is === "committed" && shown !== undefined)
+      blames.add({ ...missing(log, lost, undefined, [shown, ...reads]), promise: "one-outcome" })
     if (read.isPoll) blames.add({ ...blame, promise: "polls-skip-nothing" })
     else if (lost !== entry) blames.add(blame)
   }
@@ -70,9 +73,7 @@ export function checkFinalReads(log: SortedLog, isDense: boolean): void {
       blames.add({ ...blame, isAtEnd: true, ...(beyond && { promise: "transactions-end" }) })
       continue
     }
-    const mark = isDense
-      ? log.marks.find(({ offset, by }) => offset >= from && (isKnown(by) || by === last.by))
-      : undefined
+    const mark = isDense ? log.marks.find(({ offset, by }) => offset >= from && isKnown(by)) : undefined
     if (mark === undefined) continue
     const [matters, allowed] = [[mark.by, last.by], `a record at offset ${from}`]
     blames.add({

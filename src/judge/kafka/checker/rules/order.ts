@@ -18,7 +18,7 @@ export function newSentAfter({ all }: SortedLog): (line: number) => Owned | unde
 }
 
 /** Records lie in the order of time, and of their transaction. */
-export function checkOrder(log: SortedLog, retries: boolean): void {
+export function checkOrder(log: SortedLog): void {
   const { partition, blames } = log
   const sentAfter = newSentAfter(log)
   const lastOf = new Map<Transaction, Owned>()
@@ -30,14 +30,13 @@ export function checkOrder(log: SortedLog, retries: boolean): void {
       blames.add(tooEarly(partition, batch, after, by))
     if (!isOwned(entry)) continue
     // A leader that acknowledges with acks=1 has all records before. One that is lost may be written again, though.
-    const isFixed = batch.promise !== undefined || (batch.isWritten && batch.requests === 1 && !retries)
+    const isFixed = batch.promise !== undefined || (batch.isWritten && batch.requests === 1 && !batch.mayRepeat)
     const later = isFixed ? sentAfter(endOf(batch.place)) : undefined
     if (later !== undefined && later.offset < offset) {
       const blame = tooEarly(partition, later.batch, entry, later.by)
       blames.add({ ...blame, matters: [batch.place, ...blame.matters] })
     }
-    if (retries) continue
-    if (transaction === undefined || batch.request.sequence !== undefined) continue
+    if (transaction === undefined || batch.mayRepeat || batch.request.sequence !== undefined) continue
     const before = lastOf.get(transaction)
     lastOf.set(transaction, entry)
     if (before !== undefined && before.batch.sentAt > batch.sentAt) {

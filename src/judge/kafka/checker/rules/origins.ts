@@ -1,6 +1,6 @@
 import { groupedBy } from "../../../../collections.ts"
 import type { Blame } from "../blames.ts"
-import { type Batch, type Entry, endOf, isRefused } from "../facts.ts"
+import { type Batch, type Entry, endOf, isPinned, isRefused } from "../facts.ts"
 import type { Cluster, Partition } from "../partition.ts"
 
 /** One record of a batch. */
@@ -9,48 +9,34 @@ interface Sent {
   readonly index: number
 }
 
-const recordsOf = (batch: Batch): readonly Sent[] => batch.values.map((_, index) => ({ batch, index }))
-const byValue = (batches: readonly Batch[]) =>
-  groupedBy(batches.flatMap(recordsOf), ({ batch, index }) => batch.values[index])
-
-/**
- * Finds the request that sent each record which no acknowledgement has placed. Returns the batches whose records cannot be
- * told from others of the same value.
- */
-export function findOrigins(cluster: Cluster, partition: Partition): ReadonlySet<Batch> {
-  const { settings, blames, notes } = cluster
-  const homeless = byValue(partition.batches.filter((one) => one.entries[0] === undefined && !isRefused(one)))
-  const alike = new Set<Batch>()
-  let all: ReturnType<typeof byValue> | undefined
-
-  for (const [value, entries] of groupedBy(orphansOf(partition), (entry) => entry.value)) {
-    const candidates = homeless.get(value) ?? []
+/** Finds the request that sent each record which no acknowledgement has placed. */
+export function findOrigins({ settings, blames, notes }: Cluster, partition: Partition): void {
+  const orphans = groupedBy(orphansOf(partition), ({ value }) => value)
+  if (orphans.size === 0) return
+  const senders = groupedBy(recordsWith(partition, orphans), ({ batch, index }) => batch.values[index])
+  for (const [value, entries] of orphans) {
+    const all = senders.get(value) ?? []
+    const candidates = all.filter((one) => !isRefused(one.batch) && (one.batch.mayRepeat || !placeOf(one)))
+    // A record of somebody else may have any value.
+    if (candidates.length > 1 || settings.otherProducers) for (const { batch } of candidates) batch.isAlike = true
+    if (settings.otherProducers) continue
+    if (candidates.length > 1) notes.count("repeatedValues", entries.length)
     const take = newMatcher(candidates)
-    if (candidates.length > 1) {
-      for (const { batch } of candidates) alike.add(batch)
-      notes.count("repeatedValues", entries.length)
-    }
-    for (const entry of entries) {
+    const wrong = entries.find((entry) => {
       const sent = take(entry)
-      if (sent !== undefined) {
-        sent.batch.entries[sent.index] = entry
-        if (candidates.length === 1) Object.assign(entry, sent)
-        continue
-      }
-      all ??= byValue(partition.batches)
-      const others = all.get(value) ?? []
-      const [only] = others
-      if (only !== undefined && others.length === 1 && !settings.otherProducers) {
-        Object.assign(entry, only)
-        // A record that is read at another offset is doubled, not lost.
-        const original = only.batch.entries[only.index]
-        if (original !== undefined && !settings.retries) original.read ??= entry.read
-      }
-      if (!settings.otherProducers && !isCopy(entry, others, settings.retries))
-        blames.add({ ...withoutOrigin(entry, others), part: partition.name, offset: entry.offset })
-    }
+      if (sent !== undefined && candidates.length === 1) own(entry, sent)
+      return sent === undefined && !all.some((one) => placeOf(one)?.offset === entry.offset)
+    })
+    if (wrong !== undefined) blames.add({ ...withoutOrigin(wrong, all), part: partition.name, offset: wrong.offset })
   }
-  return alike
+}
+
+const placeOf = ({ batch, index }: Sent): Entry | undefined => batch.entries[index]
+
+function own(entry: Entry, { batch, index }: Sent): void {
+  entry.batch = batch
+  entry.index = index
+  batch.entries[index] ??= entry
 }
 
 /** The entries without a batch, in the order of their offsets. */
@@ -61,44 +47,42 @@ function orphansOf({ log, deleted, strays }: Partition): readonly Entry[] {
   return orphans.sort((a, b) => a.offset - b.offset)
 }
 
-/** Gives each entry the record that was acknowledged at its offset, or else the earliest one that may be anywhere. */
-function newMatcher(candidates: readonly Sent[]): (entry: Entry) => Sent | undefined {
-  const claims = groupedBy(candidates, ({ batch, index }) => (isPinned(batch) ? batch.claimed + index : undefined))
-  const free = claims.get(undefined) ?? []
-  let taken = 0
-  return ({ offset, by }) => {
-    const isInTime = ({ batch }: Sent): boolean => batch.sentAt <= endOf(by)
-    const claim = claims.get(offset)?.[0]
-    if (claim !== undefined && isInTime(claim)) return claim
-    const next = free[taken]
-    if (next === undefined || !isInTime(next)) return undefined
-    taken += 1
-    return next
-  }
+function recordsWith({ batches }: Partition, values: ReadonlyMap<string, unknown>): readonly Sent[] {
+  const records: Sent[] = []
+  for (const batch of batches)
+    for (const [index, value] of batch.values.entries()) if (values.has(value)) records.push({ batch, index })
+  return records
 }
 
-/** A batch that was acknowledged with acks=1 can be lost, and then be written elsewhere when it is sent again. */
-export const isPinned = (batch: Batch): batch is Batch & { readonly claimed: number } =>
-  batch.claimed !== undefined && batch.requests === 1
-
-/** Whether an entry is a record that has its place already: at the same offset, or anywhere if producers retry. */
-function isCopy({ offset, by }: Entry, others: readonly Sent[], retries: boolean): boolean {
-  return others.some(({ batch, index }) =>
-    retries ? !isRefused(batch) && batch.sentAt <= endOf(by) : batch.entries[index]?.offset === offset,
-  )
+/**
+ * Gives each entry the record that was acknowledged at its offset, or one that may be there several times, or else the earliest
+ * one that is still free. The logs of a topic that was deleted may show the same offset twice.
+ */
+function newMatcher(candidates: readonly Sent[]): (entry: Entry) => Sent | undefined {
+  const byOffset = new Map<number, Sent>()
+  for (const one of candidates.toReversed()) if (isPinned(one.batch)) byOffset.set(one.batch.claimed + one.index, one)
+  const repeated = candidates.find(({ batch }) => batch.mayRepeat)
+  const free = candidates.filter(({ batch }) => !isPinned(batch)).reverse()
+  return ({ offset, by }) => {
+    const sent = [byOffset.get(offset), repeated, free.at(-1)].find((one) => one && one.batch.sentAt <= endOf(by))
+    if (sent !== undefined && sent === free.at(-1)) byOffset.set(offset, free.pop() as Sent)
+    return sent
+  }
 }
 
 /** Why none of the requests with the value of an entry can have written it. */
-function withoutOrigin({ by }: Entry, others: readonly Sent[]): Omit<Blame, "part"> {
-  const written = others.find(({ batch, index }) => batch.entries[index] !== undefined || isPinned(batch))
+function withoutOrigin(entry: Entry, all: readonly Sent[]): Omit<Blame, "part"> {
+  const { by, read } = entry
   const promise = "consumers-read-what-was-sent"
-  if (written !== undefined && written.batch.sentAt <= endOf(by)) {
-    const { batch, index } = written
-    const matters = [batch.place, batch.entries[index]?.by, by]
-    return { promise: "records-appear-once", anomaly: "duplicate", matters }
-  }
-  const [first] = others
-  if (first !== undefined && first.batch.sentAt <= endOf(by))
-    return { promise, anomaly: "G1a", matters: [first.batch.place, by] }
-  return { promise, anomaly: first && "G1c-realtime", matters: [by] }
+  const [first] = all
+  // Its transaction is committed all the same, if a reader sees it.
+  if (first !== undefined && all.length === 1) Object.assign(entry, first)
+  if (first === undefined || first.batch.sentAt > endOf(by))
+    return { promise, anomaly: first && "G1c-realtime", matters: [by] }
+  const written = all.find(({ batch }) => !isRefused(batch) && batch.sentAt <= endOf(by))
+  if (written === undefined) return { promise, anomaly: "G1a", matters: [first.batch.place, by] }
+  const original = placeOf(written)
+  // A record that is read at another offset is doubled, not lost.
+  if (original !== undefined) original.read ??= read
+  return { promise: "records-appear-once", anomaly: "duplicate", matters: [written.batch.place, original?.by, by] }
 }

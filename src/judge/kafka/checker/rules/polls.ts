@@ -22,19 +22,15 @@ export function checkStarts(
     blames.add(missing(log, unread, "lost-write", [beyond.by]))
   }
   const committed = new Map(offsets.map(({ group, commits }) => [group, offsetsIn(commits)]))
-  for (const { offset, given, by, isolation } of starts) {
-    const candidates = given?.group === undefined ? undefined : committed.get(given.group)
+  for (const { offset, given, by, isolation, reached = offset } of starts) {
     const owed = owedTo(log, isolation)
     const before = owed[firstIndex(owed, (one) => one.offset >= offset) - 1]
-    if (candidates === undefined || candidates.length === 0 || before === undefined || before.offset < partition.start)
-      continue
-    const next = candidates[firstIndex(candidates, (one) => one > before.offset)]
-    if (next === undefined || next > offset)
-      blames.add({
-        ...missing(log, before, "poll-skip", [given?.by, by]),
-        promise: "polls-skip-nothing",
-        allowed: `a start at an offset of ${given?.group}`,
-      })
+    if (before === undefined || before.offset < partition.start) continue
+    const commits = (given?.group !== undefined && committed.get(given.group)) || []
+    const next = commits[firstIndex(commits, (one) => one > before.offset)] ?? Number.POSITIVE_INFINITY
+    if (commits.length === 0 ? before.offset < reached : next <= offset) continue
+    const allowed = "a start at the first record, or at an offset of its group"
+    blames.add({ ...missing(log, before, "poll-skip", [given?.by, by]), promise: "polls-skip-nothing", allowed })
   }
 }
 

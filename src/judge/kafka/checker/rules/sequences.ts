@@ -24,6 +24,7 @@ const keyOf = ({ id, epoch, sequence }: Numbers): string => `${id} ${epoch} ${se
  */
 export function checkSequences(log: SortedLog, isComplete: boolean): void {
   const { all, blames, partition } = log
+  if (!partition.batches.some(({ request }) => isIdempotent(request))) return
   const lastOf = new Map<string, { readonly entry: Owned; readonly numbers: Numbers }>()
   const unplaced = new Set<string>()
   for (const batch of partition.batches)

@@ -1,6 +1,7 @@
 import { counted } from "../../../../trace/text.ts"
 import type { LeftOut } from "../../../read/history.ts"
 import type { Gathered } from "./gathered.ts"
+import { isOwedUnplaced } from "./holes.ts"
 import { isUnread } from "./losses.ts"
 import type { SortedLog } from "./sorted.ts"
 
@@ -33,14 +34,18 @@ export function noteUncovered(
   else if (mayVanish) notes.add(excused.compaction)
   if (settings.reset !== "earliest") notes.count("unknownStarts", consumers.starts.length)
   const unanswered: string[] = []
-  for (const { partition, finals, visible } of logs) {
+  for (const { partition, finals, marks, all, visible } of logs) {
     const { name, deletions, batches } = partition
     if (deletions.length > 0) notes.count("deletedTopics")
-    if (batches.some(({ transaction }) => transaction !== undefined))
-      notes.count("unknownIsolation", partition.withoutIsolation)
+    const hasTransactions = batches.some(({ transaction }) => transaction !== undefined)
+    if (hasTransactions) notes.count("unknownIsolation", partition.withoutIsolation)
     if (mayVanish || settings.uncleanElection) continue
+    const unread = visible.filter((entry) => isUnread(entry) && entry.offset >= partition.start).length
+    const unplaced = batches.reduce((sum, one) => sum + (isOwedUnplaced(one) ? one.values.length : 0), 0)
+    const isDense = !hasTransactions && !settings.gaps
+    if (isDense) notes.count("holes", (marks.at(-1)?.offset ?? -1) + 1 - all.length)
     if (finals.length === 0 && notes.isFinalAwaited(name)) unanswered.push(name)
-    else notes.count("unread", visible.filter((entry) => isUnread(entry) && entry.offset >= partition.start).length)
+    else notes.count("unread", unread + unplaced)
   }
   const [first, ...others] = unanswered
   if (first === undefined) return

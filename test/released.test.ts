@@ -6,6 +6,8 @@ import { systems } from "../properties/systems.ts"
 import { checkpointFile } from "../src/cli/checkpoint-file.ts"
 import { identityOf } from "../src/cli/saved-search.ts"
 import { exhaustive } from "../src/engine/index.ts"
+import { judgeHistory } from "../src/judge/judge-history.ts"
+import { historyInFile } from "../src/judge/read/history-file.ts"
 import { partAt } from "../src/spec/check.ts"
 import { ruleChoices } from "../src/spec/choices.ts"
 import { readDocument } from "../src/spec/document.ts"
@@ -78,4 +80,16 @@ test.each([
     ({ path, before }) => before === undefined && partAt(data, ["config", ...path]) === undefined,
   )
   expect(silent.map(({ id }) => id)).toEqual([])
+})
+
+test.each([
+  ["kafka.ndjson", "allowed", undefined],
+  ["kafka-changed.ndjson.gz", "violated", 12],
+  ["zookeeper.ndjson", "allowed", undefined],
+  ["register.json", "violated", 5],
+  ["jepsen-register.edn", "allowed", undefined],
+  ["jepsen-kafka.edn", "violated", 4],
+])("the history %s is %s, as version 0.1.0 said", (name, verdict, line) => {
+  const report = judgeHistory(historyInFile(released(name)))
+  expect([report.verdict, report.violation?.line]).toEqual([verdict, line])
 })

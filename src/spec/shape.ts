@@ -18,6 +18,7 @@ export interface Shape {
   readonly required?: readonly string[]
   readonly additionalProperties?: Shape | boolean
   readonly items?: Shape
+  readonly prefixItems?: readonly Shape[]
   readonly anyOf?: readonly Shape[]
   readonly oneOf?: readonly Shape[]
   readonly minimum?: number
@@ -42,10 +43,14 @@ export function shapesAt(shape: Shape, path: Path): readonly Shape[] {
   const [head, ...rest] = path
   if (head === undefined) return branches(shape)
   return branches(shape).flatMap((branch) => {
-    const below = member(branch, String(head)) ?? (/^\d+$/.test(String(head)) ? branch.items : undefined)
+    const below =
+      member(branch, String(head)) ?? (/^\d+$/.test(String(head)) ? itemAt(branch, Number(head)) : undefined)
     return below === undefined ? [] : shapesAt(below, rest)
   })
 }
+
+/** The shape of an item of a list. */
+export const itemAt = ({ prefixItems, items }: Shape, index: number): Shape | undefined => prefixItems?.[index] ?? items
 
 function member(shape: Shape, name: string): Shape | undefined {
   if (shape.properties !== undefined && Object.hasOwn(shape.properties, name)) return shape.properties[name]

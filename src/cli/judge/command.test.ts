@@ -37,3 +37,72 @@ test("the events of an array are counted", () => {
   expect(out).toContain("Event 5: client 2 reads orders-0 from offset 0 → r7 at 0")
   expect(out).toContain("This answer is impossible, whatever the others say:\n")
 })
+
+const header = (system: string, config: object = {}) => JSON.stringify({ format: "quorate-history/1", system, config })
+const written = (name: string, ...events: readonly (string | object)[]) =>
+  fileIn(root, name, events.map((one) => (typeof one === "string" ? one : JSON.stringify(one))).join("\n"))
+const fetched = (records: readonly unknown[]) => [
+  { process: 2, type: "invoke", f: "fetch", partition: "orders-0", offset: 0 },
+  { process: 2, type: "ok", records },
+]
+
+test("an option replaces the setting of the header", () => {
+  const foreign = (config: object) => written("foreign.ndjson", header("kafka", config), ...fetched([[0, "r7"]]))
+  expect(judge(foreign({ otherProducers: null, replicationFactor: "3" })).code).toBe(1)
+  expect(judge(foreign({}), "--other-producers").code).toBe(0)
+  expect(judge(foreign({ otherProducers: true })).code).toBe(0)
+  expect(judge(foreign({ otherProducers: true }), "--no-other-producers").code).toBe(1)
+})
+
+test("options give lists and values, also to a history of Jepsen", () => {
+  const got = written("get.ndjson", header("zookeeper"), { process: 1, type: "ok", f: "get", path: "/b", value: "x" })
+  expect(["/a,/b", "/a", ""].map((nodes) => judge(got, "--nodes", nodes).code)).toEqual([0, 1, 1])
+  const read = written("read.edn", "{:process 0 :type :invoke :f :read}", "{:process 0 :type :ok :f :read :value 0}")
+  expect([judge(read).code, judge(read, "--initial", "0").code]).toEqual([1, 0])
+})
+
+test.each([
+  [["--sync", "barrier"], /^--sync is for zookeeper, and .* is a history of kafka, which has .*--gaps/],
+  [["--gaps", "--no-gaps"], /expected --gaps or --no-gaps, found both/],
+  [["--replication-factor", "many"], /config\.replicationFactor: expected a whole number/],
+  [["--gap"], /did you mean --gaps\?/],
+])("%j is refused", (options, says) => {
+  expect(judge(good, ...options)).toMatchObject({ code: 64, err: expect.stringMatching(says) })
+})
+
+test("the verdict on one history is printed before the next is read", () => {
+  expect(judge(lost, join(root, "missing"))).toMatchObject({ code: 65, out: expect.stringContaining("✗ violated") })
+})
+
+test("a budget that runs out says how far the work got", () => {
+  const long = written("long.ndjson", ...lines, ...Array.from({ length: 2000 }, () => ({ type: "note" })))
+  const { code, out } = judge(long, "--budget", "50ms")
+  expect([code, out]).toEqual([2, expect.stringMatching(/The budget ran out after line \d+ was read/)])
+  const stopped = quorate(root, ["judge", long], { isInterrupted: () => true })
+  expect([stopped.code, stopped.out]).toEqual([130, expect.stringContaining("The command was interrupted before")])
+})
+
+test("a history in which nothing succeeded says so", () => {
+  const { code, out } = judge(written("failed.ndjson", ...lines.slice(0, 2), { process: 1, type: "info" }))
+  expect([code, out.replaceAll(/\s+/g, " ")]).toEqual([3, expect.stringContaining("no operation succeeded")])
+})
+
+test("a long answer is cut", () => {
+  const long = written("long-value.ndjson", ...lines, ...fetched([[0, "x".repeat(100_000)]]))
+  for (const { code, out } of [judge(long), judge(long, "--json")]) expect([code, out.length < 6000]).toEqual([1, true])
+})
+
+test("text from a file does not steer the terminal", () => {
+  const text = "\u001b[2J\u009b\u0007"
+  const shown = written(
+    "shown.ndjson",
+    ...lines,
+    { process: 1, type: "invoke", f: text + text },
+    ...fetched([[0, text]]),
+  )
+  const refused = written("refused.ndjson", ...lines, { process: 1, type: "event", f: text })
+  for (const { out, err } of [judge(shown), judge(shown, "--json"), judge(refused)]) {
+    expect(out + err).toContain("\\u001b[2J\\u009b")
+    expect(out + err).not.toMatch(/[^\P{Cc}\n]/u)
+  }
+})

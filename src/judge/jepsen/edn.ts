@@ -1,4 +1,4 @@
-import { BadText, checkSize } from "../read/limits.ts"
+import { BadText, checkSize, type Size } from "../read/limits.ts"
 import type { Syntax } from "../read/syntax.ts"
 import { characterOf, endOfWord, skip, unescaped, wordOf } from "./edn-words.ts"
 
@@ -14,15 +14,15 @@ export const edn: Syntax = {
   separator: "",
   skip(text, from) {
     const at = skip(text, from)
-    return text.charCodeAt(at) === 0x23 ? (attempt({ text, at, items: 0 }, afterDiscarded) ?? at) : at
+    return text.charCodeAt(at) === 0x23 ? (attempt({ text, at, items: 0, names: 0 }, afterDiscarded) ?? at) : at
   },
-  read: (text, at) => attempt({ text, at, items: 0 }, (cursor) => ({ data: form(cursor, 0), end: cursor.at })),
+  read: (text, at) =>
+    attempt({ text, at, items: 0, names: 0 }, (cursor) => ({ data: form(cursor, 0), end: cursor.at })),
 }
 
-interface Cursor {
+interface Cursor extends Size {
   readonly text: string
   at: number
-  items: number
 }
 
 /** Thrown where the text ends within a form. */
@@ -56,7 +56,8 @@ function peek(cursor: Cursor, depth: number): string {
 }
 
 function form(cursor: Cursor, depth: number): unknown {
-  checkSize(++cursor.items, depth)
+  cursor.items += 1
+  checkSize(cursor, depth)
   switch (peek(cursor, depth)) {
     case ":":
       return word(cursor, 1)
@@ -120,6 +121,7 @@ function quoted(cursor: Cursor): string {
 
 function list(cursor: Cursor, end: string, depth: number): unknown[] {
   const items: unknown[] = []
+  cursor.items += 1
   cursor.at += 1
   while (peek(cursor, depth) !== end) items.push(form(cursor, depth))
   cursor.at += 1
@@ -129,8 +131,10 @@ function list(cursor: Cursor, end: string, depth: number): unknown[] {
 
 function map(cursor: Cursor, depth: number, namespace?: string): Record<string, unknown> {
   const entries: Record<string, unknown> = {}
+  cursor.names += 1
   cursor.at += 1
   while (peek(cursor, depth) !== "}") {
+    cursor.names += 1
     const key = nameOf(form(cursor, depth), namespace)
     const value = form(cursor, depth)
     if (key === "__proto__") Object.defineProperty(entries, key, { value, enumerable: true, configurable: true })

@@ -96,16 +96,15 @@ export function newEventReader<E extends HistoryEvent>(
   /** For recorders that write one line for an operation. A version is that of the answer. */
   function wholeOperation(data: Data, given: Kind, number: number): readonly Line<E>[] {
     const { process, f, op } = given
-    const schema = named(operations, f)?.request
-    const { version: _, ...rest } = data
-    const repeated = { ...rest, type: "invoke", error: undefined }
-    const isAdded = added.includes(f as string)
-    const event = schema && (fields.ifReadable(schema, repeated, number, f as string, "request") as E | undefined)
-    if (event === undefined && !isAdded) {
+    const refuse = (): never => {
       const what = [f, op === undefined ? undefined : `with op ${op}`].filter((one) => one !== undefined).join(" ")
       const says = `expected an answer to an open request, and process ${process} has none${what && ` (${what})`}`
       throw badHistory(history, number, says)
     }
+    const schema = named(operations, f)?.request ?? refuse()
+    const { version: _, ...rest } = data
+    const repeated = { ...rest, type: "invoke", error: undefined }
+    const event = fields.tolerantly(schema, repeated, number, f as string, "request", refuse) as E | undefined
     const line = event && { number, event }
     return line === undefined ? [] : [line, answerTo(line, data, given, number)]
   }

@@ -45,16 +45,17 @@ export function historyInFile(path: string, { format, shouldStop = () => false }
 
 /** What the start of a text shows. The reader of lines says what is wrong with a text that shows nothing. */
 function layoutOf(text: Text): { readonly syntax: Syntax; readonly isList: boolean } {
+  let syntax = json
   try {
     for (const { text: start, isLast } of windowsOver(text())) {
-      const syntax = isEdn(start) ? edn : json
+      syntax = isEdn(start) ? edn : json
       const rest = start.slice(syntax.skip(start, 0))
       if (isLast || /[^[({\s]/.test(rest)) return { syntax, isList: /^[[(]/.test(rest) }
     }
   } catch (error) {
     if (!(error instanceof BadText)) throw error
   }
-  return { syntax: json, isList: false }
+  return { syntax, isList: false }
 }
 
 const listIn = (text: Text, name: string, syntax: Syntax): History => ({

@@ -1,7 +1,7 @@
 import { z } from "zod"
 import { QuorateError } from "../../errors.ts"
 import { cut } from "../../trace/text.ts"
-import { mistakesIn, parsedFields } from "./fields.ts"
+import { parsedFields } from "./fields.ts"
 import { eventsOfLines } from "./json-lines.ts"
 import { remembered } from "./remembered.ts"
 
@@ -75,7 +75,7 @@ export function headerOf(history: History): Header {
   for (const { data, number } of history.events()) {
     const header = parsedFields(headerSchema, data)
     if (header.success) return header.data
-    throw badHistory(history, number, `expected the header of a history: ${mistakesIn(headerSchema, data)}`)
+    throw badHistory(history, number, `expected the header of a history: ${header.says()}`)
   }
   throw new QuorateError("BAD_HISTORY", `${history.name}: expected the header of a history, found nothing`)
 }

@@ -49,17 +49,20 @@ const [openList, closeList, openObject, closeObject] = [0x5b, 0x5d, 0x7b, 0x7d]
 
 /** Where the value that begins at a place ends, going by its brackets. It must keep the limits. */
 function endOf(text: string, from: number): number | undefined {
-  let [depth, items] = [0, 0]
+  const size = { items: 0, names: 0 }
+  let depth = 0
   for (let at = from; at < text.length; at += 1) {
     const code = text.charCodeAt(at)
     if (code === quote) at = endOfText(text, at)
-    else if (code === openList || code === openObject) checkSize(++items, ++depth)
     else if (code === closeList || code === closeObject) {
       if (depth <= 1) return at + depth
       depth -= 1
-    } else if (code === comma || code === colon) {
-      if (depth === 0) return at
-      checkSize(++items, depth)
+    } else if (code === comma && depth === 0) return at
+    else if (code === openList || code === openObject || code === comma || code === colon) {
+      if (code === openList || code === openObject) depth += 1
+      if (code === openObject || code === colon) size.names += 1
+      else size.items += 1
+      checkSize(size, depth)
     }
   }
   return undefined

@@ -1,13 +1,9 @@
 import type { z } from "zod"
-import { type Shape, shapeOf } from "../../spec/shape.ts"
+import { itemAt, type Shape, shapeOf } from "../../spec/shape.ts"
 import { isMap } from "../../trace/text.ts"
 
 /** Returns the data itself if it needs no correction, and else a copy. */
 type Correction = (data: unknown) => unknown
-
-interface ListShape extends Shape {
-  readonly prefixItems?: readonly Shape[]
-}
 
 /**
  * Corrects two things that recorders write differently, before a schema sees them. Numbers may be text, as clients in
@@ -46,11 +42,11 @@ function textCorrection(shapes: readonly Shape[]): ((text: string) => unknown) |
     !/^-?\d+$/.test(text) || words.includes(text) || patterns.some((one) => one.test(text)) ? text : Number(text)
 }
 
-function listCorrection(shapes: readonly ListShape[]): ((list: readonly unknown[]) => unknown) | undefined {
+function listCorrection(shapes: readonly Shape[]): ((list: readonly unknown[]) => unknown) | undefined {
   if (shapes.length === 0) return undefined
   const at = (index: number): Correction =>
     correctionOf(
-      shapes.map(({ prefixItems, items }) => prefixItems?.[index] ?? items ?? {}),
+      shapes.map((shape) => itemAt(shape, index) ?? {}),
       false,
     )
   const length = Math.max(...shapes.map(({ prefixItems = [] }) => prefixItems.length))

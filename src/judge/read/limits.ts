@@ -17,12 +17,21 @@ export function unlessStopped<T>(work: () => T): T | undefined {
 }
 
 /** Limits of one event. They leave room for a read of a million records, and keep memory and stack from running out. */
-export const limits = { characters: 64_000_000, items: 5_000_000, depth: 500 } as const
+export const limits = { characters: 64_000_000, items: 5_000_000, names: 500_000, depth: 500 } as const
 
 export const tooLong = (): BadText => new BadText(`found no end within ${grouped(limits.characters)} characters`)
 
-/** `items` counts the brackets, names and values of an event, and `depth` the brackets that are open. */
-export function checkSize(items: number, depth: number): void {
+/** How large an event is, as far as it was read. */
+export interface Size {
+  /** Its values and lists. A list in a list counts twice. */
+  items: number
+  /** Its maps and their keys. */
+  names: number
+}
+
+/** `depth` counts the brackets that are open. */
+export function checkSize({ items, names }: Size, depth: number): void {
   if (depth > limits.depth) throw new BadText(`found more than ${limits.depth} levels of nesting`)
   if (items > limits.items) throw new BadText(`found more than ${grouped(limits.items)} items; split a long read`)
+  if (names > limits.names) throw new BadText(`found more than ${grouped(limits.names)} maps and keys`)
 }

@@ -1,6 +1,6 @@
 import type { z } from "zod"
 import { QuorateError } from "../../errors.ts"
-import { mistakesIn, parsedFields } from "./fields.ts"
+import { parsedFields } from "./fields.ts"
 import { badHistory, type Header, type History } from "./history.ts"
 
 /** The settings of the judge: the `config` of the header, and over it what the user gives. */
@@ -14,7 +14,7 @@ export function settingsOf<C>(
   const config = { ...header.config, ...overrides }
   const parsed = parsedFields(settings, config)
   if (parsed.success) return parsed.data
-  const says = mistakesIn(settings, config, "config")
+  const says = parsed.says("config")
   if (!parsedFields(settings, header.config).success) throw badHistory(history, 1, says)
   throw new QuorateError("USAGE", `${history.name} is a history of ${name}: ${says}`)
 }

@@ -1,7 +1,7 @@
 import type { Place } from "../../checker.ts"
 import type { Blame } from "./blames.ts"
 import type { Batch, Entry, Mark } from "./facts.ts"
-import { beginsAnew, type Cluster, entryAt, type Partition, replaced } from "./partition.ts"
+import { beginsAnew, type Cluster, checkLength, entryAt, type Partition, replaced } from "./partition.ts"
 
 /** Puts a batch into its log, since it was acknowledged with acks=all. */
 export function acknowledge(
@@ -14,6 +14,7 @@ export function acknowledge(
   if (batch.promise !== "given") batch.place = by
   batch.promise = "given"
   if (offset === undefined) return
+  if (partition.deletions.length > 0) checkLength(cluster, partition, offset + batch.values.length, by)
   // Nobody knows which log has a batch that was under way while its topic was deleted.
   const isOfThisLog = batch.log === partition.log
   const blame = isOfThisLog ? contradiction(partition, batch, offset, by) : undefined

@@ -24,8 +24,11 @@ export interface Batch {
   refusals: number
   /** Whether its client may have sent it again by itself, without idempotence. Then an answer tells only of the last attempt. */
   readonly mayRepeat: boolean
-  /** Whether a record that was read may be one of these, or another with the same value. */
-  isAlike: boolean
+  /**
+   * Set where a record that was read may be this one, or another with the same value. `surplus` stands for one of them that was
+   * acknowledged and not read, since there are more acknowledgements than records.
+   */
+  likeness: "alike" | "surplus" | undefined
   /** Whether it was acknowledged at all. */
   isWritten: boolean
   /** Whether it was acknowledged with acks=all: yes, or in case its transaction commits. */

@@ -34,7 +34,7 @@ export function newProducers(cluster: Cluster): Producers {
     if (first === undefined || deletion?.[1] !== undefined) numbered.set(key, batch)
     else {
       confused.add(first).add(batch)
-      first.isAlike ||= repeated !== undefined
+      if (repeated !== undefined) first.likeness = "alike"
       cluster.notes.count("reusedNumbers")
     }
     return batch
@@ -98,7 +98,7 @@ function added(
     requests: 0,
     refusals: 0,
     mayRepeat,
-    isAlike: false,
+    likeness: undefined,
     isWritten: false,
     promise: undefined,
     claimed: undefined,

@@ -55,8 +55,12 @@ export function checkHoles(log: SortedLog): void {
 }
 
 /** Whether a batch must be in the log, and nobody knows where. */
-export const isOwedUnplaced = ({ promise, claimed, isAlike, entries, transaction }: Batch): boolean =>
-  promise !== undefined && claimed === undefined && !isAlike && isCommitted(transaction) && entries.every((one) => !one)
+export const isOwedUnplaced = ({ promise, claimed, likeness, entries, transaction }: Batch): boolean =>
+  promise !== undefined &&
+  claimed === undefined &&
+  likeness !== "alike" &&
+  isCommitted(transaction) &&
+  entries.every((one) => !one)
 
 /**
  * A record that was acknowledged without an offset, and that nobody has read, lies in a hole that no reader has passed over. That
@@ -79,11 +83,13 @@ export function checkUnplaced(log: SortedLog, isWhole: boolean): void {
   // The record that must come first chooses first, and takes the earliest offsets.
   const filled = new Map<Hole, number>()
   for (const { batch, end, shownBy } of limited.sort((a, b) => a.end - b.end)) {
+    const floor = batch.likeness === undefined ? floorOf(batch) : 0
     let left = batch.values.length
-    for (let at = firstIndex(holes, ({ to }) => to > floorOf(batch)); left > 0; at += 1) {
+    for (let at = firstIndex(holes, ({ to }) => to > floor); left > 0; at += 1) {
       const hole = holes[at]
       if (hole === undefined || hole.from >= end) break
-      const taken = Math.min(left, Math.min(hole.to, end) - hole.from - (filled.get(hole) ?? 0))
+      const to = Math.min(hole.to, end)
+      const taken = Math.max(0, Math.min(left, to - floor, to - hole.from - (filled.get(hole) ?? 0)))
       filled.set(hole, (filled.get(hole) ?? 0) + taken)
       left -= taken
     }

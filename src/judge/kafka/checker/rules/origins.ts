@@ -18,7 +18,7 @@ export function findOrigins({ settings, blames, notes }: Cluster, partition: Par
     const all = senders.get(value) ?? []
     const candidates = all.filter((one) => !isRefused(one.batch) && (one.batch.mayRepeat || !placeOf(one)))
     // A record of somebody else may have any value.
-    if (candidates.length > 1 || settings.otherProducers) for (const { batch } of candidates) batch.isAlike = true
+    if (candidates.length > 1 || settings.otherProducers) markAlike(candidates, entries.length)
     if (settings.otherProducers) continue
     if (candidates.length > 1) notes.count("repeatedValues", entries.length)
     const take = newMatcher(candidates)
@@ -32,6 +32,15 @@ export function findOrigins({ settings, blames, notes }: Cluster, partition: Par
 }
 
 const placeOf = ({ batch, index }: Sent): Entry | undefined => batch.entries[index]
+
+/** Those that were acknowledged last have the most offsets left to be at. */
+function markAlike(candidates: readonly Sent[], read: number): void {
+  for (const { batch } of candidates) batch.likeness = "alike"
+  const owed = candidates
+    .map(({ batch }) => batch)
+    .filter((one) => one.promise === "given" && one.values.length === 1 && !one.transaction && !one.entries[0])
+  for (const batch of owed.sort((a, b) => endOf(a.place) - endOf(b.place)).slice(read)) batch.likeness = "surplus"
+}
 
 function own(entry: Entry, { batch, index }: Sent): void {
   entry.batch = batch

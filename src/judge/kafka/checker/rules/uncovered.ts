@@ -8,7 +8,7 @@ import type { SortedLog } from "./sorted.ts"
 /** What each setting keeps from being judged. */
 const excused = {
   uncleanElection: {
-    what: "lost records and offsets",
+    what: "lost records and offsets, and the order of records",
     why: "With uncleanElection, a new leader may lack any of them.",
   },
   compaction: {

@@ -11,7 +11,7 @@ export const wrote = (process: string, value: string, offset?: number, more: Fie
   does(process, "produce", { partition: "t-0", value, offset, ...more })
 
 /** Records as `0a 2c`: an offset and a value each. */
-export const records = (text: string): readonly (readonly [number, string])[] =>
+const records = (text: string): readonly (readonly [number, string])[] =>
   [...text.matchAll(/(\d+)(\S+)/g)].map(([, offset, value]) => [Number(offset), value as string])
 
 export const fetched = (text: string, more: Fields = {}): Fields =>

@@ -15,6 +15,8 @@ export interface Checked extends Pick<HistoryReport, "parts" | "undecided"> {
   readonly findings: readonly Finding[]
   /** Whether all that succeeded were requests that no server answers. */
   readonly isUnreached?: boolean
+  /** Whether `shouldStop` has ended the work that remained after the last line. */
+  readonly isStopped?: boolean
   /** What the checker did not judge, and why. */
   readonly leftOut: readonly LeftOut[]
   witness(): HistoryReport["witness"]

@@ -69,11 +69,11 @@ export function reportOn<E extends HistoryEvent, C>(
 }
 
 function verdictOn(
-  { findings, undecided, isUnreached }: Checked,
+  { findings, undecided, isUnreached, isStopped }: Checked,
   { end, hasSucceeded }: Fed,
 ): HistoryReport["verdict"] {
   if (findings.length > 0) return "violated"
-  if (end === "stopped" || undecided.length > 0) return "undecided"
+  if (end === "stopped" || isStopped === true || undecided.length > 0) return "undecided"
   return hasSucceeded && isUnreached !== true ? "allowed" : "unreached"
 }
 

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest"
 import { does, fetched, final, leftOutOf, outcomeOf, reportOn, timedOut, wrote } from "../../../test/kafka-lines.ts"
+import { historyOf, judgeHistory } from "../../index.ts"
 
 const numbers = (sequence: number, epoch = 0, id: number | string = 7) => ({ producer: { id, epoch }, sequence })
 const batch = (values: string, offset?: number, more = {}) =>
@@ -126,4 +127,18 @@ test("an explanation shows only the records around the wrong one", () => {
     "offset 50",
     "…, r46 at 46, r47 at 47, r48 at 48, r49 at 49, r49 at 50, r51 at 51, r52 at 52, r53 at 53, …",
   ])
+})
+
+test("the rules stop when time is up, unless they need only a moment", () => {
+  const verdictAfter = (operations: number) => {
+    let isRead = false
+    function* events() {
+      yield { format: "quorate-history/1", system: "kafka" }
+      for (let at = 0; at < operations; at += 1) yield does("eve", "subscribe")
+      yield fetched("0a")
+      isRead = true
+    }
+    return judgeHistory(historyOf(events()), { shouldStop: () => isRead }).verdict
+  }
+  expect([verdictAfter(10), verdictAfter(100_000)]).toEqual(["violated", "undecided"])
 })

@@ -1,7 +1,8 @@
 import type { Finding, Place, Surroundings } from "../../checker.ts"
 import { told } from "../../judged-system.ts"
+import { unlessStopped } from "../../read/limits.ts"
 import type { Operation } from "../../read/line.ts"
-import type { HistoryViolation } from "../../report.ts"
+import type { HistoryViolation, ToldOperation } from "../../report.ts"
 import type { KafkaEvent } from "../events.ts"
 import { type Anomaly, type PromiseName, promises } from "../promises.ts"
 import { type Focus, textOf } from "../text.ts"
@@ -49,14 +50,14 @@ const rankOf = ({ promise, matters }: Blame): number =>
 const inOrder = (a: Blame, b: Blame): number =>
   Number(a.isAtEnd === true) - Number(b.isAtEnd === true) || lineOf(a) - lineOf(b) || rankOf(a) - rankOf(b)
 
-/** The blames in the order of their lines. All their operations are read again in one pass. */
+/** The blames in the order of their lines. All their operations are read again in one pass, if there is time. */
 export function findingsOf(blames: Blames, { operationsAt }: Surroundings<KafkaEvent>): readonly Finding[] {
   const sorted = blames.all().toSorted(inOrder)
   const places = sorted.flatMap(placesOf)
   let operations: readonly Operation<KafkaEvent>[] | undefined
-  const operationAt = (place: Place): Operation<KafkaEvent> => {
-    operations ??= operationsAt(places)
-    return operations[places.indexOf(place)] as Operation<KafkaEvent>
+  const operationAt = (place: Place): Operation<KafkaEvent> | undefined => {
+    operations ??= unlessStopped(() => operationsAt(places)) ?? []
+    return operations[places.indexOf(place)]
   }
   return sorted.map((blame) => ({ line: lineOf(blame), explain: () => violationOf(blame, operationAt) }))
 }
@@ -67,9 +68,13 @@ const placesOf = ({ matters }: Blame): readonly Place[] =>
     (a, b) => a[0] - b[0],
   )
 
-function violationOf(blame: Blame, operationAt: (place: Place) => Operation<KafkaEvent>): HistoryViolation {
+function violationOf(blame: Blame, operationAt: (place: Place) => Operation<KafkaEvent> | undefined): HistoryViolation {
   const { part, promise, anomaly, allowed } = blame
-  const toldAt = (place: Place) => told({ textOf: (one) => textOf(one, blame) }, operationAt(place))
+  function toldAt(place: Place): ToldOperation {
+    const operation = operationAt(place)
+    if (operation !== undefined) return told({ textOf: (one) => textOf(one, blame) }, operation)
+    return { lines: [...new Set([place[0], lastLine(place)])], process: "?", request: "?", answer: "?" }
+  }
   const places = placesOf(blame)
   return {
     line: lineOf(blame),

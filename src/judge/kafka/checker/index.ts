@@ -1,4 +1,5 @@
 import type { Checker, Place, Surroundings } from "../../checker.ts"
+import { ReadingStopped, unlessStopped } from "../../read/limits.ts"
 import type { Line } from "../../read/line.ts"
 import { fateOf, isKnownError } from "../answers.ts"
 import type { KafkaEvent } from "../events.ts"
@@ -15,6 +16,9 @@ import { checkAll } from "./rules/index.ts"
 import { newTransactions } from "./transactions.ts"
 import { witnessOf } from "./witness.ts"
 
+/** The rules need a fraction of a second for so many lines, so they run also when time is up. */
+const quickLines = 200_000
+
 /** What a client does by itself. */
 const local = ["assign", "subscribe", "seek", "begin"]
 
@@ -30,6 +34,7 @@ export function newKafkaChecker(settings: KafkaSettings, around: Surroundings<Ka
   const consumers = newConsumers(cluster)
   const groups = newGroups(cluster)
   let isUnreached = true
+  let lines = 0
   const named = newLeaders(cluster)
 
   function requested(line: Line<KafkaEvent>): void {
@@ -76,9 +81,14 @@ export function newKafkaChecker(settings: KafkaSettings, around: Surroundings<Ka
     else if (f === "committed") groups.isTold(request, line.event, by)
   }
 
+  function checkTime(): void {
+    if (lines > quickLines && around.shouldStop()) throw new ReadingStopped()
+  }
+
   return {
     add(line) {
       const { request, event } = line
+      lines += 1
       if (request !== undefined) answered(line, request.event, [request.number, line.number])
       else if (event.type === "invoke") requested(line)
       else {
@@ -88,13 +98,17 @@ export function newKafkaChecker(settings: KafkaSettings, around: Surroundings<Ka
       return true
     },
     end(isWhole) {
-      checkAll({ cluster, transactions, consumers, offsets: groups.all(), isWhole })
+      const isChecked = unlessStopped(() => {
+        checkAll({ cluster, transactions, consumers, offsets: groups.all(), isWhole, checkTime })
+        return true
+      })
       const findings = findingsOf(cluster.blames, around)
       return {
         findings,
         parts: cluster.partitions.size,
         undecided: [],
         isUnreached,
+        isStopped: isChecked !== true,
         leftOut: findings.length > 0 ? [] : notes.leftOut(),
         witness: () => [...cluster.partitions.values()].map((one) => ({ part: one.name, lines: witnessOf(one) })),
       }

@@ -11,4 +11,6 @@ export interface Gathered {
   readonly offsets: readonly Offsets[]
   /** Whether the history has its end. Without that, nothing is blamed for being absent. */
   readonly isWhole: boolean
+  /** Throws `ReadingStopped` if time is up. What was blamed until then stays true. */
+  checkTime(): void
 }

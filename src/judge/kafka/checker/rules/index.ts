@@ -18,11 +18,15 @@ import { noteUncovered } from "./uncovered.ts"
 
 /** Runs every rule. The outcomes of transactions come first, since they join the partitions. */
 export function checkAll(gathered: Gathered): void {
-  const { cluster, transactions, offsets } = gathered
+  const { cluster, transactions, offsets, checkTime } = gathered
   const { settings, blames } = cluster
   const partitions = [...cluster.partitions.values()]
-  for (const partition of partitions) findOrigins(cluster, partition)
-  for (const partition of partitions) placeNeighbours(partition)
+  for (const partition of partitions) {
+    checkTime()
+    findOrigins(cluster, partition)
+    checkTime()
+    placeNeighbours(partition)
+  }
   if (transactions.all.length > 0)
     for (const partition of partitions)
       for (const entries of [partition.strays, ...logsOf(partition).map((log) => log.entries)])
@@ -30,6 +34,7 @@ export function checkAll(gathered: Gathered): void {
   for (const one of offsets) checkTold(cluster, one)
   for (const partition of partitions) placeCommitted(cluster, partition)
   checkFencing(blames, transactions.all)
+  checkTime()
   checkCycles(blames, transactions.all)
   for (const one of offsets) checkFinalOffsets(cluster, one)
 
@@ -45,7 +50,7 @@ const logsOf = ({ deleted, log }: Partition) => [...deleted.map((one) => one.log
 
 /** The rules about the logs of a partition. Returns its last log. */
 function checkPartition(
-  { cluster: { settings, blames }, isWhole }: Gathered,
+  { cluster: { settings, blames }, isWhole, checkTime }: Gathered,
   partition: Partition,
   mayVanish: boolean,
 ): SortedLog {
@@ -54,12 +59,15 @@ function checkPartition(
   if (!hasGaps && partition.gap !== undefined) blames.add(partition.gap)
   const logs = logsOf(partition).map((log) => sortedLog(partition, log, hasGaps))
   for (const [index, log] of logs.entries()) {
+    checkTime()
     checkOrder(log)
     checkEpochs(log)
+    checkTime()
     // What came before a deletion was noticed may belong to the next log, and is missing there.
     if (index === 0) checkSequences(log, !otherProducers)
     if (index === 0 && !hasGaps && !otherProducers) checkHoles(log)
     if (mayVanish) continue
+    checkTime()
     checkSkips(log)
     checkUnplaced(log, isWhole)
     if (isWhole) checkFinalReads(log, !hasGaps)

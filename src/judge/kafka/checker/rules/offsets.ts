@@ -26,26 +26,31 @@ export function checkTold({ blames, settings }: Cluster, { commits, told, partit
   }
 }
 
+const settledAt = ({ by, transaction }: Commit): number => Math.max(endOf(by), endOf(transaction?.commit ?? by))
+
 /**
  * After every fault, a group has no offset that was acknowledged before another acknowledged commit was sent. Before that, a
  * replaced coordinator may give an old one. The deletion of a topic deletes its offsets.
  */
 export function checkFinalOffsets({ blames, settings }: Cluster, { commits, told, partition }: Offsets): void {
   if (settings.uncleanElection || partition.deletions.length > 0) return
+  const byOffset = groupedBy(commits, ({ offset }) => offset)
+  const settled = commits
+    .filter(({ isAcknowledged, transaction }) => isAcknowledged && isCommitted(transaction))
+    .sort((a, b) => settledAt(b) - settledAt(a))
   // Of the answers with one offset, the last is the hardest to explain.
   const finals = new Map(told.filter(({ isFinal }) => isFinal).map((one) => [one.offset, one]))
-  for (const final of finals.values()) {
+  let newest: Commit | undefined
+  for (const final of [...finals.values()].sort((a, b) => a.by[0] - b.by[0])) {
     const { offset, by } = final
-    const newest = commits.findLast(
-      (one) =>
-        one.isAcknowledged &&
-        isCommitted(one.transaction) &&
-        endOf(one.transaction?.commit ?? one.by) < by[0] &&
-        endOf(one.by) < by[0],
-    )
+    for (let next = settled.at(-1); next !== undefined && settledAt(next) < by[0]; next = settled.at(-1)) {
+      if (next.by[0] > (newest?.by[0] ?? 0)) newest = next
+      settled.pop()
+    }
     if (newest === undefined || (settings.otherProducers && offset !== -1)) continue
-    const same = commits.filter((one) => one.offset === offset && canBeTold(one, final))
-    if (same.some((one) => !one.isAcknowledged || endOf(one.by) >= newest.by[0])) continue
+    const same = byOffset.get(offset)?.filter((one) => canBeTold(one, final)) ?? []
+    const [replacedAt] = newest.by
+    if (same.some((one) => !one.isAcknowledged || endOf(one.by) >= replacedAt)) continue
     const outcome = newest.transaction?.outcome
     blames.add({
       promise: outcome?.is === "visible" ? "one-outcome" : "acknowledged-offsets-survive",

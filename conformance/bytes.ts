@@ -10,11 +10,6 @@ const numbers = {
     write: (b: Buffer, value: number) => b.writeInt16BE(value),
     read: (b: Buffer, at: number) => b.readInt16BE(at),
   },
-  uint16: {
-    size: 2,
-    write: (b: Buffer, value: number) => b.writeUInt16BE(value),
-    read: (b: Buffer, at: number) => b.readUInt16BE(at),
-  },
   int32: {
     size: 4,
     write: (b: Buffer, value: number) => b.writeInt32BE(value),
@@ -30,18 +25,9 @@ const numbers = {
     write: (b: Buffer, value: number) => b.writeBigInt64BE(BigInt(value)),
     read: (b: Buffer, at: number) => Number(b.readBigInt64BE(at)),
   },
-  float64: {
-    size: 8,
-    write: (b: Buffer, value: number) => b.writeDoubleBE(value),
-    read: (b: Buffer, at: number) => b.readDoubleBE(at),
-  },
 } as const
 
 export type NumberType = keyof typeof numbers
-
-export function isNumberType(type: string): type is NumberType {
-  return type in numbers
-}
 
 export class ByteWriter {
   readonly #parts: Buffer[] = []
@@ -49,6 +35,13 @@ export class ByteWriter {
   number(type: NumberType, value: number): this {
     const bytes = Buffer.alloc(numbers[type].size)
     numbers[type].write(bytes, value)
+    return this.bytes(bytes)
+  }
+
+  /** All 64 bits of an `int64`. */
+  bigint(value: bigint): this {
+    const bytes = Buffer.alloc(8)
+    bytes.writeBigInt64BE(value)
     return this.bytes(bytes)
   }
 
@@ -92,6 +85,10 @@ export class ByteReader {
     const value = read(this.#bytes, this.position)
     this.position += size
     return value
+  }
+
+  bigint(): bigint {
+    return this.bytes(8).readBigInt64BE()
   }
 
   varint(): number {

@@ -5,7 +5,7 @@ import { waitFor } from "./waiting.ts"
 
 /** `kill` ends a server at once, `stop` in order, and `pause` lets it sleep. */
 const kinds = ["kill", "stop", "pause"] as const
-const roles = ["leader", "follower", "controller"] as const
+const roles = ["leader", "follower", "controller", "coordinator"] as const
 
 export type Role = (typeof roles)[number]
 export type Fault = `${(typeof kinds)[number]}-${Role}`

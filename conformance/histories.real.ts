@@ -3,24 +3,16 @@ import { historyOf, judgeHistory } from "../src/index.ts"
 import type { Recording } from "./faults.ts"
 import { type Recorder, startRecorder } from "./recorder.ts"
 
-const zookeeper: readonly Recording[] = [
+const recordings: readonly Recording[] = [
   { seed: 1, faults: [] },
   { seed: 2, faults: ["kill-leader"] },
   { seed: 3, faults: ["pause-follower", "stop-leader"] },
 ]
-const kafka: readonly Recording[] = [
-  { seed: 1, faults: ["kill-leader"] },
-  { seed: 2, faults: ["pause-leader"] },
-]
 
-describe.each([
-  { release: "zookeeper-3.9.4", recordings: zookeeper },
-  { release: "kafka-3.9.1", recordings: kafka },
-  { release: "kafka-4.4.0", recordings: kafka },
-] as const)("$release", ({ release, recordings }) => {
+describe("zookeeper-3.9.4", () => {
   let recorder: Recorder
   beforeAll(async () => {
-    recorder = await startRecorder(release)
+    recorder = await startRecorder("zookeeper-3.9.4")
   })
   afterAll(() => recorder?.close())
 

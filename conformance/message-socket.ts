@@ -6,7 +6,7 @@ interface Listener {
   readonly onClose: () => void
 }
 
-/** A connection to a server on this machine, whose messages begin with their length: Kafka's and ZooKeeper's do. */
+/** A connection to a server whose messages begin with their length: Kafka's and ZooKeeper's do. */
 export class MessageSocket {
   readonly #socket: Socket
 
@@ -15,9 +15,9 @@ export class MessageSocket {
   }
 
   /** Undefined if nobody answers. */
-  static open(port: number, listener: Listener): Promise<MessageSocket | undefined> {
+  static open(port: number, listener: Listener, host = "127.0.0.1"): Promise<MessageSocket | undefined> {
     return new Promise((resolve) => {
-      const socket = connect({ port, host: "127.0.0.1", noDelay: true, timeout: 1000 })
+      const socket = connect({ port, host, noDelay: true, timeout: 1000 })
       const giveUp = () => {
         socket.destroy()
         resolve(undefined)

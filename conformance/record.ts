@@ -30,8 +30,11 @@ await runCommand(async () => {
   const seed = Number(values.seed)
   if (!isRelease(release) || !Number.isSafeInteger(seed) || !values.fault.every(isFault))
     throw new QuorateError("USAGE", usage)
-  if (release.startsWith("zookeeper") && values.fault.some((fault) => fault.endsWith("controller")))
-    throw new QuorateError("USAGE", "ZooKeeper has no controller. Name a fault of its leader or of a follower.")
+  if (release.startsWith("zookeeper") && values.fault.some((fault) => /controller|coordinator/.test(fault)))
+    throw new QuorateError(
+      "USAGE",
+      "ZooKeeper has no controller and no coordinator. Name a fault of its leader or of a follower.",
+    )
 
   const recorder = await startRecorder(release)
   try {

@@ -1,7 +1,9 @@
 import { afterAll, beforeAll, expect, test } from "vitest"
 import { History } from "./history.ts"
-import { KafkaClient, type Partition } from "./kafka/client.ts"
-import { inSync } from "./kafka/record.ts"
+import type { Partition } from "./kafka/calls/call.ts"
+import { fetchFrom, produce } from "./kafka/calls/logs.ts"
+import { KafkaClient } from "./kafka/client.ts"
+import { inSync } from "./kafka/roles.ts"
 import { KafkaCluster } from "./servers/kafka-cluster.ts"
 import { quick } from "./servers/kafka-settings.ts"
 import { ZooKeeperEnsemble } from "./servers/zookeeper-ensemble.ts"
@@ -49,7 +51,7 @@ const canWrite = (partition: Partition): Promise<boolean> =>
     for (const broker of cluster.running) {
       written += 1
       const value = `r${written}`
-      if ((await client.produce(broker, partition, "all", value)).type !== "ok") continue
+      if ((await client.record(broker, produce(partition, [value]))).type !== "ok") continue
       acknowledged.set(partition, [...(acknowledged.get(partition) ?? []), value])
       return true
     }
@@ -103,7 +105,7 @@ test("once all brokers are back, every acknowledged record is there", async () =
   for (const [partition, values] of acknowledged) {
     const [leader = 0] = await inSync(cluster, partition.slice(0, -2), 1)
     expect(await canWrite(partition)).toBe(true)
-    const answer = await client.fetch(leader, partition, 0)
+    const answer = await client.record(leader, fetchFrom(partition, 0))
     const read = answer.type === "ok" ? answer.records.map(([, value]) => value) : []
     expect(read).toEqual(expect.arrayContaining(values))
   }

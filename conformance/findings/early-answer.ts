@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises"
+import { fetchFrom, produce } from "../kafka/calls/logs.ts"
 import { waitFor } from "../waiting.ts"
 import { type Attempt, type Finding, judged, type RecordedOutcome } from "./finding.ts"
 import { Stage } from "./stage.ts"
@@ -31,7 +32,7 @@ async function reproduce(attempt: Attempt): Promise<RecordedOutcome> {
 
     processes.pause("2")
     await sleep(600) // until its open fetch has ended
-    const answer = other.produce(1, view.partition, "all", "r1", undefined, 60_000)
+    const answer = other.record(1, produce(view.partition, ["r1"], { wait: 60_000 }))
     if (!attempt.isControl) await stage.create("many", [1], manyPartitions)
     await stage.setMinIsr(2)
     await stage.show("broker 2 is paused, and min.insync.replicas becomes 2")
@@ -48,7 +49,7 @@ async function reproduce(attempt: Attempt): Promise<RecordedOutcome> {
     const areInSync = async () => (await view.state())?.isrNodes.length === 2
     await waitFor("both replicas to be in sync", areInSync, { seconds: 120 })
     await stage.write(client, 2, "r2", "all")
-    await client.fetch(2, view.partition, 0, true)
+    await client.record(2, fetchFrom(view.partition, 0, { final: true }))
     await stage.show("broker 1 is back")
     return judged(
       history,

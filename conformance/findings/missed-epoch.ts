@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises"
+import { fetchFrom, produce } from "../kafka/calls/logs.ts"
 import { waitFor } from "../waiting.ts"
 import { type Attempt, type Finding, judged, type RecordedOutcome } from "./finding.ts"
 import { Stage } from "./stage.ts"
@@ -32,7 +33,7 @@ async function reproduce(attempt: Attempt): Promise<RecordedOutcome> {
 
     processes.pause("1")
     await sleep(fetchWait)
-    const answer = other.produce(2, view.partition, "all", "r1", undefined, 60_000)
+    const answer = other.record(2, produce(view.partition, ["r1"], { wait: 60_000 }))
     await waitFor("r1 at broker 3", () => view.log(3)?.includes("r1"))
     await sleep(fetchWait) // until the leader knows that broker 3 has r1
     await stage.show("broker 1 is paused, so r1 waits for it with acks=all")
@@ -71,7 +72,7 @@ async function reproduce(attempt: Attempt): Promise<RecordedOutcome> {
       seconds: 120,
     })
     await stage.write(client, 3, "r3", "all")
-    await client.fetch(3, view.partition, 0, true)
+    await client.record(3, fetchFrom(view.partition, 0, { final: true }))
     await stage.show("brokers 1 and 2 are back")
     return judged(
       history,

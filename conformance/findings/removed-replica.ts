@@ -1,3 +1,4 @@
+import { fetchFrom } from "../kafka/calls/logs.ts"
 import type { PartitionMetadata } from "../kafka/protocol/messages.ts"
 import { waitFor } from "../waiting.ts"
 import { type Attempt, type Finding, judged, type RecordedOutcome } from "./finding.ts"
@@ -55,7 +56,7 @@ async function reproduce(attempt: Attempt): Promise<RecordedOutcome> {
     )
     const leader = (await view.state())?.leaderId ?? 0
     await stage.write(client, leader, "r3", "all")
-    await client.fetch(leader, view.partition, 0, true)
+    await client.record(leader, fetchFrom(view.partition, 0, { final: true }))
     await stage.show("brokers 2 and 3 are back, and r3 is written")
     return judged(
       history,

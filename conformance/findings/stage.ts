@@ -1,5 +1,6 @@
 import { History } from "../history.ts"
-import { type Acks, KafkaClient } from "../kafka/client.ts"
+import { type Acks, produce } from "../kafka/calls/logs.ts"
+import { KafkaClient } from "../kafka/client.ts"
 import { KafkaCluster } from "../servers/kafka-cluster.ts"
 import type { ClusterPlan } from "../servers/kafka-settings.ts"
 import { waitFor } from "../waiting.ts"
@@ -87,7 +88,8 @@ export class Stage {
 
   /** Writes a record until it is acknowledged. */
   write(client: KafkaClient, broker: number, value: string, acks: Acks): Promise<unknown> {
-    const send = async () => (await client.produce(broker, this.view.partition, acks, value)).type === "ok"
+    const send = async () =>
+      (await client.record(broker, produce(this.view.partition, [value], { acks }))).type === "ok"
     return waitFor(`${value} to be written`, send)
   }
 }

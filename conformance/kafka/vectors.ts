@@ -4,8 +4,12 @@ import { KafkaCluster } from "../servers/kafka-cluster.ts"
 import { quick } from "../servers/kafka-settings.ts"
 import type { VectorTarget } from "../vector-target.ts"
 import { waitFor } from "../waiting.ts"
-import { KafkaClient, type Partition } from "./client.ts"
-import { inSync, targetIn } from "./record.ts"
+import type { Partition } from "./calls/call.ts"
+import { fetchFrom, offsets, produce } from "./calls/logs.ts"
+import { createTopic } from "./calls/topics.ts"
+import { initProducer } from "./calls/transactions.ts"
+import { KafkaClient } from "./client.ts"
+import { inSync, targetIn } from "./roles.ts"
 
 const topic = "vectors"
 
@@ -18,10 +22,10 @@ export async function startKafkaTarget(): Promise<VectorTarget> {
     settings: quick,
   })
   const client = new KafkaClient(cluster, new History("kafka", {}), "client")
-  await waitFor("a new topic", async () => (await client.createTopic(1, topic, 2)).type === "ok")
+  await waitFor("a new topic", async () => (await client.record(1, createTopic(topic, 2))).type === "ok")
   const producer = await waitFor("a producer id", async () => {
-    const given = await client.initProducer(1)
-    return given.type === "ok" && given.producer
+    const given = await client.record(1, initProducer())
+    return given.type === "ok" && { ...given.producer, id: BigInt(given.producer.id) }
   })
 
   async function send({
@@ -34,12 +38,12 @@ export async function startKafkaTarget(): Promise<VectorTarget> {
     const leaders = await inSync(cluster, topic, 2)
     const to = partition as Partition
     const leader = leaders[Number(to.slice(to.lastIndexOf("-") + 1))] ?? 0
-    if (f === "offsets") return client.offsets(leader, to, at as "latest")
+    if (f === "offsets") return client.record(leader, offsets(to, at as "latest"))
     if (f === "produce") {
       const numbered = sequence === undefined ? undefined : { ...producer, sequence: sequence as number }
-      return client.produce(leader, to, "all", value as string, numbered)
+      return client.record(leader, produce(to, [value as string], { producer: numbered }))
     }
-    const answer = await client.fetch(leader, to, 0)
+    const answer = await client.record(leader, fetchFrom(to, 0))
     return answer.type === "ok"
       ? { ...answer, records: answer.records.map(([offset, text]) => [offset, text]) }
       : answer

@@ -1,7 +1,6 @@
 import { delimiter, join } from "node:path"
-import type { Struct } from "../kafka/protocol/codec.ts"
-import { Connection } from "../kafka/protocol/connection.ts"
-import { type Answers, type Api, type Messages, readMessages } from "../kafka/protocol/messages.ts"
+import { type CallOptions, Connection } from "../kafka/protocol/connection.ts"
+import type { Answers, Api, Requests } from "../kafka/protocol/messages.ts"
 import { untilStarted, waitFor } from "../waiting.ts"
 import { Session } from "../zookeeper/session.ts"
 import { type Jars, jarsOf } from "./jars.ts"
@@ -17,14 +16,12 @@ const javaOptions = ["-Xms64m", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopA
 export class KafkaCluster {
   readonly plan: ClusterPlan
   readonly processes = new ServerProcesses()
-  readonly messages: Messages
   readonly #classpath: string
   readonly #ports: ClusterPorts
   #disks: ReadonlyMap<number, string> = new Map()
 
-  private constructor(plan: ClusterPlan, { folder, classpath }: Jars, ports: ClusterPorts) {
+  private constructor(plan: ClusterPlan, { classpath }: Jars, ports: ClusterPorts) {
     this.plan = plan
-    this.messages = readMessages(folder)
     this.#classpath = plan.classes === undefined ? classpath : plan.classes + delimiter + classpath
     this.#ports = ports
   }
@@ -77,13 +74,18 @@ export class KafkaCluster {
   /** Undefined if nobody answers. */
   connect(server: number): Promise<Connection | undefined> {
     const isBroker = this.plan.brokers.includes(server)
-    return Connection.open(this.messages, isBroker ? this.#ports.broker(server) : this.#ports.controller(server))
+    return Connection.open("127.0.0.1", isBroker ? this.#ports.broker(server) : this.#ports.controller(server))
   }
 
   /** Sends one request on a connection of its own. Undefined if no answer came. */
-  async ask<A extends Api>(server: number, api: A, request: Struct): Promise<Answers[A] | undefined> {
+  async ask<A extends Api>(
+    server: number,
+    api: A,
+    request: Requests[A],
+    options?: CallOptions,
+  ): Promise<Answers[A] | undefined> {
     const connection = await this.connect(server)
-    const reply = await connection?.call(api, request)
+    const reply = await connection?.call(api, request, options)
     connection?.close()
     return typeof reply === "string" ? undefined : reply
   }

@@ -14,14 +14,16 @@ function isFree(port: number): Promise<boolean> {
   })
 }
 
+/** A server takes seconds to open its port. So each process begins elsewhere, and two runs at once do not choose the same ports. */
+const first = range.first + (process.pid % 250) * 50
+
 /** Ports of the loopback interface that nobody uses now. */
 export async function freePorts(count: number): Promise<readonly number[]> {
   const free: number[] = []
-  for (let port = range.first; port <= range.last && free.length < count; port += 1)
-    if (await isFree(port)) free.push(port)
+  for (let port = first; port <= range.last && free.length < count; port += 1) if (await isFree(port)) free.push(port)
   if (free.length < count)
     throw new Error(
-      `Only ${free.length} ports from ${range.first} to ${range.last} are free, and ${count} are needed. End other servers.`,
+      `Only ${free.length} ports from ${first} to ${range.last} are free, and ${count} are needed. End other servers.`,
     )
   return free
 }

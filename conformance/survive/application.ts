@@ -1,8 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import type { Struct } from "../kafka/protocol/codec.ts"
+import { keyTypes } from "../kafka/calls/groups.ts"
+import { firstProtocol } from "../kafka/protocol/apis/transactions.ts"
 import { errorName } from "../kafka/protocol/errors.ts"
-import type { Answers, Api } from "../kafka/protocol/messages.ts"
-import { readRecords, type Sequence, writeRecord } from "../kafka/protocol/records.ts"
+import { type Answers, type Api, only, type Requests } from "../kafka/protocol/messages.ts"
+import { readRecords, type Sequence, writeBatch } from "../kafka/protocol/records.ts"
 import type { KafkaCluster } from "../servers/kafka-cluster.ts"
 
 /** The topic of the application. It has as many partitions as each internal topic. */
@@ -15,8 +16,6 @@ export class Failed extends Error {}
 function check(api: Api, errorCode: number): void {
   if (errorCode !== 0) throw new Failed(`${api}: ${errorName(errorCode)}`)
 }
-
-const keyTypes = { group: 0, transaction: 1 }
 
 /** Everything that an application does with Kafka. Each method tries once, and throws `Failed`. */
 export class Application {
@@ -31,7 +30,7 @@ export class Application {
   /** Creates a topic with the default number of copies, and waits for its first leader. */
   async createTopic(name = this.#newName(), numPartitions = 1): Promise<void> {
     const request = { topics: [{ name, numPartitions, replicationFactor: -1 }], timeoutMs: 2500 }
-    const [{ errorCode }] = (await this.#ask(this.#anyBroker, "CreateTopics", request)).topics
+    const { errorCode } = only((await this.#ask(this.#anyBroker, "CreateTopics", request)).topics)
     if (errorName(errorCode) !== "TOPIC_ALREADY_EXISTS") check("CreateTopics", errorCode)
     await this.#soon(`a leader of ${name}`, async () => (await this.#leaderOf(name, 0)) >= 0)
   }
@@ -94,7 +93,8 @@ export class Application {
 
     const offsets = [{ name: topic, partitions: [{ partitionIndex: 0, committedOffset: 1 }] }]
     const commit = { ...member, generationIdOrMemberEpoch: generationId, topics: offsets }
-    check("OffsetCommit", (await this.#ask(coordinator, "OffsetCommit", commit)).topics[0].partitions[0].errorCode)
+    const committed = await this.#ask(coordinator, "OffsetCommit", commit)
+    check("OffsetCommit", only(only(committed.topics).partitions).errorCode)
     const topics = [{ name: topic, partitionIndexes: [0] }]
     const fetched = await this.#ask(coordinator, "OffsetFetch", { groupId, topics })
     check("OffsetFetch", fetched.errorCode)
@@ -108,12 +108,12 @@ export class Application {
     const { errorCode, producerId, producerEpoch } = await this.#ask(coordinator, "InitProducerId", init)
     check("InitProducerId", errorCode)
     const added = await this.#ask(coordinator, "AddPartitionsToTxn", {
-      v3AndBelowTransactionalId: transactionalId,
-      v3AndBelowProducerId: producerId,
-      v3AndBelowProducerEpoch: producerEpoch,
-      v3AndBelowTopics: [{ name: topic, partitions: [partition] }],
+      transactionalId,
+      producerId,
+      producerEpoch,
+      topics: [{ name: topic, partitions: [partition] }],
     })
-    check("AddPartitionsToTxn", added.resultsByTopicV3AndBelow[0].resultsByPartition[0].partitionErrorCode)
+    check("AddPartitionsToTxn", only(only(added.resultsByTopic).resultsByPartition).partitionErrorCode)
     const offset = await this.#produce(partition, transactionalId, {
       id: producerId,
       epoch: producerEpoch,
@@ -133,11 +133,11 @@ export class Application {
   /** Returns the offset of the record. */
   async #produce(index: number, transactionalId: string | null = null, producer?: Sequence): Promise<number> {
     const value = this.#newName()
-    const records = writeRecord(value, producer, transactionalId !== null)
+    const records = writeBatch([value], producer, transactionalId !== null)
     const topicData = [{ name: topic, partitionData: [{ index, records }] }]
     const request = { transactionalId, acks: -1, timeoutMs: 2500, topicData }
     const { responses } = await this.#ask(await this.#leaderOf(topic, index), "Produce", request)
-    const [{ errorCode, baseOffset }] = responses[0].partitionResponses
+    const { errorCode, baseOffset } = only(only(responses).partitionResponses)
     check("Produce", errorCode)
     this.#acknowledged[index]?.push(value)
     return baseOffset
@@ -146,7 +146,7 @@ export class Application {
   async #fetch(partition: number) {
     const topics = [{ topic, partitions: [{ partition, fetchOffset: 0, partitionMaxBytes: 1 << 24 }] }]
     const { responses } = await this.#ask(await this.#leaderOf(topic, partition), "Fetch", { topics })
-    const [answer] = responses[0].partitions
+    const answer = only(only(responses).partitions)
     check("Fetch", answer.errorCode)
     return { ...answer, values: readRecords(answer.records).map(([, value]) => value) }
   }
@@ -157,9 +157,9 @@ export class Application {
     return topics[0]?.partitions.find(({ partitionIndex }) => partitionIndex === index)?.leaderId ?? -1
   }
 
-  async #ask<A extends Api>(broker: number, api: A, request: Struct): Promise<Answers[A]> {
+  async #ask<A extends Api>(broker: number, api: A, request: Requests[A]): Promise<Answers[A]> {
     if (broker < 0) throw new Failed(`${api}: LEADER_NOT_AVAILABLE`)
-    const answer = await this.#cluster.ask(broker, api, request)
+    const answer = await this.#cluster.ask(broker, api, request, { maxVersion: firstProtocol[api] })
     if (answer === undefined) throw new Failed(`${api}: no answer`)
     return answer
   }

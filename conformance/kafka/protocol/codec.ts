@@ -1,102 +1,103 @@
-import { type ByteReader, ByteWriter, isNumberType } from "../../bytes.ts"
-import { type Field, includes } from "./schema.ts"
+import type { ByteReader, ByteWriter } from "../../bytes.ts"
+import type { Field, Fields } from "./fields.ts"
 
-/**
- * Kafka's messages in the form that they have since KIP-482: a length is one more than it says, so that 0 means null, and
- * optional fields stand at the end of their struct, each with a tag.
- */
+/** How a message lies on the wire. */
+export interface Encoding {
+  readonly version: number
+  readonly isFlexible: boolean
+}
+
 export type Struct = { readonly [name: string]: unknown }
 
-const isText = ({ type }: Field): boolean => type === "string"
-const isBytes = ({ type }: Field): boolean => type === "bytes" || type === "records"
-
-function defaultOf(field: Field, version: number): unknown {
-  if (field.default === "null") return null
-  if (field.isArray) return []
-  if (isText(field)) return field.default ?? ""
-  if (isBytes(field)) return includes(field.nullable, version) ? null : Buffer.alloc(0)
-  if (field.type === "bool") return String(field.default) === "true"
-  if (field.type === "uuid") return "00000000-0000-0000-0000-000000000000"
-  return isNumberType(field.type) ? Number(field.default ?? 0) : {}
+/** The fields that a version always has, in their order. */
+function untagged(fields: Fields, { version }: Encoding): readonly (readonly [string, Field<unknown>])[] {
+  return Object.entries(fields).filter(([, field]) => field.isIn(version) && field.tag === undefined)
 }
 
-function writeOne(to: ByteWriter, field: Field, value: unknown, version: number): void {
-  if (isNumberType(field.type)) to.number(field.type, Number(value))
-  else if (field.type === "bool") to.number("int8", value === true ? 1 : 0)
-  else if (field.type === "uuid") to.bytes(Buffer.from(String(value).replaceAll("-", ""), "hex"))
-  else if (isText(field) || isBytes(field)) {
-    const bytes = typeof value === "string" ? Buffer.from(value) : (value as Buffer | null)
-    to.varint((bytes?.length ?? -1) + 1)
-    if (bytes !== null) to.bytes(bytes)
-  } else {
-    const isNullable = !field.isArray && includes(field.nullable, version)
-    if (isNullable) to.number("int8", value === null ? -1 : 1)
-    if (value !== null) writeStruct(to, field.fields ?? [], value as Struct, version)
+/** A length of -1 means null. A flexible version adds 1 to each length. */
+function writeLength(to: ByteWriter, { type }: Field<unknown>, length: number, { isFlexible }: Encoding): void {
+  if (isFlexible) to.varint(length + 1)
+  else to.number(type.kind === "string" ? "int16" : "int32", length)
+}
+
+function readLength(from: ByteReader, { type }: Field<unknown>, { isFlexible }: Encoding): number {
+  return isFlexible ? from.varint() - 1 : from.number(type.kind === "string" ? "int16" : "int32")
+}
+
+function write(to: ByteWriter, field: Field<unknown>, value: unknown, encoding: Encoding): void {
+  const { type } = field
+  switch (type.kind) {
+    case "bigint":
+      to.bigint(value as bigint)
+      break
+    case "uuid":
+      to.bytes(Buffer.from(String(value).replaceAll("-", ""), "hex"))
+      break
+    case "string":
+    case "bytes": {
+      const bytes = typeof value === "string" ? Buffer.from(value) : (value as Buffer | null)
+      writeLength(to, field, bytes?.length ?? -1, encoding)
+      if (bytes !== null) to.bytes(bytes)
+      break
+    }
+    case "array": {
+      const items = value as readonly unknown[] | null
+      writeLength(to, field, items?.length ?? -1, encoding)
+      for (const item of items ?? []) write(to, type.items, item, encoding)
+      break
+    }
+    case "struct":
+      if (field.isNullable) to.number("int8", value === null ? -1 : 1)
+      if (value !== null) writeStruct(to, type.fields, value as Struct, encoding)
+      break
+    default:
+      to.number(type.kind === "bool" ? "int8" : type.kind, Number(value))
   }
 }
 
-function writeField(to: ByteWriter, field: Field, value: unknown, version: number): void {
-  if (!field.isArray) {
-    writeOne(to, field, value, version)
-    return
-  }
-  const items = value as readonly unknown[] | null
-  to.varint((items?.length ?? -1) + 1)
-  for (const item of items ?? []) writeOne(to, field, item, version)
+/** Writes the fields that a version has. A field that is not given gets its fallback. */
+export function writeStruct(to: ByteWriter, fields: Fields, struct: Struct, encoding: Encoding): void {
+  for (const [name, field] of untagged(fields, encoding))
+    write(to, field, struct[name] === undefined ? field.fallback : struct[name], encoding)
+  if (encoding.isFlexible) to.varint(0) // tagged fields
 }
 
-/** Writes the fields that a version has. A field that is not given gets its default. */
-export function writeStruct(to: ByteWriter, fields: readonly Field[], struct: Struct, version: number): void {
-  const present = fields.filter(({ versions }) => includes(versions, version))
-  for (const field of present.filter(({ tagged }) => !includes(tagged, version))) {
-    const given = struct[field.name]
-    writeField(to, field, given === undefined ? defaultOf(field, version) : given, version)
-  }
-  const tagged = present.filter((field) => includes(field.tagged, version) && struct[field.name] !== undefined)
-  to.varint(tagged.length)
-  for (const field of tagged) {
-    const content = new ByteWriter()
-    writeField(content, field, struct[field.name], version)
-    const bytes = content.done()
-    to.varint(field.tag ?? 0)
-      .varint(bytes.length)
-      .bytes(bytes)
+function read(from: ByteReader, field: Field<unknown>, encoding: Encoding): unknown {
+  const { type } = field
+  switch (type.kind) {
+    case "bigint":
+      return from.bigint()
+    case "bool":
+      return from.number("int8") !== 0
+    case "uuid":
+      return from
+        .bytes(16)
+        .toString("hex")
+        .replace(/(.{8})(.{4})(.{4})(.{4})(.{12})/, "$1-$2-$3-$4-$5")
+    case "string":
+    case "bytes":
+    case "array": {
+      const length = readLength(from, field, encoding)
+      if (length < 0) return null
+      if (type.kind === "array") return Array.from({ length }, () => read(from, type.items, encoding))
+      return type.kind === "string" ? from.bytes(length).toString("utf8") : from.bytes(length)
+    }
+    case "struct":
+      return field.isNullable && from.number("int8") < 0 ? null : readStruct(from, type.fields, encoding)
+    default:
+      return from.number(type.kind)
   }
 }
 
-function readOne(from: ByteReader, field: Field, version: number): unknown {
-  if (isNumberType(field.type)) return from.number(field.type)
-  if (field.type === "bool") return from.number("int8") !== 0
-  if (field.type === "uuid")
-    return from
-      .bytes(16)
-      .toString("hex")
-      .replace(/(.{8})(.{4})(.{4})(.{4})(.{12})/, "$1-$2-$3-$4-$5")
-  if (isText(field) || isBytes(field)) {
-    const length = from.varint() - 1
-    if (length < 0) return null
-    return isText(field) ? from.bytes(length).toString("utf8") : from.bytes(length)
-  }
-  const isNull = !field.isArray && includes(field.nullable, version) && from.number("int8") < 0
-  return isNull ? null : readStruct(from, field.fields ?? [], version)
-}
-
-function readField(from: ByteReader, field: Field, version: number): unknown {
-  if (!field.isArray) return readOne(from, field, version)
-  const length = from.varint() - 1
-  return length < 0 ? null : Array.from({ length }, () => readOne(from, field, version))
-}
-
-export function readStruct(from: ByteReader, fields: readonly Field[], version: number): Struct {
-  const struct: Record<string, unknown> = {}
-  for (const field of fields)
-    if (includes(field.versions, version) && !includes(field.tagged, version))
-      struct[field.name] = readField(from, field, version)
-  for (let left = from.varint(); left > 0; left -= 1) {
+/** Reads a struct. A field that the version lacks gets its fallback, and an unknown tag is skipped. */
+export function readStruct(from: ByteReader, fields: Fields, encoding: Encoding): Struct {
+  const struct = Object.fromEntries(Object.entries(fields).map(([name, { fallback }]) => [name, fallback]))
+  for (const [name, field] of untagged(fields, encoding)) struct[name] = read(from, field, encoding)
+  for (let left = encoding.isFlexible ? from.varint() : 0; left > 0; left -= 1) {
     const tag = from.varint()
     const end = from.varint() + from.position
-    const field = fields.find((one) => one.tag === tag && includes(one.tagged, version))
-    if (field !== undefined) struct[field.name] = readField(from, field, version)
+    for (const [name, field] of Object.entries(fields))
+      if (field.tag === tag) struct[name] = read(from, field, encoding)
     from.position = end
   }
   return struct

@@ -1,137 +1,67 @@
-import { readSchema, type Schema } from "./schema.ts"
+import { ByteReader, ByteWriter } from "../../bytes.ts"
+import { adminApis } from "./apis/admin.ts"
+import { groupApis } from "./apis/groups.ts"
+import { logApis } from "./apis/logs.ts"
+import { metadataApis } from "./apis/metadata.ts"
+import { transactionApis } from "./apis/transactions.ts"
+import { type Encoding, readStruct, type Struct, writeStruct } from "./codec.ts"
+import type { StructOf } from "./fields.ts"
 
-/** Versions that Kafka 3.9 and 4.x both know, the last ones with topic names. */
-const versions = {
-  Produce: 11,
-  Fetch: 12,
-  ListOffsets: 7,
-  Metadata: 12,
-  CreateTopics: 7,
-  DeleteTopics: 6,
-  OffsetForLeaderEpoch: 4,
-  InitProducerId: 4,
-  DescribeQuorum: 1,
-  ElectLeaders: 2,
-  AlterPartitionReassignments: 0,
-  DescribeTopicPartitions: 0,
-  RemoveRaftVoter: 0,
-  IncrementalAlterConfigs: 1,
-  FindCoordinator: 3,
-  JoinGroup: 9,
-  SyncGroup: 5,
-  OffsetCommit: 9,
-  OffsetFetch: 7,
-  AddPartitionsToTxn: 3,
-  EndTxn: 3,
-} as const
+export const apis = { ...logApis, ...metadataApis, ...adminApis, ...groupApis, ...transactionApis }
 
-export type Api = keyof typeof versions
+export type Api = keyof typeof apis
 
-interface Coded {
-  readonly errorCode: number
-}
+/** A value of which each field may be left out. */
+type Sparse<Value> = Value extends Buffer | bigint | string | number | boolean | null
+  ? Value
+  : Value extends readonly (infer Item)[]
+    ? readonly Sparse<Item>[]
+    : { readonly [name in keyof Value]?: Sparse<Value[name]> }
 
-export interface PartitionMetadata extends Coded {
-  readonly partitionIndex: number
-  readonly leaderId: number
-  readonly leaderEpoch: number
-  readonly replicaNodes: readonly number[]
-  readonly isrNodes: readonly number[]
-  /** Only in answers to `DescribeTopicPartitions`. */
+export type Requests = { readonly [api in Api]: Sparse<StructOf<(typeof apis)[api]["request"]>> }
+export type Answers = { readonly [api in Api]: StructOf<(typeof apis)[api]["answer"]> }
+
+/** Only `DescribeTopicPartitions` shows the eligible leader replicas. */
+export type PartitionMetadata = Answers["Metadata"]["topics"][number]["partitions"][number] & {
   readonly eligibleLeaderReplicas?: readonly number[] | null
 }
 
-/** What we read of the answers. */
-export interface Answers {
-  readonly Produce: {
-    readonly responses: readonly [
-      {
-        readonly partitionResponses: readonly [Coded & { readonly baseOffset: number; readonly logStartOffset: number }]
-      },
-    ]
-  }
-  readonly Fetch: {
-    readonly responses: readonly [
-      {
-        readonly partitions: readonly [
-          Coded & {
-            readonly highWatermark: number
-            readonly lastStableOffset: number
-            readonly logStartOffset: number
-            readonly records: Buffer | null
-          },
-        ]
-      },
-    ]
-  }
-  readonly ListOffsets: {
-    readonly topics: readonly [
-      { readonly partitions: readonly [Coded & { readonly offset: number; readonly leaderEpoch: number }] },
-    ]
-  }
-  readonly Metadata: {
-    readonly brokers: readonly { readonly nodeId: number }[]
-    readonly controllerId: number
-    readonly topics: readonly (Coded & {
-      readonly name: string
-      readonly topicId: string
-      readonly partitions: readonly PartitionMetadata[]
-    })[]
-  }
-  readonly CreateTopics: { readonly topics: readonly [Coded & { readonly topicId: string }] }
-  readonly DeleteTopics: { readonly responses: readonly [Coded] }
-  readonly OffsetForLeaderEpoch: {
-    readonly topics: readonly [
-      { readonly partitions: readonly [Coded & { readonly leaderEpoch: number; readonly endOffset: number }] },
-    ]
-  }
-  readonly InitProducerId: Coded & { readonly producerId: number; readonly producerEpoch: number }
-  readonly DescribeQuorum: Coded & {
-    readonly topics: readonly { readonly partitions: readonly QuorumMetadata[] }[]
-  }
-  readonly ElectLeaders: Coded & {
-    readonly replicaElectionResults: readonly { readonly partitionResult: readonly Coded[] }[]
-  }
-  readonly AlterPartitionReassignments: Coded & {
-    readonly responses: readonly { readonly partitions: readonly Coded[] }[]
-  }
-  readonly DescribeTopicPartitions: {
-    readonly topics: readonly { readonly partitions: readonly PartitionMetadata[] }[]
-  }
-  readonly IncrementalAlterConfigs: { readonly responses: readonly Coded[] }
-  readonly RemoveRaftVoter: Coded & { readonly errorMessage: string | null }
-  readonly FindCoordinator: Coded & { readonly nodeId: number }
-  readonly JoinGroup: Coded & { readonly generationId: number; readonly memberId: string }
-  readonly SyncGroup: Coded
-  readonly OffsetCommit: { readonly topics: readonly [{ readonly partitions: readonly [Coded] }] }
-  readonly OffsetFetch: Coded & {
-    readonly topics: readonly { readonly partitions: readonly { readonly committedOffset: number }[] }[]
-  }
-  readonly AddPartitionsToTxn: {
-    readonly resultsByTopicV3AndBelow: readonly [
-      { readonly resultsByPartition: readonly [{ readonly partitionErrorCode: number }] },
-    ]
-  }
-  readonly EndTxn: Coded
-}
-
 /** How a controller sees the quorum. Only the leader knows the voters. */
-export interface QuorumMetadata extends Coded {
-  readonly leaderId: number
-  readonly leaderEpoch: number
-  readonly highWatermark: number
-  readonly currentVoters: readonly { readonly replicaId: number; readonly logEndOffset: number }[]
+export type QuorumMetadata = Answers["DescribeQuorum"]["topics"][number]["partitions"][number]
+
+export const clientId = "quorate"
+
+function encodingOf(api: Api, version: number): Encoding {
+  return { version, isFlexible: version >= apis[api].flexibleSince }
 }
 
-export interface Message extends Schema {
-  readonly version: number
+/** A request with its header. The answer will begin with the same `id`. */
+export function writeRequest<A extends Api>(api: A, version: number, id: number, request: Requests[A]): Buffer {
+  const encoding = encodingOf(api, version)
+  const to = new ByteWriter()
+    .number("int16", apis[api].key)
+    .number("int16", version)
+    .number("int32", id)
+    .number("int16", clientId.length)
+    .bytes(Buffer.from(clientId))
+  if (encoding.isFlexible) writeStruct(to, {}, {}, encoding) // tags of the header
+  writeStruct(to, apis[api].request, request as Struct, encoding)
+  return to.done()
 }
 
-export type Messages = { readonly [api in Api]: Message }
+/** Reads the bytes that follow the id of an answer. */
+export function readAnswer<A extends Api>(api: A, version: number, bytes: Buffer): Answers[A] {
+  // The header of this answer has no tags, and a broker refuses an unknown version in version 0. So each client can read it.
+  const isHandshake = api === "ApiVersions"
+  const encoding = encodingOf(api, isHandshake && bytes.readInt16BE(0) !== 0 ? 0 : version)
+  const from = new ByteReader(bytes)
+  if (!isHandshake) readStruct(from, {}, encoding) // tags of the header
+  return readStruct(from, apis[api].answer, encoding) as Answers[A]
+}
 
-/** The formats of all messages that we use, from the jars of a release. */
-export function readMessages(jars: string): Messages {
-  return Object.fromEntries(
-    Object.entries(versions).map(([api, version]) => [api, { ...readSchema(jars, api), version }]),
-  ) as unknown as Messages
+/** The part of an answer for the one topic, or the one partition, that the request named. */
+export function only<Item>(items: readonly Item[]): Item {
+  const [item] = items
+  if (item === undefined || items.length > 1) throw new Error(`Expected an answer with one entry, got ${items.length}.`)
+  return item
 }

@@ -1,0 +1,57 @@
+import { once } from "node:events"
+import { type AddressInfo, createServer } from "node:net"
+import { afterAll, beforeAll, describe, expect, test } from "vitest"
+import { KafkaCluster } from "../../servers/kafka-cluster.ts"
+import { waitFor } from "../../waiting.ts"
+import { Connection } from "./connection.ts"
+import { only } from "./messages.ts"
+import { readRecords, writeBatch } from "./records.ts"
+
+describe("a real broker", () => {
+  let cluster: KafkaCluster
+  beforeAll(async () => {
+    const settings = { "min.insync.replicas": 1 }
+    cluster = await KafkaCluster.start({ release: "kafka-4.4.0", brokers: [1], controllers: [1], settings })
+    await cluster.ask(1, "CreateTopics", { topics: [{ name: "t", numPartitions: 1, replicationFactor: 1 }] })
+  })
+  afterAll(() => cluster?.close())
+
+  test.each([4, 5, 6, 7, 8, 9, 10, 11, 12])(
+    "a batch that is written in version %i is read in it",
+    async (maxVersion) => {
+      const values = [`first of ${maxVersion}`, `second of ${maxVersion}`]
+      const topicData = [{ name: "t", partitionData: [{ index: 0, records: writeBatch(values) }] }]
+      const fetchOffset = await waitFor("an acknowledgement", async () => {
+        const written = await cluster.ask(1, "Produce", { acks: -1, timeoutMs: 2000, topicData }, { maxVersion })
+        const answer = written && only(only(written.responses).partitionResponses)
+        return answer?.errorCode === 0 && answer.baseOffset
+      })
+      const topics = [{ topic: "t", partitions: [{ partition: 0, fetchOffset, partitionMaxBytes: 1000 }] }]
+      const fetched = await waitFor("an answer", () => cluster.ask(1, "Fetch", { topics }, { maxVersion }))
+      const { records, logStartOffset } = only(only(fetched.responses).partitions)
+      expect(readRecords(records).slice(0, 2)).toEqual(values.map((value, index) => [fetchOffset + index, value, 0]))
+      expect(logStartOffset).toBe(maxVersion < 5 ? -1 : 0)
+    },
+  )
+})
+
+test("an old broker gets the highest version that it knows, and no request that it does not know", async () => {
+  // ApiVersions in version 0: an error code, and one API with its key and its versions.
+  const refusal = ["0023", "00000001", "0012", "0000", "0002"]
+  const offer = ["0000", "00000001", "0000", "0000", "0007"]
+  const server = createServer((socket) =>
+    socket.on("data", (request) => {
+      const [version, id] = [request.readInt16BE(6), request.subarray(8, 12).toString("hex")]
+      socket.write(Buffer.from(["00000010", id, ...(version === 0 ? offer : refusal)].join(""), "hex"))
+    }),
+  ).listen(0, "127.0.0.1")
+  await once(server, "listening")
+  const connection = await Connection.open("127.0.0.1", (server.address() as AddressInfo).port)
+  try {
+    expect([undefined, 5, 2].map((most) => connection?.versionOf("Produce", most))).toEqual([7, 5, undefined])
+    expect(await connection?.call("Metadata", {})).toBe("UNSUPPORTED_VERSION")
+  } finally {
+    connection?.close()
+    server.close()
+  }
+})

@@ -1,0 +1,73 @@
+import { readFileSync } from "node:fs"
+import { join } from "node:path"
+import { describe, expect, test } from "vitest"
+import { jarsOf } from "../../servers/jars.ts"
+import type { Field, Fields } from "./fields.ts"
+import { apis } from "./messages.ts"
+
+/** A message as Kafka describes it, in the jar of its clients. */
+interface Schema {
+  readonly apiKey: number
+  readonly validVersions: string
+  readonly flexibleVersions: string
+  readonly fields: readonly SchemaField[]
+  readonly commonStructs?: readonly Pick<SchemaField, "name" | "fields">[]
+}
+
+interface SchemaField {
+  readonly name: string
+  readonly type: string
+  readonly versions: string
+  readonly tag?: number
+  readonly fields?: readonly SchemaField[]
+}
+
+/** Reads `3+`, `0-12` or `4`. */
+function includes(versions: string, version: number): boolean {
+  const [first = "", last = first] = versions.split(/[-+]/)
+  return Number(first) <= version && (last === "" || version <= Number(last))
+}
+
+/** Kafka has renamed some fields for the sake of later versions. */
+const plain = (name: string): string => name.toLowerCase().replace(/v3andbelow|(?<=generationid)ormemberepoch/, "")
+
+function theirs(schema: Schema, fields: readonly SchemaField[], version: number): readonly unknown[] {
+  return fields
+    .filter(({ versions, tag }) => includes(versions, version) && tag === undefined)
+    .map(({ name, type, fields: own }) => {
+      const inner = own ?? schema.commonStructs?.find((one) => one.name === type.replace("[]", ""))?.fields
+      if (inner === undefined) return [plain(name), type.replace("records", "bytes")]
+      return [plain(name), type.startsWith("[]") ? "[]" : "", theirs(schema, inner, version)]
+    })
+}
+
+function ourType({ type }: Field<unknown>, version: number, prefix = ""): readonly unknown[] {
+  if (type.kind === "array") return ourType(type.items, version, "[]")
+  return type.kind === "struct" ? [prefix, ours(type.fields, version)] : [prefix + type.kind.replace("bigint", "int64")]
+}
+
+function ours(fields: Fields, version: number): readonly unknown[] {
+  return Object.entries(fields)
+    .filter(([, field]) => field.isIn(version) && field.tag === undefined)
+    .map(([name, field]) => [plain(name), ...ourType(field, version)])
+}
+
+describe.each(["kafka-3.9.1", "kafka-4.4.0"] as const)("the schemas of %s", (release) => {
+  const folder = join(jarsOf(release).folder, "common/message")
+  const read = (name: string): Schema =>
+    JSON.parse(readFileSync(join(folder, `${name}.json`), "utf8").replaceAll(/^\s*\/\/.*$/gm, ""))
+
+  test.each(Object.entries(apis))("%s has the same fields in each version", (api, definition) => {
+    const [request, answer] = [read(`${api}Request`), read(`${api}Response`)]
+    expect([definition.key, `${definition.flexibleSince}+`]).toEqual([request.apiKey, request.flexibleVersions])
+    const [first, last] = definition.versions
+    const shared = Array.from({ length: last - first + 1 }, (_, index) => first + index).filter((version) =>
+      includes(request.validVersions, version),
+    )
+    expect(shared).not.toEqual([])
+    for (const version of shared) {
+      expect(ours(definition.request, version), `request ${version}`).toEqual(theirs(request, request.fields, version))
+      expect(ours(definition.answer, version), `answer ${version}`).toEqual(theirs(answer, answer.fields, version))
+    }
+  })
+})

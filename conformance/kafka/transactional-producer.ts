@@ -1,0 +1,112 @@
+import { setTimeout as sleep } from "node:timers/promises"
+import type { Outcome } from "../history.ts"
+import type { Call, Partition } from "./calls/call.ts"
+import { type Position, produce } from "./calls/logs.ts"
+import {
+  addGroup,
+  addPartition,
+  endTransaction,
+  type Instance,
+  initProducer,
+  sendOffset,
+} from "./calls/transactions.ts"
+import { firstProtocol } from "./protocol/apis/transactions.ts"
+import type { CallOptions } from "./protocol/connection.ts"
+import type { Api } from "./protocol/messages.ts"
+import type { Router } from "./router.ts"
+
+/**
+ * A producer with a transactional id. Each method returns whether it succeeded.
+ *
+ * In the first protocol, a request that arrives late acts on the next transaction (KAFKA-17754). So after any failure this
+ * producer is not ready until `init` has given it a new epoch.
+ */
+export class TransactionalProducer {
+  readonly #router: Router
+  readonly #hasKip890: boolean
+  readonly #sequences = new Map<Partition, number>()
+  readonly #added = new Set<Partition>()
+  #instance: Instance
+  #isReady = false
+
+  constructor(router: Router, transactionalId: string, hasKip890: boolean) {
+    this.#router = router
+    this.#hasKip890 = hasKip890
+    this.#instance = { transactionalId, producerId: -1n, producerEpoch: -1 }
+  }
+
+  get isReady(): boolean {
+    return this.#isReady
+  }
+
+  /** Once this has succeeded, all earlier transactions of the id have their markers. */
+  async init(): Promise<boolean> {
+    const answer = await this.#ask("record", initProducer(this.#instance.transactionalId))
+    if (answer.type === "ok") this.#become(answer.producer)
+    this.#isReady = answer.type === "ok"
+    return this.#isReady
+  }
+
+  async begin(): Promise<void> {
+    this.#added.clear()
+    await this.#router.client.recordWork("begin", {}, async () => ({ type: "ok" }))
+  }
+
+  async produce(partition: Partition, count: number, input?: Position): Promise<boolean> {
+    if (!this.#added.has(partition) && !(await this.#add(addPartition(this.#instance, partition)))) return false
+    this.#added.add(partition)
+    const { client } = this.#router
+    const { transactionalId, producerId: id, producerEpoch: epoch } = this.#instance
+    const sequence = this.#sequences.get(partition) ?? 0
+    this.#sequences.set(partition, sequence + count)
+    const writing = { transactionalId, producer: { id, epoch, sequence }, input }
+    const call = this.#inProtocol(produce(partition, client.newValues(count), writing))
+    const answer = await this.#try(() => this.#router.atLeader(partition, (leader) => client.record(leader, call)))
+    return answer.type === "ok"
+  }
+
+  async sendOffset(group: string, position: Position): Promise<boolean> {
+    if (!(await this.#add(addGroup(this.#instance, group)))) return false
+    const call = this.#inProtocol(sendOffset(this.#instance, group, position))
+    const send = (coordinator: number) => this.#router.client.record(coordinator, call)
+    return (await this.#try(() => this.#router.atCoordinator("group", group, send))).type === "ok"
+  }
+
+  async end(how: "commit" | "abort", options: CallOptions = {}): Promise<boolean> {
+    const answer = await this.#ask("record", { ...endTransaction(this.#instance, how), ...options })
+    if (answer.type === "ok" && this.#hasKip890) this.#become(answer.producer)
+    return answer.type === "ok"
+  }
+
+  #become({ id, epoch }: { readonly id: string; readonly epoch: number }): void {
+    this.#instance = { ...this.#instance, producerId: BigInt(id), producerEpoch: epoch }
+    this.#sequences.clear()
+  }
+
+  /** With KIP-890, the brokers add partitions to a transaction by themselves. */
+  async #add<A extends Api, Observed>(call: Call<A, Observed>): Promise<boolean> {
+    return this.#hasKip890 || (await this.#ask("send", call)).type === "ok"
+  }
+
+  #inProtocol<A extends Api, Observed>(call: Call<A, Observed>): Call<A, Observed> {
+    return this.#hasKip890 ? call : { ...call, maxVersion: firstProtocol[call.api] }
+  }
+
+  #ask<A extends Api, Observed>(way: "record" | "send", call: Call<A, Observed>) {
+    const send = (coordinator: number) => this.#router.client[way](coordinator, this.#inProtocol(call))
+    return this.#try(() => this.#router.atCoordinator("transaction", this.#instance.transactionalId, send))
+  }
+
+  /** The coordinator refuses requests while it ends the transaction before. Such a request did nothing, so it is sent again. */
+  async #try<Observed>(send: () => Promise<Outcome<Observed>>): Promise<Outcome<Observed>> {
+    for (let left = 20; ; left -= 1) {
+      const answer = await send()
+      if (answer.type === "ok") return answer
+      if (answer.error !== "CONCURRENT_TRANSACTIONS" || left === 0) {
+        this.#isReady = false
+        return answer
+      }
+      await sleep(50)
+    }
+  }
+}

@@ -1,0 +1,55 @@
+import * as fc from "fast-check"
+import { pick, weighted } from "../../random.ts"
+import { type Call, type Partition, split } from "../calls/call.ts"
+import { epochEnd, fetchFrom, offsets, produce } from "../calls/logs.ts"
+import { createTopic, deleteTopic, metadata } from "../calls/topics.ts"
+import type { Api } from "../protocol/messages.ts"
+import type { Router } from "../router.ts"
+import { batchSize, repeat, type Work } from "./work.ts"
+
+const steps = fc.record({
+  f: weighted([45, "produce"], [35, "fetch"], [4, "offsets"], [3, "epoch-end"], [11, "metadata"], [2, "topic"]),
+  partition: fc.nat(),
+  count: batchSize,
+  acks: weighted([8, "all"], [1, "1"], [1, "0"]),
+  isolation: fc.constantFrom("read_committed", "read_uncommitted"),
+  /** A stray request goes to any server, not to the leader that the client knows. */
+  isStray: weighted([9, false], [1, true]),
+})
+
+/** A client that writes and reads without idempotence, and creates and deletes a topic of its own. */
+export function sendSingleRequests(router: Router, ownTopic: string, work: Work): Promise<void> {
+  const { client } = router
+  const positions = new Map<Partition, number>()
+  let hasOwnTopic = false
+
+  return repeat(work, steps, async ({ f, count, acks, isolation, isStray, ...drawn }) => {
+    const partition = pick(work.partitions, drawn.partition)
+    const send = <A extends Api, Observed>(call: Call<A, Observed>) =>
+      router.atLeader(partition, (leader) => client.record(isStray ? router.anyBroker() : leader, call))
+    switch (f) {
+      case "produce":
+        return (await send(produce(partition, client.newValues(count), { acks }))).type !== "fail"
+      case "fetch": {
+        const answer = await send(fetchFrom(partition, positions.get(partition) ?? 0, { isolation }))
+        if (answer.type === "ok") positions.set(partition, answer.next)
+        else if (answer.error === "OFFSET_OUT_OF_RANGE") positions.delete(partition)
+        return answer.type === "ok"
+      }
+      case "offsets":
+        return (await send(offsets(partition, isStray ? "earliest" : "latest"))).type === "ok"
+      case "epoch-end":
+        return (await send(epochEnd(partition, router.epochOf(partition)))).type === "ok"
+      case "metadata":
+        router.learn(await client.record(router.anyBroker(), metadata([split(partition)[0]])))
+        return true
+      case "topic": {
+        const answer = hasOwnTopic
+          ? await client.record(router.anyBroker(), deleteTopic(ownTopic))
+          : await client.record(router.anyBroker(), createTopic(ownTopic, 1))
+        if (answer.type === "ok") hasOwnTopic = !hasOwnTopic
+        return true
+      }
+    }
+  })
+}

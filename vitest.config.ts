@@ -14,7 +14,7 @@ const runInPart = [
   "src/engine/kernel/kernel.test.ts",
   "src/engine/random/{explore,priorities}.test.ts",
   "src/engine/search/{fair-runs,reference-generated,threads}.test.ts",
-  "src/judge/register/{compared,long}.test.ts",
+  "src/judge/{register,zookeeper}/{compared,long}.test.ts",
   "src/model/cluster/sizes.test.ts",
   "src/model/kraft/published/quorum/symmetry.test.ts",
   "src/model/zookeeper/peer/election.test.ts",

@@ -1,6 +1,6 @@
 import { dataText } from "../src/engine/data.ts"
-import { initialState } from "../src/engine/index.ts"
-import type { ModelledSystem } from "../src/judge/by-model/modelled-system.ts"
+import { initialState, type Model } from "../src/engine/index.ts"
+import type { Observer } from "../src/judge/follow/index.ts"
 import { newStateFinder, type Possible } from "../src/judge/follow/possible-states.ts"
 import { type Events, newEventReader } from "../src/judge/read/event-reader.ts"
 import type { HistoryEvent, Line } from "../src/judge/read/line.ts"
@@ -8,6 +8,15 @@ import type { Automaton } from "./trace-inclusion.ts"
 
 /** Stands for the end of a history among its events. */
 export const endOfHistory = "end"
+
+/** The definition of a correct system: a model of what its clients can see, and how lines are steps of that model. */
+interface Definition<E extends HistoryEvent, C, S extends object> extends Events {
+  readonly settings: { parse(config: unknown): C }
+  model(config: C, part: string): Model<S>
+  observer(config: C, part: string): Observer<S, Line<E>>
+  /** An event for the end of the history, if only then can something be judged. */
+  readonly end?: E
+}
 
 /** What matters of a history so far. */
 interface Told<E extends HistoryEvent, S> {
@@ -22,7 +31,7 @@ interface Told<E extends HistoryEvent, S> {
  * The histories of one part of a system that its visible model allows. A label is the JSON text of the events of one step.
  */
 export function allowedHistories<E extends HistoryEvent, C, S extends object>(
-  system: Events & Pick<ModelledSystem<E, C, S>, "settings" | "model" | "observer" | "end">,
+  system: Definition<E, C, S>,
   config: unknown,
   part: string,
 ): Automaton {

@@ -10,6 +10,7 @@ export class ZooKeeperClient {
   readonly #history: History
   readonly #process: string | number
   #session: Session | undefined
+  #requests = 0
 
   constructor(history: History, process: string | number) {
     this.#history = history
@@ -43,11 +44,13 @@ export class ZooKeeperClient {
   /** A read without an answer failed. A write without one may have happened. */
   run(operation: Operation): Promise<Outcome<Success>> {
     const { f, ...request } = operation
-    return this.#history.record(this.#process, f, request, async () => {
+    this.#requests += 1
+    const op = this.#requests
+    return this.#history.record(this.#process, f, { op, ...request }, async () => {
       const answer = (await this.#session?.call(operation)) ?? { error: "ConnectionLoss" }
-      if (answer.error === undefined) return { type: "ok", ...answer }
+      if (answer.error === undefined) return { type: "ok", op, ...answer }
       const isRead = ["get", "exists", "children", "sync"].includes(f)
-      return { type: answer.error === "ConnectionLoss" && !isRead ? "info" : "fail", ...answer }
+      return { type: answer.error === "ConnectionLoss" && !isRead ? "info" : "fail", op, ...answer }
     })
   }
 

@@ -3,7 +3,7 @@ import * as fc from "fast-check"
 import { pick, weighted } from "../random.ts"
 import type { ZooKeeperServer } from "../servers/zookeeper-server.ts"
 import { sessionTimeout, type ZooKeeperClient } from "./client.ts"
-import type { Operation } from "./operations.ts"
+import type { Operation, WriteOperation } from "./operations.ts"
 
 /** What a client does next. */
 interface Step {
@@ -26,6 +26,10 @@ interface Step {
   readonly ephemeral: boolean
   readonly sequential: boolean
   readonly watch: boolean
+  /** Whether a multi has a second write on its first node, or on a child of it. */
+  readonly own: "set" | "delete" | "create" | "child" | undefined
+  /** Whether the client sends its next request without waiting for the answer to this one. */
+  readonly isPipelined: boolean
   readonly server: number
   readonly pause: number
 }
@@ -40,7 +44,7 @@ const step: fc.Arbitrary<Step> = fc.record({
     [20, "get"],
     [6, "exists"],
     [8, "children"],
-    [8, "multi"],
+    [14, "multi"],
     [4, "sync"],
     [4, "move"],
     [2, "expire"],
@@ -52,28 +56,37 @@ const step: fc.Arbitrary<Step> = fc.record({
   ephemeral: weighted([2, false], [1, true]),
   sequential: weighted([4, false], [1, true]),
   watch: fc.boolean(),
+  own: weighted([3, undefined], [1, "set"], [2, "delete"], [1, "create"], [2, "child"]),
+  isPipelined: weighted([2, false], [1, true]),
   server: fc.nat(),
   pause: fc.integer({ min: 10, max: 80 }),
 })
 
 function operationOf(
-  { f, path, other, version, ephemeral, sequential, watch }: Step,
+  { f, path, other, version, ephemeral, sequential, watch, own }: Step,
   root: string,
   value: string,
 ): Operation {
   const at = { path: `${root}${path}` }
   const expected = version === undefined ? {} : { version }
+  const create = {
+    f: "create" as const,
+    ...at,
+    value,
+    ...(ephemeral && { ephemeral }),
+    ...(sequential && { sequential }),
+  }
   switch (f) {
     case "create":
-      return { f, ...at, value, ...(ephemeral && { ephemeral }), ...(sequential && { sequential }) }
+      return create
     case "set":
       return { f, ...at, value, ...expected }
     case "delete":
       return { f, ...at, ...expected }
     case "multi": {
-      const first =
-        version === undefined ? { f: "create" as const, ...at, value } : { f: "check" as const, ...at, version }
-      return { f, operations: [first, { f: "set", path: `${root}${other}`, value }] }
+      const first = version === undefined ? create : { f: "check" as const, ...at, version }
+      const second = { f: "set" as const, path: `${root}${other}`, value }
+      return { f, operations: own === undefined ? [first, second] : onOneNode(own, create, watch) }
     }
     case "get":
     case "exists":
@@ -82,6 +95,22 @@ function operationOf(
     default:
       return { f: "sync", path: root }
   }
+}
+
+/** The parts of a multi of which the later ones see what the earlier ones have done. */
+function onOneNode(
+  own: NonNullable<Step["own"]>,
+  create: WriteOperation & { f: "create" },
+  isNew: boolean,
+): readonly WriteOperation[] {
+  const { path, value } = create
+  const first: WriteOperation = isNew ? create : { f: "set", path, value: `${value} first` }
+  const remove: WriteOperation = { f: "delete", path }
+  if (own === "set") return [first, { f: "set", path, value }]
+  if (own === "delete") return [first, remove]
+  if (own === "create") return create.sequential ? [create, create] : [remove, create]
+  const child = { f: "create" as const, path: `${path}/x`, value }
+  return isNew ? [child, remove] : [child, { f: "delete", path: child.path }, { f: "set", path, value }]
 }
 
 export interface Work {
@@ -96,14 +125,17 @@ export interface Work {
 /** One client at work. If it loses its server, it tries one after the other. */
 export async function work(client: ZooKeeperClient, { seed, name, servers, root, isOver }: Work): Promise<void> {
   let written = 0
+  const open: Promise<unknown>[] = []
   for (const next of fc.sample(step, { seed, numRuns: 1000 })) {
-    await sleep(next.pause)
+    const isRequest = next.f !== "move" && next.f !== "close" && next.f !== "expire"
+    if (open.length === 0) await sleep(next.pause)
+    if (!isRequest || !client.isConnected || isOver()) await Promise.all(open.splice(0))
     for (let server = next.server; !client.isConnected; server += 1) {
       if (isOver()) return
       await client.connect(pick(servers, server))
       if (!client.isConnected) await sleep(200)
     }
-    if (isOver()) return
+    if (isOver()) break
     if (next.f === "move") client.drop()
     else if (next.f === "close") await client.close()
     else if (next.f === "expire") {
@@ -111,7 +143,9 @@ export async function work(client: ZooKeeperClient, { seed, name, servers, root,
       await sleep(1.5 * sessionTimeout)
     } else {
       written += 1
-      await client.run(operationOf(next, root, `${name}.${written}`))
+      open.push(client.run(operationOf(next, root, `${name}.${written}`)))
+      if (!next.isPipelined) await Promise.all(open.splice(0))
     }
   }
+  await Promise.all(open)
 }

@@ -1,14 +1,19 @@
-import { zooKeeperDefinition } from "../../src/judge/zookeeper/definition.ts"
+import { idsIn } from "../../src/judge/zookeeper/ids.ts"
+import { zooKeeperHistories } from "../../src/judge/zookeeper/index.ts"
+import { visibleZooKeeper } from "../../src/judge/zookeeper/model/model.ts"
+import { zooKeeperObserver } from "../../src/judge/zookeeper/observer.ts"
 import { type ZooKeeperConfig, type ZooKeeperState, zooKeeper } from "../../src/model/zookeeper/index.ts"
 import { allowedHistories } from "../allowed-histories.ts"
 import { type Inclusion, inclusionIn } from "../trace-inclusion.ts"
 import { clientEvents, clientHistoryHeader } from "./client-history.ts"
 
+const definition = { ...zooKeeperHistories, model: visibleZooKeeper, observer: () => zooKeeperObserver(idsIn([])) }
+
 /** Whether clients of an ensemble can see nothing that the judge of histories calls impossible. */
 export const visibleToClients = (config: ZooKeeperConfig): Inclusion =>
   inclusionIn<ZooKeeperState>(
     zooKeeper(config),
-    allowedHistories(zooKeeperDefinition, clientHistoryHeader.config, "/"),
+    allowedHistories(definition, clientHistoryHeader.config, "/"),
     (before, step, after) => {
       const events = clientEvents(before, step, after)
       return events.length === 0 ? null : JSON.stringify(events)

@@ -1,15 +1,48 @@
-import { newJudge } from "../../src/judge/by-model/judge.ts"
-import { newEventReader } from "../../src/judge/read/event-reader.ts"
-import { zooKeeperDefinition } from "../../src/judge/zookeeper/definition.ts"
+import { follow } from "../../src/judge/follow/index.ts"
+import { historyOf } from "../../src/judge/read/history.ts"
+import { linesIn } from "../../src/judge/read/lines-in.ts"
+import type { ZooKeeperEvent as Event } from "../../src/judge/zookeeper/events.ts"
+import { idsIn, statsIn } from "../../src/judge/zookeeper/ids.ts"
+import { zooKeeperHistories } from "../../src/judge/zookeeper/index.ts"
+import { visibleZooKeeper } from "../../src/judge/zookeeper/model/model.ts"
+import { zooKeeperObserver } from "../../src/judge/zookeeper/observer.ts"
 import type { ZooKeeperEvent } from "./zookeeper-history.ts"
 
-/** The verdict on a history of ZooKeeper, without the search for what matters, which takes longer. */
-export function verdictOn([header, ...events]: readonly ZooKeeperEvent[]): "allowed" | "violated" | "undecided" {
-  const reader = newEventReader(zooKeeperDefinition, { name: "history" })
-  const judge = newJudge(zooKeeperDefinition, zooKeeperDefinition.settings.parse(header?.config))
-  for (const [index, event] of events.entries()) {
-    for (const line of reader.read(event, index + 2))
-      if (judge.add(line as Parameters<typeof judge.add>[0]) !== undefined) return "violated"
-  }
-  return judge.undecided().length > 0 ? "undecided" : "allowed"
+/** A verdict on a history of ZooKeeper, and the first impossible line. Nothing is explained, because that takes longer. */
+export interface Judged {
+  readonly verdict: "allowed" | "violated" | "undecided"
+  readonly line?: number | undefined
 }
+
+function read(events: readonly ZooKeeperEvent[]) {
+  const config = zooKeeperHistories.settings.parse(events[0]?.config)
+  return { config, lines: [...linesIn<Event>(zooKeeperHistories, historyOf(events))] }
+}
+
+export function byChecker(events: readonly ZooKeeperEvent[]): Judged {
+  const { config, lines } = read(events)
+  const checker = zooKeeperHistories.checker(config, {
+    shouldStop: () => false,
+    lines: () => lines,
+    operationsAt: () => [],
+  })
+  for (const line of lines) checker.add(line)
+  const { findings, undecided } = checker.end(true)
+  if (findings.length > 0) return { verdict: "violated", line: findings[0]?.line }
+  return { verdict: undecided.length > 0 ? "undecided" : "allowed" }
+}
+
+/** By the definition. */
+export function byModel(events: readonly ZooKeeperEvent[], statesMax = 20_000): Judged {
+  const { config, lines } = read(events)
+  const all = lines.map(({ event }) => event)
+  const countsChildren = all
+    .flatMap(statsIn)
+    .some((stat) => (stat.cversion ?? stat.numChildren ?? stat.pzxid) !== undefined)
+  const model = visibleZooKeeper({ ...config, countsChildren })
+  const { verdict, explained } = follow(model, lines, zooKeeperObserver(idsIn(all)), { statesMax })
+  if (verdict === "impossible") return { verdict: "violated", line: lines[explained]?.number }
+  return { verdict: verdict === "explained" ? "allowed" : verdict }
+}
+
+export const verdictOn = (events: readonly ZooKeeperEvent[]): Judged["verdict"] => byChecker(events).verdict

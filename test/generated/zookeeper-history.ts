@@ -24,6 +24,11 @@ export interface ZooKeeperHistorySize {
   readonly seed?: number
 }
 
+export interface Watch {
+  readonly kind: "data" | "child"
+  readonly path: string
+}
+
 interface Client {
   readonly process: number
   /** The moment that its server has come to. */
@@ -31,7 +36,7 @@ interface Client {
   request: ZooKeeperEvent | null
   /** What came of its write, and when. */
   written: { readonly result: Result; readonly at: number } | null
-  watches: { readonly kind: "data" | "child"; readonly path: string }[]
+  watches: Watch[]
 }
 
 /** What the clients of a correct store see: one tree after another, on servers that lag behind. */
@@ -126,9 +131,9 @@ function* eventsOn(client: Client, log: readonly Moment[], to: number): Iterable
   if (watch && (isThere || f === "exists")) client.watches.push({ kind: f === "children" ? "child" : "data", path })
 }
 
-const isFiredBy =
+export const isFiredBy =
   (path: string, event: string) =>
-  (watch: Client["watches"][number]): boolean =>
+  (watch: Watch): boolean =>
     watch.path === path && (event === "NodeDeleted" || (watch.kind === "child") === (event === "NodeChildrenChanged"))
 
 /** What a change means for watches: first for the nodes, then for their parents. */

@@ -1,58 +1,57 @@
+import { type Meaning, meaningOf } from "./errors.ts"
 import type { ZooKeeperEvent } from "./events.ts"
-import type { Answer, Shown, TreeError } from "./model/operations.ts"
+import type { Ids } from "./ids.ts"
+import type { Notice } from "./model/notices.ts"
+import type { Answer, Shown } from "./model/operations.ts"
 
-const treeErrors: readonly TreeError[] = ["NoNode", "NodeExists", "BadVersion", "NotEmpty", "NoChildrenForEphemerals"]
-
-/**
- * Errors that a client library reports by itself. The write may have been done. A session that expires takes all open
- * requests with it.
- */
-const unanswered = ["connectionloss", "operationtimeout", "requesttimeout", "sessionexpired", "sessionmoved"]
-
-/** Client libraries spell errors differently: `NoNode`, `NONODE`, `NO_NODE`, `NoNodeError`. */
-const plain = (error: string): string => error.toLowerCase().replace(/[^a-z]|error$|exception$/g, "")
-
-/** Whether nobody knows if a request was done. */
-export const isUnanswered = ({ type, error = "" }: ZooKeeperEvent): boolean =>
-  type === "info" || (type === "fail" && unanswered.includes(plain(error)))
-
-/** What an answer says, as far as it was recorded. */
-export function answerOf(event: ZooKeeperEvent): Answer {
-  const { type, error = "", path, exists, children, results, session } = event
-  const zxid = longOf(event.zxid)
-  const known = treeErrors.find((one) => plain(one) === plain(error)) ?? "other"
-  if (type === "fail") return { error: known, ...(zxid !== undefined && { zxid }) }
-  const node = shownIn(event)
-  return {
-    ...(zxid !== undefined && { zxid }),
-    ...(path !== undefined && { path }),
-    ...(exists !== undefined && { exists }),
-    ...(event.stat === null && { exists: false }),
-    ...(children !== undefined && { children }),
-    ...(Object.keys(node).length > 0 && { node }),
-    ...(results !== undefined && { results: results.map(resultOf) }),
-    ...(session !== undefined && { session }),
+/** What an answer says, as far as it was recorded. Undefined if nobody knows whether the request was done. */
+export function answerOf(event: ZooKeeperEvent, ids: Ids): Answer | undefined {
+  const { type, f, path, value, exists, children, results, session } = event
+  if (type === "info") return undefined
+  const zxid = ids.zxid(event.zxid)
+  if (type === "fail") {
+    const error = refusalIn(event)
+    return error === "unanswered" ? undefined : { error, ...(zxid !== undefined && { zxid }) }
   }
+  const node = shownIn(event, ids)
+  const answer: { -readonly [F in keyof Answer]: Answer[F] } = {
+    node: f === "get" && value !== undefined ? { value, ...node } : node,
+  }
+  if (zxid !== undefined) answer.zxid = zxid
+  if (path !== undefined) answer.path = path
+  if (exists !== undefined) answer.exists = exists
+  if (event.stat === null && f === "exists") answer.exists ??= false
+  if (children !== undefined) answer.children = children
+  if (f === "multi" && results !== undefined)
+    answer.results = results.map((one) => ({ ...(one.path && { path: one.path }), node: shownIn(one, ids) }))
+  if (session !== undefined) answer.session = { name: String(session), id: ids.session(session) }
+  return answer
 }
 
-const resultOf = (one: Result) => ({ ...(one.path !== undefined && { path: one.path }), node: shownIn(one) })
+/** A recorder that names no error is taken at its word. An error that is not known may mean anything. */
+const refusalIn = ({ error }: ZooKeeperEvent): Meaning =>
+  error === undefined ? "other" : (meaningOf(error) ?? "unanswered")
 
-type Result = NonNullable<ZooKeeperEvent["results"]>[number]
-
-function shownIn({ value, version, stat }: Pick<ZooKeeperEvent, "value" | "version" | "stat">): Shown {
-  const [czxid, mzxid, owner] = [stat?.czxid, stat?.mzxid, stat?.ephemeralOwner].map(longOf)
-  const shown = version ?? stat?.version
-  return {
-    ...(typeof value === "string" && { value }),
-    ...(shown !== undefined && { version: shown }),
-    ...(czxid !== undefined && { czxid }),
-    ...(mzxid !== undefined && { mzxid }),
-    ...(owner !== undefined && { ephemeral: owner !== 0 }),
+function shownIn({ version, stat }: Pick<ZooKeeperEvent, "version" | "stat">, ids: Ids): Shown {
+  const shown: { -readonly [F in keyof Shown]: Shown[F] } = {}
+  const show = <F extends keyof Shown>(field: F, given: Shown[F] | undefined): void => {
+    if (given !== undefined) shown[field] = given
   }
+  show("version", version ?? stat?.version)
+  if (!stat) return shown
+  for (const field of ["czxid", "mzxid", "pzxid"] as const) show(field, ids.zxid(stat[field]))
+  show("cversion", stat.cversion)
+  show("numChildren", stat.numChildren)
+  if (stat.ephemeralOwner === undefined) return shown
+  const owner = ids.owner(stat.ephemeralOwner)
+  show("ephemeral", owner !== "0")
+  if (owner !== "0") show("owner", owner)
+  return shown
 }
 
-/** A number of 64 bits. Negative ones mean that there is none. */
-export function longOf(given: unknown): number | undefined {
-  const number = typeof given === "string" ? Number.parseInt(given, 16) : given
-  return typeof number === "number" && number >= 0 && number < 2 ** 63 ? number : undefined
+/** The event of a watch, if this is one. */
+export function noticeOf({ type, f, path, event, zxid }: ZooKeeperEvent, ids: Ids): Notice | undefined {
+  if (type !== "event" || f !== "watch" || path === undefined || event === undefined) return undefined
+  const number = ids.zxid(zxid)
+  return { type: event, path, ...(number !== undefined && { zxid: number }) }
 }

@@ -4,11 +4,8 @@ import type { HistoryEvent } from "../read/line.ts"
 
 const path = z.string().startsWith("/", "expected a path, such as /a")
 
-/** A zxid or the number of a session: hexadecimal text as ZooKeeper prints it, or a number. */
-const long = z.union([
-  z.string().regex(/^(0x)?[0-9a-f]+$/i, "expected a number in hexadecimal, such as 0x400000013"),
-  z.number(),
-])
+/** A zxid or the id of a session: a number, or text in decimal or hexadecimal. */
+const long = z.union([z.string().regex(/^-?(0x)?[0-9a-f]+$/i, "expected a number, such as 0x400000013"), z.number()])
 
 /** -1 matches any version. */
 const version = z.int().min(-1)
@@ -17,11 +14,22 @@ const stat = z.looseObject({
   version: count.optional(),
   czxid: long.optional(),
   mzxid: long.optional(),
+  pzxid: long.optional(),
+  /** How often a child was created or deleted. That of the root begins at -1. */
+  cversion: z.int().optional(),
+  numChildren: count.optional(),
   /** 0 if the node is not ephemeral. */
   ephemeralOwner: long.optional(),
 })
 
-const answer = common.extend({ zxid: long.optional(), stat: stat.nullable().optional(), version: count.optional() })
+export type Stat = z.infer<typeof stat>
+
+/** Any answer. Its error may be the number that ZooKeeper has for it. */
+const reply = common.extend({
+  error: label.optional().meta({ description: "The error of an answer: its name, its message or its code." }),
+})
+
+const answer = reply.extend({ zxid: long.optional(), stat: stat.nullable().optional(), version: count.optional() })
 
 const read = common.extend({
   path,
@@ -44,7 +52,7 @@ const existsAnswer = answer.extend({ exists: z.boolean().optional() })
 const childrenAnswer = answer.extend({ children: z.array(z.string()).optional() })
 const multiRequest = common.extend({ operations: z.array(part) })
 const multiAnswer = answer.extend({ results: z.array(result).optional() })
-const connectAnswer = common.extend({ session: label.optional() })
+const connectAnswer = reply.extend({ session: z.union([z.string(), z.number()]).optional() })
 
 /** The operations of ZooKeeper's clients that a history can show. */
 export const zooKeeperOperations = {
@@ -74,6 +82,9 @@ export const zooKeeperNotices = {
   disconnected: common,
   expired: common,
 } as const
+
+/** The fields that the format got after its release. */
+export const zooKeeperAdditions: readonly string[] = ["cversion", "pzxid", "numChildren"]
 
 type Fields = z.infer<typeof setRequest> &
   z.infer<typeof createRequest> &

@@ -1,4 +1,17 @@
-import { judgedByModel } from "../by-model/model-checker.ts"
-import { zooKeeperDefinition } from "./definition.ts"
+import type { JudgedSystem } from "../judged-system.ts"
+import { newZooKeeperChecker } from "./checker.ts"
+import { type ZooKeeperEvent, zooKeeperAdditions, zooKeeperNotices, zooKeeperOperations } from "./events.ts"
+import type { VisibleZooKeeperConfig } from "./model/model.ts"
+import { zooKeeperSettings } from "./settings.ts"
+import { textOf } from "./text.ts"
 
-export const zooKeeperHistories = judgedByModel(zooKeeperDefinition)
+/** Histories of ZooKeeper, and of stores that speak its protocol. */
+export const zooKeeperHistories: JudgedSystem<ZooKeeperEvent, VisibleZooKeeperConfig> = {
+  name: "zookeeper",
+  operations: zooKeeperOperations,
+  notices: zooKeeperNotices,
+  added: zooKeeperAdditions,
+  settings: zooKeeperSettings,
+  checker: newZooKeeperChecker,
+  textOf,
+}

@@ -2,12 +2,12 @@ import { z } from "zod"
 
 /** What a history of ZooKeeper can say in its header. */
 export const zooKeeperSettings = z.strictObject({
-  /**
-   * What a client sees after a sync. A leader answers it alone, also one that was replaced and has not noticed. So ZooKeeper
-   * promises no more than `leader`: all that the answering leader has committed, which zxids tell. With `barrier`, it is all
-   * that had happened before.
-   */
-  sync: z.enum(["leader", "barrier"]).default("leader"),
-  /** The nodes that existed when the history began. Without this, any node may have existed. */
-  nodes: z.array(z.string().startsWith("/")).optional(),
+  /** A leader answers a sync alone, also one that was replaced and has not noticed. So ZooKeeper promises only `leader`. */
+  sync: z.enum(["leader", "barrier"]).default("leader").meta({
+    description:
+      "What a client sees after a sync: all that the answering leader had committed, or all that was acknowledged.",
+  }),
+  nodes: z.array(z.string().startsWith("/")).optional().meta({
+    description: "The nodes that existed at the start. Without it, any node may have existed.",
+  }),
 })

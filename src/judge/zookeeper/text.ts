@@ -1,13 +1,23 @@
 import type { Line, Operation } from "../read/line.ts"
 import type { ZooKeeperEvent } from "./events.ts"
 
+import { statsIn } from "./ids.ts"
+
 type Asked = Pick<ZooKeeperEvent, "path" | "value" | "version" | "ephemeral" | "sequential"> & { readonly f: string }
 
+/** A field of an answer that is worth showing only where it is the point. */
+export type Detail = "zxid" | "czxid" | "mzxid" | "pzxid" | "cversion" | "numChildren" | "ephemeralOwner"
+
 /** An operation in words: what a client requested, and what it was answered. */
-export const textOf = ({ request, answer }: Operation<ZooKeeperEvent>) => ({
+export const textOf = ({ request, answer }: Operation<ZooKeeperEvent>, details: readonly Detail[] = []) => ({
   request: requestText(request.event),
-  answer: answer === undefined ? "no answer" : answerText(answer),
+  answer: answer === undefined ? "no answer" : [answerText(answer), ...detailsIn(answer.event, details)].join(", "),
 })
+
+const detailsIn = (event: ZooKeeperEvent, details: readonly Detail[]): readonly string[] =>
+  [{ zxid: event.zxid }, ...statsIn(event)].flatMap((fields: Partial<Record<Detail, unknown>>) =>
+    details.flatMap((detail) => (fields[detail] === undefined ? [] : `${detail} ${fields[detail]}`)),
+  )
 
 function requestText(event: ZooKeeperEvent): string {
   const { f, type, path, event: kind, operations = [] } = event
@@ -32,7 +42,7 @@ function answerText({ event }: Line<ZooKeeperEvent>): string {
   if (type === "info") return "no answer"
   if (type === "fail") return error ?? "refused"
   if (children !== undefined) return `[${children.join(", ")}]`
-  if (exists === false || stat === null) return "it does not exist"
+  if (exists === false || (stat === null && event.f === "exists")) return "it does not exist"
   return shownText({ value, version: version ?? stat?.version, path })
 }
 
@@ -46,4 +56,13 @@ interface ShownInAnswer {
 export function shownText({ value, version, path }: ShownInAnswer): string {
   const parts = [path, value && JSON.stringify(value), version === undefined ? undefined : `version ${version}`]
   return parts.filter((part) => part !== undefined).join(", ") || "ok"
+}
+
+/** A node in a witness. A sequential one may have a number that nobody has seen. */
+export function nodeText(
+  path: string,
+  { value, version }: { readonly value?: unknown; readonly version?: number | undefined },
+): string {
+  const data = value === undefined ? "" : ` = ${JSON.stringify(value)}`
+  return `${path.replace(/\0.*/, "…")}${data}${version === undefined ? "" : `, version ${version}`}`
 }

@@ -1,19 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { judgeHistory } from "../judge-history.ts"
-import { historyOf } from "../read/history.ts"
-
-type Event = Readonly<Record<string, unknown>>
-
-const judge = (events: readonly Event[], config: Event = {}) =>
-  judgeHistory(historyOf([{ format: "quorate-history/1", system: "zookeeper", config }, ...events]))
-
-const verdict = (events: readonly Event[], config: Event = {}) => judge(events, config).verdict
-
-/** A request with its answer, and nothing in between. */
-const done = (process: number, request: Event, answer: Event = {}): readonly Event[] => [
-  { process, type: "invoke", ...request },
-  { process, type: answer.error === undefined ? "ok" : "fail", ...answer },
-]
+import { done, type Event, judge, verdict } from "../../../test/zookeeper-events.ts"
 
 const read = (process: number, value: string, more: Event = {}) =>
   done(process, { f: "get", path: "/a", ...more }, { value })

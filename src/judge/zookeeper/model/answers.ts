@@ -1,30 +1,35 @@
-import type { Path } from "../../../model/zookeeper/state.ts"
+import { sameData } from "../../../engine/data.ts"
 import { type Changed, changedBefore, changedBy, deletionsAfter } from "./changes.ts"
-import { type Facts, meets, type Need } from "./facts.ts"
+import { type Facts, meets, type Need, withDates } from "./facts.ts"
 import { momentsOf, withMoment } from "./moments.ts"
 import { nodeIn, withNodes } from "./nodes.ts"
 import { named, unnamed } from "./numbered-names.ts"
-import { type Answer, isRead, type Operation, type Read, type Shown, writesOf } from "./operations.ts"
-import { type ChangeId, type Clock, join, type Place, placeAfter, start, withZxid } from "./order.ts"
+import { withOldOwner } from "./old-sessions.ts"
+import { type Answer, isMissing, isRead, type Operation, type Read, resultsOf, writesOf } from "./operations.ts"
+import { type ChangeId, join, type Order, type Place, placeAfter, start, withLater, withZxid } from "./order.ts"
+import { floorOf, isEarlier, overtaking } from "./overtaking.ts"
 import { withoutReadersFor } from "./readers.ts"
 import { receiving } from "./receiving.ts"
-import { keeps, type Rules } from "./rules.ts"
 import { connected, withNewSession } from "./sessions.ts"
 import { withFields } from "./sharing.ts"
-import { childrenOf, clientOf, type Node, nodeAt, type Request, type VisibleZooKeeper } from "./state.ts"
+import { childrenOf, clientOf, nodeAt, type Request, type VisibleZooKeeper } from "./state.ts"
+import { isFreshSync } from "./sync.ts"
 import { withWatch } from "./watches.ts"
 import { refusalsOf } from "./writes.ts"
 
 /** All states after a client has received an answer to its request. */
 export function* answered(before: VisibleZooKeeper, request: Request, answer: Answer): Iterable<VisibleZooKeeper> {
-  const state = { ...before, open: before.open.filter(({ id }) => id !== request.id) }
+  const state = overtaking({ ...before, open: before.open.filter(({ id }) => id !== request.id) }, request)
   const { operation, client } = request
   if (operation.f === "connect") {
     yield answer.error === undefined ? connected(state, request, answer.session) : state
     return
   }
   const isWrite = operation.f === "close" || writesOf(operation).length > 0
-  if (answer.error === undefined && isWrite) {
+  if (answer.error === "other") {
+    if (request.change === undefined) yield state
+  } else if (answer.error === undefined && isWrite) {
+    if (request.overtakenAt !== undefined && request.change === undefined) return
     for (const after of afterChange(state, request, answer))
       yield operation.f === "close" ? withNewSession(after, client) : withoutReadersFor(after, request)
   } else if (request.change === undefined)
@@ -43,7 +48,7 @@ function* afterChange(state: VisibleZooKeeper, request: Request, answer: Answer)
 }
 
 /** All changes that a write can have made. */
-function* changesBy(state: VisibleZooKeeper, request: Request, answer: Answer): Iterable<Changed> {
+function* changesBy(state: VisibleZooKeeper, request: Request, answer: Answer): Iterable<Omit<Changed, "results">> {
   if (request.change !== undefined) {
     const known = withResults(withNames(state, request, answer), request, answer, request.change)
     if (known !== undefined) yield { state: known, change: request.change }
@@ -59,11 +64,13 @@ function* changesBy(state: VisibleZooKeeper, request: Request, answer: Answer): 
 
 /** The state with the names of sequential nodes. Undefined if these cannot be their names. */
 function withNames(state: VisibleZooKeeper, { id, operation }: Request, answer: Answer): VisibleZooKeeper | undefined {
-  const results = operation.f === "multi" ? (answer.results ?? []) : [answer]
+  const results = resultsOf(operation, answer)
   let next: VisibleZooKeeper | undefined = state
   for (const [index, write] of writesOf(operation).entries()) {
-    const [from, to] = [unnamed(write.path, id), results[index]?.path]
-    if (next !== undefined && to !== undefined && nodeIn(next.nodes, from) !== undefined) next = named(next, from, to)
+    const [from, to] = [unnamed(write.path, id, index), results[index]?.path]
+    if (next === undefined || to === undefined || write.f !== "create" || !write.sequential) continue
+    if (nodeIn(next.nodes, from) !== undefined) next = named(next, from, to)
+    else if (!nodeAt(next, to).versions.some(({ facts }) => facts.dates?.czxid === id)) return undefined
   }
   return next
 }
@@ -71,49 +78,67 @@ function withNames(state: VisibleZooKeeper, { id, operation }: Request, answer: 
 /** The state with what an answer says about a change that was made before. Undefined if it says something else. */
 function withResults(
   state: VisibleZooKeeper | undefined,
-  { operation }: Request,
+  { operation, results = [] }: Request,
   answer: Answer,
   change: ChangeId,
 ): VisibleZooKeeper | undefined {
   if (state === undefined) return undefined
-  const results = operation.f === "multi" ? (answer.results ?? []) : [answer]
-  const shown = new Map<Path, Shown | undefined>()
-  for (const [index, write] of writesOf(operation).entries())
-    if (write.f !== "check") shown.set(results[index]?.path ?? write.path, results[index]?.node)
-  const changed: Record<Path, Node> = {}
-  for (const [path, node] of shown) {
+  let order: Order | undefined = state.order
+  let { nodes } = state
+  const writes = writesOf(operation)
+  for (const [index, { path = writes[index]?.path, node }] of resultsOf(operation, answer).entries()) {
+    const made = results[index]
+    if (path === undefined || node === undefined || made?.exists !== true) continue
+    if (meets(made, { facts: { exists: true, ...node } }) === "no") return undefined
+    order = withDates(order, { ...made, ...node })
     const known = nodeAt(state, path)
-    const index = known.versions.findIndex(({ by }) => by === change)
-    const version = known.versions[index]
-    if (version === undefined || node === undefined || version.facts.exists === false) continue
-    const facts = { exists: true, ...node }
-    if (meets(version.facts, { facts }) === "no") return undefined
-    changed[path] = {
-      ...known,
-      versions: known.versions.with(index, { ...version, facts: { ...version.facts, ...facts } }),
-    }
+    // Where a later part of a multi has changed the node again, no version is the one that was shown.
+    const versions = known.versions.map((one) =>
+      one.by === change && sameData(one.facts, made) ? { ...one, facts: { ...made, ...node } } : one,
+    )
+    nodes = withNodes(nodes, { [path]: { ...known, versions } })
   }
-  return withFields(state, { nodes: withNodes(state.nodes, changed) })
+  return order && { ...state, order, nodes }
 }
 
 /** Reads, syncs and refused writes change nothing. They show how things were at one moment. */
 function* afterReading(state: VisibleZooKeeper, request: Request, answer: Answer): Iterable<VisibleZooKeeper> {
   const { operation, client: name } = request
   const client = clientOf(state, name)
-  const { order, rules } = state
-  const floor = keeps(rules, "clients-never-go-back") ? client.at : start
+  const { order } = state
   const isWrite = writesOf(operation).length > 0
-  let at = join(order, join(order, floor, leastFor(state, request, answer)), isWrite ? client.wrote : start)
+  let at = join(
+    order,
+    join(order, floorOf(state, request), leastFor(state, request, answer)),
+    isWrite && request.until === undefined ? client.wrote : start,
+  )
   if (answer.zxid !== undefined) at = join(order, at, { clock: { answers: 0, zxid: answer.zxid }, also: [] })
-  for (const needs of isRead(operation) ? [needsOf(state, operation, answer)] : refusalsOf(state, request, answer))
+  const isShown = isRead(operation) && (answer.error === undefined || isMissing(answer))
+  for (const needs of isShown ? [needsOf(state, operation, answer)] : refusalsOf(state, request, answer))
     for (const moment of momentsOf(state, at, needs, isRead(operation) && operation.watch === true)) {
-      const seen = withListing(withMoment(state, moment), operation, answer, moment.at)
+      const seen = withListing(
+        beforeLaterWrite(withMoment(state, moment), request, moment.at),
+        operation,
+        answer,
+        moment.at,
+      )
       const after = seen && receiving(seen, name, moment.at, moment.after, answer.zxid)
       if (after !== undefined)
         yield isRead(operation)
-          ? withWatch(after, name, operation, isMissing(answer))
-          : withEarlierWrites(after, request, answer)
+          ? withOldOwner(withWatch(after, name, operation, isMissing(answer)), request, operation.path)
+          : withoutEarlierWrites(after, request)
     }
+}
+
+/** A request was done before any later write of its session. */
+function beforeLaterWrite(
+  state: VisibleZooKeeper | undefined,
+  { until }: Request,
+  at: Place,
+): VisibleZooKeeper | undefined {
+  if (state === undefined || until === undefined) return state
+  const order = withLater(state.order, until, at)
+  return order && { ...state, order }
 }
 
 /** Notes where a list of children was read. */
@@ -130,35 +155,21 @@ function withListing(
 }
 
 /** A server handles the writes of a session in their order. What was sent before a refused one was done by then, or never. */
-function withEarlierWrites(state: VisibleZooKeeper, request: Request, { zxid }: Answer): VisibleZooKeeper {
+function withoutEarlierWrites(state: VisibleZooKeeper, request: Request): VisibleZooKeeper {
   if (writesOf(request.operation).length === 0) return state
-  const by = { answers: state.order.now.answers, zxid: zxid ?? Number.MAX_SAFE_INTEGER }
-  const limited = (all: readonly Request[]) =>
-    all.map((one) =>
-      one.session === request.session && one.id < request.id && one.by === undefined ? { ...one, by } : one,
-    )
-  return { ...state, open: limited(state.open), lost: limited(state.lost) }
+  return { ...state, lost: state.lost.filter((one) => !isEarlier(one, request)) }
 }
 
 /** What an answer must show at least. A refused write was checked after everything that had happened before it was sent. */
 function leastFor(state: VisibleZooKeeper, { operation, since }: Request, { zxid }: Answer): Place {
   const isFresh = isRead(operation)
     ? operation.final === true
-    : operation.f !== "sync" || isFreshSync(state.rules, since, zxid)
+    : operation.f !== "sync" || isFreshSync(state.rules, since.zxid, zxid)
   return isFresh ? { clock: since, also: [] } : start
 }
 
-const isFreshSync = ({ sync }: Rules, since: Clock, zxid: number | undefined): boolean =>
-  sync === "barrier" || (sync === "leader" && zxid !== undefined && isOfLeader(since, zxid))
-
-/** Whether a leader of this epoch had made all changes that were known by then. */
-const isOfLeader = (since: Clock, zxid: number): boolean => epochOf(zxid) >= epochOf(since.zxid)
-
-const epochOf = (zxid: number): number => Math.floor(zxid / 2 ** 32)
-
 /** What a read shows of nodes. */
 export function needsOf(state: VisibleZooKeeper, { f, path }: Read, answer: Answer): readonly Need[] {
-  if (answer.error !== undefined && !isMissing(answer)) return []
   const facts: Facts = isMissing(answer) ? { exists: false } : { exists: true, ...answer.node }
   const { children } = answer
   if (f !== "children" || children === undefined) return [{ path, facts }]
@@ -166,10 +177,8 @@ export function needsOf(state: VisibleZooKeeper, { f, path }: Read, answer: Answ
   const others = childrenOf(state, path).filter((child) => !listed.includes(child))
   return [
     { path, facts },
+    ...(state.rules.countsChildren ? [{ path, facts: { exists: true, numChildren: children.length } }] : []),
     ...listed.map((child) => ({ path: child, facts: { exists: true } })),
     ...others.map((child) => ({ path: child, facts: { exists: false } })),
   ]
 }
-
-/** Whether an answer says that a node does not exist. */
-const isMissing = ({ error, exists }: Answer): boolean => error === "NoNode" || exists === false

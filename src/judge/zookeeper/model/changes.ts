@@ -1,5 +1,5 @@
 import type { Path } from "../../../model/zookeeper/state.ts"
-import { type Facts, meets, merged, type Need } from "./facts.ts"
+import { type Facts, meets, merged, type Need, withDates } from "./facts.ts"
 import { withNodes } from "./nodes.ts"
 import { withNumber } from "./numbered-names.ts"
 import type { Answer } from "./operations.ts"
@@ -12,13 +12,13 @@ import {
   placeAfter,
   start,
   withChange,
-  withHappened,
   withLater,
 } from "./order.ts"
 import { withReader } from "./readers.ts"
 import { withFields } from "./sharing.ts"
 import {
   clientOf,
+  isTurn,
   type Node,
   newestOf,
   nodeAt,
@@ -28,13 +28,15 @@ import {
   type VisibleZooKeeper,
   withClient,
 } from "./state.ts"
+import type { Effect } from "./trial.ts"
 import { isUncertain, isWatching } from "./watches.ts"
-import { type Effect, effectOf } from "./writes.ts"
+import { effectOf } from "./writes.ts"
 
 /** The state after a write has taken effect, and the change that it made. */
 export interface Changed {
   readonly state: VisibleZooKeeper
   readonly change: ChangeId
+  readonly results: Effect["results"]
 }
 
 /**
@@ -54,19 +56,20 @@ export function changedBy(state: VisibleZooKeeper, request: Request, answer: Ans
     const node = nodeAt(known, path)
     const facts = effect.makes[path]
     if (facts === undefined) changed[path] = withReader(order, node, need, placeAfter(order, change))
-    else changed[path] = withVersion(node, { by: change, facts, ...(effect.turns.has(path) && { isTurn: true }) }, need)
+    else changed[path] = withVersion(node, { by: change, facts, events: effect.events[path] ?? [] }, need)
   }
-  const next = withNumbers({ ...known, order, nodes: withNodes(known.nodes, changed) }, effect, change)
+  const dated = effect.results.reduce(withDates, order)
+  const next = dated && withNumbers({ ...known, order: dated, nodes: withNodes(known.nodes, changed) }, effect)
   const ordered = next && withSessionOrder(next, request)
-  return ordered && { state: ordered, change }
+  return ordered && { state: ordered, change, results: effect.results }
 }
 
 /** The state with what the names of new sequential nodes say about the order of changes. */
-function withNumbers(state: VisibleZooKeeper, { makes }: Effect, change: ChangeId): VisibleZooKeeper | undefined {
+function withNumbers(state: VisibleZooKeeper, { events }: Effect): VisibleZooKeeper | undefined {
   let next: VisibleZooKeeper | undefined = state
-  for (const [path, { numberedBy }] of Object.entries(makes)) {
-    if (numberedBy !== change || next === undefined) continue
-    const order = withNumber(next, path, change)
+  for (const path of Object.keys(events)) {
+    if (next === undefined || !events[path]?.includes("NodeCreated")) continue
+    const order = withNumber(next, path, newestOf(nodeAt(next, path)))
     next = order && { ...next, order }
   }
   return next
@@ -76,7 +79,7 @@ function withNumbers(state: VisibleZooKeeper, { makes }: Effect, change: ChangeI
 function withVersion(node: Node, version: Version, { facts }: Need): Node {
   const isLast = version.facts.exists === false && facts.version !== undefined
   const versions = isLast ? node.versions.with(-1, { ...newestOf(node), isLast }) : node.versions
-  return { ...node, versions: [...versions, version], found: version.isTurn ? start : node.found }
+  return { ...node, versions: [...versions, version], found: isTurn(version.events) ? start : node.found }
 }
 
 /** The same for data that was set before its node was deleted by another change, though nobody has seen it until now. */
@@ -104,7 +107,7 @@ export function changedBefore(
 /** The deletions before which data can have been set without being seen. Others may as well come later than the write. */
 export function deletionsAfter(state: VisibleZooKeeper, request: Request): readonly ChangeId[] {
   const path = pathOfSet(request)
-  if (path === undefined) return []
+  if (path === undefined || state.rules.countsChildren) return []
   const place = { clock: request.since, also: [] }
   return nodeAt(state, path)
     .versions.filter(({ facts }, index) => index > 0 && facts.exists === false)
@@ -134,7 +137,7 @@ function placeOf(
   state: VisibleZooKeeper,
   { since, client: name, session, until }: Request,
   needs: readonly Need[],
-  { makes, turns }: Effect,
+  { makes, events }: Effect,
 ): Place {
   const { order } = state
   const client = clientOf(state, name)
@@ -144,12 +147,12 @@ function placeOf(
   for (const path of Object.keys(makes)) {
     const node = nodeAt(state, path)
     const last = newestOf(node)
-    const isTurn = turns.has(path)
+    const happened = events[path] ?? []
     at = join(order, join(order, at, placeAfter(order, last.by)), last.seen ?? start)
-    if (isTurn) at = join(order, at, node.found)
+    if (isTurn(happened)) at = join(order, at, node.found)
     for (const other of Object.values(state.clients))
       for (const watch of other.watches)
-        if (isWatching(watch, path, isTurn) && !isUncertain(state, watch)) at = join(order, at, other.at)
+        if (isWatching(watch, path, happened) && !isUncertain(watch)) at = join(order, at, other.at)
   }
   return at
 }
@@ -162,11 +165,10 @@ function firstToMeet(need: Need, { versions }: Node): ChangeId {
 
 /** Changes of one session have the order of their requests, and none comes after its end. */
 function withSessionOrder(state: VisibleZooKeeper, request: Request): VisibleZooKeeper | undefined {
-  const { client: name, session, id, until, by } = request
+  const { client: name, session, id, until, isTooLate } = request
   const place = placeAfter(state.order, id)
-  const before = until === undefined ? state.order : withLater(state.order, until, place)
-  const order = before && by ? withHappened(before, [id], by) : before
-  if (order === undefined) return undefined
+  const order = until === undefined ? state.order : withLater(state.order, until, place)
+  if (order === undefined || isTooLate) return undefined
   const limited = (all: readonly Request[]) => all.map((other) => limitedBy(request, other))
   const next = { ...state, order, open: limited(state.open), lost: limited(state.lost) }
   const client = clientOf(state, name)
@@ -178,6 +180,6 @@ function withSessionOrder(state: VisibleZooKeeper, request: Request): VisibleZoo
 function limitedBy({ session, id, operation: { f } }: Request, other: Request): Request {
   if (other.session !== session || other.change !== undefined || other.id === id) return other
   const isLater = other.id > id && f !== "expire"
-  if (isLater) return f === "close" ? { ...other, by: start.clock } : other
+  if (isLater) return f === "close" ? { ...other, isTooLate: true } : other
   return other.until === undefined ? { ...other, until: id } : other
 }

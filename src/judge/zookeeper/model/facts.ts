@@ -1,18 +1,17 @@
 import { sameData } from "../../../engine/data.ts"
 import type { Path } from "../../../model/zookeeper/state.ts"
+import type { Shown } from "./operations.ts"
+import { type ChangeId, type Order, withZxid } from "./order.ts"
 
 /** What is known of a node between two of its changes. A field that is absent is unknown. */
-export interface Facts {
+export interface Facts extends Shown {
   readonly exists?: boolean
-  readonly value?: unknown
-  readonly version?: number
-  readonly czxid?: number
-  readonly mzxid?: number
-  readonly ephemeral?: boolean
   /** The session that created an ephemeral node. */
   readonly session?: string
-  /** The change that created a node with a number in its name. */
-  readonly numberedBy?: number
+  /** The changes whose zxids the node shows. Those from before the history are absent. */
+  readonly dates?: Readonly<Partial<Record<"czxid" | "mzxid" | "pzxid", ChangeId>>>
+  /** For a sequential node, the change that created its parent. Each new parent counts from 0. */
+  readonly numberedIn?: ChangeId
 }
 
 /** Something that held at one moment. */
@@ -26,7 +25,7 @@ export interface Need {
 /** Whether a need is met: `maybe` where the answer depends on something unknown. */
 export type Fit = "yes" | "maybe" | "no"
 
-const fields = ["value", "version", "czxid", "mzxid", "ephemeral"] as const
+const fields = ["value", "version", "czxid", "mzxid", "pzxid", "cversion", "numChildren", "ephemeral", "owner"] as const
 
 export function meets(known: Facts, { facts, notVersion }: Omit<Need, "path">): Fit {
   if (known.exists !== undefined && known.exists !== facts.exists) return "no"
@@ -43,6 +42,16 @@ export function meets(known: Facts, { facts, notVersion }: Omit<Need, "path">): 
 
 /** Whether a need says more than that a node exists, or that it does not. */
 export const isAboutData = ({ facts }: Need): boolean => fields.some((field) => field !== "ephemeral" && field in facts)
+
+/** The order with the zxids that a node shows of its changes. Undefined where that contradicts what is known. */
+export function withDates(order: Order | undefined, facts: Facts): Order | undefined {
+  let next = order
+  for (const field of ["czxid", "mzxid", "pzxid"] as const) {
+    const [change, zxid] = [facts.dates?.[field], facts[field]]
+    if (change !== undefined && zxid !== undefined) next = next && withZxid(next, change, zxid)
+  }
+  return next
+}
 
 /** All needs at one moment, one for each path. Undefined where two contradict each other. */
 export function merged(needs: readonly Need[]): readonly Need[] | undefined {

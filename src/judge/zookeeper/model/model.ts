@@ -8,15 +8,14 @@ import { named } from "./numbered-names.ts"
 import { isRead, writesOf } from "./operations.ts"
 import type { ChangeId } from "./order.ts"
 import { type Received, requestOf, type Sent, sends } from "./requests.ts"
-import type { Rules } from "./rules.ts"
 import { expired, moved, sessionEnded } from "./sessions.ts"
-import { initialState, type Request, type VisibleZooKeeper } from "./state.ts"
+import { initialState, type Request, type Rules, type VisibleZooKeeper } from "./state.ts"
 import { withPossibleWatch } from "./watches.ts"
 import { remembering } from "./ways.ts"
 
 export type VisibleZooKeeperConfig = Rules & {
   /** The nodes that existed at the start. Without it, any may have existed. */
-  readonly nodes?: readonly string[]
+  readonly nodes?: readonly string[] | undefined
 }
 
 /** The event of a watch. */
@@ -91,10 +90,10 @@ function takesEffect(state: VisibleZooKeeper, { id, before }: Unseen): VisibleZo
   if (request === undefined || !canChange(request)) return undefined
   const changed = before === undefined ? changedBy(state, request) : changedBefore(state, request, before)
   if (changed === undefined) return undefined
-  const { state: next, change } = changed
+  const { state: next, change, results } = changed
   return {
     ...next,
-    open: next.open.map((one) => (one.id === id ? { ...one, change } : one)),
+    open: next.open.map((one) => (one.id === id ? { ...one, change, results } : one)),
     lost: next.lost.filter((one) => one.id !== id),
   }
 }

@@ -1,5 +1,5 @@
 import type { Path } from "../../../model/zookeeper/state.ts"
-import { type Facts, meets, merged, type Need } from "./facts.ts"
+import { type Facts, meets, merged, type Need, withDates } from "./facts.ts"
 import { withNodes } from "./nodes.ts"
 import { type ChangeId, isAfter, join, type Order, type Place, placeAfter, withLater } from "./order.ts"
 import { mayChange, withoutReaders, withReader } from "./readers.ts"
@@ -51,7 +51,7 @@ function* extended(
     if (!moment.later.some((id) => isAfter(order, moment.at, id))) yield moment
     return
   }
-  for (const { from, to, learned, index } of runsOf(order, nodeAt(state, need.path), need, moment.at, isExact)) {
+  for (const { from, to, learned, index } of runsOf(nodeAt(state, need.path), need, isExact)) {
     if (to !== undefined && isAfter(order, moment.at, to)) continue
     yield* extended(
       state,
@@ -60,7 +60,7 @@ function* extended(
         after: [...moment.after, from],
         later: to === undefined ? moment.later : [...moment.later, to],
         learned: [...moment.learned, ...learned],
-        seen: index === -1 ? moment.seen : [...moment.seen, { need, index }],
+        seen: [...moment.seen, { need, index }],
       },
       rest,
       isExact,
@@ -69,13 +69,7 @@ function* extended(
 }
 
 /** Versions next to each other that meet a need. A version of which something must be learned stands alone. */
-function* runsOf(
-  order: Order,
-  { versions, hasForgotten }: Node,
-  need: Need,
-  at: Place,
-  isExact: boolean,
-): Iterable<Run> {
+function* runsOf({ versions }: Node, need: Need, isExact: boolean): Iterable<Run> {
   for (let index = 0; index < versions.length; index += 1) {
     const { by: from, facts } = versions[index] as Node["versions"][number]
     const fits = meets(facts, need)
@@ -85,8 +79,6 @@ function* runsOf(
     const learned = fits === "yes" ? [] : [{ path: need.path, index, facts: { ...facts, ...need.facts } }]
     yield { from, to: versions[index + 1]?.by, learned, index }
   }
-  if (hasForgotten && !isAfter(order, at, versions[0]?.by ?? 0))
-    yield { from: 0, to: undefined, learned: [], index: -1 }
 }
 
 /** Adds what a moment says to what is known. Undefined if that is impossible. */
@@ -95,10 +87,9 @@ export function withMoment(
   { at, later, learned, seen }: Moment,
 ): VisibleZooKeeper | undefined {
   let order: Order | undefined = state.order
-  for (const id of later) {
-    order = withLater(order, id, at)
-    if (order === undefined) return undefined
-  }
+  for (const id of later) order = order && withLater(order, id, at)
+  for (const { facts } of learned) order = withDates(order, facts)
+  if (order === undefined) return undefined
   const changed: Record<Path, Node> = {}
   for (const { path, index, facts } of learned) {
     const node = changed[path] ?? nodeAt(state, path)

@@ -15,8 +15,8 @@ export function nodesOf(all: Readonly<Record<Path, Node>>): Nodes {
   return { paths, items: paths.map((path) => all[path] as Node) }
 }
 
-/** The first index whose path does not come before this one. */
-function indexOf({ paths }: Nodes, path: Path): number {
+/** The first index in a sorted list whose path does not come before this one. */
+export function firstNotBelow(paths: readonly Path[], path: Path): number {
   let [from, to] = [0, paths.length]
   while (from < to) {
     const middle = (from + to) >> 1
@@ -27,7 +27,7 @@ function indexOf({ paths }: Nodes, path: Path): number {
 }
 
 export function nodeIn(nodes: Nodes, path: Path): Node | undefined {
-  const index = indexOf(nodes, path)
+  const index = firstNotBelow(nodes.paths, path)
   return nodes.paths[index] === path ? nodes.items[index] : undefined
 }
 
@@ -36,7 +36,7 @@ export function withNodes(nodes: Nodes, changed: Readonly<Record<Path, Node>>): 
   let { paths, items } = nodes
   for (const path in changed) {
     const node = changed[path] as Node
-    const index = indexOf({ paths, items }, path)
+    const index = firstNotBelow(paths, path)
     if (paths[index] !== path) {
       paths = paths.toSpliced(index, 0, path)
       items = items.toSpliced(index, 0, node)
@@ -46,7 +46,7 @@ export function withNodes(nodes: Nodes, changed: Readonly<Record<Path, Node>>): 
 }
 
 export function withoutNode(nodes: Nodes, path: Path): Nodes {
-  const index = indexOf(nodes, path)
+  const index = firstNotBelow(nodes.paths, path)
   if (nodes.paths[index] !== path) return nodes
   return { paths: nodes.paths.toSpliced(index, 1), items: nodes.items.toSpliced(index, 1) }
 }
@@ -54,7 +54,7 @@ export function withoutNode(nodes: Nodes, path: Path): Nodes {
 /** The paths that begin like this. */
 export function pathsFrom(nodes: Nodes, start: string): readonly Path[] {
   const found: Path[] = []
-  for (let index = indexOf(nodes, start); nodes.paths[index]?.startsWith(start) === true; index += 1)
+  for (let index = firstNotBelow(nodes.paths, start); nodes.paths[index]?.startsWith(start) === true; index += 1)
     found.push(nodes.paths[index] as Path)
   return found
 }

@@ -1,8 +1,7 @@
 import type { WatchEvent } from "../../../model/zookeeper/messages.ts"
 import { join, type Order, placeAfter, withHappened, withLater, withZxid } from "./order.ts"
-import { keeps } from "./rules.ts"
 import { type Client, clientOf, type VisibleZooKeeper, type Watch, withClient } from "./state.ts"
-import { isTooOld, triggersOf } from "./watches.ts"
+import { triggersOf } from "./watches.ts"
 
 /** An event that the store sends to a client. */
 export interface Notice {
@@ -14,7 +13,7 @@ export interface Notice {
 
 /** All states after a client has received the event of a watch. */
 export function* notified(state: VisibleZooKeeper, name: string, notice: Notice): Iterable<VisibleZooKeeper> {
-  if (!state.tellsWatches || !keeps(state.rules, "watches-fire-once-and-first")) {
+  if (!state.tellsWatches) {
     yield state
     return
   }
@@ -22,7 +21,7 @@ export function* notified(state: VisibleZooKeeper, name: string, notice: Notice)
   const fired = client.watches.filter((watch) => isUsedUp(watch, notice))
   for (const watch of fired) {
     const rest = client.watches.filter((other) => !fired.includes(other))
-    if (watch.isDoubtful || isTooOld(state, watch)) {
+    if (watch.isDoubtful) {
       yield withClient(state, name, { ...client, watches: rest })
       return
     }
@@ -56,5 +55,5 @@ function* firedBy(
 }
 
 /** The watches that a client removes when an event arrives. */
-const isUsedUp = (watch: Watch, { type, path }: Notice): boolean =>
+export const isUsedUp = (watch: Pick<Watch, "kind" | "path">, { type, path }: Notice): boolean =>
   watch.path === path && (type === "NodeDeleted" || (watch.kind === "child") === (type === "NodeChildrenChanged"))

@@ -1,15 +1,15 @@
 import { parentOf } from "../../../model/zookeeper/data/tree.ts"
 import type { Path } from "../../../model/zookeeper/state.ts"
 import { nodeIn, pathsFrom, withNodes, withoutNode } from "./nodes.ts"
-import { type ChangeId, type Order, placeAfter, withLater } from "./order.ts"
-import { childrenOf, newestOf, nodeAt, type VisibleZooKeeper } from "./state.ts"
+import { type Order, placeAfter, withLater } from "./order.ts"
+import { childrenOf, newestOf, nodeAt, type Version, type VisibleZooKeeper } from "./state.ts"
 
 /** The name of a sequential node until somebody has seen its number. It is no path that ZooKeeper allows. */
-export const unnamed = (path: Path, id: number): Path => `${path}\0${id}`
+export const unnamed = (path: Path, id: number, index: number): Path => `${path}\0${id}.${index}`
 
 /** The unnamed nodes that may turn out to be this one. */
 export function namelessLike({ nodes }: VisibleZooKeeper, path: Path): readonly Path[] {
-  if (!/\d{10}$/.test(path)) return []
+  if (numberIn(path) === undefined) return []
   const start = path.slice(0, -10)
   return pathsFrom(nodes, `${start}\0`)
 }
@@ -18,31 +18,38 @@ export function namelessLike({ nodes }: VisibleZooKeeper, path: Path): readonly 
 export function named(state: VisibleZooKeeper, from: Path, to: Path): VisibleZooKeeper | undefined {
   const node = nodeIn(state.nodes, from)
   const created = node?.versions.find(({ facts }) => facts.exists)
-  if (node === undefined || created === undefined || newestOf(nodeAt(state, to)).facts.exists === true) return undefined
-  const versions = node.versions.map((version) =>
-    version.facts.exists ? { ...version, facts: { ...version.facts, numberedBy: created.by } } : version,
-  )
+  const before = nodeAt(state, to)
+  if (node === undefined || created === undefined || newestOf(before).facts.exists === true) return undefined
+  if (before.versions.some(({ by }) => by === created.by)) return undefined
+  // An earlier parent of the same path may have had a child of this name.
+  const versions = [...before.versions, ...node.versions.slice(1)]
   const next = { ...state, nodes: withNodes(withoutNode(state.nodes, from), { [to]: { ...node, versions } }) }
-  const order = withNumber(next, to, created.by)
+  const order = withNumber(next, to, created)
   return order && { ...next, order }
 }
 
-/** The number in the name of a sequential node. */
-const numberIn = (path: Path): number => Number(path.slice(-10))
+/** The number in the name of a sequential node, if the name ends with one. */
+export const numberIn = (path: Path): number | undefined => (/\d{10}$/.test(path) ? Number(path.slice(-10)) : undefined)
 
 /**
- * The parent counts its children, so the numbers in their names have the order in which they were created. Undefined where that
- * contradicts what is known.
+ * The parent counts its children, also those that were deleted since. So the numbers in their names have the order in which
+ * they were created. Undefined where that contradicts what is known.
  */
-export function withNumber(state: VisibleZooKeeper, path: Path, change: ChangeId): Order | undefined {
+export function withNumber(state: VisibleZooKeeper, path: Path, { by, facts }: Version): Order | undefined {
   const number = numberIn(path)
   let order: Order | undefined = state.order
-  for (const other of childrenOf(state, parentOf(path))) {
-    const node = nodeIn(state.nodes, other)
-    const created = node && newestOf(node).facts.numberedBy
-    if (created === undefined || other === path || order === undefined) continue
-    const [first, second] = numberIn(other) < number ? [created, change] : [change, created]
-    order = numberIn(other) === number ? undefined : withLater(order, second, placeAfter(order, first))
+  if (number === undefined || facts.numberedIn === undefined) return order
+  for (const sibling of childrenOf(state, parentOf(path))) {
+    const other = numberIn(sibling)
+    if (other === undefined || sibling.includes("\0")) continue
+    for (const {
+      facts: { numberedIn, dates },
+    } of nodeAt(state, sibling).versions) {
+      const created = dates?.czxid ?? by
+      if (numberedIn !== facts.numberedIn || created === by || order === undefined) continue
+      const [first, second] = other < number ? [created, by] : [by, created]
+      order = other === number ? undefined : withLater(order, second, placeAfter(order, first))
+    }
   }
   return order
 }

@@ -37,14 +37,17 @@ export interface Shown {
   readonly version?: number
   readonly czxid?: number
   readonly mzxid?: number
+  readonly pzxid?: number
+  readonly cversion?: number
+  readonly numChildren?: number
   readonly ephemeral?: boolean
+  /** The id of the session that an ephemeral node belongs to. */
+  readonly owner?: string
 }
 
 /** An answer, as far as it was recorded. */
 export interface Answer {
   readonly error?: TreeError | "other"
-  /** The position of the failed operation in a multi. */
-  readonly index?: number
   /** The last zxid that the server had applied. For a write, this is its own. */
   readonly zxid?: number
   readonly exists?: boolean
@@ -53,9 +56,24 @@ export interface Answer {
   readonly children?: readonly string[]
   readonly node?: Shown
   readonly results?: readonly Pick<Answer, "path" | "node">[]
-  /** The number of a session that was opened. */
-  readonly session?: string
+  readonly session?: SessionName
 }
+
+/** What a history calls a session, and its id if that is a number. */
+export interface SessionName {
+  readonly name: string
+  readonly id: string | undefined
+}
+
+export const isSameSession = (a: SessionName | undefined, b: SessionName | undefined): boolean =>
+  a !== undefined && b !== undefined && (a.id ?? a.name) === (b.id ?? b.name)
+
+/** Whether an answer says that a node does not exist. */
+export const isMissing = ({ error, exists }: Answer): boolean => error === "NoNode" || exists === false
+
+/** What an answer says about each of the writes of its request. */
+export const resultsOf = ({ f }: Operation, answer: Answer): NonNullable<Answer["results"]> =>
+  f === "multi" ? (answer.results ?? []) : [answer]
 
 export const isRead = (operation: Operation): operation is Read =>
   operation.f === "get" || operation.f === "exists" || operation.f === "children"

@@ -1,5 +1,3 @@
-import { withFields } from "./sharing.ts"
-
 /** The number of a change, which is that of its request. 0 stands for everything before the history. */
 export type ChangeId = number
 
@@ -32,7 +30,7 @@ export interface Change extends Place {
  */
 export interface Order {
   readonly now: Clock
-  /** By number. Those that nobody can see any more are left out. */
+  /** By number. */
   readonly changes: readonly Change[]
 }
 
@@ -164,7 +162,7 @@ export function withHappened(order: Order, ids: readonly ChangeId[], by: Clock):
 /** Notes the zxid of a change. Undefined where that contradicts what is known. */
 export function withZxid(order: Order, id: ChangeId, zxid: number): Order | undefined {
   const change = changeOf(order, id)
-  if (change === undefined || clockAfter(change).zxid === zxid) return order
+  if (change === undefined || (change.by.zxid === zxid && change.clock.zxid === zxid - 1)) return order
   if (zxid <= clockBefore(order, change).zxid || zxid > change.by.zxid) return undefined
   if (order.changes.some(({ clock, by }) => by.zxid === zxid && clock.zxid === zxid - 1)) return undefined
   const clock = { ...change.clock, zxid: zxid - 1 }
@@ -174,33 +172,4 @@ export function withZxid(order: Order, id: ChangeId, zxid: number): Order | unde
 
 /** Whether a change had certainly happened by some time. */
 export const hasHappened = (order: Order, id: ChangeId, answers: number): boolean =>
-  happenedBy(order, id).answers <= answers
-
-/** When a change had certainly happened. */
-export const happenedBy = (order: Order, id: ChangeId): Clock => changeOf(order, id)?.by ?? start.clock
-
-/** Whether a change came after everything that had happened by some time. */
-export function beganAfter(order: Order, id: ChangeId, { answers, zxid }: Clock): boolean {
-  const change = changeOf(order, id)
-  return change !== undefined && (change.clock.answers >= answers || change.clock.zxid >= zxid)
-}
-
-/** Leaves out all changes but those with these numbers. What came before them is still known. */
-export const keepingOnly = (order: Order, kept: ReadonlySet<ChangeId>): Order => ({
-  ...order,
-  changes: order.changes
-    .filter(({ id }) => kept.has(id))
-    .map((change) => {
-      const { clock, also } = placeWithout(order, change, kept)
-      return withFields(change, { clock, also })
-    }),
-})
-
-/** A place without the numbers of changes that are left out. */
-export function placeWithout(order: Order, place: Place, kept: ReadonlySet<ChangeId>): Place {
-  if (place.also.every((id) => kept.has(id))) return place
-  const rest: Place = { clock: place.clock, also: place.also.filter((id) => kept.has(id)) }
-  return place.also
-    .filter((id) => !kept.has(id))
-    .reduce((sum, id) => join(order, sum, placeWithout(order, changeOf(order, id) ?? start, kept)), rest)
-}
+  (changeOf(order, id)?.by ?? start.clock).answers <= answers

@@ -1,6 +1,4 @@
-import { withoutOldVersions } from "./forgetting.ts"
 import { type ChangeId, clockBefore, join, latest, type Place, withHappened, withLater } from "./order.ts"
-import { keeps } from "./rules.ts"
 import { clientOf, type VisibleZooKeeper, withClient } from "./state.ts"
 import { isUncertain, triggersOf } from "./watches.ts"
 
@@ -25,15 +23,13 @@ export function receiving(
     order = withLater(order, id, place)
     if (order === undefined) return undefined
   }
-  const at = join(order, place, { clock: { answers: 0, zxid: zxid ?? 0 }, also: [] })
-  return withoutOldVersions(withClient({ ...state, order }, name, { ...client, at, answered: at }))
+  const at = join(order, join(order, client.at, place), { clock: { answers: 0, zxid: zxid ?? 0 }, also: [] })
+  return withClient({ ...state, order }, name, { ...client, at, answered: at })
 }
 
 /** The changes that a client cannot have seen: those that its watches must announce first, and the end of its session. */
 function unseenBy(state: VisibleZooKeeper, name: string): readonly number[] {
   const { watches, end } = clientOf(state, name)
-  const announced = keeps(state.rules, "watches-fire-once-and-first")
-    ? watches.filter((watch) => !isUncertain(state, watch)).flatMap((watch) => triggersOf(state, watch))
-    : []
+  const announced = watches.filter((watch) => !isUncertain(watch)).flatMap((watch) => triggersOf(state, watch))
   return [...announced.map(({ by }) => by), ...(end === undefined ? [] : [end])]
 }

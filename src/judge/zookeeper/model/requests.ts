@@ -1,5 +1,4 @@
-import { type Answer, isRead, type Operation } from "./operations.ts"
-import { start } from "./order.ts"
+import type { Answer, Operation } from "./operations.ts"
 import { clientOf, type Request, sessionOf, type VisibleZooKeeper, withClient } from "./state.ts"
 
 /** A request with a number that is larger than those before. */
@@ -9,17 +8,13 @@ export interface Sent {
   readonly operation: Operation
 }
 
-/** An answer to a request. Reads need not be sent before, because it does not matter when that was. */
+/** An answer to a request. */
 export interface Received extends Sent {
   readonly answer: Answer
 }
 
-/** A request that was sent, or a read as it is answered. */
-export function requestOf(state: VisibleZooKeeper, { client, id, operation }: Sent): Request | undefined {
-  const sent = state.open.find((one) => one.id === id)
-  if (sent !== undefined || !isRead(operation)) return sent
-  return { id, client, session: sessionOf(client, clientOf(state, client)), operation, since: start.clock }
-}
+export const requestOf = ({ open }: VisibleZooKeeper, { id }: Sent): Request | undefined =>
+  open.find((one) => one.id === id)
 
 /** The state after a client has sent a request. */
 export function sends(state: VisibleZooKeeper, { client: name, id, operation }: Sent): VisibleZooKeeper {

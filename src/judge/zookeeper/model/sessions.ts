@@ -1,4 +1,5 @@
 import { changedBy } from "./changes.ts"
+import { isSameSession, type SessionName } from "./operations.ts"
 import { start, withHappened, withLater } from "./order.ts"
 import { clientOf, newestOf, type Request, sessionOf, type VisibleZooKeeper, withClient } from "./state.ts"
 
@@ -6,14 +7,14 @@ import { clientOf, newestOf, type Request, sessionOf, type VisibleZooKeeper, wit
 export function connected(
   state: VisibleZooKeeper,
   { client: name, since }: Request,
-  id: string | undefined,
+  session: SessionName | undefined,
 ): VisibleZooKeeper {
   const client = clientOf(state, name)
-  const next = id !== undefined && id === client.sessionId ? moved(state, name) : withNewSession(state, name, since)
+  const next = isSameSession(session, client.sessionName) ? moved(state, name) : withNewSession(state, name, since)
   return withClient(next, name, {
     ...clientOf(next, name),
     tellsConnections: true,
-    ...(id !== undefined && { sessionId: id }),
+    ...(session && { sessionName: session }),
   })
 }
 

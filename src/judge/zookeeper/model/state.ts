@@ -1,17 +1,27 @@
 import { parentOf } from "../../../model/zookeeper/data/tree.ts"
+import type { WatchEvent } from "../../../model/zookeeper/messages.ts"
 import type { Path } from "../../../model/zookeeper/state.ts"
 import type { Facts } from "./facts.ts"
 import { type Nodes, nodeIn, nodesOf, pathsFrom } from "./nodes.ts"
-import { type Operation, writesOf } from "./operations.ts"
+import { type Operation, type SessionName, writesOf } from "./operations.ts"
 import { type ChangeId, type Clock, noOrder, type Order, type Place, start } from "./order.ts"
-import type { Rules } from "./rules.ts"
+
+export interface Rules {
+  /**
+   * What a client sees after a sync. With `leader`, it sees what the leader had committed that answers. A leader that was
+   * replaced and has not noticed answers too. With `barrier`, the client sees everything that had happened.
+   */
+  readonly sync: "leader" | "barrier"
+  /** Whether answers show `cversion`, `numChildren` or `pzxid`. Only then do the changes of siblings need an order. */
+  readonly countsChildren?: boolean
+}
 
 /** A node from one of its changes to the next. */
 export interface Version {
   readonly by: ChangeId
   readonly facts: Facts
-  /** Whether the change created or deleted the node. A multi can do both. */
-  readonly isTurn?: true
+  /** What the change did to the node. A multi can do several things, and the change of a child does none. */
+  readonly events: readonly WatchEvent["type"][]
   /** Whatever ended this version came after this place, because somebody has seen its data there. */
   readonly seen?: Place
   /** Whether nothing unseen can have happened between this version and the next. */
@@ -26,8 +36,6 @@ export interface Node {
   readonly found: Place
   /** Where a list of its children was read. Those that no line has mentioned did not exist there. */
   readonly listed?: Place
-  /** Whether there were older versions, which are forgotten. */
-  readonly hasForgotten: boolean
 }
 
 /** A request that a client has sent. */
@@ -41,10 +49,14 @@ export interface Request {
   readonly since: Clock
   /** What it has changed, if it took effect before its answer. */
   readonly change?: ChangeId
+  /** The node of each of its writes just after that write, if it took effect before its answer. */
+  readonly results?: readonly Facts[]
+  /** Where its client was when it received the answer to a later request. This request was done before that one. */
+  readonly overtakenAt?: Place
   /** A later change of the same session. If this request takes effect after all, it did so before that. */
   readonly until?: ChangeId
-  /** If it takes effect after all, it did so by then, because a later request of the same session was refused then. */
-  readonly by?: Clock
+  /** Whether its session had ended before it was sent. */
+  readonly isTooLate?: true
 }
 
 export interface Watch {
@@ -76,8 +88,8 @@ export interface Client {
   readonly tellsConnections: boolean
   /** What ended its session, while it does not know that yet. */
   readonly end?: ChangeId
-  /** The number of its session, if the history says it. */
-  readonly sessionId?: string
+  /** Absent if the history does not name its session. */
+  readonly sessionName?: SessionName
 }
 
 /** What the clients of a store like ZooKeeper have seen of it. */
@@ -99,7 +111,10 @@ export interface VisibleZooKeeper {
 /**
  * The state before a history. With `nodes`, these existed and no others. Without, any may have existed, with any data.
  */
-export function initialState({ nodes, ...rules }: Rules & { readonly nodes?: readonly Path[] }): VisibleZooKeeper {
+export function initialState({
+  nodes,
+  ...rules
+}: Rules & { readonly nodes?: readonly Path[] | undefined }): VisibleZooKeeper {
   const known = nodes?.map((path) => [path, newNode({ exists: true })] as const) ?? []
   return {
     order: noOrder,
@@ -114,9 +129,8 @@ export function initialState({ nodes, ...rules }: Rules & { readonly nodes?: rea
 }
 
 const newNode = (facts: Facts): Node => ({
-  versions: [{ by: 0, facts }],
+  versions: [{ by: 0, facts, events: [] }],
   found: start,
-  hasForgotten: false,
 })
 
 export function nodeAt({ nodes, others }: VisibleZooKeeper, path: Path): Node {
@@ -127,7 +141,10 @@ export function nodeAt({ nodes, others }: VisibleZooKeeper, path: Path): Node {
 }
 
 /** The newest version of a node. */
-export const newestOf = ({ versions }: Node): Version => versions.at(-1) ?? { by: 0, facts: {} }
+export const newestOf = ({ versions }: Node): Version => versions.at(-1) ?? { by: 0, facts: {}, events: [] }
+
+/** Whether a change created or deleted a node. */
+export const isTurn = (events: Version["events"]): boolean => events.some((type) => type !== "NodeDataChanged")
 
 /** A client that no line has mentioned yet. Its session may be older than the history. */
 const newClient: Client = {

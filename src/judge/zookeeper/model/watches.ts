@@ -1,12 +1,11 @@
 import { parentOf } from "../../../model/zookeeper/data/tree.ts"
 import type { WatchEvent } from "../../../model/zookeeper/messages.ts"
-import { nodeIn } from "./nodes.ts"
 import type { Read } from "./operations.ts"
 import { type ChangeId, isAfter } from "./order.ts"
 import {
   childrenOf,
   clientOf,
-  type Node,
+  isTurn,
   nodeAt,
   type Version,
   type VisibleZooKeeper,
@@ -14,10 +13,12 @@ import {
   withClient,
 } from "./state.ts"
 
+export type EventType = WatchEvent["type"]
+
 /** A change that fires a watch. */
 export interface Trigger {
   readonly by: ChangeId
-  readonly type: WatchEvent["type"]
+  readonly type: EventType
 }
 
 /** The changes that fire a watch, oldest first. The client sees none of them before the event. */
@@ -25,39 +26,36 @@ export function triggersOf(state: VisibleZooKeeper, watch: Watch): readonly Trig
   const { path, kind, exists } = watch
   const node = nodeAt(state, path)
   const isNew = ({ by }: Trigger) => !isAfter(state.order, watch.at, by)
-  if (kind === "data") return node.versions.flatMap((version) => triggersBy(version, exists)).filter(isNew)
-  const deleted = turnsOf(node).map((by): Trigger => ({ by, type: "NodeDeleted" }))
-  const changed = childrenOf(state, path).flatMap((child) => turnsOf(nodeAt(state, child)))
-  return [...changed.map((by): Trigger => ({ by, type: "NodeChildrenChanged" })), ...deleted].filter(isNew)
+  const own = node.versions.flatMap(({ by, events }) =>
+    events.flatMap((event) => eventFor({ kind, exists }, event) ?? []).map((type): Trigger => ({ by, type })),
+  )
+  const children = kind === "data" ? [] : childrenOf(state, path).flatMap((child) => nodeAt(state, child).versions)
+  const turns = children.filter(({ events }) => isTurn(events))
+  return [...turns.map(({ by }): Trigger => ({ by, type: "NodeChildrenChanged" })), ...own].filter(isNew)
 }
 
-/** The events with which a version of a node can begin. A multi that does several things to it can show any of them. */
-function triggersBy({ by, facts, isTurn }: Version, exists: boolean): readonly Trigger[] {
-  if (!exists) return facts.exists ? [{ by, type: "NodeCreated" }] : []
-  if (facts.exists === false) return [{ by, type: "NodeDeleted" }]
-  const changed: Trigger = { by, type: "NodeDataChanged" }
-  return isTurn ? [{ by, type: "NodeDeleted" }, changed] : [changed]
+/**
+ * The event that a watch sends when something happens to its node, if it sends one. A server that a client turns to only
+ * compares zxids, so a node that was deleted and created again counts as changed.
+ */
+export function eventFor({ kind, exists }: Pick<Watch, "kind" | "exists">, event: EventType): EventType | undefined {
+  if (event === "NodeDeleted") return exists ? event : undefined
+  if (kind === "child") return event === "NodeDataChanged" ? undefined : "NodeChildrenChanged"
+  return exists ? "NodeDataChanged" : "NodeCreated"
 }
-
-/** The changes that created or deleted a node. */
-const turnsOf = ({ versions }: Node): readonly ChangeId[] => versions.filter(({ isTurn }) => isTurn).map(({ by }) => by)
 
 /** Whether a change of a node fires a watch. */
-export const isWatching = ({ kind, path }: Watch, changed: string, isTurn: boolean): boolean =>
-  kind === "data" ? path === changed : isTurn && (path === changed || path === parentOf(changed))
-
-/** Whether a node may have changed after a watch was set in a way that is forgotten. */
-export function isTooOld({ order, nodes }: VisibleZooKeeper, { path, at }: Watch): boolean {
-  const node = nodeIn(nodes, path)
-  return node?.hasForgotten === true && !isAfter(order, at, node.versions[0]?.by ?? 0)
-}
+export const isWatching = ({ kind, path }: Watch, changed: string, events: Version["events"]): boolean =>
+  kind === "data"
+    ? path === changed && events.length > 0
+    : isTurn(events) && (path === changed || path === parentOf(changed))
 
 /**
  * Whether a watch may be gone without an event. A server that a client turns to knows nothing of a node that was created and
  * deleted in the meantime.
  */
-export const isUncertain = (state: VisibleZooKeeper, watch: Watch): boolean =>
-  (watch.isLoose && !watch.exists) || watch.isDoubtful === true || isTooOld(state, watch)
+export const isUncertain = ({ isLoose, exists, isDoubtful }: Watch): boolean =>
+  (isLoose && !exists) || isDoubtful === true
 
 /** The state after a client has read a node, with the watch that it asked for. */
 export function withWatch(
@@ -86,4 +84,4 @@ export function withPossibleWatch(state: VisibleZooKeeper, name: string, { f, pa
   return withClient({ ...state, tellsWatches: true }, name, { ...client, watches: [...client.watches, added] })
 }
 
-const kindOf = (f: Read["f"]): Watch["kind"] => (f === "children" ? "child" : "data")
+export const kindOf = (f: Read["f"]): Watch["kind"] => (f === "children" ? "child" : "data")

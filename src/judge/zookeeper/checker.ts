@@ -1,0 +1,58 @@
+import type { Checked, Checker, Surroundings } from "../checker.ts"
+import type { Line } from "../read/line.ts"
+import type { ZooKeeperEvent } from "./events.ts"
+import { idsIn } from "./ids.ts"
+import { leftOutOf } from "./left-out.ts"
+import type { VisibleZooKeeperConfig } from "./model/model.ts"
+import { decided } from "./proof/decide.ts"
+import { explained } from "./proof/explain.ts"
+import type { Tree } from "./search/tree.ts"
+import { stepsIn } from "./steps/steps-in.ts"
+import { nodeText } from "./text.ts"
+
+/**
+ * Judges the tree of nodes as a whole, by looking for one order of all operations. It waits for the last line, because later
+ * answers tell which order is worth trying.
+ */
+export function newZooKeeperChecker(
+  config: VisibleZooKeeperConfig,
+  { shouldStop }: Surroundings<ZooKeeperEvent>,
+): Checker<ZooKeeperEvent> {
+  const lines: Line<ZooKeeperEvent>[] = []
+  /** Many listings have the same names, and a long history should keep each once. */
+  const names = new Map<string, string>()
+  const shared = (name: string): string => names.get(name) ?? (names.set(name, name).get(name) as string)
+
+  function end(): Checked {
+    const problem = { steps: stepsIn(lines, config, idsIn(lines.map(({ event }) => event))), nodes: config.nodes }
+    const decision = decided(problem, shouldStop)
+    const proofs = decision.kind === "violated" ? [decision.proof] : []
+    return {
+      parts: Math.min(lines.length, 1),
+      findings: proofs.map((proof) => ({ line: proof.line, explain: () => explained(problem, proof) })),
+      undecided: decision.kind === "undecided" ? [{ part: "/", line: decision.line }] : [],
+      leftOut: leftOutOf(lines),
+      witness: () =>
+        decision.kind === "ordered" && lines.length > 0 ? [{ part: "/", lines: nodesIn(decision.tree) }] : [],
+    }
+  }
+
+  return {
+    add(line) {
+      const { children } = line.event
+      lines.push(
+        Array.isArray(children) && line.request
+          ? { ...line, event: { ...line.event, children: children.map(shared) } }
+          : line,
+      )
+      return true
+    },
+    end,
+  }
+}
+
+const nodesIn = (tree: Tree): readonly string[] =>
+  [...tree.all()]
+    .filter(({ known }) => known.exists)
+    .sort((a, b) => (a.path < b.path ? -1 : 1))
+    .map(({ path, known }) => nodeText(path, known))

@@ -1,0 +1,82 @@
+import type { Problem } from "../search/search.ts"
+import { isHidden, isVanishing, type Session, type Step, vanishing, withoutAnswer } from "../steps/step.ts"
+
+/** The steps of the lines up to `last`. A write that is answered later may have happened. */
+export const upTo = (problem: Problem, last: number): Problem => ({
+  ...problem,
+  steps: problem.steps.flatMap((step) =>
+    step.sent > last ? [] : step.line <= last || isHidden(step) ? step : withoutAnswer(step, false),
+  ),
+})
+
+/**
+ * The steps from a line on, which begin with an unknown tree. They allow all that the whole history allows. So if they are
+ * impossible, the history is.
+ */
+export function from({ steps, nodes, ...rest }: Problem, cut: number): Problem {
+  const at = steps.findLastIndex(({ sent }) => sent < cut) + 1
+  const [before, after] = [steps.slice(0, at), steps.slice(at)]
+  const ended = new Set(before.filter(({ ends, line }) => ends && line < cut).map(({ session }) => session))
+  const ends = ephemeralsAt(before, cut)
+    .filter(({ session }) => !ended.has(session))
+    .map(({ session, part }) => vanishing(part, session))
+  return { ...rest, steps: [...ends, ...pendingAt(before, cut), ...afterCut(after, before, cut, nodes)] }
+}
+
+/** The changes that were sent before the cut, and may take effect after it. */
+function pendingAt(before: readonly Step[], cut: number): readonly Step[] {
+  const closed = new Set<Session>()
+  const pending: Step[] = []
+  for (const step of before.toReversed())
+    if (step.line < cut) {
+      if (step.isWrite || step.ends) closed.add(step.session)
+    } else if (step.kind === "change" && (isVanishing(step) || !closed.has(step.session)))
+      pending.push(...(isHidden(step) ? [step] : withoutAnswer(step, true)))
+  return pending.reverse()
+}
+
+/** The ephemeral nodes that may exist at the cut. */
+function ephemeralsAt(before: readonly Step[], cut: number) {
+  /** By path, when the last deletion was sent that is known to be done. */
+  const deleted = new Map<string | undefined, number>()
+  const changes = before.filter(({ kind }) => kind === "change")
+  for (const { parts, line, sent } of changes)
+    for (const { write, path } of parts) if (write.f === "delete" && line < cut) deleted.set(path, sent)
+  return changes.flatMap(({ parts, session, line }) =>
+    parts.flatMap((part) =>
+      part.write.f === "create" && part.write.ephemeral && (deleted.get(part.path) ?? 0) <= line
+        ? { session, part }
+        : [],
+    ),
+  )
+}
+
+/** A read may show the tree as it was long before the cut. It counts only once its client has certainly passed the cut. */
+function afterCut(
+  rest: readonly Step[],
+  before: readonly Step[],
+  cut: number,
+  nodes: Problem["nodes"],
+): readonly Step[] {
+  const zxid = rest.find((step) => step.isWrite && step.kind === "change" && step.zxid !== undefined)?.zxid
+  const passed = new Set<string>()
+  let old: ReadonlySet<unknown> | undefined
+
+  /** Whether a read shows data that nobody had written before the cut. */
+  function showsNewData({ needs: [need] }: Step): boolean {
+    if (need?.facts.value === undefined || nodes === undefined || nodes.includes(need.path)) return false
+    old ??= new Set(
+      before.flatMap(({ parts }) =>
+        parts.flatMap(({ write }) => (write.f === "create" || write.f === "set" ? [write.value] : [])),
+      ),
+    )
+    return !old.has(undefined) && !old.has(need.facts.value)
+  }
+
+  return rest.filter((step) => {
+    if (isHidden(step) || step.kind === "event" || passed.has(step.client)) return true
+    const hasPassed = step.after >= cut || (zxid !== undefined && (step.zxid ?? 0) >= zxid) || showsNewData(step)
+    if (hasPassed) passed.add(step.client)
+    return hasPassed
+  })
+}

@@ -1,0 +1,44 @@
+import { told } from "../../judged-system.ts"
+import type { HistoryViolation, ToldOperation } from "../../report.ts"
+import type { Problem } from "../search/search.ts"
+import { isHidden, type Step } from "../steps/step.ts"
+import { textOf } from "../text.ts"
+import type { Proof } from "./decide.ts"
+import { brokenPromise, overlaps } from "./promises.ts"
+import { rightAnswers } from "./right-answers.ts"
+import { shrunk } from "./shrink.ts"
+
+/** Why the last answer of a proof is impossible. */
+export function explained(problem: Problem, proof: Proof): HistoryViolation {
+  const { line, effort } = proof
+  const step = problem.steps.find((one) => one.line === line) as Step
+  const core = shrunk(proof)
+  const promise = brokenPromise(core, effort)
+  const details = promise?.shows ?? []
+  const toldOf = ({ source }: Step): readonly ToldOperation[] =>
+    source === undefined ? [] : [told({ textOf: (one) => textOf(one, details) }, source)]
+  const [operation] = toldOf(step) as [ToldOperation]
+  const isShown = (one: Step) =>
+    !isHidden(one) || (promise?.name === "requests-keep-their-order" && overlaps(one, step))
+  // Where the fault is in a detail, the data was right.
+  const isOtherData = operation.answer === textOf(step.source as Source).answer && !effort.shouldStop()
+  return {
+    line,
+    part: "/",
+    operation,
+    allowed: isOtherData ? rightAnswers(problem, step, effort).filter((answer) => answer !== operation.answer) : [],
+    ...(promise && { promise: { name: promise.name, says: promise.says } }),
+    matters: [...lastEventLike(step, problem), ...core.steps.filter(isShown)].flatMap(toldOf),
+  }
+}
+
+type Source = NonNullable<Step["source"]>
+
+/** For an event without a watch, the one that has used the watch up. */
+function lastEventLike(step: Step, { steps }: Problem): readonly Step[] {
+  if (step.kind !== "event" || step.watches.length > 0) return []
+  const path = step.source?.request.event.path
+  const isLike = ({ kind, client, line, watches }: Step) =>
+    kind === "event" && client === step.client && line < step.line && watches[0]?.path === path
+  return steps.filter(isLike).slice(-1)
+}

@@ -1,0 +1,79 @@
+import { parentOf } from "../../../model/zookeeper/data/tree.ts"
+import type { Facts, Need } from "../model/facts.ts"
+import type { Problem, Suspect } from "../search/search.ts"
+import { needsBefore, pathsOf } from "../steps/needs.ts"
+import { childPath, isHidden, lists, nameOf, none, type Part, type Step } from "../steps/step.ts"
+
+/**
+ * What the steps say about a few nodes. Other steps keep only their place in their session, and only from the line `near` on.
+ * This allows all that the steps themselves allow, and has far fewer orders.
+ */
+export function focused(problem: Problem, paths: readonly string[], near: number): Problem {
+  const { steps } = problem
+  const deleted = new Set(
+    steps.flatMap(({ parts }) => parts.flatMap(({ write }) => (write.f === "delete" ? write.path : []))),
+  )
+  const isMeant = ({ write, path }: Part): boolean =>
+    path === undefined ? paths.some((one) => one.startsWith(write.path)) : paths.includes(path)
+  const partOf = (part: Part): Part => ({
+    ...part,
+    shown: part.shown && withoutCounts(part.shown),
+    number: deleted.has(parentOf(part.write.path)) ? undefined : part.number,
+  })
+
+  function stepOf(step: Step): Step | readonly Step[] {
+    const { kind, watches, ends, sent } = step
+    if (kind === "event") return watches.every((one) => one.kind === "data" && paths.includes(one.path)) ? step : none
+    if (kind === "change" && (ends || step.parts.some(isMeant)))
+      return { ...step, parts: step.parts.filter(isMeant).map(partOf) }
+    if (isHidden(step) || sent < near) return none
+    const needs = kind === "look" ? needsOn(step, paths) : none
+    return { ...step, kind: "look", needs, listing: undefined, parts: none, error: undefined }
+  }
+
+  return { ...problem, isFlat: true, steps: steps.flatMap(stepOf) }
+}
+
+export const withoutCounts = ({ cversion: _, numChildren: __, pzxid: ___, ...facts }: Facts): Facts => facts
+
+function needsOn(step: Step, paths: readonly string[]): readonly Need[] {
+  const { listing } = step
+  const own = needsBefore(step).filter(({ path }) => paths.includes(path))
+  const children = paths.filter((path) => path !== "/" && parentOf(path) === listing?.path)
+  return [
+    ...own.map((need) => ({ ...need, facts: withoutCounts(need.facts) })),
+    ...children.map((path) => ({ path, facts: { exists: listing !== undefined && lists(listing, nameOf(path)) } })),
+  ]
+}
+
+/** How many of the children that differ between two listings are suspected. */
+const changedMax = 12
+
+/** The sets of nodes that may suffice to show why a search was stuck, the smallest first. */
+export function focusesOf(steps: readonly Step[], suspects: readonly Suspect[]): readonly (readonly string[])[] {
+  const all = suspects.flatMap(({ step, path }) => {
+    const before = steps.slice(0, steps.indexOf(step))
+    const own = path === undefined ? [...pathsOf(step), ...changedIn(step, before)] : [path]
+    return [...own.map((one) => [one]), ...earlierPaths(step, before).map((some) => [...own.slice(0, 2), ...some])]
+  })
+  const distinct = new Map(all.map((some) => [...new Set(some)].sort()).map((some) => [some.join(), some]))
+  return [...distinct.values()].sort((a, b) => a.length - b.length)
+}
+
+/** The children in which a listing differs from an earlier one. */
+function changedIn({ listing, sent }: Step, before: readonly Step[]): readonly string[] {
+  if (listing === undefined) return none
+  const last = before.findLast((step) => step.listing?.path === listing.path && step.line < sent)?.listing
+  const gone = last?.names.filter((name) => !lists(listing, name)) ?? []
+  const come = listing.names.filter((name) => last === undefined || !lists(last, name))
+  return [...gone, ...come].slice(0, changedMax).map((name) => childPath(listing.path, name))
+}
+
+/** The nodes of the last steps of the same client, and the last sequential sibling. */
+function earlierPaths(step: Step, before: readonly Step[]): readonly (readonly string[])[] {
+  const own = before.findLast(({ client }) => client === step.client)
+  const isSibling = ({ number, write }: Part) =>
+    number !== undefined && step.parts.some((part) => part.write.path === write.path)
+  const sibling = before.findLast(({ parts, line }) => line < step.sent && parts.some(isSibling))
+  return [own, sibling].flatMap((one) => (one === undefined ? [] : [pathsOf(one)]))
+}

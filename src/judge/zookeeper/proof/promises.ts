@@ -1,0 +1,104 @@
+import type { HistoryViolation } from "../../report.ts"
+import type { Facts } from "../model/facts.ts"
+import { type Effort, type Problem, search } from "../search/search.ts"
+import { isHidden, none, type Step, vanishing } from "../steps/step.ts"
+import type { Detail } from "../text.ts"
+import { withoutCounts } from "./focus.ts"
+
+type Named = NonNullable<HistoryViolation["promise"]> & {
+  /** What an explanation shows of each answer, besides its data. */
+  readonly shows?: readonly Detail[]
+}
+
+/** `without` makes a step what it would be in a store that does not keep the promise. */
+interface PromiseToClients extends Named {
+  without(step: Step, all: readonly Step[]): Step | readonly Step[]
+}
+
+/** A step that has no order with the others of its client. */
+const alone = (step: Step): Step => ({
+  ...step,
+  client: `\0${step.sent}`,
+  session: step.kind === "look" || isHidden(step) ? {} : step.session,
+})
+
+/** A step with less in what its answer shows of nodes. */
+const showing = (step: Step, less: (facts: Facts) => Facts): Step => ({
+  ...step,
+  needs: step.needs.map((need) => ({ ...need, facts: less(need.facts) })),
+  parts: step.parts.map((part) => ({ ...part, shown: part.shown && less(part.shown) })),
+})
+
+/** Whether a client has sent a request while it waited for the answer to another. */
+export const overlaps = (one: Step, other: Step): boolean =>
+  one.client === other.client && other.sent < one.sent && one.sent < other.line && !isHidden(other)
+
+/** The narrowest first. */
+const promises: readonly PromiseToClients[] = [
+  {
+    name: "watches-fire-once-and-first",
+    says: "A watch fires once, and its client receives the event before it can see the change.",
+    without: (step) => (step.kind === "event" ? none : { ...step, watches: none }),
+  },
+  {
+    name: "syncs-are-fresh",
+    says: "After a sync, a client reads everything that its leader had committed.",
+    without: (step) => (step.source?.request.event.f === "sync" ? { ...step, after: 0 } : step),
+  },
+  {
+    name: "sequential-names-are-new",
+    says: "A sequential node gets a higher number than every earlier one of its parent.",
+    without: (step) => ({ ...step, parts: step.parts.map((part) => ({ ...part, number: undefined })) }),
+  },
+  {
+    name: "acknowledged-writes-survive",
+    says: "After every fault is over, a read shows all writes that were acknowledged.",
+    without: (step) => (step.source?.request.event.final === true ? { ...step, after: 0 } : step),
+  },
+  {
+    name: "parents-count-their-children",
+    says: "The cversion, numChildren and pzxid of a node follow each creation and deletion of a child.",
+    shows: ["cversion", "numChildren", "pzxid"],
+    without: (step) => showing(step, withoutCounts),
+  },
+  {
+    name: "requests-keep-their-order",
+    says: "The requests of a session take effect in the order in which it sent them.",
+    without: (step, all) => (all.some((other) => overlaps(step, other)) ? alone(step) : step),
+  },
+  {
+    name: "clients-never-go-back",
+    says: "Within a session, a client never sees an older state than before.",
+    without: (step) => (step.kind === "look" && !step.isWrite ? alone(step) : step),
+  },
+  {
+    name: "ephemerals-have-a-session",
+    says: "An ephemeral node belongs to the session that created it, and exists as long as that session.",
+    shows: ["ephemeralOwner"],
+    without: (step) => [
+      showing({ ...step, ends: false }, ({ owner: _, ephemeral: __, ...facts }) => facts),
+      ...step.parts.filter(({ write }) => write.f === "create" && write.ephemeral).map((part) => vanishing(part)),
+    ],
+  },
+  {
+    name: "zxids-tell-the-order",
+    says: "Each change has a zxid of its own, which is higher than that of every change before it.",
+    shows: ["zxid", "czxid", "mzxid"],
+    without: (step) => showing({ ...step, zxid: undefined }, ({ czxid: _, mzxid: __, pzxid: ___, ...facts }) => facts),
+  },
+]
+
+const oneOrder: Named = {
+  name: "writes-have-one-order",
+  says: "Each write takes effect at most once, in one order for all clients, and every answer shows a state in that order.",
+}
+
+/** The promise without which some impossible steps are possible. Undefined if there is no time to find it. */
+export function brokenPromise(core: Problem, effort: Effort): Named | undefined {
+  for (const { without, ...promise } of promises) {
+    if (effort.shouldStop()) return undefined
+    const steps = core.steps.flatMap((step) => without(step, core.steps))
+    if (search({ ...core, steps }, effort).kind === "ordered") return promise
+  }
+  return oneOrder
+}

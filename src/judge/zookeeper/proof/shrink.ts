@@ -1,0 +1,48 @@
+import type { Problem } from "../search/search.ts"
+import { isHidden, type Step, withoutAnswer } from "../steps/step.ts"
+import { firstWhere, isImpossible, type Proof } from "./decide.ts"
+import { from } from "./excerpt.ts"
+
+/** After so many steps in all trials together, the operations that are left are few enough. */
+const stepsMax = 100_000
+
+/**
+ * The few answers of a proof that contradict each other. A read that is left out allows more, and so does a write without its
+ * answer. So what remains is impossible by itself.
+ */
+export function shrunk({ excerpt, line, effort }: Proof): Problem {
+  let tried = 0
+  const isSpent = () => tried > stepsMax || effort.shouldStop()
+
+  function isStillImpossible(problem: Problem): boolean {
+    tried += problem.steps.length
+    return isImpossible(problem, effort)
+  }
+
+  /** Takes the answers from halves, quarters and so on of some steps. */
+  function withLess(start: Problem, isMeant: (step: Step) => boolean): Problem {
+    let now = start
+    for (let size = start.steps.length; size > 1; ) {
+      const meant = now.steps.filter((step) => !isHidden(step) && step.line !== line && isMeant(step))
+      size = Math.ceil(Math.min(size, meant.length) / 2)
+      for (let first = 0; first < meant.length && !isSpent(); first += size) {
+        const some = new Set(meant.slice(first, first + size))
+        const less = { ...now, steps: now.steps.flatMap((step) => (some.has(step) ? weaker(step) : step)) }
+        if (isStillImpossible(less)) now = less
+      }
+    }
+    return now
+  }
+
+  const cuts = excerpt.steps.flatMap(({ sent }) => (sent > 0 ? sent : [])).reverse()
+  const cut =
+    cuts[firstWhere(cuts.length, (index) => !isSpent() && isStillImpossible(from(excerpt, cuts[index] as number)))]
+  const late = cut === undefined ? excerpt : from(excerpt, cut)
+  // Reads go first, because each hidden write adds orders.
+  return withLess(
+    withLess(late, ({ kind }) => kind !== "change"),
+    () => true,
+  )
+}
+
+const weaker = (step: Step): readonly Step[] => (step.kind === "change" ? withoutAnswer(step, true) : [])

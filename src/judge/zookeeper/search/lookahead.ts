@@ -1,0 +1,77 @@
+import type { Need } from "../model/facts.ts"
+import { type Listing, lists } from "../steps/step.ts"
+import type { Chain } from "./chain.ts"
+import type { Plan, Task } from "./plan.ts"
+import type { Node, Tree } from "./tree.ts"
+
+/** Finds a step that can never get its place, now that a node is as it is. */
+export type Lookahead = (node: Node) => Task | undefined
+
+/**
+ * A search that has put two changes in the wrong order would try all orders of unrelated steps before it went back. So it looks
+ * at the next `depth` steps that need something of a changed node, and asks whether the writes that are left can still give
+ * them that in time.
+ */
+export function newLookahead(tree: Tree, { agendas, families, sessionOf }: Plan, depth: number): Lookahead {
+  const isInTime = (chain: Chain<Task> | undefined, line: number): boolean =>
+    chain?.next !== undefined && chain.next.item.step.after <= line
+
+  function canCome({ id, parent, number }: Node, line: number): boolean {
+    if (isInTime(agendas[id]?.creates, line)) return true
+    if (parent === undefined || number === undefined || !isInTime(families[parent.id]?.creates, line)) return false
+    return number >= parent.known.next || canCome(parent, line)
+  }
+
+  function canGo(node: Node, line: number): boolean {
+    const { session } = node.known
+    if (session !== undefined && sessionOf(session).lastsUntil <= line) return true
+    return isInTime(agendas[node.id]?.deletes, line) || isInTime(node.parent && families[node.parent.id]?.deletes, line)
+  }
+
+  /** Whether enough other writes can set a node before a task, and give it the value that the task needs. */
+  function canBeSet(node: Node, task: Task, times: number, value: unknown): boolean {
+    let [missing, hasValue] = [times, value === undefined]
+    for (let link = agendas[node.id]?.sets.next; link !== undefined; link = link.next) {
+      const { step } = link.item
+      if (step.after > task.step.line) return false
+      if (link.item !== task) missing -= 1
+      hasValue ||= step.parts.some(({ write }) => write.f === "set" && (write.value ?? value) === value)
+      if (hasValue && missing <= 0) return true
+    }
+    return false
+  }
+
+  function canMeet(node: Node, task: Task, { facts, notVersion }: Need): boolean {
+    const { line } = task.step
+    const exists = tree.exists(node)
+    if (exists === undefined || (!exists && !facts.exists)) return true
+    if (!exists) return canCome(node, line)
+    if (!facts.exists) return canGo(node, line)
+    const { version, cversion, value = facts.value } = node.known
+    const times = version === undefined ? 0 : version === notVersion ? 1 : (facts.version ?? version) - version
+    const other = value === facts.value ? undefined : facts.value
+    const isPast = times < 0 || (cversion !== undefined && cversion > (facts.cversion ?? cversion))
+    if (!isPast && ((times === 0 && other === undefined) || canBeSet(node, task, times, other))) return true
+    return canCome(node, line) && canGo(node, line)
+  }
+
+  function canList(node: Node, { step }: Task): boolean {
+    const exists = tree.exists(node)
+    if (exists === undefined || exists === lists(step.listing as Listing, node.name)) return true
+    return exists ? canGo(node, step.line) : canCome(node, step.line)
+  }
+
+  function firstOf<T>(chain: Chain<T> | undefined, isLost: (item: T) => boolean): T | undefined {
+    for (let link = chain?.next, left = depth; link !== undefined && left > 0; link = link.next, left -= 1)
+      if (isLost(link.item)) return link.item
+    return undefined
+  }
+
+  return (node) =>
+    firstOf(agendas[node.id]?.needs, ({ task, need }) => !canMeet(node, task, need))?.task ??
+    firstOf(node.parent && families[node.parent.id]?.listings, (task) => !canList(node, task)) ??
+    firstOf(
+      families[node.id]?.numbered,
+      ({ task, number }) => number < node.known.next && !canCome(node, task.step.line),
+    )?.task
+}

@@ -1,0 +1,46 @@
+/** Makes every change of a search, so that the search can go back to an earlier state. */
+export interface Trail {
+  set<T extends object, K extends keyof T>(object: T, key: K, value: T[K]): void
+  /** Adds a feature to the fingerprint, or takes it away again. */
+  toggle(feature: number, value: number): void
+  /** 53 bits that differ between states. */
+  fingerprint(): number
+  mark(): number
+  backTo(mark: number): void
+}
+
+export function newTrail(): Trail {
+  /** Three entries for each change: the object, the key and the old value. */
+  const log: unknown[] = []
+  const print = { low: 0, high: 0 }
+
+  function set<T extends object, K extends keyof T>(object: T, key: K, value: T[K]): void {
+    log.push(object, key, object[key])
+    object[key] = value
+  }
+
+  return {
+    set,
+    toggle(feature, value) {
+      const [low, high] = [value | 0, (value / 2 ** 32) | 0]
+      set(print, "low", print.low ^ mixed(mixed(mixed(1, feature), low), high))
+      set(print, "high", print.high ^ mixed(mixed(mixed(2, high), low), feature))
+    },
+    fingerprint: () => (print.high >>> 11) * 2 ** 32 + (print.low >>> 0),
+    mark: () => log.length,
+    backTo(mark) {
+      while (log.length > mark) {
+        const value = log.pop()
+        const key = log.pop() as string
+        ;(log.pop() as Record<string, unknown>)[key] = value
+      }
+    },
+  }
+}
+
+/** A hash of 32 bits with one more number in it. */
+export function mixed(hash: number, next: number): number {
+  const first = Math.imul(hash ^ Math.imul(next ^ (next >>> 16), 0x85ebca6b), 0xc2b2ae35)
+  const second = Math.imul(first ^ (first >>> 15), 0x27d4eb2f)
+  return second ^ (second >>> 13)
+}

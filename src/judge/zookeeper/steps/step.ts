@@ -1,0 +1,130 @@
+import type { Operation } from "../../read/line.ts"
+import type { ZooKeeperEvent } from "../events.ts"
+import type { Need } from "../model/facts.ts"
+import { firstNotBelow } from "../model/nodes.ts"
+import type { Notice } from "../model/notices.ts"
+import type { SessionName, Shown, TreeError, Write } from "../model/operations.ts"
+
+/**
+ * An operation or an event, as it has to be placed in the one order of a correct store. A history is allowed if all steps
+ * that have a line fit into such an order. Times are numbers of lines.
+ */
+export interface Step {
+  /** A `look` changes nothing: it is a read, a sync or a refused write. An `event` belongs to a watch. */
+  readonly kind: "look" | "change" | "event"
+  /** Absent for a step that only stands for something that may have happened. */
+  readonly source: Operation<ZooKeeperEvent> | undefined
+  /** The steps of a client keep their order. */
+  readonly client: string
+  readonly session: Session
+  readonly sent: number
+  /** When it was answered. `never` for a hidden step: a change that may have happened, or not. */
+  readonly line: number
+  /** It comes after all steps that were answered before this line. A read from a server that lags has 0. */
+  readonly after: number
+  /** Whether it is a write, also a refused one. Then no earlier write of its session takes effect later. */
+  readonly isWrite: boolean
+  readonly zxid: number | undefined
+  /** What a read shows. */
+  readonly needs: readonly Need[]
+  readonly listing: Listing | undefined
+  /** What a write asks for. */
+  readonly parts: readonly Part[]
+  readonly error: TreeError | undefined
+  /** Whether its session ends with it. */
+  readonly ends: boolean
+  /** The watch that a read sets, or those that an event uses up. */
+  readonly watches: readonly Watch[]
+  /** The lines of the events whose changes it has seen. */
+  readonly awaits: readonly number[]
+}
+
+export interface Session {
+  readonly name?: SessionName
+}
+
+export interface Listing {
+  readonly path: string
+  /** Sorted. */
+  readonly names: readonly string[]
+}
+
+/** A write, and what its answer says about it. */
+export interface Part {
+  readonly write: Write
+  /** The path of its node. Absent for a sequential node whose name nobody was told. */
+  readonly path: string | undefined
+  /** The number that the parent gave to a sequential node. */
+  readonly number?: number | undefined
+  readonly shown?: Shown | undefined
+}
+
+export interface Watch {
+  readonly kind: "data" | "child"
+  readonly path: string
+  /** Whether the node existed when the watch was set. */
+  readonly exists: boolean
+  /** No answer to its client before this line shows a change that fires the watch. */
+  until: number
+  /** A loose watch may have been set at another server again. Then its event need not be that of the first change. */
+  event?: Notice & { readonly line: number; readonly isLoose: boolean }
+}
+
+export const never = Number.POSITIVE_INFINITY
+
+export const none: readonly never[] = []
+
+/** A step that asks for nothing. All steps are made from it, so that they have the same shape. */
+export const blankStep: Step = {
+  kind: "look",
+  source: undefined,
+  client: "",
+  session: {},
+  sent: 0,
+  line: never,
+  after: 0,
+  isWrite: false,
+  zxid: undefined,
+  needs: none,
+  listing: undefined,
+  parts: none,
+  error: undefined,
+  ends: false,
+  watches: none,
+  awaits: none,
+}
+
+export const isHidden = ({ line }: Step): boolean => line === never
+
+/** The part of a write before its answer. */
+export const partOf = (write: Write): Part => ({
+  write,
+  path: write.f === "create" && write.sequential ? undefined : write.path,
+})
+
+/** A step as it would be without its answer: a hidden change, or nothing. */
+export function withoutAnswer({ source, client, session, sent, parts }: Step, keepsNames: boolean): readonly Step[] {
+  if (parts.length === 0) return none
+  const asked = parts.map((part) => (keepsNames ? { ...part, shown: undefined } : partOf(part.write)))
+  return [{ ...blankStep, kind: "change", source, client, session, sent, after: sent, isWrite: true, parts: asked }]
+}
+
+/**
+ * The end of an ephemeral node whose creation is not among the steps. It follows the steps of its session. It is no write,
+ * because all nodes of a session go with one zxid.
+ */
+export const vanishing = ({ write, path }: Part, session: Session = {}): Step => ({
+  ...blankStep,
+  kind: "change",
+  session,
+  parts: [{ write: { f: "delete", path: path ?? write.path }, path }],
+})
+
+export const isVanishing = (step: Step): boolean => isHidden(step) && !step.isWrite
+
+/** Whether a listing has the child of this name. */
+export const lists = ({ names }: Listing, name: string): boolean => names[firstNotBelow(names, name)] === name
+
+export const childPath = (parent: string, name: string): string => (parent === "/" ? `/${name}` : `${parent}/${name}`)
+
+export const nameOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1)

@@ -28,19 +28,36 @@ export function conflictIn(
   progress: Progress,
   patience = usualPatience,
 ): readonly Access[] | undefined {
-  const { furthest, options } = progress
-  const answered = certainIn(history).filter(({ answer }) => answer <= lineOf(progress))
-  const uses = listOf(furthest.used).filter(({ stock }) => options.isCounted(stock))
-  const places = uses.map(({ line }) => answered.findLastIndex(({ answer }) => answer <= line))
-  for (let count = 1; count < patience / 16 && count < 4 * answered.length; count *= 4) {
-    if (options.shouldStop()) break
-    const last = answered.slice(-count)
-    const earlier = places.flatMap((at) => answered.slice(Math.max(at - count, 0), at + count))
-    const both = [...new Set([...earlier, ...last])].sort((a, b) => a.answer - b.answer)
-    for (const kept of both.length > last.length ? [last, both] : [last])
+  const { options } = progress
+  if (options.shouldStop()) return undefined
+  const stuck = lineOf(progress)
+  const answered = certainIn(history).filter(({ answer }) => answer <= stuck)
+  const choices = linesToTry(progress)
+  for (let count = 1; count < Math.min(patience / 16, 4 * answered.length); count *= 4)
+    for (const lines of choices) {
+      if (options.shouldStop()) return undefined
+      const kept =
+        lines.length === 0 ? answered.slice(-count) : answersAround(new Set([...lines, stuck]), count, answered)
       if (isImpossible(relyingOn(kept, history), options, patience)) return kept
-  }
+    }
   return undefined
+}
+
+/** No lines, the lines that have used up writes of the missing value, and those that have used up any. */
+function linesToTry({ course, furthest, options }: Progress): readonly (readonly number[])[] {
+  const missing = course.moments[furthest.at]?.access.from
+  const counted = listOf(furthest.used).filter(({ stock }) => options.isCounted(stock))
+  return [[], counted.filter(({ stock }) => stock[0].to === missing), counted]
+    .filter((uses, at, all) => uses.length !== all[at - 1]?.length)
+    .map((uses) => uses.map(({ line }) => line))
+}
+
+/** The answers that are at most `count` places away from one of these lines. */
+function answersAround(lines: ReadonlySet<number>, count: number, answered: readonly Access[]): readonly Access[] {
+  const isNear = new Uint8Array(answered.length)
+  for (const [at, { answer }] of answered.entries())
+    if (lines.has(answer)) isNear.fill(1, Math.max(at - count, 0), at + count)
+  return answered.filter((_, at) => isNear[at] === 1)
 }
 
 /** The fewest of these answers that still have no order. The last one stays; halves, quarters and so on of the others go. */

@@ -36,6 +36,14 @@ test("each unanswered write explains one return of its value, however far apart 
   expect(violation?.matters).toHaveLength(4)
 })
 
+test("an early violation ends the reading of a history that has no end", () => {
+  function* endless(): Iterable<object> {
+    yield* [header, ...writes(1), ...reads(2)]
+    for (;;) yield* writes(1)
+  }
+  expect(judgeHistory(historyOf(endless())).violation?.line).toBe(5)
+})
+
 test("forty unanswered writes do not make a refutation try their orders", () => {
   const lost = upTo(40).map((value) => asks(`client-${value}`, "write", value))
   const seen = upTo(40).flatMap(reads)

@@ -7,10 +7,19 @@ import type { Access, Accesses } from "./access.ts"
  */
 export function relyingOn(kept: readonly Access[], { initial, all }: Accesses): Accesses {
   const { near, gaps } = around(kept, all)
-  const needed = new Set(near.map(({ from }) => from))
+  const needed = neededBy(kept, near)
   const helps = ({ effect, to }: Access): boolean => effect === "certain" || needed.has(to)
   const some = [...near.filter(helps), ...gaps.flatMap((gap) => merged(gap.filter(({ to }) => needed.has(to))))]
   return { initial, all: some.sort((a, b) => a.request - b.request) }
+}
+
+/** The values that the kept accesses must find, and the values that a compare-and-set can turn into one of these. */
+function neededBy(kept: readonly Access[], near: readonly Access[]): ReadonlySet<string | undefined> {
+  const sources = new Map<string | undefined, Set<string | undefined>>()
+  for (const { from, to } of near) if (from !== undefined) sources.set(to, (sources.get(to) ?? new Set()).add(from))
+  const needed = new Set(kept.map(({ from }) => from))
+  for (const value of needed) for (const from of sources.get(value) ?? []) needed.add(from)
+  return needed
 }
 
 /** The kept accesses with the writes that overlap them, and the writes in each gap between them. */

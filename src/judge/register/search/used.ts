@@ -22,9 +22,9 @@ export const hasEnough = (stock: Stock, count: number, line: number): boolean =>
   (stock[count - 1]?.request ?? line) < line
 
 export function countOf(used: Used | undefined, stock: Stock): number {
-  let one = used
-  while (one !== undefined && one.stock !== stock) one = one.earlier
-  return one?.count ?? 0
+  for (let one = used; one !== undefined && one.line > stock[0].request; one = one.earlier)
+    if (one.stock === stock) return one.count
+  return 0
 }
 
 export const oneMore = (used: Used | undefined, stock: Stock, line: number): Used => ({

@@ -1,4 +1,3 @@
-import type { Draft } from "immer"
 import type { Access, Accesses } from "./access.ts"
 
 /**
@@ -44,13 +43,8 @@ function around(kept: readonly Access[], all: readonly Access[]): { near: Access
   return { near, gaps }
 }
 
-/** Only the last write of a gap can be seen. So one possible write of each value stands for all of them. */
+/** Only the last write of a gap can be seen. So the first write of each value stands for all, if it needs no other value. */
 function merged(gap: readonly Access[]): readonly Access[] {
-  const byValue = new Map<string | undefined, Draft<Access>>()
-  for (const one of gap) {
-    const first = byValue.get(one.to)
-    if (first === undefined) byValue.set(one.to, { ...one, from: undefined, effect: "possible" })
-    else first.answer = Math.max(first.answer, one.answer)
-  }
-  return [...byValue.values()]
+  const firsts = new Map(gap.toReversed().map((one) => [one.to, one]))
+  return [...firsts.values()].map((one) => ({ ...one, from: undefined, effect: "possible" }))
 }

@@ -14,9 +14,11 @@ interface Timed {
 
 const timed = (...words: readonly string[]): Timed => ({ words, seconds: [], verdicts: [] })
 
-/** The shell's `times` ends with the user and system time of its children, with all their threads. */
+/** The shell's `times` ends with the user and system time of its children, with all their threads. A run may take two minutes. */
 function run(command: Timed): void {
-  const { stdout, stderr } = spawnSync("sh", ["-c", '"$@"; times', "sh", ...command.words], { encoding: "utf8" })
+  const { stdout, stderr } = spawnSync("sh", ["-c", 'ulimit -t 120; "$@"; times', "sh", ...command.words], {
+    encoding: "utf8",
+  })
   const times = [...stdout.matchAll(/(\d+)m([\d.]+)s/g)].slice(-2)
   command.seconds.push(times.reduce((sum, [, minutes, seconds]) => sum + 60 * Number(minutes) + Number(seconds), 0))
   command.verdicts = stdout.match(/(allowed|violated|undecided|unreached)(?=:)/g) ?? []

@@ -89,7 +89,7 @@ export function* kafkaLines(load: KafkaLoad): Iterable<object> {
 
 /** One record that is sent and read in a topic that has been in use. */
 export const lateRecord = (offset: number): readonly object[] => [
-  { format: "quorate-history/1", system: "kafka" },
+  { format: "quorate-history/1", system: "kafka", config: { otherProducers: true } },
   { process: 1, type: "invoke", f: "produce", partition, value: "late" },
   { process: 1, type: "ok", offset },
   { process: 2, type: "invoke", f: "fetch", partition, offset },

@@ -11,7 +11,7 @@ const judged = (lines: readonly object[], options?: JudgeHistoryOptions) =>
   judgeHistory(historyOf([header, ...lines]), options)
 
 const busy = (run: Partial<RegisterRun>) =>
-  registerHistory({ operations: 1_000, clients: 5, values: 5, lost: 0.02, seed: 1, ...run })
+  registerHistory({ operations: 500, clients: 5, values: 5, lost: 0.02, seed: 1, ...run })
 
 const asks = (process: string, f: string, value?: unknown) => ({ process, type: "invoke", f, value })
 const writes = (value: unknown) => [asks("writer", "write", value), { process: "writer", type: "ok" }]

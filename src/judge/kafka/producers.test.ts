@@ -78,6 +78,15 @@ test("a new topic knows no producers, and a refused deletion excuses nothing", (
   expect(outcomeOf(around({ type: "fail", error: "TOPIC_DELETION_DISABLED" }))).toBe(lost)
 })
 
+test("after a deletion, a record that the final read lacks must fit into the old log", () => {
+  const deletes = does("admin", "delete-topic", { topic: "t" })
+  const anew = [wrote("ann", "b", 0), wrote("ann", "c", 1)]
+  expect(outcomeOf([wrote("ann", "a", 0), deletes, anew, fetched("0b", final)])).toBe("allowed")
+  expect(outcomeOf([deletes, anew, fetched("0b", final)])).toBe(lost)
+  expect(outcomeOf([wrote("ann", "a", 0), wrote("ann", "x", 1), deletes, anew, fetched("0b", final)])).toBe(lost)
+  expect(outcomeOf([wrote("ann", "a", 0), deletes, anew, wrote("ann", "d", 0)])).toBe(lost)
+})
+
 test("an unknown error leaves open whether the record was written, and is listed", () => {
   const lines = [wrote("ann", "a", undefined, { type: "fail", error: "E42 of our own" }), fetched("0a")]
   expect(outcomeOf(lines)).toBe("allowed")

@@ -1,7 +1,7 @@
 import type { Place } from "../../checker.ts"
 import type { Blame } from "./blames.ts"
 import type { Batch, Entry, Mark } from "./facts.ts"
-import { beginsAnew, type Cluster, checkLength, entryAt, type Partition, replaced } from "./partition.ts"
+import { type Cluster, checkLength, entryAt, firmLog, type Partition, replaced } from "./partition.ts"
 
 /** Puts a batch into its log, since it was acknowledged with acks=all. */
 export function acknowledge(
@@ -14,17 +14,17 @@ export function acknowledge(
   if (batch.promise !== "given") batch.place = by
   batch.promise = "given"
   if (offset === undefined) return
-  if (partition.deletions.length > 0) checkLength(cluster, partition, offset + batch.values.length, by)
-  // Nobody knows which log has a batch that was under way while its topic was deleted.
-  const isOfThisLog = batch.log === partition.log
-  const blame = isOfThisLog ? contradiction(partition, batch, offset, by) : undefined
-  if (!isOfThisLog || (blame !== undefined && !beginsAnew(cluster, partition, blame))) {
+  const log = firmLog(cluster, partition)
+  const blame = log && contradiction(partition, batch, offset, by)
+  if (log === undefined || blame !== undefined) {
+    if (blame === undefined) checkLength(cluster, partition, offset + batch.values.length, by)
+    else cluster.blames.add(blame)
     batch.claimed = offset
     return
   }
   if (batch.entries[0] === undefined) partition.placed += batch.values.length
   for (const [index, value] of batch.values.entries()) {
-    const entry = entryAt(partition.log, offset + index, value, by)
+    const entry = entryAt(log, offset + index, value, by)
     entry.batch = batch
     entry.index = index
     batch.entries[index] = entry

@@ -39,7 +39,7 @@ export function newBlames(): Blames {
 
 const lastLine = (place: Place | undefined): number => place?.[1] ?? place?.[0] ?? 0
 
-export const lineOf = ({ matters }: Blame): number => matters.reduce((line, one) => Math.max(line, lastLine(one)), 0)
+const lineOf = ({ matters }: Blame): number => matters.reduce((line, one) => Math.max(line, lastLine(one)), 0)
 
 const names = Object.keys(promises)
 

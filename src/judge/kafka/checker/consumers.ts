@@ -2,8 +2,8 @@ import type { Place } from "../../checker.ts"
 import type { Line } from "../../read/line.ts"
 import type { KafkaEvent, ShownRecord } from "../events.ts"
 import type { Position, Read, Transaction } from "./facts.ts"
-import { type Cluster, type Partition, partitionOf } from "./partition.ts"
-import { logShownBy, shown } from "./reads.ts"
+import { type Cluster, firmLog, type Partition, partitionOf } from "./partition.ts"
+import { shown } from "./reads.ts"
 
 /** A partition that a consumer has. */
 interface Held {
@@ -71,8 +71,8 @@ export function newConsumers(cluster: Cluster) {
     { moves, isPrompt }: { readonly moves: boolean; readonly isPrompt: boolean },
   ) {
     const partition = partitionOf(cluster, name)
-    const log = logShownBy(cluster, partition, records, read.by)
-    const position = held?.position?.log === log ? held?.position : undefined
+    const log = firmLog(cluster, partition)
+    const position = log && held?.position
     const [[offset], [last]] = [records[0], records.at(-1)] as [ShownRecord, ShownRecord]
     if (held?.position === undefined) {
       const reached = Math.max((partition.polledTo?.offset ?? -1) + 1, partition.jumpedTo)
@@ -82,7 +82,7 @@ export function newConsumers(cluster: Cluster) {
     if (held === undefined) cluster.notes.count("pollsInGroups")
     if (position !== undefined && offset < position.next) {
       const [matters, allowed] = [[position.by, read.by], `records from offset ${position.next} on`]
-      log?.blames.add({
+      cluster.blames.add({
         promise: "polls-go-forward",
         anomaly: "nonmonotonic-poll",
         part: name,
@@ -91,7 +91,7 @@ export function newConsumers(cluster: Cluster) {
         allowed,
       })
     }
-    if (held !== undefined && moves) held.position = log && { next: last + 1, log, by: read.by, after: "poll" }
+    if (held !== undefined && moves) held.position = log && { next: last + 1, by: read.by, after: "poll" }
     return shown(cluster, partition, log, records, read, position)
   }
 
@@ -126,7 +126,7 @@ export function newConsumers(cluster: Cluster) {
       const held = heldBy(consumerOf(process), partition.name)
       if (held === undefined) return
       const after = offset === undefined ? "earliest" : "seek"
-      held.position = type === "ok" && next !== undefined ? { next, log: partition.log, by, after } : undefined
+      held.position = type === "ok" && next !== undefined ? { next, by, after } : undefined
       held.given = undefined
     },
     polls({ number, event }: Line<KafkaEvent>, transaction: Transaction | undefined): void {

@@ -1,6 +1,5 @@
 import type { Place } from "../../checker.ts"
 import type { KafkaEvent } from "../events.ts"
-import type { Blames } from "./blames.ts"
 
 /** Undefined where it was not recorded. */
 export type Isolation = KafkaEvent["isolation"]
@@ -13,8 +12,7 @@ export interface Batch {
   readonly request: { readonly [Key in "process" | "producer" | "sequence" | "input"]: KafkaEvent[Key] }
   readonly values: readonly string[]
   readonly sentAt: number
-  /** The log when it was sent, and the highest offset that was known to stay then. */
-  readonly log: Log
+  /** The highest offset that was known to stay when it was sent. */
   readonly after: Mark | undefined
   readonly transaction: Transaction | undefined
   /** The request whose answer says most. */
@@ -87,7 +85,6 @@ export interface Read {
 /** Where a reader goes on. */
 export interface Position {
   readonly next: number
-  readonly log: Log
   readonly by: Place
   /** `earliest` is a seek to the start, which may lie beyond offset 0. */
   readonly after: "fetch" | "poll" | "seek" | "earliest"
@@ -98,15 +95,13 @@ export interface FinalRead extends Read {
   readonly end: number
 }
 
-/** What is known of a partition between two deletions of its topic. */
+/** The records of a partition that stay. It is left as it is once somebody asks to delete the topic. */
 export interface Log {
   readonly entries: Map<number, Entry>
   /** Each time that the log was seen to grow. */
   readonly marks: Mark[]
   readonly skips: Skip[]
   readonly finals: FinalRead[]
-  /** What is impossible, unless the topic was deleted before. */
-  readonly blames: Blames
 }
 
 export interface Transaction {

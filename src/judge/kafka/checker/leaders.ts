@@ -8,14 +8,14 @@ export function newLeaders(cluster: Cluster): (answer: KafkaEvent, by: Place) =>
   return ({ topics = [] }, by) => {
     for (const { name, partitions } of topics)
       for (const { partition: index, leader = -1, epoch = -1 } of partitions) {
-        const { name: part, log, deleted } = partitionOf(cluster, `${name}-${index}`)
+        const { name: part, deletions } = partitionOf(cluster, `${name}-${index}`)
         // Of a topic that was created again, nobody knows which one a broker means.
-        if (leader < 0 || epoch < 0 || deleted.length > 0) continue
+        if (leader < 0 || epoch < 0 || deletions.length > 0) continue
         const known = named.get(`${part} ${epoch}`)
         if (known === undefined) named.set(`${part} ${epoch}`, { leader, by })
         else if (known.leader !== leader) {
           const allowed = `leader ${known.leader} in epoch ${epoch}`
-          log.blames.add({ promise: "one-leader-per-epoch", part, matters: [known.by, by], allowed })
+          cluster.blames.add({ promise: "one-leader-per-epoch", part, matters: [known.by, by], allowed })
         }
       }
   }

@@ -23,6 +23,11 @@ const kinds = {
     "requests with the sequence numbers of other records",
     "A broker takes them for resends, so their answers are not judged.",
   ],
+  resentWithAcks1: [
+    "acknowledgement of a batch that may be lost and was sent again",
+    "acknowledgements of batches that may be lost and were sent again",
+    "Such a batch may have been written anew, at another offset.",
+  ],
   unknownIsolation: [
     "read without an isolation level",
     "reads without an isolation level",
@@ -43,10 +48,15 @@ const kinds = {
     "starts of consumers in a partition",
     "With auto.offset.reset=latest, a consumer may begin anywhere. If yours have earliest, set reset.",
   ],
+  startsAfterJumps: [
+    "start of a consumer in a partition",
+    "starts of consumers in a partition",
+    "After a seek to the end, or a poll without an answer, its group may be anywhere. Only recorded commits tell where.",
+  ],
   deletedTopics: [
     "partition of a deleted topic",
     "partitions of deleted topics",
-    "A deletion takes effect at an unknown time, so it may hide a lost record.",
+    "A deletion takes effect at an unknown time, so it may hide a lost or skipped record.",
   ],
   unjudgedAnswers: [
     "answer to epoch-end or about the earliest offset",

@@ -1,6 +1,6 @@
 import type { Place } from "../../checker.ts"
 import type { KafkaSettings } from "../settings.ts"
-import { type Blame, type Blames, newBlames } from "./blames.ts"
+import type { Blame, Blames } from "./blames.ts"
 import type { Batch, Entry, Log, Mark } from "./facts.ts"
 import type { Notes } from "./notes.ts"
 
@@ -22,16 +22,18 @@ export interface Partition {
   sent: number
   refused: number
   placed: number
-  log: Log
+  readonly log: Log
   readonly deletions: readonly Place[]
-  /** The logs before, each with the answer that is impossible unless it was deleted. */
-  readonly deleted: { readonly log: Log; readonly blame: Blame }[]
+  /** Whether an answer came after a request to delete the topic, and the final reads among those answers. */
+  isDoubtful: boolean
+  readonly lateFinals: { readonly from: number; readonly by: Place; readonly entries: readonly Entry[] }[]
   /** Records that were read and are in no log: they need not stay, or contradict it. */
   readonly strays: Map<string, Entry>
   /** The first answer that is impossible if each offset has a record. */
   gap: Blame | undefined
   /** How many reads with records do not name their isolation level. */
   withoutIsolation: number
+  hasUncommittedReads: boolean
   /** Records below this offset may have been deleted on request. */
   start: number
   /** Consumers may have been sent past the records below this offset, by a seek or a commit. */
@@ -39,8 +41,6 @@ export interface Partition {
   /** The highest offset that a poll has shown. */
   polledTo: Mark | undefined
 }
-
-const newLog = (): Log => ({ entries: new Map(), marks: [], skips: [], finals: [], blames: newBlames() })
 
 export function partitionOf(cluster: Cluster, name: string): Partition {
   const known = cluster.partitions.get(name)
@@ -51,12 +51,14 @@ export function partitionOf(cluster: Cluster, name: string): Partition {
     sent: 0,
     refused: 0,
     placed: 0,
-    log: newLog(),
+    log: { entries: new Map(), marks: [], skips: [], finals: [] },
     deletions: deletionsOf(cluster, name.replace(/-\d+$/, "")),
-    deleted: [],
+    isDoubtful: false,
+    lateFinals: [],
     strays: new Map(),
     gap: undefined,
     withoutIsolation: 0,
+    hasUncommittedReads: false,
     start: 0,
     jumpedTo: 0,
     polledTo: undefined,
@@ -76,18 +78,10 @@ export function deletionIsAnswered(cluster: Cluster, topic: string, by: Place, i
   deletions.splice(at, 1, ...(isRefused ? [] : [by]))
 }
 
-/**
- * Takes an answer that contradicts the log. A topic is deleted some time after the request, and only such an answer shows that
- * it has happened. Returns whether the partition has begun anew.
- */
-export function beginsAnew({ blames }: Cluster, partition: Partition, blame: Blame): boolean {
-  if (partition.deletions.length <= partition.deleted.length) {
-    blames.add(blame)
-    return false
-  }
-  partition.deleted.push({ log: partition.log, blame })
-  partition.log = newLog()
-  return true
+/** The log in which what an answer shows must stay. There is none with unclean elections, or if the topic may have been deleted. */
+export function firmLog({ settings }: Cluster, partition: Partition): Log | undefined {
+  partition.isDoubtful ||= partition.deletions.length > 0
+  return settings.uncleanElection || partition.isDoubtful ? undefined : partition.log
 }
 
 export const newEntry = (offset: number, value: string, by: Place): Entry => ({

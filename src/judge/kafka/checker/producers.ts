@@ -19,6 +19,7 @@ export function newProducers(cluster: Cluster): Producers {
   const numbered = new Map<string, Batch>()
   /** Batches that share their numbers with other records. A broker takes one for the other, so their answers say nothing. */
   const confused = new Set<Batch>()
+  const reused = new Set<string>()
 
   function batchOf(partition: Partition, line: Line<KafkaEvent>, transaction: Transaction | undefined): Batch {
     const { producer, sequence } = line.event
@@ -31,10 +32,11 @@ export function newProducers(cluster: Cluster): Producers {
     const deletion = first && partition.deletions.findLast(([number]) => number > first.sentAt)
     if (repeated !== undefined && deletion === undefined) return repeated
     const batch = added(partition, line, { transaction, mayRepeat: false }, repeated)
-    if (first === undefined || deletion?.[1] !== undefined) numbered.set(key, batch)
+    if ((first === undefined && !reused.has(key)) || deletion?.[1] !== undefined) numbered.set(key, batch)
     else {
-      confused.add(first).add(batch)
-      if (repeated !== undefined) first.likeness = "alike"
+      confused.add(first ?? batch).add(batch)
+      reused.add(key)
+      if (repeated !== undefined) repeated.likeness = "alike"
       cluster.notes.count("reusedNumbers")
     }
     return batch
@@ -65,7 +67,7 @@ export function newProducers(cluster: Cluster): Producers {
       const stays = acks === "all" && !cluster.settings.uncleanElection
       if (stays && ifCommitted !== true) acknowledge(cluster, partition, batch, offset, by)
       else {
-        batch.claimed = offset
+        if (batch.promise !== "given") batch.claimed = offset
         if (offset !== undefined) checkLength(cluster, partition, offset + batch.values.length, by)
         if (stays) batch.promise ??= "if committed"
       }
@@ -91,7 +93,6 @@ function added(
     request: { process, producer, sequence, input },
     values,
     sentAt: repeated?.sentAt ?? number,
-    log: partition.log,
     after: repeated === undefined ? partition.log.marks.at(-1) : undefined,
     transaction,
     place: [number],

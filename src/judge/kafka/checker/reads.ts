@@ -3,10 +3,10 @@ import type { Line } from "../../read/line.ts"
 import type { KafkaEvent, ShownRecord } from "../events.ts"
 import type { Entry, Log, Position, Read } from "./facts.ts"
 import {
-  beginsAnew,
   type Cluster,
   checkLength,
   entryAt,
+  firmLog,
   newEntry,
   type Partition,
   partitionOf,
@@ -20,39 +20,16 @@ export function fetched(cluster: Cluster, request: KafkaEvent, { event }: Line<K
   const partition = partitionOf(cluster, request.partition as string)
   const read: Read = { by, isolation, isPoll: false }
   const isFinal = final === true && event.records !== undefined
-  const log = logShownBy(cluster, partition, records, by, isFinal)
-  shown(cluster, partition, log, records, read, { next, log: log ?? partition.log, by, after: "fetch" })
+  const log = firmLog(cluster, partition)
+  const entries = shown(cluster, partition, log, records, read, { next, by, after: "fetch" })
   if (log === undefined) {
     checkLength(cluster, partition, highWatermark ?? 0, by)
+    if (isFinal) partition.lateFinals.push({ from: next, by, entries })
     return
   }
   if (highWatermark !== undefined && highWatermark - 1 > (log.marks.at(-1)?.offset ?? -1))
     log.marks.push({ offset: highWatermark - 1, by })
   if (isFinal) log.finals.push({ ...read, end: Math.max(next, (records.at(-1)?.[0] ?? -1) + 1) })
-}
-
-/** The log that these records come from. Undefined where they need not stay, or may be those of a deleted topic. */
-export function logShownBy(
-  cluster: Cluster,
-  partition: Partition,
-  records: readonly ShownRecord[],
-  by: Place,
-  isFinal = false,
-): Log | undefined {
-  if (cluster.settings.uncleanElection) return undefined
-  if (partition.deletions.length === 0) return partition.log
-  const other = replacedIn(partition.log, records)
-  // A broker that missed a deletion goes on serving the old log.
-  const isKnown = other === undefined && records.some(([offset]) => partition.log.entries.has(offset))
-  if (!isFinal && !isKnown && partition.deleted.some(({ log }) => replacedIn(log, records) === undefined))
-    return undefined
-  if (other !== undefined) beginsAnew(cluster, partition, replaced(partition, other, by, rightAt(other)))
-  return partition.log
-}
-
-function replacedIn({ entries }: Log, records: readonly ShownRecord[]): Entry | undefined {
-  const other = records.find(([offset, value]) => (entries.get(offset)?.value ?? value) !== value)
-  return other && entries.get(other[0])
 }
 
 export const rightAt = ({ value, offset }: Pick<Entry, "value" | "offset">): string => `${value} at offset ${offset}`
@@ -70,6 +47,7 @@ export function shown(
   const [first] = records
   if (first === undefined) return []
   if (isolation === undefined) partition.withoutIsolation += 1
+  if (isolation === "read_uncommitted") partition.hasUncommittedReads = true
   if (position !== undefined && first[0] > position.next)
     skipped(partition, log, position.next, first[0], read, position)
   let last = first[0] - 1
@@ -123,17 +101,16 @@ function entryOf(
   value: string,
   by: Place,
 ): Entry {
-  const entry = log && entryAt(log, offset, value, by)
+  const entry = log === undefined ? partition.log.entries.get(offset) : entryAt(log, offset, value, by)
   if (entry?.value === value) return entry
-  if (entry !== undefined) blames.add(replaced(partition, entry, by, rightAt(entry)))
+  if (entry !== undefined && log !== undefined) blames.add(replaced(partition, entry, by, rightAt(entry)))
   const key = `${offset} ${value}`
   const stray = partition.strays.get(key) ?? newEntry(offset, value, by)
   partition.strays.set(key, stray)
   return stray
 }
 
-function learnEpoch({ blames }: Cluster, { name, deletions }: Partition, entry: Entry, epoch: number, by: Place): void {
+function learnEpoch({ blames }: Cluster, { name }: Partition, entry: Entry, epoch: number, by: Place): void {
   if (entry.epoch === undefined) entry.epoch = { epoch, by }
-  else if (deletions.length === 0)
-    blames.add({ promise: "one-leader-per-epoch", part: name, offset: entry.offset, matters: [entry.epoch.by, by] })
+  else blames.add({ promise: "one-leader-per-epoch", part: name, offset: entry.offset, matters: [entry.epoch.by, by] })
 }

@@ -4,8 +4,8 @@ import { type Cluster, entryAt, type Partition, replaced } from "../partition.ts
 import { rightAt } from "../reads.ts"
 
 /** A batch is written as a whole. So one record that was read shows where the others are. */
-export function placeNeighbours(partition: Partition): void {
-  if (partition.deleted.length > 0) return
+export function placeNeighbours({ blames }: Cluster, partition: Partition): void {
+  if (partition.isDoubtful) return
   const { log } = partition
   for (const batch of partition.batches) {
     if (batch.values.length === 1 || batch.mayRepeat) continue
@@ -19,17 +19,20 @@ export function placeNeighbours(partition: Partition): void {
         ? undefined
         : rightAt({ value: batch.values[misfit.index] as string, offset: offset - index + misfit.index })
     const matters = [batch.place, by, misfit.entry.by]
-    log.blames.add({ promise: "records-keep-their-order", part: partition.name, offset, matters, allowed })
+    blames.add({ promise: "records-keep-their-order", part: partition.name, offset, matters, allowed })
   }
 }
 
 /** Puts the records into the log whose acknowledgements count now that their transaction is known to be committed. */
 export function placeCommitted({ blames }: Cluster, partition: Partition): void {
   for (const batch of partition.batches) {
-    const { promise, transaction, claimed, log } = batch
+    const { promise, transaction, claimed } = batch
     if (promise !== "if committed") continue
     batch.promise = transaction !== undefined && isCommitted(transaction) ? "given" : undefined
-    const misfit = batch.promise && claimed !== undefined ? place(log, batch, claimed, batch.place) : undefined
+    const misfit =
+      batch.promise && claimed !== undefined && !partition.isDoubtful
+        ? place(partition.log, batch, claimed, batch.place)
+        : undefined
     // A record of the batch that lies elsewhere is a duplicate, and blamed as that.
     if (misfit === undefined || misfit.entry.batch === batch) continue
     const blame = replaced(partition, misfit.entry, batch.place)

@@ -34,6 +34,7 @@ export function checkHoles(log: SortedLog): void {
     if (isRefused(batch)) continue
     if (batch.mayRepeat) repeatedFrom = Math.min(repeatedFrom, floorOf(batch))
     for (const [index, entry] of batch.entries.entries()) {
+      if (entry !== undefined && log.entries.get(entry.offset) !== entry) claimed.add(entry.offset)
       if (entry !== undefined) continue
       if (!isPinned(batch)) floors.push(floorOf(batch))
       else if (batch.claimed >= floorOf(batch)) claimed.add(batch.claimed + index)
@@ -68,7 +69,7 @@ export const isOwedUnplaced = ({ promise, claimed, likeness, entries, transactio
  */
 export function checkUnplaced(log: SortedLog, isWhole: boolean): void {
   const { partition, blames, finals } = log
-  const promised = partition.batches.filter((one) => one.log.marks === log.marks && isOwedUnplaced(one))
+  const promised = partition.batches.filter(isOwedUnplaced)
   if (promised.length === 0 || partition.start > 0) return
   const holes = withoutSkips(log, holesIn(log, Number.POSITIVE_INFINITY))
   const sentAfter = newSentAfter(log)

@@ -1,8 +1,8 @@
 import { groupedBy } from "../../../../collections.ts"
-import { lineOf } from "../blames.ts"
-import type { Cluster, Partition } from "../partition.ts"
+import type { Partition } from "../partition.ts"
 import { placeCommitted, placeNeighbours } from "./batches.ts"
 import { checkCycles } from "./cycles.ts"
+import { checkDeleted } from "./deletions.ts"
 import type { Gathered } from "./gathered.ts"
 import { checkHoles, checkUnplaced } from "./holes.ts"
 import { checkFencing, checkVisible } from "./isolation.ts"
@@ -25,11 +25,11 @@ export function checkAll(gathered: Gathered): void {
     checkTime()
     findOrigins(cluster, partition)
     checkTime()
-    placeNeighbours(partition)
+    placeNeighbours(cluster, partition)
   }
   if (transactions.all.length > 0)
     for (const partition of partitions)
-      for (const entries of [partition.strays, ...logsOf(partition).map((log) => log.entries)])
+      for (const entries of [partition.strays, partition.log.entries])
         checkVisible(cluster, partition, entries.values())
   for (const one of offsets) checkTold(cluster, one)
   for (const partition of partitions) placeCommitted(cluster, partition)
@@ -42,37 +42,34 @@ export function checkAll(gathered: Gathered): void {
     transactions.withoutBegin() > 0 || (settings.compaction ?? (settings.gaps && transactions.all.length === 0))
   const logs = partitions.map((one) => checkPartition(gathered, one, mayVanish))
   if (!mayVanish) checkConsumers(gathered, logs)
-  for (const partition of partitions) excuseByDeletions(cluster, partition)
   noteUncovered(gathered, logs, mayVanish)
 }
 
-const logsOf = ({ deleted, log }: Partition) => [...deleted.map((one) => one.log), log]
-
-/** The rules about the logs of a partition. Returns its last log. */
+/** The rules about the log of one partition. */
 function checkPartition(
   { cluster: { settings, blames }, isWhole, checkTime }: Gathered,
   partition: Partition,
   mayVanish: boolean,
 ): SortedLog {
-  const { otherProducers } = settings
-  const hasGaps = settings.gaps || mayVanish || partition.batches.some((one) => one.transaction !== undefined)
+  const { otherProducers, uncleanElection, retries } = settings
+  const hasTransactions = partition.batches.some((one) => one.transaction !== undefined)
+  const hasGaps = settings.gaps || mayVanish || hasTransactions
+  const log = sortedLog(partition, blames, hasTransactions || (hasGaps && partition.hasUncommittedReads))
   if (!hasGaps && partition.gap !== undefined) blames.add(partition.gap)
-  const logs = logsOf(partition).map((log) => sortedLog(partition, log, hasGaps))
-  for (const [index, log] of logs.entries()) {
-    checkTime()
-    checkOrder(log)
-    checkEpochs(log)
-    checkTime()
-    // What came before a deletion was noticed may belong to the next log, and is missing there.
-    if (index === 0) checkSequences(log, !otherProducers)
-    if (index === 0 && !hasGaps && !otherProducers) checkHoles(log)
-    if (mayVanish) continue
-    checkTime()
-    checkSkips(log)
-    checkUnplaced(log, isWhole)
-    if (isWhole) checkFinalReads(log, !hasGaps)
-  }
-  return logs.at(-1) as SortedLog
+  checkTime()
+  checkOrder(log)
+  checkEpochs(log)
+  checkTime()
+  checkSequences(log, !otherProducers)
+  if (!hasGaps && !otherProducers) checkHoles(log)
+  if (mayVanish) return log
+  checkTime()
+  checkSkips(log)
+  checkUnplaced(log, isWhole)
+  if (isWhole) checkFinalReads(log, !hasGaps)
+  if (partition.isDoubtful && !uncleanElection)
+    checkDeleted(blames, partition, !hasGaps && !otherProducers && !retries, isWhole && !hasTransactions)
+  return log
 }
 
 /** The rules about what consumers and their groups make of each log. */
@@ -87,7 +84,7 @@ function checkConsumers({ cluster, consumers, offsets, isWhole }: Gathered, logs
   )
   for (const log of logs) {
     const { partition } = log
-    if (partition.deleted.length > 0) continue
+    if (partition.isDoubtful) continue
     const ofGroups = offsetsOf.get(partition) ?? []
     const unknownStart = isFromStart ? partition.jumpedTo : Number.POSITIVE_INFINITY
     const polls = (lastPolls.get(partition.name) ?? []).map(({ poll, next }) => ({ poll, from: next ?? unknownStart }))
@@ -95,15 +92,5 @@ function checkConsumers({ cluster, consumers, offsets, isWhole }: Gathered, logs
       checkStarts(log, starts.get(partition) ?? [], ofGroups, isWhole)
     if (isWhole && polls.length > 0) checkUnseen(log, polls)
     if (outputs.has(partition.name)) checkProcessing(cluster, log, outputs.get(partition.name) ?? [], ofGroups)
-  }
-}
-
-/** Each log is judged up to the request that may have deleted it. A log that has ended needs such a request. */
-function excuseByDeletions({ blames }: Cluster, partition: Partition): void {
-  for (const [index, log] of logsOf(partition).entries()) {
-    const deletedFrom = partition.deletions[index]?.[0] ?? Number.POSITIVE_INFINITY
-    const ending = partition.deleted[index]?.blame
-    for (const blame of ending === undefined ? log.blames.all() : [...log.blames.all(), ending])
-      if (lineOf(blame) < deletedFrom) blames.add(blame)
   }
 }

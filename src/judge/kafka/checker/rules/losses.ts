@@ -39,9 +39,9 @@ export function checkSkips(log: SortedLog): void {
     const lost = firstIn(owedTo(unread, read.isolation), from, to)
     if (lost !== undefined) blames.add(missing(log, lost, "lost-write", reads))
     const blame = missing(log, entry, anomalyOf(skip), reads)
-    const { outcome, shown } = lost?.batch?.transaction ?? {}
-    if (lost !== undefined && outcome?.is === "committed" && shown !== undefined)
-      blames.add({ ...missing(log, lost, undefined, [shown, ...reads]), promise: "one-outcome" })
+    const { outcome, shown } = entry.batch?.transaction ?? {}
+    if (entry.committedRead === undefined && outcome?.is === "committed" && shown !== undefined)
+      blames.add({ ...missing(log, entry, undefined, [shown, ...reads]), promise: "one-outcome" })
     if (read.isPoll) blames.add({ ...blame, promise: "polls-skip-nothing" })
     else if (lost !== entry) blames.add(blame)
   }
@@ -61,10 +61,11 @@ export function checkFinalReads(log: SortedLog, isDense: boolean): void {
     const furthest = (isolation === "read_committed" ? own : finals).reduce(further)
     const from = Math.max(furthest.end, partition.start)
     const isKnown = (by: Place): boolean => endOf(by) < last.by[0]
+    const known = log.marks.reduce((most, { offset, by }) => (isKnown(by) ? Math.max(most, offset) : most), -1)
     const entry = owedTo(log, isolation).find(
-      ({ offset, by, batch }) =>
+      ({ offset, batch }) =>
         offset >= from &&
-        (isKnown(by) || (batch?.promise !== undefined && isKnown(batch.place))) &&
+        (offset <= known || (batch?.promise !== undefined && isKnown(batch.place))) &&
         (batch?.transaction?.commit?.[0] ?? 0) < last.by[0],
     )
     if (entry !== undefined) {

@@ -26,8 +26,7 @@ export function checkOrder(log: SortedLog): void {
     const { batch, offset, by } = entry
     if (batch === undefined) continue
     const { after, transaction } = batch
-    if (after !== undefined && batch.log.marks === log.marks && offset <= after.offset)
-      blames.add(tooEarly(partition, batch, after, by))
+    if (after !== undefined && offset <= after.offset) blames.add(tooEarly(partition, batch, after, by))
     if (!isOwned(entry)) continue
     // A leader that acknowledges with acks=1 has all records before. One that is lost may be written again, though.
     const isFixed = batch.promise !== undefined || (batch.isWritten && batch.requests === 1 && !batch.mayRepeat)

@@ -14,13 +14,21 @@ export function findOrigins({ settings, blames, notes }: Cluster, partition: Par
   const orphans = groupedBy(orphansOf(partition), ({ value }) => value)
   if (orphans.size === 0) return
   const senders = groupedBy(recordsWith(partition, orphans), ({ batch, index }) => batch.values[index])
+  // A new topic, or a leader that lacks the batch, takes a resend for a new batch.
+  const forgets = partition.isDoubtful || settings.uncleanElection
+  const copiesOf = (one: Sent): readonly Sent[] => {
+    const { requests, refusals, mayRepeat } = one.batch
+    const written = Math.min(requests - refusals, forgets ? requests : 1)
+    return Array.from({ length: written - (placeOf(one) && !mayRepeat ? 1 : 0) }, () => one)
+  }
   for (const [value, entries] of orphans) {
     const all = senders.get(value) ?? []
-    const candidates = all.filter((one) => !isRefused(one.batch) && (one.batch.mayRepeat || !placeOf(one)))
+    const candidates = all.flatMap(copiesOf)
     // A record of somebody else may have any value.
     if (candidates.length > 1 || settings.otherProducers) markAlike(candidates, entries.length)
+    if (candidates.length > 1 || (settings.otherProducers && candidates.some(({ batch }) => batch.isWritten)))
+      notes.count("repeatedValues", entries.length)
     if (settings.otherProducers) continue
-    if (candidates.length > 1) notes.count("repeatedValues", entries.length)
     const take = newMatcher(candidates)
     const wrong = entries.find((entry) => {
       const sent = take(entry)
@@ -36,9 +44,9 @@ const placeOf = ({ batch, index }: Sent): Entry | undefined => batch.entries[ind
 /** Those that were acknowledged last have the most offsets left to be at. */
 function markAlike(candidates: readonly Sent[], read: number): void {
   for (const { batch } of candidates) batch.likeness = "alike"
-  const owed = candidates
-    .map(({ batch }) => batch)
-    .filter((one) => one.promise === "given" && one.values.length === 1 && !one.transaction && !one.entries[0])
+  const owed = [...new Set(candidates.map(({ batch }) => batch))].filter(
+    (one) => one.promise === "given" && one.values.length === 1 && !one.transaction && !one.entries[0],
+  )
   for (const batch of owed.sort((a, b) => endOf(a.place) - endOf(b.place)).slice(read)) batch.likeness = "surplus"
 }
 
@@ -48,12 +56,11 @@ function own(entry: Entry, { batch, index }: Sent): void {
   batch.entries[index] ??= entry
 }
 
-/** The entries without a batch, in the order of their offsets. */
-function orphansOf({ log, deleted, strays }: Partition): readonly Entry[] {
+/** The entries without a batch, in the order in which they were shown. */
+function orphansOf({ log, strays }: Partition): readonly Entry[] {
   const orphans = [...strays.values()]
-  for (const { entries } of [...deleted.map((one) => one.log), log])
-    for (const entry of entries.values()) if (entry.batch === undefined) orphans.push(entry)
-  return orphans.sort((a, b) => a.offset - b.offset)
+  for (const entry of log.entries.values()) if (entry.batch === undefined) orphans.push(entry)
+  return orphans.sort((a, b) => endOf(a.by) - endOf(b.by))
 }
 
 function recordsWith({ batches }: Partition, values: ReadonlyMap<string, unknown>): readonly Sent[] {
@@ -65,7 +72,7 @@ function recordsWith({ batches }: Partition, values: ReadonlyMap<string, unknown
 
 /**
  * Gives each entry the record that was acknowledged at its offset, or one that may be there several times, or else the earliest
- * one that is still free. The logs of a topic that was deleted may show the same offset twice.
+ * one that is still free.
  */
 function newMatcher(candidates: readonly Sent[]): (entry: Entry) => Sent | undefined {
   const byOffset = new Map<number, Sent>()
@@ -74,7 +81,7 @@ function newMatcher(candidates: readonly Sent[]): (entry: Entry) => Sent | undef
   const free = candidates.filter(({ batch }) => !isPinned(batch)).reverse()
   return ({ offset, by }) => {
     const sent = [byOffset.get(offset), repeated, free.at(-1)].find((one) => one && one.batch.sentAt <= endOf(by))
-    if (sent !== undefined && sent === free.at(-1)) byOffset.set(offset, free.pop() as Sent)
+    if (sent === free.at(-1)) free.pop()
     return sent
   }
 }

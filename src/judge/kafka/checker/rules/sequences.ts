@@ -29,7 +29,8 @@ export function checkSequences(log: SortedLog, isComplete: boolean): void {
   const unplaced = new Set<string>()
   for (const batch of partition.batches)
     for (const [index, entry] of batch.entries.entries()) {
-      const numbers = entry?.batch === batch || isRefused(batch) ? undefined : numbersOf(batch, index)
+      const isPlaced = entry?.batch === batch && log.entries.get(entry.offset) === entry
+      const numbers = isPlaced || isRefused(batch) ? undefined : numbersOf(batch, index)
       if (numbers !== undefined) unplaced.add(keyOf(numbers))
     }
 

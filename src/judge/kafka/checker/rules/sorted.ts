@@ -1,19 +1,22 @@
+import type { Blames } from "../blames.ts"
 import { type Entry, type Isolation, isCommitted, type Log } from "../facts.ts"
 import type { Partition } from "../partition.ts"
 
 /** A log, once all lines are read and each record has its batch. */
 export interface SortedLog extends Log {
   readonly partition: Partition
+  readonly blames: Blames
   /** By offset: all entries, and those that read_committed must show. */
   readonly all: readonly Entry[]
   readonly visible: readonly Entry[]
 }
 
-export function sortedLog(partition: Partition, log: Log, mayBeAborted: boolean): SortedLog {
+export function sortedLog(partition: Partition, blames: Blames, mayBeAborted: boolean): SortedLog {
+  const { log } = partition
   const all = [...log.entries.values()].sort((a, b) => a.offset - b.offset)
   const isVisible = ({ batch, committedRead }: Entry): boolean =>
     batch === undefined ? !mayBeAborted || committedRead !== undefined : isCommitted(batch.transaction)
-  return { ...log, partition, all, visible: all.filter(isVisible) }
+  return { ...log, partition, blames, all, visible: all.filter(isVisible) }
 }
 
 /** The entries that a reader must not leave out. */

@@ -33,13 +33,19 @@ export function noteUncovered(
   if (transactions.withoutBegin() > 0) notes.count("withoutBegin", transactions.withoutBegin())
   else if (mayVanish) notes.add(excused.compaction)
   if (settings.reset !== "earliest") notes.count("unknownStarts", consumers.starts.length)
+  else
+    notes.count(
+      "startsAfterJumps",
+      consumers.starts.filter(({ reached }) => reached === Number.POSITIVE_INFINITY).length,
+    )
   const unanswered: string[] = []
   for (const { partition, finals, marks, all, visible } of logs) {
-    const { name, deletions, batches } = partition
-    if (deletions.length > 0) notes.count("deletedTopics")
+    const { name, isDoubtful, batches } = partition
+    if (isDoubtful) notes.count("deletedTopics")
     const hasTransactions = batches.some(({ transaction }) => transaction !== undefined)
     if (hasTransactions) notes.count("unknownIsolation", partition.withoutIsolation)
-    if (mayVanish || settings.uncleanElection) continue
+    notes.count("resentWithAcks1", batches.filter((one) => one.isWritten && !one.promise && one.requests > 1).length)
+    if (mayVanish || settings.uncleanElection || isDoubtful) continue
     const unread = visible.filter((entry) => isUnread(entry) && entry.offset >= partition.start).length
     const unplaced = batches.reduce((sum, one) => sum + (isOwedUnplaced(one) ? one.values.length : 0), 0)
     const isDense = !hasTransactions && !settings.gaps

@@ -43,6 +43,8 @@ export const quick: Settings = {
   "controller.socket.timeout.ms": 2000,
   "controlled.shutdown.retry.backoff.ms": 200,
   "zookeeper.session.timeout.ms": 1500,
+  // By default this is as short as the session, and a broker that cannot connect in time gives up its start.
+  "zookeeper.connection.timeout.ms": 30_000,
   "broker.session.timeout.ms": 1500,
   "broker.heartbeat.interval.ms": 200,
   "controller.quorum.election.timeout.ms": 400,

@@ -2,10 +2,11 @@ import { follow } from "../../src/judge/follow/index.ts"
 import { historyOf } from "../../src/judge/read/history.ts"
 import { linesIn } from "../../src/judge/read/lines-in.ts"
 import type { ZooKeeperEvent as Event } from "../../src/judge/zookeeper/events.ts"
-import { idsIn, statsIn } from "../../src/judge/zookeeper/ids.ts"
+import { idsIn } from "../../src/judge/zookeeper/ids.ts"
 import { zooKeeperHistories } from "../../src/judge/zookeeper/index.ts"
 import { visibleZooKeeper } from "../../src/judge/zookeeper/model/model.ts"
 import { zooKeeperObserver } from "../../src/judge/zookeeper/observer.ts"
+import { rulesFor } from "../../src/judge/zookeeper/rules.ts"
 import type { ZooKeeperEvent } from "./zookeeper-history.ts"
 
 /** A verdict on a history of ZooKeeper, and the first impossible line. Nothing is explained, because that takes longer. */
@@ -36,11 +37,9 @@ export function byChecker(events: readonly ZooKeeperEvent[]): Judged {
 export function byModel(events: readonly ZooKeeperEvent[], statesMax = 20_000): Judged {
   const { config, lines } = read(events)
   const all = lines.map(({ event }) => event)
-  const countsChildren = all
-    .flatMap(statsIn)
-    .some((stat) => (stat.cversion ?? stat.numChildren ?? stat.pzxid) !== undefined)
-  const model = visibleZooKeeper({ ...config, countsChildren })
-  const { verdict, explained } = follow(model, lines, zooKeeperObserver(idsIn(all)), { statesMax })
+  const ids = idsIn(all)
+  const model = visibleZooKeeper({ ...config, ...rulesFor(config, all, ids) })
+  const { verdict, explained } = follow(model, lines, zooKeeperObserver(ids), { statesMax })
   if (verdict === "impossible") return { verdict: "violated", line: lines[explained]?.number }
   return { verdict: verdict === "explained" ? "allowed" : verdict }
 }

@@ -6,6 +6,7 @@ import { leftOutOf } from "./left-out.ts"
 import type { VisibleZooKeeperConfig } from "./model/model.ts"
 import { decided } from "./proof/decide.ts"
 import { explained } from "./proof/explain.ts"
+import { rulesFor } from "./rules.ts"
 import type { Tree } from "./search/tree.ts"
 import { stepsIn } from "./steps/steps-in.ts"
 import { nodeText } from "./text.ts"
@@ -24,14 +25,17 @@ export function newZooKeeperChecker(
   const shared = (name: string): string => names.get(name) ?? (names.set(name, name).get(name) as string)
 
   function end(): Checked {
-    const problem = { steps: stepsIn(lines, config, idsIn(lines.map(({ event }) => event))), nodes: config.nodes }
+    const events = lines.map(({ event }) => event)
+    const ids = idsIn(events)
+    const rules = rulesFor(config, events, ids)
+    const problem = { steps: stepsIn(lines, rules, ids), nodes: config.nodes }
     const decision = decided(problem, shouldStop)
     const proofs = decision.kind === "violated" ? [decision.proof] : []
     return {
       parts: Math.min(lines.length, 1),
       findings: proofs.map((proof) => ({ line: proof.line, explain: () => explained(problem, proof) })),
       undecided: decision.kind === "undecided" ? [{ part: "/", line: decision.line }] : [],
-      leftOut: leftOutOf(lines),
+      leftOut: leftOutOf(lines, rules),
       witness: () =>
         decision.kind === "ordered" && lines.length > 0 ? [{ part: "/", lines: nodesIn(decision.tree) }] : [],
     }

@@ -83,6 +83,6 @@ function zxidReader(all: readonly Given[]): Ids["zxid"] {
 
 /** The usual zxid, which needs no further thought. */
 function smallOf(given: Given): number | undefined {
-  const number = typeof given === "number" || given?.startsWith("0x") ? Number(given) : -1
+  const number = typeof given === "number" || String(given).startsWith("0x") ? Number(given) : -1
   return Number.isInteger(number) && number >= 0 && number < epochsMax * 2 ** 32 ? number : undefined
 }

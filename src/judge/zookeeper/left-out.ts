@@ -4,12 +4,14 @@ import type { Line } from "../read/line.ts"
 import { meaningOf, withoutPath } from "./errors.ts"
 import type { Stat, ZooKeeperEvent } from "./events.ts"
 import { isRounded, statsIn } from "./ids.ts"
+import type { Rules } from "./model/state.ts"
 
 type Lines = readonly Line<ZooKeeperEvent>[]
 
 /** What the lines have and the judge did not use. */
-export const leftOutOf = (lines: Lines): readonly LeftOut[] => [
+export const leftOutOf = (lines: Lines, { expiry }: Rules): readonly LeftOut[] => [
   ...errorsIn(lines),
+  ...(expiry === "announced" ? expiriesIn(lines) : []),
   ...eventsIn(lines),
   ...roundedIn(lines),
   ...ownersIn(lines),
@@ -51,6 +53,12 @@ function eventsIn(lines: Lines): readonly LeftOut[] {
   const first = lines.findIndex(({ event }) => event.type === "invoke" && event.watch !== undefined)
   const { length } = lines.slice(0, first === -1 ? undefined : first).filter(({ event }) => event.f === "watch")
   return some(length, `${counted(length, "event")} of watches`, "No earlier read says whether it sets a watch.")
+}
+
+function expiriesIn(lines: Lines): readonly LeftOut[] {
+  const { length } = lines.filter(({ event }) => event.f === "expired")
+  const why = "A leader that was replaced may announce an expiry that has not happened yet."
+  return some(length, `when the nodes of ${counted(length, "expired session")} went`, why)
 }
 
 function roundedIn(lines: Lines): readonly LeftOut[] {

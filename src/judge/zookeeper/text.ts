@@ -54,7 +54,11 @@ interface ShownInAnswer {
 
 /** What an answer shows of a node. */
 export function shownText({ value, version, path }: ShownInAnswer): string {
-  const parts = [path, value && JSON.stringify(value), version === undefined ? undefined : `version ${version}`]
+  const parts = [
+    path,
+    value === undefined ? value : JSON.stringify(value),
+    version === undefined ? undefined : `version ${version}`,
+  ]
   return parts.filter((part) => part !== undefined).join(", ") || "ok"
 }
 

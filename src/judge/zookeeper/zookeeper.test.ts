@@ -124,6 +124,18 @@ describe("sessions", () => {
     expect(verdict([...owned, ...gone, ...write(0, "d1")])).toBe("violated")
   })
 
+  test("a replaced leader may announce an expiry before the node goes", () => {
+    const afterExpiry = (zxid: string) => [
+      ...connect(0, "s0"),
+      ...done(0, { f: "create", path: "/e", ephemeral: true }, { zxid: "0x100000005" }),
+      { process: 0, type: "event", f: "expired" },
+      ...done(1, { f: "exists", path: "/e", final: true }, { exists: true, zxid }),
+    ]
+    expect(verdict(afterExpiry("0x100000009"))).toBe("violated")
+    expect(verdict(afterExpiry("0x200000001"))).toBe("allowed")
+    expect(verdict(afterExpiry("0x200000001"), { expiry: "done" })).toBe("violated")
+  })
+
   test("no ephemeral node remains after its session was closed", () => {
     const there = done(1, { f: "exists", path: "/e", final: true }, { exists: true })
     expect(verdict([...owned, ...there, ...done(0, { f: "close" }), ...gone])).toBe("allowed")

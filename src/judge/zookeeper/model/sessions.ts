@@ -48,6 +48,7 @@ function firstNodeOf({ nodes }: VisibleZooKeeper, session: string): number | und
 
 /** The state after a client has learnt that its session is over. */
 export function expired(state: VisibleZooKeeper, name: string): VisibleZooKeeper | undefined {
+  if (state.rules.expiry === "announced") return withNewSession(state, name)
   const { end, first } = clientOf(state, name)
   const ended =
     end === undefined && first !== undefined ? sessionEnded(state, sessionOf(name, clientOf(state, name))) : state

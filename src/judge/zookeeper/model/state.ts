@@ -12,6 +12,8 @@ export interface Rules {
    * replaced and has not noticed answers too. With `barrier`, the client sees everything that had happened.
    */
   readonly sync: "leader" | "barrier"
+  /** With `announced`, a session may live on for a while after its client has learnt that it has expired. */
+  readonly expiry?: "done" | "announced" | undefined
   /** Whether answers show `cversion`, `numChildren` or `pzxid`. Only then do the changes of siblings need an order. */
   readonly countsChildren?: boolean
 }

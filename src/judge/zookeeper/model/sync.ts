@@ -7,4 +7,4 @@ import type { Rules } from "./state.ts"
 export const isFreshSync = ({ sync }: Rules, known: number, zxid: number | undefined): boolean =>
   sync === "barrier" || (zxid !== undefined && epochOf(zxid) >= epochOf(known))
 
-const epochOf = (zxid: number): number => Math.floor(zxid / 2 ** 32)
+export const epochOf = (zxid: number): number => Math.floor(zxid / 2 ** 32)

@@ -2,7 +2,7 @@ import { parentOf } from "../../../model/zookeeper/data/tree.ts"
 import type { Facts, Need } from "../model/facts.ts"
 import type { Problem, Suspect } from "../search/search.ts"
 import { needsBefore, pathsOf } from "../steps/needs.ts"
-import { childPath, isHidden, lists, nameOf, none, type Part, type Step } from "../steps/step.ts"
+import { childPath, isHidden, lists, nameOf, none, type Part, type Session, type Step } from "../steps/step.ts"
 
 /**
  * What the steps say about a few nodes. Other steps keep only their place in their session, and only from the line `near` on.
@@ -21,17 +21,27 @@ export function focused(problem: Problem, paths: readonly string[], near: number
     number: deleted.has(parentOf(part.write.path)) ? undefined : part.number,
   })
 
-  function stepOf(step: Step): Step | readonly Step[] {
+  /** The sessions with a hidden write. Their next write stays, because it is too late for the hidden one then. */
+  const waiting = new Set<Session>()
+
+  function noted(step: Step | undefined): readonly Step[] {
+    if (step?.isWrite && isHidden(step)) waiting.add(step.session)
+    else if (step?.isWrite) waiting.delete(step.session)
+    return step === undefined ? none : [step]
+  }
+
+  function stepOf(step: Step): Step | undefined {
     const { kind, watches, ends, sent } = step
-    if (kind === "event") return watches.every((one) => one.kind === "data" && paths.includes(one.path)) ? step : none
+    if (kind === "event")
+      return watches.every((one) => one.kind === "data" && paths.includes(one.path)) ? step : undefined
     if (kind === "change" && (ends || step.parts.some(isMeant)))
       return { ...step, parts: step.parts.filter(isMeant).map(partOf) }
-    if (isHidden(step) || sent < near) return none
+    if (isHidden(step) || (sent < near && !(step.isWrite && waiting.has(step.session)))) return undefined
     const needs = kind === "look" ? needsOn(step, paths) : none
     return { ...step, kind: "look", needs, listing: undefined, parts: none, error: undefined }
   }
 
-  return { ...problem, isFlat: true, steps: steps.flatMap(stepOf) }
+  return { ...problem, isFlat: true, steps: steps.flatMap((step) => noted(stepOf(step))) }
 }
 
 export const withoutCounts = ({ cversion: _, numChildren: __, pzxid: ___, ...facts }: Facts): Facts => facts
@@ -53,7 +63,7 @@ const changedMax = 12
 export function focusesOf(steps: readonly Step[], suspects: readonly Suspect[]): readonly (readonly string[])[] {
   const all = suspects.flatMap(({ step, path }) => {
     const before = steps.slice(0, steps.indexOf(step))
-    const own = path === undefined ? [...pathsOf(step), ...changedIn(step, before)] : [path]
+    const own = [...(path === undefined ? pathsOf(step) : [path]), ...changedIn(step, before)]
     return [...own.map((one) => [one]), ...earlierPaths(step, before).map((some) => [...own.slice(0, 2), ...some])]
   })
   const distinct = new Map(all.map((some) => [...new Set(some)].sort()).map((some) => [some.join(), some]))

@@ -51,7 +51,7 @@ interface Fork {
   readonly tries: Iterator<boolean>
 }
 
-const suspectsMax = 4
+const suspectsMax = 8
 
 /**
  * Looks for one order of all steps, depth first. Zxids leave hardly any choice, and neither do versions. A read that fits is
@@ -72,7 +72,7 @@ export function search({ steps, ...start }: Problem, effort: Effort): Outcome {
 
   function suspect({ step }: Task, node?: Node): void {
     const { suspects, line } = furthest
-    const isKnown = suspects.some((one) => one.step === step && one.path === node?.path)
+    const isKnown = suspects.some((one) => one.step === step && (one.path !== undefined || node === undefined))
     if (options.frontier() >= line && suspects.length < suspectsMax && !isKnown)
       suspects.push({ step, path: node?.path })
   }

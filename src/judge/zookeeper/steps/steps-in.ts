@@ -94,7 +94,7 @@ export function stepsIn(lines: readonly Line<ZooKeeperEvent>[], rules: Rules, id
     const step = { ...stepOf(client, line), line: number }
     const notice = noticeOf(event, ids)
     if (event.f === "expired") {
-      steps.push({ ...step, kind: "change", ends: true, awaits: client.events })
+      if (rules.expiry !== "announced") steps.push({ ...step, kind: "change", ends: true, awaits: client.events })
       renew(client, number + 1, number)
     } else if (notice === undefined) move(client, number)
     else if (tellsWatches) {

@@ -54,9 +54,10 @@ export function decided(problem: Problem, shouldStop: () => boolean): Decision {
   return { kind: "undecided", line }
 }
 
-/** A proof needs every order, however early a client may have read. */
+/** A proof needs every order, so only the patience limits it. */
 export const isImpossible = (problem: Problem, effort: Effort): boolean =>
-  search(problem, { ...effort, reach: Number.POSITIVE_INFINITY }).kind === "impossible"
+  search(problem, { ...effort, reach: Number.POSITIVE_INFINITY, breadth: Number.POSITIVE_INFINITY }).kind ===
+  "impossible"
 
 /** Tries more and more lines around the place where a search was stuck: first for a few nodes, then for all. */
 function impossiblePart(

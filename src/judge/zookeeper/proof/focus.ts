@@ -21,6 +21,14 @@ export function focused(problem: Problem, paths: readonly string[], near: number
     number: deleted.has(parentOf(part.write.path)) ? undefined : part.number,
   })
 
+  /** A sequential sibling stays for its number, which rules out the names before it. */
+  function partsOf(part: Part, isNear: boolean): readonly Part[] {
+    if (isMeant(part)) return [partOf(part)]
+    const { write, path, number } = partOf(part)
+    const isSibling = isNear && number !== undefined && paths.some((one) => one.startsWith(write.path))
+    return isSibling ? [{ write: { f: "create", path: write.path, sequential: true }, path, number }] : none
+  }
+
   /** The sessions with a hidden write. Their next write stays, because it is too late for the hidden one then. */
   const waiting = new Set<Session>()
 
@@ -34,8 +42,9 @@ export function focused(problem: Problem, paths: readonly string[], near: number
     const { kind, watches, ends, sent } = step
     if (kind === "event")
       return watches.every((one) => one.kind === "data" && paths.includes(one.path)) ? step : undefined
-    if (kind === "change" && (ends || step.parts.some(isMeant)))
-      return { ...step, parts: step.parts.filter(isMeant).map(partOf) }
+    const parts =
+      kind === "change" ? step.parts.flatMap((part) => partsOf(part, sent >= near && !isHidden(step))) : none
+    if (ends || parts.length > 0) return { ...step, parts }
     if (isHidden(step) || (sent < near && !(step.isWrite && waiting.has(step.session)))) return undefined
     const needs = kind === "look" ? needsOn(step, paths) : none
     return { ...step, kind: "look", needs, listing: undefined, parts: none, error: undefined }
@@ -64,7 +73,8 @@ export function focusesOf(steps: readonly Step[], suspects: readonly Suspect[]):
   const all = suspects.flatMap(({ step, path }) => {
     const before = steps.slice(0, steps.indexOf(step))
     const own = [...(path === undefined ? pathsOf(step) : [path]), ...changedIn(step, before)]
-    return [...own.map((one) => [one]), ...earlierPaths(step, before).map((some) => [...own.slice(0, 2), ...some])]
+    const last = before.findLast(({ client }) => client === step.client)
+    return [...own.map((one) => [one]), ...(last === undefined ? [] : [[...own.slice(0, 2), ...pathsOf(last)]])]
   })
   const distinct = new Map(all.map((some) => [...new Set(some)].sort()).map((some) => [some.join(), some]))
   return [...distinct.values()].sort((a, b) => a.length - b.length)
@@ -77,13 +87,4 @@ function changedIn({ listing, sent }: Step, before: readonly Step[]): readonly s
   const gone = last?.names.filter((name) => !lists(listing, name)) ?? []
   const come = listing.names.filter((name) => last === undefined || !lists(last, name))
   return [...gone, ...come].slice(0, changedMax).map((name) => childPath(listing.path, name))
-}
-
-/** The nodes of the last steps of the same client, and the last sequential sibling. */
-function earlierPaths(step: Step, before: readonly Step[]): readonly (readonly string[])[] {
-  const own = before.findLast(({ client }) => client === step.client)
-  const isSibling = ({ number, write }: Part) =>
-    number !== undefined && step.parts.some((part) => part.write.path === write.path)
-  const sibling = before.findLast(({ parts, line }) => line < step.sent && parts.some(isSibling))
-  return [own, sibling].flatMap((one) => (one === undefined ? [] : [pathsOf(one)]))
 }

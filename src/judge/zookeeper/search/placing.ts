@@ -1,6 +1,6 @@
 import type { Write } from "../model/operations.ts"
 import type { EventType } from "../model/watches.ts"
-import type { Step } from "../steps/step.ts"
+import { isHidden, type Step } from "../steps/step.ts"
 import { unlink } from "./chain.ts"
 import { newLookahead } from "./lookahead.ts"
 import type { Plan, Task } from "./plan.ts"
@@ -100,6 +100,8 @@ export function newPlace(
     if (step.zxid !== undefined && tree.now.zxid > step.zxid) return false
     tree.raise(step.zxid ?? 0)
     const happenings = step.kind === "look" ? [] : writing.happenings
+    // Where parents do not count their children, nobody notices a node without a name.
+    if (tree.isFlat && isHidden(step) && happenings.every(({ node }) => node.name.includes("\0"))) return false
     const against = watching.fire(happenings, writing.zxid)
     if (against !== undefined) blame(against)
     finish(task)

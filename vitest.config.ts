@@ -15,6 +15,7 @@ const runInPart = [
   "src/engine/random/{explore,priorities}.test.ts",
   "src/engine/search/{fair-runs,reference-generated,threads}.test.ts",
   "src/judge/{register,zookeeper}/{compared,long}.test.ts",
+  "src/judge/kafka/simulated.test.ts",
   "src/model/cluster/sizes.test.ts",
   "src/model/kraft/published/quorum/symmetry.test.ts",
   "src/model/zookeeper/peer/election.test.ts",

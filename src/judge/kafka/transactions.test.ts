@@ -70,9 +70,18 @@ test("a producer cannot commit records once its successor is initialised", () =>
 })
 
 test("commits without a begin blame nobody, and the verdict says what to record", () => {
-  const lines = [wrote("ann", "a", 0), abort, wrote("ann", "b", 2), commit, fetched("2b", committed)]
+  const lines = [init("ann"), wrote("ann", "a", 0), abort, wrote("ann", "b", 2), commit, fetched("2b", committed)]
   expect(outcomeOf(lines)).toBe("allowed")
   expect(leftOutOf(lines)).toEqual(["2 commits and aborts without a begin"])
+})
+
+test("an older history may use commit and poll in its own way, and its lost records are still found", () => {
+  const own = [does("bob", "poll", { records: [] }), does("bob", "commit", { offset: 1 }), wrote("ann", "a", 0)]
+  expect(leftOutOf([own, fetched("0a")])).toEqual([
+    "1 poll without its records",
+    "1 commit or abort outside a transaction",
+  ])
+  expect(outcomeOf([own, fetched("", final)])).toBe("acknowledged-records-survive")
 })
 
 const offset = (given: number, more = {}) => ({ group: "g", partition: "t-0", offset: given, ...more })

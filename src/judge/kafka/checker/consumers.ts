@@ -152,6 +152,7 @@ export function newConsumers(cluster: Cluster) {
         )
         if (isolation === "read_committed") preceded.get(by[0])?.reads.push({ part: name, by, entries })
       }
+      if (polled === undefined && type === "ok") cluster.notes.count("withoutRecords")
       if (polled === undefined && type !== "fail") losePositions(consumer)
       const last = fruitless.get(by[0])
       if (all.length > 0 || (type === "ok" && polled === undefined)) fruitless.delete(by[0])

@@ -30,7 +30,7 @@ export function newKafkaChecker(settings: KafkaSettings, around: Surroundings<Ka
   const notes = newNotes()
   const cluster: Cluster = { settings, blames: newBlames(), notes, partitions: new Map(), deletions: new Map() }
   const producers = newProducers(cluster)
-  const transactions = newTransactions()
+  const transactions = newTransactions(notes)
   const consumers = newConsumers(cluster)
   const groups = newGroups(cluster)
   let isUnreached = true

@@ -38,6 +38,12 @@ const kinds = {
     "commits and aborts without a begin",
     "Nobody knows which records they concern, so lost records are not noticed. Record begin.",
   ],
+  withoutTransaction: [
+    "commit or abort outside a transaction",
+    "commits and aborts outside a transaction",
+    "Record begin before them. The commit of a group's offset is commit-offsets.",
+  ],
+  withoutRecords: ["poll without its records", "polls without their records", "Record them as polled."],
   pollsInGroups: [
     "position of a subscribed consumer",
     "positions of subscribed consumers",

@@ -2,11 +2,12 @@ import type { Place } from "../../checker.ts"
 import type { Line } from "../../read/line.ts"
 import type { KafkaEvent } from "../events.ts"
 import { endOf, type Instance, type Transaction } from "./facts.ts"
+import type { Notes } from "./notes.ts"
 
 /** Follows the transactions of each process. */
 export interface Transactions {
   readonly all: readonly Transaction[]
-  /** How many commits and aborts follow no `begin`. */
+  /** How many commits and aborts of transactional producers follow no `begin`. */
   withoutBegin(): number
   /** The transaction to which a request of this process belongs. */
   openIn(process: string): Transaction | undefined
@@ -16,7 +17,7 @@ export interface Transactions {
   hasEnded(request: KafkaEvent, answer: KafkaEvent, by: Place): void
 }
 
-export function newTransactions(): Transactions {
+export function newTransactions(notes: Notes): Transactions {
   const all: Transaction[] = []
   /** By process: its instance, its open transaction, and its latest one, whose commit or abort may be sent again. */
   const instances = new Map<string, Instance>()
@@ -64,8 +65,9 @@ export function newTransactions(): Transactions {
     ends({ number, event: { process, f } }) {
       const transaction = latest.get(process)
       open.delete(process)
-      if (transaction === undefined) withoutBegin += 1
-      else ending.set(number, transaction)
+      if (transaction !== undefined) ending.set(number, transaction)
+      else if (instances.has(process)) withoutBegin += 1
+      else notes.count("withoutTransaction")
       if (transaction === undefined || f !== "commit" || transaction.commit !== undefined) return
       transaction.commit = [number]
       transaction.successor = transaction.instance && successorOf(transaction.instance)

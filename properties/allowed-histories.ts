@@ -80,8 +80,10 @@ export function allowedHistories<E extends HistoryEvent, C, S extends object>(
       const key = `${history} ${label}`
       const before = memo.get(key)
       if (before !== undefined) return before
-      const told = afterAll(known[history] as Told<E, S>, JSON.parse(label) as readonly unknown[])
-      const next = told.states.length === 0 ? null : numberOf(told)
+      const events = JSON.parse(label) as readonly unknown[]
+      const told = afterAll(known[history] as Told<E, S>, events)
+      // The search shows the end again and again, so that must not lead to a new history.
+      const next = told.states.length === 0 ? null : events.includes(endOfHistory) ? history : numberOf(told)
       memo.set(key, next)
       return next
     },

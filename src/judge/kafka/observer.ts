@@ -44,7 +44,7 @@ function stepOfRequest(line: KafkaLine, partition: string): readonly Step[] | un
   if (deletes(event, partition)) return only("RequestDeletion", 1)
   if (event.partition !== partition) return undefined
   if (event.f === "produce") return only("Produce", produceOf(line))
-  return event.f === "fetch" && event.final ? only("ReadFinally") : undefined
+  return event.f === "fetch" && event.final ? only("ReadFinally", line.number) : undefined
 }
 
 function stepsOfAnswer(
@@ -86,13 +86,14 @@ function leaderNamed({ type, topics = [] }: KafkaEvent, part: string): readonly 
 
 /** What a consumer learns from an answer. The latest offset is the high watermark. */
 function fetchedBy({ event, request }: KafkaLine): Fetched | undefined {
-  const { f, at, offset = 0, final = false } = request?.event ?? {}
-  if (event.type !== "ok") return undefined
+  if (request === undefined || event.type !== "ok") return undefined
+  const id = request.number
+  const { f, at, offset = 0, final = false } = request.event
   if (f === "offsets" && at === "latest")
-    return { offset, records: [], highWatermark: event.offset ?? 0, isFinal: false }
+    return { id, offset, records: [], highWatermark: event.offset ?? 0, isFinal: false }
   const { records, highWatermark = 0 } = event
   if (f !== "fetch") return undefined
-  return { offset, records: records ?? [], highWatermark, isFinal: final && records !== undefined }
+  return { id, offset, records: records ?? [], highWatermark, isFinal: final && records !== undefined }
 }
 
 /** Whether a log is too short for a line, and can still grow to fit it. Every other write can wait for a later line. */

@@ -26,8 +26,7 @@ export function visiblePartition(rules: Rules): Model<Partition> {
       changed: "one",
       deletions: "one",
       leaders: "one",
-      due: "one",
-      reached: "one",
+      finalReads: "one",
     },
     actions: [
       step("Produce", "workload", sends),
@@ -37,7 +36,7 @@ export function visiblePartition(rules: Rules): Model<Partition> {
       step("ReadFinally", "workload", sendsFinalRead),
       step("Fetched", "protocol", read),
       step("RequestDeletion", "workload", requestsDeletion),
-      step("DeleteTopic", "protocol", deletesTopic),
+      step("DeleteTopic", "protocol", (state) => deletesTopic(state, rules)),
       step("LeaderIsNamed", "protocol", namesLeader),
       step("End", "workload", (state) => ends(state, rules)),
     ],

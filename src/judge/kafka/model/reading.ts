@@ -3,6 +3,7 @@ import { answering, type Entry, type Log, type Next, type Partition, type Rules 
 
 /** What a consumer reads from an offset on. */
 export interface Fetched {
+  readonly id: number
   readonly offset: number
   readonly records: readonly ShownRecord[]
   readonly highWatermark: number
@@ -23,7 +24,8 @@ export function read(state: Partition, { log, ...fetched }: Fetched & { readonly
   const next = { ...state, logs: state.logs.with(log, after), changed: null }
   if (!fetched.isFinal || rules.uncleanElection) return next
   const end = Math.max(fetched.offset, ...fetched.records.map(([offset]) => offset + 1))
-  return log === state.logs.length - 1 ? { ...next, reached: Math.max(state.reached ?? 0, end) } : undefined
+  const finalReads = state.finalReads.map((one) => (one.id === fetched.id ? { ...one, end } : one))
+  return log === state.logs.length - 1 ? { ...next, finalReads } : undefined
 }
 
 /** A log with all that a read shows of it, as far as the log goes. Undefined where they differ. */
@@ -56,11 +58,15 @@ function asGap(entry: Entry, { gaps, compaction }: Rules): Entry | undefined {
 }
 
 /** A consumer sends a final read. All that is committed by now must be read. */
-export const sendsFinalRead = (state: Partition): Partition => ({ ...state, due: state.logs.at(-1)?.length ?? 0 })
+export const sendsFinalRead = (state: Partition, id: number): Partition => ({
+  ...state,
+  finalReads: [...state.finalReads, { id, due: state.logs.at(-1)?.length ?? 0, end: null }],
+})
 
-/** The history ends. Pages and late replicas may be short, but one final read must have gone far enough. */
+/** The history ends. Pages and late replicas may be short, but one of the answers must have gone far enough. */
 export function ends(state: Partition, rules: Rules): Next {
-  const { logs, reached, due } = state
-  const unread = logs.at(-1)?.slice(reached ?? due, due) ?? []
+  const answered = state.finalReads.filter(({ end }) => end !== null)
+  const reached = Math.max(0, ...answered.map(({ end }) => end ?? 0))
+  const unread = state.logs.at(-1)?.slice(reached, answered.at(-1)?.due ?? 0) ?? []
   return unread.every((entry) => asGap(entry, rules) !== undefined) ? state : undefined
 }

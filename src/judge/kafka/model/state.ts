@@ -48,6 +48,15 @@ export interface Entry {
 /** The committed records, by offset. A record that only a leader has is not yet written, as far as clients can tell. */
 export type Log = readonly Entry[]
 
+/** A read to the end of the newest log, after every fault. */
+export interface FinalRead {
+  readonly id: number
+  /** The length of the log when it was sent. */
+  readonly due: number
+  /** How far its answer went. */
+  readonly end: number | null
+}
+
 /** What clients can know of a partition. */
 export interface Partition {
   readonly sent: readonly Sent[]
@@ -59,10 +68,7 @@ export interface Partition {
   readonly deletions: { readonly requested: number; readonly done: number }
   /** The leader of each epoch that a broker has named. */
   readonly leaders: Readonly<Record<number, number>>
-  /** The length of the log when the latest final read was sent. */
-  readonly due: number
-  /** How far the longest final read went. */
-  readonly reached: number | null
+  readonly finalReads: readonly FinalRead[]
 }
 
 /** The next state, or undefined where the step is impossible. */
@@ -74,8 +80,7 @@ export const emptyPartition: Partition = {
   changed: null,
   deletions: { requested: 0, done: 0 },
   leaders: {},
-  due: 0,
-  reached: null,
+  finalReads: [],
 }
 
 /** The log with this number, if it may give the next answer. */

@@ -1,4 +1,5 @@
-import type { Next, Partition } from "./state.ts"
+import { ends } from "./reading.ts"
+import type { Next, Partition, Rules } from "./state.ts"
 
 /** A client requests the deletion of the topic (1), or learns that its request was refused (-1). */
 export function requestsDeletion(state: Partition, change: 1 | -1): Next {
@@ -6,16 +7,18 @@ export function requestsDeletion(state: Partition, change: 1 | -1): Next {
   return requested + change < done ? undefined : { ...state, deletions: { requested: requested + change, done } }
 }
 
-/** The topic is deleted and created again. Its new log knows no records and no producers. */
-export function deletesTopic(state: Partition): Next {
+/**
+ * The topic is deleted and created again. Its new log knows no records and no producers. This does not excuse a loss that
+ * final reads have already shown.
+ */
+export function deletesTopic(state: Partition, rules: Rules): Next {
   const { logs, changed, deletions } = state
-  if (deletions.done === deletions.requested || changed !== null) return undefined
+  if (deletions.done === deletions.requested || changed !== null || !ends(state, rules)) return undefined
   return {
     ...state,
     logs: [...logs, []],
     deletions: { ...deletions, done: deletions.done + 1 },
-    due: 0,
-    reached: null,
+    finalReads: [],
   }
 }
 

@@ -38,7 +38,7 @@ function batchAfter(before: Log, state: Partition, id: number, rules: Rules): Lo
     (offset === null || offset === before.length) &&
     (newest === null || before.every((one) => (one.request?.id ?? 0) <= newest))
   const isFirstTime = isAsAcknowledged && !isWritten(state, id)
-  if (!(isFirstTime || isRetried(request, rules)) || !isInSequence(before, request)) return undefined
+  if (!(isFirstTime || isRetried(request, rules)) || !isInSequence(before, request, rules)) return undefined
   return request.values.map((value, place) => ({ ...unseen, request, place, value }))
 }
 
@@ -52,10 +52,14 @@ export const isRetried = ({ numbers }: Produce, { retries }: Rules): boolean => 
 const sequences = 2 ** 31
 
 /** The rule of Kafka's ProducerAppendInfo. A log takes any sequence from a producer that it does not know. */
-function isInSequence(log: Log, { numbers }: Produce): boolean {
+function isInSequence(log: Log, { numbers }: Produce, { otherProducers }: Rules): boolean {
   if (numbers === null) return true
-  const last = log.findLast(({ request }) => request?.numbers?.producer === numbers.producer)?.request
+  const at = log.findLastIndex(({ request }) => request?.numbers?.producer === numbers.producer)
+  const last = log[at]?.request
   if (!last?.numbers) return true
-  if (numbers.epoch !== last.numbers.epoch) return numbers.epoch > last.numbers.epoch && numbers.sequence === 0
-  return numbers.sequence === (last.numbers.sequence + last.values.length) % sequences
+  const next = numbers.epoch === last.numbers.epoch ? last.numbers.sequence + last.values.length : 0
+  const missing = (numbers.sequence - next + sequences) % sequences
+  // Records that the history does not show may be of the same producer.
+  const unknown = log.slice(at).filter(({ request }) => otherProducers && request === null)
+  return numbers.epoch >= last.numbers.epoch && missing <= unknown.length
 }

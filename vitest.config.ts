@@ -14,6 +14,7 @@ const runInPart = [
   "src/engine/kernel/kernel.test.ts",
   "src/engine/random/{explore,priorities}.test.ts",
   "src/engine/search/{fair-runs,reference-generated,threads}.test.ts",
+  "src/judge/kafka/agreement.test.ts",
   "src/judge/{register,zookeeper}/{compared,long}.test.ts",
   "src/judge/kafka/simulated.test.ts",
   "src/model/cluster/sizes.test.ts",

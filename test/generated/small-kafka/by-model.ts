@@ -5,7 +5,7 @@ import { type History, historyOf } from "../../../src/judge/read/history.ts"
 import { linesIn } from "../../../src/judge/read/lines-in.ts"
 import type { SmallHistory } from "./history.ts"
 
-const withHeader = ({ config, events }: SmallHistory): History =>
+export const withHeader = ({ config, events }: SmallHistory): History =>
   historyOf([{ format: "quorate-history/1", system: "kafka", config }, ...events])
 
 /** Whether the model can show a history of the partition `t-0`. */

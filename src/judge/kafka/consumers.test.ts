@@ -65,6 +65,7 @@ test("a consumer begins at the start or at an offset of its group, unless it res
   expect(outcomeOf([log, commits(1), given, polls("2b")], fromStart)).toBe("allowed")
   expect(outcomeOf([log, commits(1), given, polls("0a")], fromStart)).toBe("allowed")
   expect(outcomeOf([log, commits(1), given, polls("4c")], fromStart)).toBe("polls-skip-nothing")
+  expect(outcomeOf([log, commits(5), assign(), polls("4c")], fromStart)).toBe("polls-skip-nothing")
   expect(outcomeOf([log, given, polls("4c")], fromStart)).toBe("polls-skip-nothing")
   expect(outcomeOf([log, polled("joe", "0a 2b"), given, polls("4c")], fromStart)).toBe("allowed")
   expect(outcomeOf([log, commits(1), given, polls("4c")], sparse)).toBe("allowed")

@@ -44,10 +44,9 @@ export function newGroups(cluster: Cluster) {
   return {
     all: (): readonly Offsets[] => [...offsets.values()],
     commits({ number, event }: Line<KafkaEvent>, transaction: Transaction | undefined): void {
-      const { commits, partition } = offsetsOf(event)
+      const { commits } = offsetsOf(event)
       const commit: Commit = { offset: event.offset as number, transaction, by: [number], isAcknowledged: false }
       commits.push(commit)
-      partition.jumpedTo = Math.max(partition.jumpedTo, commit.offset)
       // Without its transaction, nobody knows whether an offset takes effect.
       if (event.f === "commit-offsets" || transaction !== undefined) waiting.set(number, commit)
     },

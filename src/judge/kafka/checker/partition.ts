@@ -36,7 +36,7 @@ export interface Partition {
   hasUncommittedReads: boolean
   /** Records below this offset may have been deleted on request. */
   start: number
-  /** Consumers may have been sent past the records below this offset, by a seek or a commit. */
+  /** Consumers may have been sent past the records below this offset, by a seek or by a poll that was lost. */
   jumpedTo: number
   /** The highest offset that a poll has shown. */
   polledTo: Mark | undefined

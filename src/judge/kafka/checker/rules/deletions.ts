@@ -1,6 +1,6 @@
 import { groupedBy } from "../../../../collections.ts"
 import type { Blames } from "../blames.ts"
-import { type Entry, endOf, isRefused } from "../facts.ts"
+import { type Batch, type Entry, endOf } from "../facts.ts"
 import { keptBy, newEntry, type Partition } from "../partition.ts"
 import { rightAt } from "../reads.ts"
 import { firstIndex } from "./sorted.ts"
@@ -10,7 +10,8 @@ import { firstIndex } from "./sorted.ts"
  * an answer comes, except that a final read shows the newest. Each other record must fit into one of the older logs.
  */
 export function checkDeleted(blames: Blames, partition: Partition, isDense: boolean, isWhole: boolean): void {
-  const { name: part, deletions, lateFinals, sent, refused } = partition
+  const { name: part, deletions, lateFinals, batches } = partition
+  const written = batches.flatMap(copiesOf)
   const finals = isWhole ? lateFinals.filter(({ by }) => by[0] > (deletions.at(-1)?.[0] ?? 0)) : []
   const newest = new Set(finals.flatMap(({ entries }) => entries))
   const isCovered = newCoverage(finals)
@@ -22,10 +23,10 @@ export function checkDeleted(blames: Blames, partition: Partition, isDense: bool
     isCovered(entry.offset) &&
     entry.batch?.transaction === undefined &&
     !newest.has(entry)
-  const olderLogs = isDense && showsFirstLog(partition, newest) ? 0 : deletions.length
+  const olderLogs = isDense && showsFirstLog(partition, written, newest) ? 0 : deletions.length
   for (const [offset, entries] of groupedBy(firmRecordsOf(partition), (entry) => entry.offset)) {
     const gone = entries.filter(isGone)
-    const isBeyondOlderLogs = isDense && offset >= sent - refused - newest.size
+    const isBeyondOlderLogs = isDense && offset >= written.length - newest.size
     const entry = gone.at(-1) ?? entries[0]
     const blame = { promise: keptBy(entry), part, offset }
     if (entries.length > deletions.length + 1)
@@ -63,11 +64,12 @@ function firmRecordsOf({ log, strays, batches }: Partition): readonly Entry[] {
   return [...log.entries.values(), ...strays.values(), ...unread.values()]
 }
 
+/** The values of a batch, once for each request that may have written it. */
+const copiesOf = ({ values, requests, refusals }: Batch): readonly string[] =>
+  Array.from({ length: requests - refusals }, () => values).flat()
+
 /** Whether one of these records was in the log before any deletion was requested, and only one request has its value. */
-function showsFirstLog({ log, batches }: Partition, shown: ReadonlySet<Entry>): boolean {
-  const values = groupedBy(
-    batches.flatMap((one) => (isRefused(one) ? [] : one.values)),
-    (value) => value,
-  )
+function showsFirstLog({ log }: Partition, written: readonly string[], shown: ReadonlySet<Entry>): boolean {
+  const values = groupedBy(written, (value) => value)
   return [...shown].some((entry) => log.entries.get(entry.offset) === entry && values.get(entry.value)?.length === 1)
 }

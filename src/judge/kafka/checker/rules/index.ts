@@ -10,7 +10,7 @@ import { checkFinalReads, checkSkips } from "./losses.ts"
 import { checkFinalOffsets, checkTold } from "./offsets.ts"
 import { checkEpochs, checkOrder } from "./order.ts"
 import { findOrigins } from "./origins.ts"
-import { checkStarts, checkUnseen } from "./polls.ts"
+import { checkStarts, checkUnseen, latestStart } from "./polls.ts"
 import { checkProcessing, outputsIn } from "./processing.ts"
 import { checkSequences } from "./sequences.ts"
 import { type SortedLog, sortedLog } from "./sorted.ts"
@@ -86,7 +86,7 @@ function checkConsumers({ cluster, consumers, offsets, isWhole }: Gathered, logs
     const { partition } = log
     if (partition.isDoubtful) continue
     const ofGroups = offsetsOf.get(partition) ?? []
-    const unknownStart = isFromStart ? partition.jumpedTo : Number.POSITIVE_INFINITY
+    const unknownStart = isFromStart ? latestStart(partition, ofGroups) : Number.POSITIVE_INFINITY
     const polls = (lastPolls.get(partition.name) ?? []).map(({ poll, next }) => ({ poll, from: next ?? unknownStart }))
     if (isFromStart && !cluster.settings.otherProducers)
       checkStarts(log, starts.get(partition) ?? [], ofGroups, isWhole)

@@ -104,8 +104,10 @@ export function firstWhere(last: number, holds: (index: number) => boolean): num
   return low
 }
 
-/** An earlier answer may be impossible for a reason that the excerpt does not have. */
+/** An earlier answer may be impossible for a reason that the excerpt does not have. The last thousands of lines tell. */
 function firstOf(problem: Problem, proof: Proof, explained: number): Decision {
-  const earlier = proof.line > explained ? decided(upTo(problem, proof.line - 1), proof.effort.shouldStop) : undefined
+  if (proof.line <= explained) return { kind: "violated", proof }
+  const cut = explained - 16 * near
+  const earlier = decided(upTo(cut > 0 ? from(problem, cut) : problem, proof.line - 1), proof.effort.shouldStop)
   return earlier?.kind === "violated" ? earlier : { kind: "violated", proof }
 }

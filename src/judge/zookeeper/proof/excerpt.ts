@@ -2,12 +2,14 @@ import type { Problem } from "../search/search.ts"
 import { isHidden, isVanishing, type Session, type Step, vanishing, withoutAnswer } from "../steps/step.ts"
 
 /** The steps of the lines up to `last`. A write that is answered later may have happened. */
-export const upTo = (problem: Problem, last: number): Problem => ({
-  ...problem,
-  steps: problem.steps.flatMap((step) =>
-    step.sent > last ? [] : step.line <= last || isHidden(step) ? step : withoutAnswer(step, false),
-  ),
-})
+export function upTo(problem: Problem, last: number): Problem {
+  const steps: Step[] = []
+  for (const step of problem.steps)
+    if (step.sent > last) break
+    else if (step.line <= last || isHidden(step)) steps.push(step)
+    else steps.push(...withoutAnswer(step, false))
+  return { ...problem, steps }
+}
 
 /**
  * The steps from a line on, which begin with an unknown tree. They allow all that the whole history allows. So if they are

@@ -32,6 +32,13 @@ export function focused(problem: Problem, paths: readonly string[], near: number
   /** The sessions with a hidden write. Their next write stays, because it is too late for the hidden one then. */
   const waiting = new Set<Session>()
 
+  /** The last write of each client stays too, because its later reads show nothing older. */
+  const lastWrites = new Map(
+    steps.flatMap((step) => (step.isWrite && step.line < near ? [[step.client, step] as const] : [])),
+  )
+  const isAnchor = (step: Step): boolean =>
+    lastWrites.get(step.client) === step || (step.isWrite && waiting.has(step.session))
+
   function noted(step: Step | undefined): readonly Step[] {
     if (step?.isWrite && isHidden(step)) waiting.add(step.session)
     else if (step?.isWrite) waiting.delete(step.session)
@@ -45,9 +52,10 @@ export function focused(problem: Problem, paths: readonly string[], near: number
     const parts =
       kind === "change" ? step.parts.flatMap((part) => partsOf(part, sent >= near && !isHidden(step))) : none
     if (ends || parts.length > 0) return { ...step, parts }
-    if (isHidden(step) || (sent < near && !(step.isWrite && waiting.has(step.session)))) return undefined
+    if (isHidden(step) || (sent < near && !isAnchor(step))) return undefined
     const needs = kind === "look" ? needsOn(step, paths) : none
-    return { ...step, kind: "look", needs, listing: undefined, parts: none, error: undefined }
+    const kept = watches.filter(({ path }) => paths.includes(path))
+    return { ...step, kind: "look", watches: kept, needs, listing: undefined, parts: none, error: undefined }
   }
 
   return { ...problem, isFlat: true, steps: steps.flatMap((step) => noted(stepOf(step))) }

@@ -33,6 +33,13 @@ const showing = (step: Step, less: (facts: Facts) => Facts): Step => ({
 export const overlaps = (one: Step, other: Step): boolean =>
   one.client === other.client && other.sent < one.sent && one.sent < other.line && !isHidden(other)
 
+const surviving: Named = {
+  name: "acknowledged-writes-survive",
+  says: "After every fault is over, a read shows all writes that were acknowledged.",
+}
+
+const isFinal = ({ source }: Step): boolean => source?.request.event.final === true
+
 /** The narrowest first. */
 const promises: readonly PromiseToClients[] = [
   {
@@ -51,9 +58,8 @@ const promises: readonly PromiseToClients[] = [
     without: (step) => ({ ...step, parts: step.parts.map((part) => ({ ...part, number: undefined })) }),
   },
   {
-    name: "acknowledged-writes-survive",
-    says: "After every fault is over, a read shows all writes that were acknowledged.",
-    without: (step) => (step.source?.request.event.final === true ? { ...step, after: 0 } : step),
+    ...surviving,
+    without: (step) => (isFinal(step) ? { ...step, after: 0 } : step),
   },
   {
     name: "parents-count-their-children",
@@ -100,5 +106,7 @@ export function brokenPromise(core: Problem, effort: Effort): Named | undefined 
     const steps = core.steps.flatMap((step) => without(step, core.steps))
     if (search({ ...core, steps }, effort).kind === "ordered") return promise
   }
-  return oneOrder
+  // A final read may show a state from long before the excerpt.
+  const answered = core.steps.filter((step) => !isHidden(step))
+  return answered.some(isFinal) && answered.some(({ kind }) => kind === "change") ? surviving : oneOrder
 }

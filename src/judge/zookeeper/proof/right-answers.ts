@@ -9,10 +9,13 @@ import { upTo } from "./excerpt.ts"
 /** How many earlier states of the tree are asked what a read would have shown. */
 const statesMax = 64
 
+/** Finding right answers takes a second search through all lines before, so a late answer gets none. */
+const linesMax = 10_000
+
 /** Some answers that a step could have had: those of the last states in one order of all steps before it. */
 export function rightAnswers(problem: Problem, step: Step, effort: Effort): readonly string[] {
   const { f, path } = step.source?.request.event ?? {}
-  if (step.kind === "event" || path === undefined || f === "sync") return []
+  if (step.kind === "event" || path === undefined || f === "sync" || step.line > linesMax) return []
   const { client, session, line, awaits } = step
   // It stands for the answer, so that no change comes before it which a watch would have had to announce.
   const last: Step = { ...blankStep, client, session, sent: line, line, after: line, awaits }

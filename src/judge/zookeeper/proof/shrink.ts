@@ -1,4 +1,5 @@
 import type { Problem } from "../search/search.ts"
+import { pathsOf } from "../steps/needs.ts"
 import { isHidden, type Step, withoutAnswer } from "../steps/step.ts"
 import { firstWhere, isImpossible, type Proof } from "./decide.ts"
 import { from } from "./excerpt.ts"
@@ -11,6 +12,9 @@ const stepsMax = 100_000
  * answer. So what remains is impossible by itself.
  */
 export function shrunk({ excerpt, line, effort }: Proof): Problem {
+  const lonely = lonelyIn(excerpt)
+  const weaker = (step: Step): readonly Step[] =>
+    step.kind === "change" && !step.parts.every(({ path }) => lonely.has(path)) ? withoutAnswer(step, true) : []
   let tried = 0
   const isSpent = () => tried > stepsMax || effort.shouldStop()
 
@@ -45,4 +49,9 @@ export function shrunk({ excerpt, line, effort }: Proof): Problem {
   )
 }
 
-const weaker = (step: Step): readonly Step[] => (step.kind === "change" ? withoutAnswer(step, true) : [])
+/** The nodes that a single step is about. Where nothing ties nodes together, their changes need not stay as hidden ones. */
+function lonelyIn({ steps, isFlat }: Problem): ReadonlySet<string | undefined> {
+  const times = new Map<string, number>()
+  for (const path of isFlat ? steps.flatMap(pathsOf) : []) times.set(path, (times.get(path) ?? 0) + 1)
+  return new Set([...times].flatMap(([path, count]) => (count === 1 ? path : [])))
+}

@@ -74,6 +74,7 @@ test("a transaction is not read before one that it has read was begun", () => {
 test.each([
   ["sparse offsets", [read]],
   ["a slow last consumer beside one that has read all", [read, seeks, polls()]],
+  ["a last poll whose records were not saved", [sent, seeks, operation(1, [["poll"]]), polls()]],
   ["jumps between the polls of a subscriber", [read, sets("subscribe"), polls(0), polls(4), polls(0)]],
   [
     "a jump in a rebalance",

@@ -92,6 +92,9 @@ const polledBy = ([, byKey]: MicroOperation): Polled =>
 
 /** The polls of one operation count as one, except in the partitions that a rebalance has touched meanwhile. */
 function pollAnswers(operation: JepsenOperation, polls: readonly Polled[]): readonly Fields[] {
+  // Maelstrom saves its last polls without their records. A poll that brought nothing has an empty map.
+  const isUnrecorded = microOperationsOf(operation).some((part) => isPoll(part) && !isMap(part[1]))
+  if (operation.type === "ok" && isUnrecorded) return [{ op: "poll", type: "ok" }]
   const log = operation["rebalance-log"]
   const partitions = (Array.isArray(log) ? log : []).flatMap((event) => (isMap(event) ? partitionsIn(event.keys) : []))
   const moved = new Set(partitions)

@@ -52,15 +52,19 @@ function noteOf(data: unknown): object {
   return { type: "note", text: cut([process, f, ...(value === null ? [] : [value])].map(textOf).join(" "), 100) }
 }
 
+/** Our own format takes "4" for 4. To Jepsen they differ, and a store that mixes them up has a bug. */
+const datum = (value: unknown): unknown =>
+  typeof value === "string" && /^-?\d{1,15}$/.test(value) ? `"${value}"` : (value ?? "nil")
+
 /** Nothing for a request of another name or form. */
 function requestOf({ process, type, f, value }: JepsenOperation, shape: RegisterShape): object | undefined {
   if (shape.hasKeys && !isPair(value)) return undefined
   const [name, data] = unwrapped(value, shape)
   const key = name === undefined ? undefined : textOf(name)
   if (f === "read") return { process, type, f, key }
-  if (f === "write") return { process, type, f, key, value: data ?? "nil" }
+  if (f === "write") return { process, type, f, key, value: datum(data) }
   return f === "cas" && isPair(data)
-    ? { process, type, f, key, from: data[0] ?? "nil", value: data[1] ?? "nil" }
+    ? { process, type, f, key, from: datum(data[0]), value: datum(data[1]) }
     : undefined
 }
 
@@ -70,7 +74,7 @@ function answerOf({ process, type, f, value, error }: JepsenOperation, shape: Re
     process,
     type,
     f,
-    value: type === "ok" && f === "read" ? (unwrapped(value, shape)[1] ?? "nil") : undefined,
+    value: type === "ok" && f === "read" ? datum(unwrapped(value, shape)[1]) : undefined,
     error: error === undefined || error === null ? undefined : JSON.stringify(error),
   }
 }

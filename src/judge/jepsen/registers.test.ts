@@ -88,3 +88,8 @@ test("a register without a key may hold pairs", () => {
   expect(judged(...writes, does("read", "nil", "[3 4]")).verdict).toBe("allowed")
   expect(judged(...writes, does("read", "nil", "[1 2]")).verdict).toBe("violated")
 })
+
+test("a number and its text are different values", () => {
+  expect(judged(does("write", '"4"'), does("read", "nil", '"4"')).verdict).toBe("allowed")
+  expect(judged(does("write", "4"), does("read", "nil", '"4"')).violation?.operation.answer).toBe('"4"')
+})

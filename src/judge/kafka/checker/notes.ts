@@ -43,7 +43,11 @@ const kinds = {
     "commits and aborts outside a transaction",
     "Record begin before them. The commit of a group's offset is commit-offsets.",
   ],
-  withoutRecords: ["poll without its records", "polls without their records", "Record them as polled."],
+  withoutRecords: [
+    "poll without its records",
+    "polls without their records",
+    "The history does not say what they got.",
+  ],
   pollsInGroups: [
     "position of a subscribed consumer",
     "positions of subscribed consumers",

@@ -90,7 +90,8 @@ function checkConsumers({ cluster, consumers, offsets, isWhole }: Gathered, logs
     const polls = (lastPolls.get(partition.name) ?? []).map(({ poll, next }) => ({ poll, from: next ?? unknownStart }))
     if (isFromStart && !cluster.settings.otherProducers)
       checkStarts(log, starts.get(partition) ?? [], ofGroups, isWhole)
-    if (isWhole && polls.length > 0) checkUnseen(log, polls)
+    // A poll whose records nobody knows may have shown anything.
+    if (isWhole && polls.length > 0 && Number.isFinite(partition.jumpedTo)) checkUnseen(log, polls)
     if (outputs.has(partition.name)) checkProcessing(cluster, log, outputs.get(partition.name) ?? [], ofGroups)
   }
 }

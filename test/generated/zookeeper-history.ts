@@ -3,7 +3,7 @@ import { drawRequest } from "../../src/judge/vectors/zookeeper-requests.ts"
 import { answerToRead, answerToWrite, isWrite, type Moment, written } from "../../src/judge/vectors/zookeeper-store.ts"
 import type { Result } from "../../src/model/zookeeper/data/operations.ts"
 import { treeWith } from "../../src/model/zookeeper/data/tree.ts"
-import type { Tree } from "../../src/model/zookeeper/state.ts"
+import { type Entry, eventsOf } from "./zookeeper-log.ts"
 
 export type ZooKeeperEvent = Readonly<Record<string, unknown>>
 
@@ -52,7 +52,7 @@ export function* zooKeeperHistory({
   seed = 1,
 }: ZooKeeperHistorySize): Iterable<ZooKeeperEvent> {
   const random = newRandom(seed)
-  const log: Moment[] = [{ zxid: 10, tree: treeWith(nodes.map((path) => ({ path, data: null }))) }]
+  const log: Entry[] = [{ zxid: 10, events: [], tree: treeWith(nodes.map((path) => ({ path, data: null }))) }]
   const clients = Array.from(
     { length: count },
     (_, process): Client => ({ process, at: 0, request: null, written: null, watches: [] }),
@@ -93,9 +93,10 @@ export function* zooKeeperHistory({
 }
 
 /** Adds the next moment, and returns what came of the write. */
-function write(log: Moment[], request: ZooKeeperEvent): NonNullable<Client["written"]> {
+function write(log: Entry[], request: ZooKeeperEvent): NonNullable<Client["written"]> {
   const { result, next } = written(log.at(-1) as Moment, request)
-  log.push(next)
+  const parts = result.ok ? ((request.operations ?? [request]) as readonly ZooKeeperEvent[]) : []
+  log.push({ ...next, events: parts.flatMap(({ f, path }) => eventsOf(f, path as string)) })
   return { result, at: log.length - 1 }
 }
 
@@ -116,12 +117,12 @@ function without(tells: string, { zxid, version, ...event }: ZooKeeperEvent): Zo
 }
 
 /** A server moves on. It sends the events of watches, and sets the watch that its client asks for. */
-function* eventsOn(client: Client, log: readonly Moment[], to: number): Iterable<ZooKeeperEvent> {
+function* eventsOn(client: Client, log: readonly Entry[], to: number): Iterable<ZooKeeperEvent> {
   const { process, request } = client
   // Without a watch there is nothing to send, and a long history has many moments to compare.
   if (client.watches.length === 0) client.at = Math.max(client.at, to)
   for (; client.at < to; client.at += 1)
-    for (const { path, event } of changes((log[client.at] as Moment).tree, (log[client.at + 1] as Moment).tree)) {
+    for (const { path, event } of (log[client.at + 1] as Entry).events) {
       const isFired = isFiredBy(path, event)
       if (client.watches.some(isFired)) yield { process, type: "event", f: "watch", path, event }
       client.watches = client.watches.filter((watch) => !isFired(watch))
@@ -135,19 +136,3 @@ export const isFiredBy =
   (path: string, event: string) =>
   (watch: Watch): boolean =>
     watch.path === path && (event === "NodeDeleted" || (watch.kind === "child") === (event === "NodeChildrenChanged"))
-
-/** What a change means for watches: first for the nodes, then for their parents. */
-function changes(before: Tree, after: Tree): readonly { readonly path: string; readonly event: string }[] {
-  const paths = [...new Set([...Object.keys(before.nodes), ...Object.keys(after.nodes)])].sort()
-  const changed = paths.flatMap((path) => {
-    const [was, is] = [before.nodes[path], after.nodes[path]]
-    if (was === undefined || is === undefined)
-      return was === is ? [] : [{ path, event: is ? "NodeCreated" : "NodeDeleted" }]
-    return was.mzxid === is.mzxid && was.czxid === is.czxid ? [] : [{ path, event: "NodeDataChanged" }]
-  })
-  const parents = paths.filter((path) => {
-    const [was, is] = [before.nodes[path], after.nodes[path]]
-    return was !== undefined && is !== undefined && was.pzxid !== is.pzxid
-  })
-  return [...changed, ...parents.map((path) => ({ path, event: "NodeChildrenChanged" }))]
-}

@@ -2,7 +2,8 @@ import type { Write } from "../../src/model/zookeeper/data/operations.ts"
 import { closing, prepare } from "../../src/model/zookeeper/data/prepare.ts"
 import { applyTxn, children, cversion, ephemeralsOf, parentOf } from "../../src/model/zookeeper/data/tree.ts"
 import type { Tree } from "../../src/model/zookeeper/state.ts"
-import type { ZooKeeperEvent } from "./zookeeper-history.ts"
+
+type ZooKeeperEvent = Readonly<Record<string, unknown>>
 
 /** A tree of the protocol model, the zxid that made it, and the events that this change has for watches. */
 export interface Entry {
@@ -60,7 +61,8 @@ export function written(last: Entry, session: number, request: ZooKeeperEvent): 
   ]
 }
 
-function eventsOf(f: unknown, path: string): Entry["events"] {
+/** What one write means for watches: first for its node, then for the parent. */
+export function eventsOf(f: unknown, path: string): Entry["events"] {
   if (f !== "create" && f !== "delete") return f === "set" ? [{ path, event: "NodeDataChanged" }] : []
   const own = { path, event: f === "create" ? "NodeCreated" : "NodeDeleted" }
   return [own, { path: parentOf(path), event: "NodeChildrenChanged" }]

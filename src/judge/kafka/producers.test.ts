@@ -44,6 +44,7 @@ test("the records of an idempotent producer have the order of their numbers", ()
   expect(outcomeOf([wrote("ann", "a", 0, numbers(0, 1)), wrote("ann", "b", 1, numbers(0))])).toBe(wrong)
   const unanswered = wrote("ann", "b", undefined, { ...numbers(6), ...timedOut })
   expect(outcomeOf([first, unanswered, wrote("ann", "c", 2, numbers(7))])).toBe("allowed")
+  expect(outcomeOf([first, unanswered, wrote("bob", "x", 1), wrote("ann", "c", 2, numbers(7))])).toBe(wrong)
   expect(outcomeOf([wrote("ann", "a", 0, numbers(2 ** 31 - 1)), wrote("ann", "b", 1, numbers(0))])).toBe("allowed")
 })
 

@@ -25,7 +25,7 @@ const keyOf = ({ id, epoch, sequence }: Numbers): string => `${id} ${epoch} ${se
 export function checkSequences(log: SortedLog, isComplete: boolean): void {
   const { all, blames, partition } = log
   if (!partition.batches.some(({ request }) => isIdempotent(request))) return
-  const lastOf = new Map<string, { readonly entry: Owned; readonly numbers: Numbers }>()
+  const lastOf = new Map<string, { readonly entry: Owned; readonly numbers: Numbers; readonly free: number }>()
   const unplaced = new Set<string>()
   for (const batch of partition.batches)
     for (const [index, entry] of batch.entries.entries()) {
@@ -42,18 +42,19 @@ export function checkSequences(log: SortedLog, isComplete: boolean): void {
     return true
   }
 
+  let owned = 0
   for (const entry of all) {
-    const numbers = isOwned(entry) ? numbersOf(entry.batch, entry.index) : undefined
-    if (numbers === undefined || !isOwned(entry)) continue
+    if (!isOwned(entry)) continue
+    /** How many offsets before this one may have a record that nobody knows to be there. */
+    const free = entry.offset - owned
+    owned += 1
+    const numbers = numbersOf(entry.batch, entry.index)
+    if (numbers === undefined) continue
     const last = lastOf.get(numbers.id)
-    lastOf.set(numbers.id, { entry, numbers })
+    lastOf.set(numbers.id, { entry, numbers, free })
     if (last === undefined || last.entry.offset < partition.start) continue
     const missing = missingBetween(last.numbers, numbers)
-    if (
-      missing === 0 ||
-      (missing > 0 && (!isComplete || mayPrecede(numbers, missing)) && missing < entry.offset - last.entry.offset)
-    )
-      continue
+    if (missing >= 0 && missing <= free - last.free && (!isComplete || mayPrecede(numbers, missing))) continue
     const matters = [last.entry.batch.place, entry.batch.place, last.entry.by, entry.by]
     blames.add({ promise: "sequences-are-in-order", part: partition.name, offset: entry.offset, matters })
   }

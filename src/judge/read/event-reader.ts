@@ -17,6 +17,17 @@ const kind = z.object({
 type Kind = z.infer<typeof kind> & { readonly process: string }
 type Data = Readonly<Record<string, unknown>>
 
+const isLabel = (data: unknown): boolean => typeof data === "string" || Number.isSafeInteger(data)
+
+/** The kind of the usual event, for which the schema would take as long as all the judging. */
+function plainKindOf(data: unknown): Kind | undefined {
+  const { process, type, f, op } = (data ?? {}) as Data
+  if (type !== "invoke" && type !== "ok") return undefined
+  if (!isLabel(process) || (op !== undefined && !isLabel(op)) || (f !== undefined && typeof f !== "string"))
+    return undefined
+  return { process: String(process), type, f, op: op === undefined ? op : String(op) }
+}
+
 /** The events of a system. */
 export interface Events {
   readonly operations: Operations
@@ -117,7 +128,7 @@ export function newEventReader<E extends HistoryEvent>(
 
   return {
     read(data, number) {
-      const given = fields.strictly(kind, data, number)
+      const given = plainKindOf(data) ?? fields.strictly(kind, data, number)
       if (given.type === "note") return []
       if (given.process === undefined)
         throw badHistory(history, number, "process: expected a number or a name, and it is missing")

@@ -26,6 +26,7 @@ const floorOf = ({ after }: Batch): number => (after?.offset ?? -1) + 1
  */
 export function checkHoles(log: SortedLog): void {
   const { marks, partition, blames } = log
+  if (log.all.length === (marks.at(-1)?.offset ?? -1) + 1) return
   const floors: number[] = []
   const claimed = new Set<number>()
   /** From here on, one record that was sent again and again can fill all holes. */
@@ -57,6 +58,7 @@ export function checkHoles(log: SortedLog): void {
 
 /** Whether a batch must be in the log, and nobody knows where. */
 export const isOwedUnplaced = ({ promise, claimed, likeness, entries, transaction }: Batch): boolean =>
+  entries[0] === undefined &&
   promise !== undefined &&
   claimed === undefined &&
   likeness !== "alike" &&

@@ -66,7 +66,8 @@ function orphansOf({ log, strays }: Partition): readonly Entry[] {
 function recordsWith({ batches }: Partition, values: ReadonlyMap<string, unknown>): readonly Sent[] {
   const records: Sent[] = []
   for (const batch of batches)
-    for (const [index, value] of batch.values.entries()) if (values.has(value)) records.push({ batch, index })
+    for (let index = 0; index < batch.values.length; index += 1)
+      if (values.has(batch.values[index] as string)) records.push({ batch, index })
   return records
 }
 

@@ -8,6 +8,7 @@ import { StringDecoder } from "node:string_decoder"
 interface Event {
   readonly process: string
   readonly type: string
+  readonly op?: number
   readonly value: string
   readonly offset: number
   readonly records?: readonly (readonly [number, string])[]
@@ -17,8 +18,7 @@ interface Event {
 const log: string[] = []
 /** The records without an offset so far, each with the length of the log when it was sent. */
 const unplaced = new Map<string, number>()
-/** The open requests of each process, oldest first. They are answered in this order. */
-const open = new Map<string, Event[]>()
+const open = new Map<string, Event>()
 let isRight = true
 
 function place(offset: number, value: string): void {
@@ -29,12 +29,14 @@ function place(offset: number, value: string): void {
 }
 
 function add(event: Event): void {
+  const id = `${event.process} ${event.op}`
   if (event.type === "invoke") {
-    if (open.get(event.process)?.push(event) === undefined) open.set(event.process, [event])
+    open.set(id, event)
     if (event.value !== undefined) unplaced.set(event.value, log.length)
     return
   }
-  const request = open.get(event.process)?.shift()
+  const request = open.get(id)
+  open.delete(id)
   if (request === undefined || event.type !== "ok") return
   if (event.records === undefined) place(event.offset, request.value)
   else for (const [offset, value] of event.records) place(offset, value)

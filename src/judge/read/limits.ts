@@ -16,6 +16,14 @@ export function unlessStopped<T>(work: () => T): T | undefined {
   }
 }
 
+/** The items of a list. If it is long, and time is up meanwhile, this throws `ReadingStopped`. */
+export function* paced<T>(items: readonly T[], shouldStop: () => boolean): Iterable<T> {
+  for (let at = 0; at < items.length; at += 1) {
+    if (at % 20_000 === 19_999 && shouldStop()) throw new ReadingStopped()
+    yield items[at] as T
+  }
+}
+
 /** Limits of one event. They leave room for a read of a million records, and keep memory and stack from running out. */
 export const limits = { characters: 64_000_000, items: 5_000_000, names: 500_000, depth: 500 } as const
 

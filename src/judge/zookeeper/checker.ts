@@ -1,4 +1,5 @@
 import type { Checked, Checker, Surroundings } from "../checker.ts"
+import { paced, unlessStopped } from "../read/limits.ts"
 import type { Line } from "../read/line.ts"
 import type { ZooKeeperEvent } from "./events.ts"
 import { idsIn } from "./ids.ts"
@@ -25,10 +26,10 @@ export function newZooKeeperChecker(
   const shared = (name: string): string => names.get(name) ?? (names.set(name, name).get(name) as string)
 
   function end(): Checked {
-    const events = lines.map(({ event }) => event)
+    const events = Array.from(paced(lines, shouldStop), ({ event }) => event)
     const ids = idsIn(events)
     const rules = rulesFor(config, events, ids)
-    const problem = { steps: stepsIn(lines, rules, ids), nodes: config.nodes }
+    const problem = { steps: stepsIn(paced(lines, shouldStop), rules, ids), nodes: config.nodes }
     const decision = decided(problem, shouldStop)
     const proofs = decision.kind === "violated" ? [decision.proof] : []
     return {
@@ -51,9 +52,11 @@ export function newZooKeeperChecker(
       )
       return true
     },
-    end,
+    end: () => unlessStopped(end) ?? stopped,
   }
 }
+
+const stopped: Checked = { parts: 1, findings: [], undecided: [], isStopped: true, leftOut: [], witness: () => [] }
 
 const nodesIn = (tree: Tree): readonly string[] =>
   [...tree.all()]

@@ -1,4 +1,5 @@
 import { parentOf } from "../../../model/zookeeper/data/tree.ts"
+import { paced } from "../../read/limits.ts"
 import type { Need } from "../model/facts.ts"
 import { needsBefore } from "../steps/needs.ts"
 import { blankStep, isHidden, isVanishing, type Part, type Session, type Step } from "../steps/step.ts"
@@ -59,7 +60,7 @@ export interface Plan {
   readonly families: readonly (FamilyAgenda | undefined)[]
 }
 
-export function planOf(steps: readonly Step[], tree: Tree): Plan {
+export function planOf(steps: readonly Step[], tree: Tree, shouldStop: () => boolean): Plan {
   const due = newChain<Task>()
   const clients = new Map<string, Chain<Task>>()
   const sessions = new Map<Session, SessionPlan>()
@@ -123,7 +124,7 @@ export function planOf(steps: readonly Step[], tree: Tree): Plan {
   }
 
   const tasks = withKnownWatches(steps.filter((step) => !isVanishing(step))).map(taskOf)
-  for (const task of tasks) addSent(task)
+  for (const task of paced(tasks, shouldStop)) addSent(task)
   const owners = new Set(
     steps.flatMap(({ kind, parts, session }) => (kind === "change" && parts.some(isEphemeral) ? session : [])),
   )
@@ -136,10 +137,10 @@ export function planOf(steps: readonly Step[], tree: Tree): Plan {
     tasks.push(task)
     hidden.push(task)
   }
-  for (const task of tasks.filter(({ step }) => step.kind === "change").sort(byAfter))
-    for (const part of task.step.parts) addWrite(task, part)
-  for (const task of tasks.filter(({ step }) => !isHidden(step)).sort((a, b) => a.step.line - b.step.line))
-    addAnswered(task)
+  const changes = tasks.filter(({ step }) => step.kind === "change").sort(byAfter)
+  for (const task of paced(changes, shouldStop)) for (const part of task.step.parts) addWrite(task, part)
+  const answered = tasks.filter(({ step }) => !isHidden(step)).sort((a, b) => a.step.line - b.step.line)
+  for (const task of paced(answered, shouldStop)) addAnswered(task)
   hidden.sort(byAfter)
   return { due, clients, hidden, events, sessionOf, agendas, families }
 }

@@ -60,7 +60,7 @@ const suspectsMax = 8
 export function search({ steps, ...start }: Problem, effort: Effort): Outcome {
   const trail = newTrail()
   const tree = newTree(trail, start)
-  const plan = planOf(steps, tree)
+  const plan = planOf(steps, tree, effort.shouldStop)
   const names = newNames(steps, tree)
   const furthest = { line: 0, tries: 0, suspects: [] as Suspect[] }
   const placed: Step[] = []

@@ -30,7 +30,7 @@ interface Open {
 }
 
 /** The steps of a history, in the order in which they were sent. */
-export function stepsIn(lines: readonly Line<ZooKeeperEvent>[], rules: Rules, ids: Ids): readonly Step[] {
+export function stepsIn(lines: Iterable<Line<ZooKeeperEvent>>, rules: Rules, ids: Ids): readonly Step[] {
   const steps: Step[] = []
   const clients = new Map<string, Client>()
   const open = new Map<number, Open>()

@@ -11,7 +11,7 @@ interface Sent {
 
 /** Finds the request that sent each record which no acknowledgement has placed. */
 export function findOrigins({ settings, blames, notes }: Cluster, partition: Partition): void {
-  const orphans = groupedBy(orphansOf(partition), ({ value }) => value)
+  const orphans = groupedBy(orphansOf(partition, settings.otherProducers), ({ value }) => value)
   if (orphans.size === 0) return
   const senders = groupedBy(recordsWith(partition, orphans), ({ batch, index }) => batch.values[index])
   // A new topic, or a leader that lacks the batch, takes a resend for a new batch.
@@ -56,10 +56,15 @@ function own(entry: Entry, { batch, index }: Sent): void {
   batch.entries[index] ??= entry
 }
 
-/** The entries without a batch, in the order in which they were shown. */
-function orphansOf({ log, strays }: Partition): readonly Entry[] {
-  const orphans = [...strays.values()]
-  for (const entry of log.entries.values()) if (entry.batch === undefined) orphans.push(entry)
+/** The entries without a batch, in the order in which they were shown. Beside other producers, only our own values matter. */
+function orphansOf({ log, strays, batches }: Partition, otherProducers: boolean): readonly Entry[] {
+  const ours = otherProducers
+    ? new Set(batches.flatMap(({ values, entries }) => (entries[0] ? [] : values)))
+    : undefined
+  const orphans: Entry[] = []
+  for (const entries of [strays, log.entries])
+    for (const entry of entries.values())
+      if (entry.batch === undefined && ours?.has(entry.value) !== false) orphans.push(entry)
   return orphans.sort((a, b) => endOf(a.by) - endOf(b.by))
 }
 

@@ -88,16 +88,19 @@ test("a search with symmetry continues", () => {
   expect(resumed(kept, 1, place, { symmetry })).toEqual(search(kept, 2, { symmetry }))
 })
 
-test.each<[string, number, () => ExhaustiveOptions]>([
+test.each<[string, number, (share: number) => ExhaustiveOptions]>([
   ["on states", 2, () => ({ maxStates: 40_000 })],
   ["on time with one thread", 1, () => ({ shouldStop: after(300) })],
-  ["on time with two threads", 2, () => ({ shouldStop: after(150) })],
+  ["on time with two threads", 2, (share) => ({ shouldStop: after(300 * share) })],
 ])("a search that ends within a level (%s) continues from there", (_name, threads, limit) => {
-  const place = endPlace()
-  const { states } = resumed(wide, threads, place, limit()) as ExhaustiveReport
-  expect(states.distinct).toBeGreaterThan(20_000)
-  expect(states.distinct).toBeLessThan(50_000)
-  expect(resumed(wide, 3 - threads, place)).toEqual(wholeWide)
+  // Only the first thread asks whether to stop, and its share of the work depends on the machine.
+  const isInTheMiddle = (share: number): boolean => {
+    const place = endPlace()
+    const { states } = resumed(wide, threads, place, limit(share)) as ExhaustiveReport
+    expect(resumed(wide, 3 - threads, place)).toEqual(wholeWide)
+    return states.distinct > 20_000 && states.distinct < 50_000
+  }
+  expect([0.5, 0.3, 0.7, 0.5, 0.2, 0.4, 0.6, 0.9, 0.5, 0.1].some(isInTheMiddle)).toBe(true)
 })
 const wholeWide = search(wide, 1)
 

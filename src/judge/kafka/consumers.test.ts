@@ -82,6 +82,7 @@ test("a group has an offset that was sent, and at the end the last one", () => {
   expect(outcomeOf([both, told(-1), told(2), told(1, final)])).toBe("allowed")
   expect(outcomeOf([both, told(3)])).toBe("committed-offsets-were-sent")
   expect(outcomeOf([both, told(2, final)])).toBe("acknowledged-offsets-survive")
+  expect(outcomeOf([both, told(0, final)])).toBe("acknowledged-offsets-survive")
   expect(outcomeOf([both, told(-1, final)])).toBe("acknowledged-offsets-survive")
   expect(outcomeOf([commits(2, timedOut), commits(1), told(2, final)])).toBe("allowed")
 })

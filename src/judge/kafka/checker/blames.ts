@@ -43,9 +43,9 @@ const lineOf = ({ matters }: Blame): number => matters.reduce((line, one) => Mat
 
 const names = Object.keys(promises)
 
-/** Of two blames of one answer, that comes first which needs no other answer. */
+/** Of two blames of one answer, a record that nobody sent comes first: it explains the other. */
 const rankOf = ({ promise, matters }: Blame): number =>
-  matters.filter(Boolean).length === 1 ? -1 : names.indexOf(promise)
+  promise === "consumers-read-what-was-sent" && matters.length === 1 ? -1 : names.indexOf(promise)
 
 const inOrder = (a: Blame, b: Blame): number =>
   Number(a.isAtEnd === true) - Number(b.isAtEnd === true) || lineOf(a) - lineOf(b) || rankOf(a) - rankOf(b)

@@ -48,7 +48,7 @@ export function noteUncovered(
     if (mayVanish || settings.uncleanElection || isDoubtful) continue
     const unread = visible.filter((entry) => isUnread(entry) && entry.offset >= partition.start).length
     const unplaced = batches.reduce((sum, one) => sum + (isOwedUnplaced(one) ? one.values.length : 0), 0)
-    const isDense = !hasTransactions && !settings.gaps
+    const isDense = !hasTransactions && !settings.gaps && !settings.otherProducers
     if (isDense) notes.count("holes", (marks.at(-1)?.offset ?? -1) + 1 - all.length)
     if (finals.length === 0 && notes.isFinalAwaited(name)) unanswered.push(name)
     else notes.count("unread", unread + unplaced)

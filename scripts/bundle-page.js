@@ -3,19 +3,9 @@
 import { readFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
 import { build } from "esbuild"
+import { oneLanguage } from "./one-language.js"
 
 const pathOf = (path) => fileURLToPath(new URL(`../${path}`, import.meta.url))
-
-/** zod brings its messages in fifty languages, and the page needs none of them. */
-const oneLanguage = {
-  name: "one-language",
-  setup({ onLoad }) {
-    onLoad({ filter: /zod[\\/]v4[\\/]locales[\\/]index\.js$/ }, () => ({
-      contents: 'export { default as en } from "./en.js"',
-      resolveDir: pathOf("node_modules/zod/v4/locales"),
-    }))
-  },
-}
 
 /** Nothing happens when a module of ours is loaded, so what the page does not use can be left out. */
 const withoutUnused = {

@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, w
 import { dirname, join, resolve } from "node:path"
 import { fileURLToPath } from "node:url"
 import { build } from "esbuild"
+import { oneLanguage } from "./one-language.js"
 
 const root = fileURLToPath(new URL("..", import.meta.url))
 const [folder = "dist", ...more] = process.argv.slice(2)
@@ -45,6 +46,8 @@ const options = {
 const judgeThread = {
   entryPoints: ["src/cli/judge-worker.ts"],
   alias: { zod: fileURLToPath(import.meta.resolve("zod")) },
+  plugins: [oneLanguage],
+  banner: { js: "/* quorate (Apache-2.0), with zod (MIT) */" },
   minifyWhitespace: true,
   lineLimit: 160,
 }

@@ -97,7 +97,10 @@ export function newTrial(state: VisibleZooKeeper, { id, session, client }: Reque
     if (sequential && answer.path !== undefined && !(name.slice(0, -10) === path && isNextNumber(name))) return false
     if (!requires(parent, { exists: true, ephemeral: false }) || !requires(name, { exists: false })) return false
     const sender = clientOf(state, client)
-    const owner = sessionOf(client, sender) === session ? sender.sessionName?.id : undefined
+    const isCurrent = sessionOf(client, sender) === session
+    // The end of the session would have taken the node with it.
+    if (ephemeral && isCurrent && sender.end !== undefined) return false
+    const owner = isCurrent ? sender.sessionName?.id : undefined
     numbers.delete(name)
     happens(name, "NodeCreated", {
       exists: true,

@@ -3,7 +3,9 @@ import type { HistoryViolation, ToldOperation } from "../../report.ts"
 import type { Problem } from "../search/search.ts"
 import { isHidden, type Step } from "../steps/step.ts"
 import { textOf } from "../text.ts"
-import type { Proof } from "./decide.ts"
+import { isImpossible, type Proof } from "./decide.ts"
+import { upTo } from "./excerpt.ts"
+import { focused, focusesOf } from "./focus.ts"
 import { brokenPromise, overlaps } from "./promises.ts"
 import { rightAnswers } from "./right-answers.ts"
 import { shrunk } from "./shrink.ts"
@@ -12,7 +14,7 @@ import { shrunk } from "./shrink.ts"
 export function explained(problem: Problem, proof: Proof): HistoryViolation {
   const { line, effort } = proof
   const step = problem.steps.find((one) => one.line === line) as Step
-  const core = shrunk(proof)
+  const core = smallCore(problem, proof, step)
   const promise = brokenPromise(core, effort)
   const details = promise?.shows ?? []
   const toldOf = ({ source }: Step): readonly ToldOperation[] =>
@@ -31,6 +33,26 @@ export function explained(problem: Problem, proof: Proof): HistoryViolation {
     matters: [...lastEventLike(step, problem), ...core.steps.filter(isShown)].flatMap(toldOf),
   }
 }
+
+/** More answers than a reader can hold against each other. */
+const many = 8
+
+/** The lines nearby can be impossible for a tangled reason, where the whole past of one node gives a plain one. */
+function smallCore(problem: Problem, proof: Proof, step: Step): Problem {
+  const core = shrunk(proof)
+  if (answersIn(core) <= many) return core
+  const past = upTo(problem, proof.line)
+  for (const paths of focusesOf(past.steps, [{ step }])) {
+    if (proof.effort.shouldStop()) break
+    const excerpt = focused(past, paths, step.sent - 4 * many)
+    if (!isImpossible(excerpt, proof.effort)) continue
+    const other = shrunk({ ...proof, excerpt })
+    return answersIn(other) < answersIn(core) ? other : core
+  }
+  return core
+}
+
+const answersIn = ({ steps }: Problem): number => steps.filter((one) => !isHidden(one)).length
 
 type Source = NonNullable<Step["source"]>
 

@@ -13,7 +13,7 @@ export interface Checker<E extends HistoryEvent> {
 export interface Checked extends Pick<HistoryReport, "parts" | "undecided"> {
   /** The first impossible answer, and after it the first one of each other kind, if the checker knows any. */
   readonly findings: readonly Finding[]
-  /** Whether all that succeeded were requests that no server answers. */
+  /** Whether nothing that succeeded shows that a server has granted anything. */
   readonly isUnreached?: boolean
   /** Whether `shouldStop` has ended the work that remained after the last line. */
   readonly isStopped?: boolean

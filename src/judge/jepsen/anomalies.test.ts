@@ -87,3 +87,11 @@ test.each([
   ],
   ["the offset of a transaction that may have failed", [operation(3, [send(1, 0, 99), send(2, 0, 7)], info), read]],
 ])("Kafka may give %s", (_, operations) => expect(anomalyIn(...operations)).toBe("allowed"))
+
+test.each([
+  ["failed", "unreached", fail],
+  ["may have failed", "unreached", info],
+  ["succeeded", "allowed", {}],
+])("a history whose only transaction %s is %s", (_, verdict, outcome) =>
+  expect(anomalyIn(operation(0, [send(1, 0, 10), send(2, 0, 7)], outcome))).toBe(verdict),
+)

@@ -19,8 +19,8 @@ import { witnessOf } from "./witness.ts"
 /** The rules need a fraction of a second for so many lines, so they run also when time is up. */
 const quickLines = 200_000
 
-/** What a client does by itself. */
-const local = ["assign", "subscribe", "seek", "begin"]
+/** What a client does by itself, and what only takes writes back. */
+const showNothing = ["assign", "subscribe", "seek", "begin", "abort"]
 
 /**
  * Judges a history of Kafka without a search, since offsets say where each record is. One pass gathers the facts, and the
@@ -57,7 +57,7 @@ export function newKafkaChecker(settings: KafkaSettings, around: Surroundings<Ka
   function answered(line: Line<KafkaEvent>, request: KafkaEvent, by: Place): void {
     const { event } = line
     const { f } = request
-    if (isUnreached && event.type === "ok") isUnreached = local.includes(f)
+    if (isUnreached && event.type === "ok") isUnreached = showNothing.includes(f) || event.ifCommitted === true
     if (event.type === "fail" && event.error !== undefined && !isKnownError(event.error))
       notes.unknownError(event.error)
     if (f === "produce") producers.isAnswered(line, by)

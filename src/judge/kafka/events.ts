@@ -164,3 +164,7 @@ type Topic = NonNullable<z.infer<typeof metadataAnswer>["topics"]>[number]
 
 /** An event with the fields of its operation; those of others are absent. */
 export type KafkaEvent = HistoryEvent & Partial<Fields>
+
+/** What a request to produce sends. Beside a `value`, `values` is a field of the recorder's own. */
+export const valuesOf = ({ value, values = [] }: KafkaEvent): readonly string[] =>
+  value === undefined ? values : [value]

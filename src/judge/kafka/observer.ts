@@ -2,7 +2,7 @@ import type { Step } from "../../engine/index.ts"
 import type { Observer } from "../follow/index.ts"
 import type { Line } from "../read/line.ts"
 import { fateOf } from "./answers.ts"
-import type { KafkaEvent } from "./events.ts"
+import { type KafkaEvent, valuesOf } from "./events.ts"
 import { begins } from "./model/producing.ts"
 import { type Fetched, lengthFor, shown } from "./model/reading.ts"
 import type { Log, Partition, Produce, Rules } from "./model/state.ts"
@@ -71,10 +71,10 @@ const deletes = ({ f, topic }: KafkaEvent, partition: string): boolean =>
 
 /** A producer without idempotence sends -1 for its numbers. */
 function produceOf({ number, event }: KafkaLine): Produce {
-  const { value = "", values = [value], acks = "all", producer, sequence = -1 } = event
+  const { acks = "all", producer, sequence = -1 } = event
   const isNumbered = producer !== undefined && Number(producer.id) >= 0 && sequence >= 0
   const numbers = isNumbered ? { producer: producer.id, epoch: producer.epoch, sequence } : null
-  return { id: number, values, acks, numbers }
+  return { id: number, values: valuesOf(event), acks, numbers }
 }
 
 function leaderNamed({ type, topics = [] }: KafkaEvent, part: string): readonly Step[] | undefined {

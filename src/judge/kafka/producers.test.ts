@@ -25,6 +25,12 @@ test("acknowledgements without an offset have the order of time", () => {
   expect(outcomeOf([wrote("ann", "a"), wrote("ann", "a"), fetched("0a", final)])).toBe(lost)
 })
 
+test("values beside a value is the recorder's own field", () => {
+  const sent = wrote("ann", "a", 0, { values: ["x", "y"] })
+  expect(outcomeOf([sent, fetched("0a", final)])).toBe("allowed")
+  expect(outcomeOf([sent, fetched("0x 1y", final)])).toBe("consumers-read-what-was-sent")
+})
+
 test("a batch is written as a whole", () => {
   expect(outcomeOf([batch("abc", 0), batch("de", 3), fetched("0a 1b 2c 3d 4e", final)])).toBe("allowed")
   expect(outcomeOf([batch("abc", 0), batch("de", 2)])).toBe(lost)

@@ -58,10 +58,10 @@ function requestText(event: KafkaEvent): string {
   }
 }
 
-function produceText({ partition, value, values, acks, producer, sequence, input }: KafkaEvent): string {
+function produceText({ partition, value, values = [], acks, producer, sequence, input }: KafkaEvent): string {
   const numbers = producer && sequence !== undefined ? `, epoch ${producer.epoch}, sequence ${sequence}` : ""
   const source = input === undefined ? "" : `, made of offset ${input.offset} of ${input.partition}`
-  return `sends ${values === undefined ? value : listed(values)} to ${partition} with acks=${acks}${numbers}${source}`
+  return `sends ${value ?? listed(values)} to ${partition} with acks=${acks}${numbers}${source}`
 }
 
 function answerText({ event, request }: Line<KafkaEvent>, focus?: Focus): string {

@@ -1,7 +1,7 @@
 import type { Place } from "../../checker.ts"
 import type { Line } from "../../read/line.ts"
 import { fateOf } from "../answers.ts"
-import type { KafkaEvent } from "../events.ts"
+import { type KafkaEvent, valuesOf } from "../events.ts"
 import { acknowledge } from "./acknowledgements.ts"
 import { type Batch, isIdempotent, isRefused, type Transaction } from "./facts.ts"
 import { type Cluster, checkLength, type Partition, partitionOf } from "./partition.ts"
@@ -74,8 +74,6 @@ export function newProducers(cluster: Cluster): Producers {
     },
   }
 }
-
-const valuesOf = ({ value, values }: KafkaEvent): readonly string[] => values ?? [value as string]
 
 const hasValues = ({ values }: Batch, others: readonly string[]): boolean =>
   values.length === others.length && values.every((value, index) => value === others[index])

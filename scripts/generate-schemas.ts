@@ -7,5 +7,5 @@ import { packageRoot } from "../src/spec/package-root.ts"
 import { traceSchema } from "../src/trace/trace.ts"
 
 /** Writes the JSON Schemas: `npm run schema`. */
-for (const [name, schema] of Object.entries(jsonSchemas(systems, traceSchema, historyLine)))
+for (const [name, schema] of Object.entries(jsonSchemas(systems, traceSchema, historyLine())))
   writeFileSync(join(packageRoot, schemaFolder(name), name), schemaText(schema))

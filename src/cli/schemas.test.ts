@@ -8,7 +8,7 @@ import { jsonSchemas, schemaFolder, schemaText } from "../spec/json-schemas.ts"
 import { packageRoot } from "../spec/package-root.ts"
 import { traceSchema } from "../trace/trace.ts"
 
-test.each(Object.entries(jsonSchemas(systems, traceSchema, historyLine)))(
+test.each(Object.entries(jsonSchemas(systems, traceSchema, historyLine())))(
   "%s is fresh (npm run schema)",
   (name, schema) => {
     expect(readFileSync(join(packageRoot, schemaFolder(name), name), "utf8")).toBe(schemaText(schema))
@@ -16,7 +16,7 @@ test.each(Object.entries(jsonSchemas(systems, traceSchema, historyLine)))(
 )
 
 test("what may be configured depends on the model", () => {
-  const { "scenario.schema.json": schema } = jsonSchemas(toySystems, traceSchema, historyLine)
+  const { "scenario.schema.json": schema } = jsonSchemas(toySystems, traceSchema, historyLine())
   expect(schema).toMatchObject({
     properties: { model: { enum: ["jugs", "lamp"] } },
     required: ["model", "about"],

@@ -33,8 +33,6 @@ export interface Finding {
 export interface Surroundings<E extends HistoryEvent> {
   /** Every loop that can take long asks this. It reads the clock, so ask once in a thousand quick steps. */
   shouldStop(): boolean
-  /** Reads the history once more. */
-  lines(): Iterable<Line<E>>
   /** Reads only these operations once more. Each is given by the numbers of its request and its answer. */
   operationsAt(places: readonly Place[]): readonly Operation<E>[]
 }

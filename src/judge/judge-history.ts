@@ -35,8 +35,8 @@ export function timelineOf(history: History, { system, violation, stoppedAt }: J
   return timelineIn(known, history, lines)
 }
 
-/** Any line of a history that can be judged. */
-export const historyLine = lineSchema(systems)
+/** Any line of a history that can be judged. Only the published schema needs it. */
+export const historyLine = (): ReturnType<typeof lineSchema> => lineSchema(systems)
 
 /** The keys that the `config` of each system can have. */
 export const settingsBySystem: ReadonlyMap<string, Readonly<Record<string, Shape>>> = new Map(

@@ -6,7 +6,7 @@ import { newEventReader } from "./read/event-reader.ts"
 import type { Header, History, LeftOut } from "./read/history.ts"
 import { unlessStopped } from "./read/limits.ts"
 import type { HistoryEvent } from "./read/line.ts"
-import { linesIn, operationsAt } from "./read/lines-in.ts"
+import { operationsAt } from "./read/lines-in.ts"
 import { settingsOf } from "./read/settings.ts"
 import { type HistoryReport, type HistoryViolation, withOrigins } from "./report.ts"
 import { shortened } from "./shortened.ts"
@@ -27,16 +27,12 @@ export function reportOn<E extends HistoryEvent, C>(
   header: Header,
   { shouldStop = () => false, onVerdict, config = {} }: JudgeHistoryOptions,
 ): HistoryReport {
-  /** A wrong line must not end an explanation. */
-  let lastGood = Number.POSITIVE_INFINITY
   const checker = system.checker(settingsOf(system, history, header, config), {
     shouldStop,
-    lines: () => linesIn<E>(system, history, lastGood),
     operationsAt: (places) => operationsAt<E>(system, history, places),
   })
   const reader = newEventReader<E>(system, history)
   const fed = feed(checker, history, reader, shouldStop)
-  if (fed.end instanceof QuorateError) lastGood = fed.last
   const leftOut = history.leftOut?.() ?? []
   // What was left out may show what is missing at the end.
   const checked = checker.end(fed.end === "whole" && leftOut.length === 0)

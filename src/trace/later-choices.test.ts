@@ -56,5 +56,5 @@ test("the profile of a trace decides a later choice only where it is set now", (
 })
 
 test("editors do not see what a choice was before", () => {
-  expect(JSON.stringify(jsonSchemas(systems, traceSchema, historyLine))).not.toContain('"before"')
+  expect(JSON.stringify(jsonSchemas(systems, traceSchema, historyLine()))).not.toContain('"before"')
 })

@@ -24,7 +24,6 @@ export function byChecker(events: readonly ZooKeeperEvent[]): Judged {
   const { config, lines } = read(events)
   const checker = zooKeeperHistories.checker(config, {
     shouldStop: () => false,
-    lines: () => lines,
     operationsAt: () => [],
   })
   for (const line of lines) checker.add(line)

@@ -4,7 +4,8 @@ import { expect, test } from "vitest"
 import { packageRoot } from "../../spec/package-root.ts"
 import { historyLine } from "../judge-history.ts"
 
-const isValid = (line: unknown): boolean => historyLine.safeParse(line).success
+const schema = historyLine()
+const isValid = (line: unknown): boolean => schema.safeParse(line).success
 
 test("the schema accepts every line of a history", () => {
   const lines = readFileSync(join(packageRoot, "examples/lost-record.ndjson"), "utf8").trimEnd().split("\n")

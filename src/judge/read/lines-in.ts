@@ -3,17 +3,12 @@ import { type Events, newEventReader } from "./event-reader.ts"
 import type { History } from "./history.ts"
 import type { HistoryEvent, Line, Operation } from "./line.ts"
 
-/** The lines of a history after its header, up to the number `last`. */
-export function* linesIn<E extends HistoryEvent>(
-  system: Events,
-  history: History,
-  last = Number.POSITIVE_INFINITY,
-): Iterable<Line<E>> {
+/** The lines of a history after its header. */
+export function* linesIn<E extends HistoryEvent>(system: Events, history: History): Iterable<Line<E>> {
   const reader = newEventReader<E>(system, history)
   let isHeader = true
   for (const { data, number } of history.events()) {
     if (!isHeader) yield* reader.read(data, number)
-    if (number >= last) return
     isHeader = false
   }
 }

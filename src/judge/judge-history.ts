@@ -1,9 +1,9 @@
-import { invariant, QuorateError } from "../errors.ts"
+import { invariant } from "../errors.ts"
 import { suggestion } from "../spec/nearest.ts"
 import { type Shape, shapeOf } from "../spec/shape.ts"
 import type { JudgedSystem } from "./judged-system.ts"
 import { kafkaHistories } from "./kafka/index.ts"
-import { type History, headerOf, placeIn } from "./read/history.ts"
+import { badHistory, type History, headerOf } from "./read/history.ts"
 import { unlessStopped } from "./read/limits.ts"
 import type { HistoryEvent } from "./read/line.ts"
 import { lineSchema } from "./read/line-schema.ts"
@@ -60,8 +60,5 @@ function reportBySystem(history: History, options: JudgeHistoryOptions): History
     header.system,
     systems.map(({ name }) => name),
   )
-  throw new QuorateError(
-    "BAD_HISTORY",
-    `${placeIn(history, 1)}: system: expected a known system, found ${header.system}${valid}`,
-  )
+  throw badHistory(history, 1, `system: expected a known system, found ${header.system}${valid}`)
 }

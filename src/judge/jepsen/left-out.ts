@@ -1,6 +1,6 @@
 import { counted } from "../../trace/text.ts"
 import type { LeftOut } from "../read/history.ts"
-import { type JepsenOperation, microOperationsOf } from "./operation.ts"
+import { isOnRegister, type JepsenOperation, microOperationsOf } from "./operation.ts"
 
 const kinds = {
   registers: "They are transactions on registers, or stand beside other operations. Elle judges such transactions.",
@@ -14,7 +14,7 @@ type Kind = keyof typeof kinds
 function kindOf(operation: JepsenOperation): Kind {
   const parts = microOperationsOf(operation)
   if (parts.length === 0) return /^(read|write|cas)$/.test(operation.f) ? "registers" : "others"
-  if (parts.some(([name, , value]) => name === "w" || (name === "r" && !Array.isArray(value ?? [])))) return "registers"
+  if (parts.some(isOnRegister)) return "registers"
   return parts.some(([name]) => name === "append" || name === "r") ? "lists" : "others"
 }
 

@@ -1,4 +1,4 @@
-import { microOperationsOf, type Numbered } from "./operation.ts"
+import { isOnRegister, microOperationsOf, type Numbered } from "./operation.ts"
 import { outcomeOf, partitionOf, type Workload } from "./workload.ts"
 
 /**
@@ -27,11 +27,7 @@ export function listWorkload(operations: Iterable<Numbered>): Workload {
 function hasTransactions(operations: Iterable<Numbered>): boolean {
   for (const { operation } of operations) {
     const parts = microOperationsOf(operation)
-    if (
-      parts.length > 1 ||
-      parts.some(([name, , value]) => name === "w" || (name === "r" && !Array.isArray(value ?? [])))
-    )
-      return true
+    if (parts.length > 1 || parts.some(isOnRegister)) return true
   }
   return false
 }

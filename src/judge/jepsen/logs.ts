@@ -1,8 +1,8 @@
-import type { History, NumberedEvent } from "../read/history.ts"
+import { badHistory, type History, type NumberedEvent } from "../read/history.ts"
 import { remembered } from "../read/remembered.ts"
 import { newTally } from "./left-out.ts"
 import { listWorkload } from "./lists.ts"
-import { type JepsenOperation, microOperationsOf, type Numbered, refusal } from "./operation.ts"
+import { type JepsenOperation, microOperationsOf, type Numbered } from "./operation.ts"
 import { isOnQueue, queueWorkload } from "./queue.ts"
 import type { Workload } from "./workload.ts"
 
@@ -21,7 +21,7 @@ export function logsIn(source: History, read: () => Iterable<Numbered>): History
       const { process, type } = operation
       const invocation = open.get(process)
       if (type !== "invoke" && invocation === undefined)
-        throw refusal(source, number, `expected the end of an operation, and process ${process} has begun none`)
+        throw badHistory(source, number, `expected the end of an operation, and process ${process} has begun none`)
       const events = type === "invoke" ? invoked(operation) : invocation ? completed(operation, invocation) : []
       if (events === undefined) tally.add(operation)
       if (type === "invoke") open.set(process, events === undefined ? null : operation)

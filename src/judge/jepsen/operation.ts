@@ -1,10 +1,9 @@
 import { z } from "zod"
-import { QuorateError } from "../../errors.ts"
 import { check } from "../../spec/check.ts"
 import { dotted } from "../../spec/problem.ts"
 import { isMap } from "../../trace/text.ts"
 import { label } from "../read/event-fields.ts"
-import { type History, placeIn } from "../read/history.ts"
+import { badHistory, type History } from "../read/history.ts"
 
 const types = ["invoke", "ok", "fail", "info"] as const
 
@@ -46,17 +45,18 @@ export function operationOf(source: History, data: unknown, number: number): Jep
   const operation = check(jepsenOperation, data)
   if (operation.ok) return operation.value
   const says = operation.mistakes.map(({ path, says: what }) => `${dotted(path)}: ${what}`.replace(/^: /, ""))
-  throw refusal(source, number, says.join("; "))
+  throw badHistory(source, number, says.join("; "))
 }
 
 export const microOperationsOf = ({ value }: JepsenOperation): readonly MicroOperation[] =>
   Array.isArray(value) && value.every((one) => Array.isArray(one) && typeof one[0] === "string") ? value : []
+
+/** Whether a part writes or reads a register. A read without a value could be of a list, so it does not count. */
+export const isOnRegister = ([name, , value]: MicroOperation): boolean =>
+  name === "w" || (name === "r" && !Array.isArray(value ?? []))
 
 /** An operation of a client, with its place in the file. */
 export interface Numbered {
   readonly operation: JepsenOperation
   readonly number: number
 }
-
-export const refusal = (source: History, number: number, says: string): QuorateError =>
-  new QuorateError("BAD_HISTORY", `${placeIn(source, number)}: ${says}`)

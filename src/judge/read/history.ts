@@ -63,7 +63,7 @@ export function historyWithEnd(
 }
 
 /** The place of an event for messages: `history.ndjson:14`. */
-export const placeIn = ({ name, counts }: Pick<History, "name" | "counts">, number: number): string =>
+const placeIn = ({ name, counts }: Pick<History, "name" | "counts">, number: number): string =>
   counts === "events" ? `${name}: event ${number}` : `${name}:${number}`
 
 /** The refusal of a history because of one event. */

@@ -1,6 +1,6 @@
 import type { Place } from "../../checker.ts"
 import type { Blame } from "./blames.ts"
-import type { Batch, Entry, Mark } from "./facts.ts"
+import { type Batch, type Entry, lengthOf, type Mark } from "./facts.ts"
 import { type Cluster, checkLength, entryAt, firmLog, type Partition, replaced } from "./partition.ts"
 
 /** Puts a batch into its log, since it was acknowledged with acks=all. */
@@ -74,7 +74,5 @@ export function tooEarly({ name }: Partition, batch: Batch, after: Mark, by: Pla
 
 function freeOffsets({ log, sent, refused, placed }: Partition, { values, after }: Batch): string {
   const isAlone = sent - refused - placed <= values.length
-  return isAlone
-    ? `offset ${(log.marks.at(-1)?.offset ?? -1) + 1}`
-    : `a free offset from ${(after?.offset ?? -1) + 1} on`
+  return isAlone ? `offset ${lengthOf(log)}` : `a free offset from ${(after?.offset ?? -1) + 1} on`
 }

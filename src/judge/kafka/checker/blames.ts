@@ -6,6 +6,7 @@ import type { HistoryViolation, ToldOperation } from "../../report.ts"
 import type { KafkaEvent } from "../events.ts"
 import { type Anomaly, type PromiseName, promises } from "../promises.ts"
 import { type Focus, textOf } from "../text.ts"
+import { endOf } from "./facts.ts"
 
 /** A broken promise, with the operations that show it. */
 export interface Blame extends Focus {
@@ -37,9 +38,8 @@ export function newBlames(): Blames {
   }
 }
 
-const lastLine = (place: Place | undefined): number => place?.[1] ?? place?.[0] ?? 0
-
-const lineOf = ({ matters }: Blame): number => matters.reduce((line, one) => Math.max(line, lastLine(one)), 0)
+const lineOf = ({ matters }: Blame): number =>
+  matters.reduce((line, one) => Math.max(line, one === undefined ? 0 : endOf(one)), 0)
 
 const names = Object.keys(promises)
 
@@ -73,13 +73,13 @@ function violationOf(blame: Blame, operationAt: (place: Place) => Operation<Kafk
   function toldAt(place: Place): ToldOperation {
     const operation = operationAt(place)
     if (operation !== undefined) return told({ textOf: (one) => textOf(one, blame) }, operation)
-    return { lines: [...new Set([place[0], lastLine(place)])], process: "?", request: "?", answer: "?" }
+    return { lines: [...new Set([place[0], endOf(place)])], process: "?", request: "?", answer: "?" }
   }
   const places = placesOf(blame)
   return {
     line: lineOf(blame),
     part,
-    operation: toldAt(places.reduce((last, one) => (lastLine(one) > lastLine(last) ? one : last))),
+    operation: toldAt(places.reduce((last, one) => (endOf(one) > endOf(last) ? one : last))),
     allowed: allowed === undefined ? [] : [allowed],
     promise: { name: promise, says: promises[promise] },
     ...(anomaly && { anomaly }),

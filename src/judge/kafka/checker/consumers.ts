@@ -1,3 +1,4 @@
+import { cached } from "../../../collections.ts"
 import type { Place } from "../../checker.ts"
 import type { Line } from "../../read/line.ts"
 import type { KafkaEvent, ShownRecord } from "../events.ts"
@@ -42,8 +43,7 @@ export function newConsumers(cluster: Cluster) {
   const preceded = new Map<number, Transaction>()
 
   function consumerOf(process: string): Consumer {
-    if (!consumers.has(process)) consumers.set(process, { isInGroup: false, held: new Map() })
-    return consumers.get(process) as Consumer
+    return cached(consumers, process, () => ({ isInGroup: false, held: new Map() }))
   }
 
   function heldBy({ isInGroup, held }: Consumer, name: string): Held | undefined {

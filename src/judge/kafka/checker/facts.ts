@@ -133,3 +133,6 @@ export const isAborted = ({ outcome, commit }: Transaction): boolean =>
 /** What is written outside a transaction is committed at once. */
 export const isCommitted = (transaction: Transaction | undefined): boolean =>
   transaction === undefined || (transaction.outcome !== undefined && !isAborted(transaction))
+
+/** The offset after the last one that the log was seen to hold. */
+export const lengthOf = ({ marks }: Pick<Log, "marks">): number => (marks.at(-1)?.offset ?? -1) + 1

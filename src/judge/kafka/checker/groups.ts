@@ -1,3 +1,4 @@
+import { cached } from "../../../collections.ts"
 import type { Place } from "../../checker.ts"
 import type { Line } from "../../read/line.ts"
 import type { KafkaEvent } from "../events.ts"
@@ -35,10 +36,12 @@ export function newGroups(cluster: Cluster) {
   const owners = new Map<string, { readonly member: string; readonly by: Place }>()
 
   function offsetsOf({ group = "", partition = "" }: KafkaEvent): Offsets {
-    const key = `${partition} ${group}`
-    if (!offsets.has(key))
-      offsets.set(key, { group, partition: partitionOf(cluster, partition), commits: [], told: [] })
-    return offsets.get(key) as Offsets
+    return cached(offsets, `${partition} ${group}`, () => ({
+      group,
+      partition: partitionOf(cluster, partition),
+      commits: [],
+      told: [],
+    }))
   }
 
   return {

@@ -1,3 +1,4 @@
+import { cached } from "../../../collections.ts"
 import type { Place } from "../../checker.ts"
 import type { KafkaSettings } from "../settings.ts"
 import type { Blame, Blames } from "./blames.ts"
@@ -68,8 +69,7 @@ export function partitionOf(cluster: Cluster, name: string): Partition {
 }
 
 export function deletionsOf({ deletions }: Cluster, topic: string): Place[] {
-  if (!deletions.has(topic)) deletions.set(topic, [])
-  return deletions.get(topic) as Place[]
+  return cached(deletions, topic, () => [])
 }
 
 export function deletionIsAnswered(cluster: Cluster, topic: string, by: Place, isRefused: boolean): void {

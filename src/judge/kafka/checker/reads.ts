@@ -1,7 +1,7 @@
 import type { Place } from "../../checker.ts"
 import type { Line } from "../../read/line.ts"
 import type { KafkaEvent, ShownRecord } from "../events.ts"
-import type { Entry, Log, Position, Read } from "./facts.ts"
+import { type Entry, type Log, lengthOf, type Position, type Read } from "./facts.ts"
 import {
   type Cluster,
   checkLength,
@@ -27,8 +27,7 @@ export function fetched(cluster: Cluster, request: KafkaEvent, { event }: Line<K
     if (isFinal) partition.lateFinals.push({ from: next, by, entries })
     return
   }
-  if (highWatermark !== undefined && highWatermark - 1 > (log.marks.at(-1)?.offset ?? -1))
-    log.marks.push({ offset: highWatermark - 1, by })
+  if (highWatermark !== undefined && highWatermark > lengthOf(log)) log.marks.push({ offset: highWatermark - 1, by })
   if (isFinal) log.finals.push({ ...read, end: Math.max(next, (records.at(-1)?.[0] ?? -1) + 1) })
 }
 

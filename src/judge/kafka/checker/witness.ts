@@ -1,8 +1,9 @@
+import { lengthOf } from "./facts.ts"
 import type { Partition } from "./partition.ts"
 
 /** The log that explains the answers about a partition, one record a line. */
 export function witnessOf({ log, batches }: Partition): readonly string[] {
-  const length = (log.marks.at(-1)?.offset ?? -1) + 1
+  const length = lengthOf(log)
   const lines = new Map([...log.entries.values()].map(({ offset, value }) => [offset, value]))
   for (const { claimed, values, entries } of batches)
     if (claimed !== undefined && claimed >= length && entries[0] === undefined)

@@ -1,4 +1,4 @@
-import { type Batch, endOf, isCommitted, isPinned, isRefused } from "../facts.ts"
+import { type Batch, endOf, isCommitted, isPinned, isRefused, lengthOf } from "../facts.ts"
 import { newSentAfter } from "./order.ts"
 import { firstIndex, type SortedLog } from "./sorted.ts"
 
@@ -26,11 +26,11 @@ const floorOf = ({ after }: Batch): number => (after?.offset ?? -1) + 1
  */
 export function checkHoles(log: SortedLog): void {
   const { marks, partition, blames } = log
-  if (log.all.length === (marks.at(-1)?.offset ?? -1) + 1) return
+  if (log.all.length === lengthOf(log)) return
   const floors: number[] = []
   const claimed = new Set<number>()
   /** From here on, one record that was sent again and again can fill all holes. */
-  let repeatedFrom = (marks.at(-1)?.offset ?? -1) + 1
+  let repeatedFrom = lengthOf(log)
   for (const batch of partition.batches) {
     if (isRefused(batch)) continue
     if (batch.mayRepeat) repeatedFrom = Math.min(repeatedFrom, floorOf(batch))

@@ -1,5 +1,6 @@
 import { counted } from "../../../../trace/text.ts"
 import type { LeftOut } from "../../../read/history.ts"
+import { lengthOf } from "../facts.ts"
 import type { Gathered } from "./gathered.ts"
 import { isOwedUnplaced } from "./holes.ts"
 import { isUnread } from "./losses.ts"
@@ -49,7 +50,7 @@ export function noteUncovered(
     const unread = visible.filter((entry) => isUnread(entry) && entry.offset >= partition.start).length
     const unplaced = batches.reduce((sum, one) => sum + (isOwedUnplaced(one) ? one.values.length : 0), 0)
     const isDense = !hasTransactions && !settings.gaps && !settings.otherProducers
-    if (isDense) notes.count("holes", (marks.at(-1)?.offset ?? -1) + 1 - all.length)
+    if (isDense) notes.count("holes", lengthOf({ marks }) - all.length)
     if (finals.length === 0 && notes.isFinalAwaited(name)) unanswered.push(name)
     else notes.count("unread", unread + unplaced)
   }

@@ -1,5 +1,6 @@
 import type { HistoryReport, HistoryViolation, ToldOperation } from "../../judge/report.ts"
 import { short } from "../../judge/shortened.ts"
+import { printable } from "../../trace/printable.ts"
 import { counted, wrapped } from "../../trace/text.ts"
 import { type Io, paintFor } from "../io.ts"
 import {
@@ -10,7 +11,6 @@ import {
   notJudged,
   otherViolations,
   placeOf,
-  printable,
   textOf,
 } from "./sentences.ts"
 

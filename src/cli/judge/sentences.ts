@@ -53,10 +53,3 @@ export function notJudged({ history, report, cause }: Judged): readonly string[]
     ...leftOut.map(({ what, why }) => `Left out: ${what}. ${why}`),
   ]
 }
-
-/** Text from a file must not steer the terminal. Control characters are written as JSON writes them. */
-export const printable = (text: string): string =>
-  text.replaceAll(
-    /[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu,
-    (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, "0")}`,
-  )

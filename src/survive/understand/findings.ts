@@ -1,5 +1,5 @@
+import { printable } from "../../trace/printable.ts"
 import type { Note, Place, Setting } from "../files/setting.ts"
-import { printable } from "./printable.ts"
 
 /** A setting that was taken from a file. */
 export interface Taken extends Place {

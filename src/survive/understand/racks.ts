@@ -1,10 +1,10 @@
 import { upTo } from "../../model/up-to.ts"
 import { list } from "../../spec/nearest.ts"
+import { printable } from "../../trace/printable.ts"
 import type { Setting } from "../files/setting.ts"
 import { brokersOf, nameOf, type Server } from "../layout.ts"
 import type { Findings } from "./findings.ts"
 import type { Given } from "./given.ts"
-import { printable } from "./printable.ts"
 
 /**
  * Gives each server its rack, or none of them. Servers without a rack of their own go to the brokers' racks in turn. A broker that

@@ -1,6 +1,6 @@
 import { grouped } from "../../trace/text.ts"
 
-/** Says why a text cannot be read. Whoever knows the place turns it into a refusal. */
+/** Says why a text cannot be read. The caller adds the file and the line to the message. */
 export class BadText extends Error {}
 
 /** Ends the reading of a file, because the user or the budget says so. */

@@ -62,7 +62,7 @@ function tangle(): readonly object[] {
   ]
 }
 
-test("a search that is told to stop is undecided", () => {
+test("a stopped search is undecided", () => {
   let asked = 0
   expect(judged(tangle(), { shouldStop: () => ++asked > 10 })).toMatchObject({
     verdict: "undecided",

@@ -26,7 +26,7 @@ const kinds = {
   resentWithAcks1: [
     "acknowledgement of a batch that may be lost and was sent again",
     "acknowledgements of batches that may be lost and were sent again",
-    "Such a batch may have been written anew, at another offset.",
+    "Such a batch may have been written again, at another offset.",
   ],
   unknownIsolation: [
     "read without an isolation level",

@@ -20,7 +20,7 @@ const keyOf = ({ id, epoch, sequence }: Numbers): string => `${id} ${epoch} ${se
 
 /**
  * A broker takes only the next sequence number of a producer, and 0 with a new epoch (`ProducerAppendInfo.checkSequence`). Of a
- * producer that it does not know, it takes any. `isComplete` says that the history shows all records, and that none vanishes.
+ * producer that it does not know, it takes any. `isComplete` says that the history shows all records.
  */
 export function checkSequences(log: SortedLog, isComplete: boolean): void {
   const { all, blames, partition } = log

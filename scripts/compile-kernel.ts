@@ -5,7 +5,7 @@ import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { packageRoot } from "../src/spec/package-root.ts"
 
-const folder = join(packageRoot, "src/engine/kernel")
+const folder = join(packageRoot, "src/engine/search/kernel")
 
 export const binaryFile = join(folder, "binary.ts")
 

@@ -1,5 +1,5 @@
 import { systems as plainSystems } from "../properties/systems.ts"
-import { clusterConfig as plainCluster } from "./model/cluster/index.ts"
+import { clusterConfig as plainCluster } from "./model/zk-mode/index.ts"
 import { zooKeeperConfig as plainZooKeeper } from "./model/zookeeper/index.ts"
 import { profiledConfig } from "./spec/profiled-config.ts"
 import type { System } from "./spec/system.ts"

@@ -61,8 +61,8 @@ test("a new choice changes its definition, the model, the rule, a test and one s
   for (const path of files) cpSync(join(packageRoot, path), join(copy, path))
   symlinkSync(join(packageRoot, "node_modules"), join(copy, "node_modules"))
 
-  edit("src/model/kafka/behaviour/disk.ts", "  deadLeader: choice(", `${behaviour}  deadLeader: choice(`)
-  const retention = "src/model/kafka/actions/brokers/retention.ts"
+  edit("src/model/broker/behaviour/disk.ts", "  deadLeader: choice(", `${behaviour}  deadLeader: choice(`)
+  const retention = "src/model/broker/actions/brokers/retention.ts"
   edit(retention, `const cites = ["kafka.retention"]`, `const cites = ["kafka.retention", "kafka.delete-records"]`)
   edit(
     retention,
@@ -70,12 +70,12 @@ test("a new choice changes its definition, the model, the rule, a test and one s
     `return behaviour.deleteRecords === "supported" ? [deleteOldRecord, deleteRecords] : [deleteOldRecord]`,
   )
   appendFileSync(join(copy, "spec/rules/kafka/replication.yaml"), rule)
-  writeFileSync(join(copy, "src/model/cluster/delete-records.test.ts"), ownTest)
+  writeFileSync(join(copy, "src/model/zk-mode/delete-records.test.ts"), ownTest)
   run("tsx", "scripts/generate-schemas.ts")
 
   run("tsc")
   run("biome", "check", "--error-on-warnings", "src", "spec", "test")
-  const tests = ["src/model/cluster/delete-records", "src/cli/schemas", "src/cli/traces", "src/corpus", "src/knockout"]
+  const tests = ["src/model/zk-mode/delete-records", "src/cli/schemas", "src/cli/traces", "src/corpus", "src/knockout"]
   run(
     "vitest",
     "run",
@@ -93,7 +93,7 @@ test("a new choice changes its definition, the model, the rule, a test and one s
   expect(changed.toSorted()).toEqual([
     "spec/rules/kafka/replication.yaml",
     "spec/schema/scenario.schema.json",
-    "src/model/kafka/actions/brokers/retention.ts",
-    "src/model/kafka/behaviour/disk.ts",
+    "src/model/broker/actions/brokers/retention.ts",
+    "src/model/broker/behaviour/disk.ts",
   ])
 })

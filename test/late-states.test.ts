@@ -2,10 +2,10 @@ import { describe, expect, test } from "vitest"
 import { dataText } from "../src/engine/data.ts"
 import { initialState, type Model } from "../src/engine/index.ts"
 import { enabledSteps, take } from "../src/engine/walk.ts"
-import { clusterOf } from "../src/model/cluster/driver.ts"
 import { kraftCluster, kraftClusterConfig, noKraftBudgets } from "../src/model/kraft/index.ts"
 import type { Networked } from "../src/model/network/faults.ts"
 import type { WithLateChannels } from "../src/model/network/late-channels.ts"
+import { clusterOf } from "./drivers/cluster.ts"
 
 type State = Networked & Partial<WithLateChannels>
 type Build = (timing: object) => Model<State>

@@ -10,13 +10,13 @@ import {
   systems,
   zooKeeperConfig,
 } from "../src/index.ts"
-import { goOn, recordsAt } from "../src/model/cluster/driver.ts"
-import { noBudgets } from "../src/model/cluster/index.ts"
-import { run } from "../src/model/zookeeper/driver.ts"
+import { noBudgets } from "../src/model/zk-mode/index.ts"
 import { configurationOf } from "../src/spec/configuration.ts"
 import { parseText } from "../src/spec/document.ts"
 import { packageRoot } from "../src/spec/package-root.ts"
 import { readProfiles } from "../src/spec/profiles.ts"
+import { goOn, recordsAt } from "./drivers/cluster.ts"
+import { run } from "./drivers/zookeeper.ts"
 
 const systemCalled = (name: string): System => systems.find((system) => system.name === name) as System
 

@@ -1,7 +1,7 @@
 import { whileFaultsStay } from "../../src/engine/index.ts"
-import type { ClusterState } from "../../src/model/cluster/index.ts"
-import { paths, topicOf } from "../../src/model/kafka/index.ts"
-import { allowsUncleanElection } from "../../src/model/kafka/topic-settings.ts"
+import { paths, topicOf } from "../../src/model/broker/index.ts"
+import { allowsUncleanElection } from "../../src/model/broker/topic-settings.ts"
+import type { ClusterState } from "../../src/model/zk-mode/index.ts"
 import { authoritativeTree } from "../../src/model/zookeeper/index.ts"
 import { brokersWithDisk, storedPartitions } from "../kafka/stored-partitions.ts"
 

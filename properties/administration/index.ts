@@ -1,5 +1,5 @@
 import type { AfterHealing } from "../../src/engine/index.ts"
-import type { ClusterState } from "../../src/model/cluster/index.ts"
+import type { ClusterState } from "../../src/model/zk-mode/index.ts"
 import { allowedElectionsHappen } from "./allowed-elections-happen.ts"
 import { controllersKnowReassignments } from "./controllers-know-reassignments.ts"
 import { newLogsGetChangedSettings } from "./new-logs-get-changed-settings.ts"

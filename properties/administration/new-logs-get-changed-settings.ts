@@ -1,6 +1,6 @@
 import { afterHealing } from "../../src/engine/index.ts"
-import type { ClusterState } from "../../src/model/cluster/index.ts"
-import { topicOf } from "../../src/model/kafka/index.ts"
+import { topicOf } from "../../src/model/broker/index.ts"
+import type { ClusterState } from "../../src/model/zk-mode/index.ts"
 import { copyOf, storedMetadata, upBrokers } from "../kafka/stored-partitions.ts"
 
 /** A leader whose log has an old min.insync.replicas can acknowledge records that too few replicas hold. */

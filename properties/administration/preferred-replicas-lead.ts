@@ -1,5 +1,5 @@
 import { whileFaultsStay } from "../../src/engine/index.ts"
-import type { ClusterState } from "../../src/model/cluster/index.ts"
+import type { ClusterState } from "../../src/model/zk-mode/index.ts"
 import { brokersWithDisk, storedPartitions } from "../kafka/stored-partitions.ts"
 
 /** Operators expect this of auto.leader.rebalance.enable, which is `kafka.autoLeaderRebalance` here. */

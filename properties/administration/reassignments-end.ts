@@ -1,5 +1,5 @@
 import { whileFaultsStay } from "../../src/engine/index.ts"
-import type { ClusterState } from "../../src/model/cluster/index.ts"
+import type { ClusterState } from "../../src/model/zk-mode/index.ts"
 import { storedPartitions } from "../kafka/stored-partitions.ts"
 
 /** Kafka breaks this promise if a target broker is down. A reassignment has no timeout. */

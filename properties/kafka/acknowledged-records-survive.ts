@@ -1,5 +1,5 @@
 import { always } from "../../src/engine/index.ts"
-import type { BrokerId } from "../../src/model/kafka/index.ts"
+import type { BrokerId } from "../../src/model/broker/index.ts"
 import {
   copyOf,
   deletedBelow,

@@ -1,5 +1,5 @@
 import { afterHealing } from "../../src/engine/index.ts"
-import { type PartitionName, topicOf } from "../../src/model/kafka/index.ts"
+import { type PartitionName, topicOf } from "../../src/model/broker/index.ts"
 import { isCreatedUnnoticed, isKraft, type KafkaCluster, storedMetadata, upBrokers } from "./stored-partitions.ts"
 
 /**

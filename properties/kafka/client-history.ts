@@ -1,8 +1,8 @@
 import { heal } from "../../src/engine/healing.ts"
 import { applyStep, initialState, type Model, type Step } from "../../src/engine/index.ts"
-import type { ClientMessage } from "../../src/model/kafka/messages.ts"
-import { clientProcess } from "../../src/model/kafka/names.ts"
-import type { Client, DataPlane } from "../../src/model/kafka/state.ts"
+import type { ClientMessage } from "../../src/model/broker/messages.ts"
+import { clientProcess } from "../../src/model/broker/names.ts"
+import type { Client, DataPlane } from "../../src/model/broker/state.ts"
 
 type Event = Readonly<Record<string, unknown>>
 

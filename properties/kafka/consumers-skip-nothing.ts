@@ -1,5 +1,5 @@
 import { type AlwaysNext, alwaysNext, type Sometimes, sometimes, type Where } from "../../src/engine/index.ts"
-import { type PartitionName, replicaName } from "../../src/model/kafka/index.ts"
+import { type PartitionName, replicaName } from "../../src/model/broker/index.ts"
 import type { KafkaCluster } from "./stored-partitions.ts"
 
 /** The first record that a consumer skips in a step, because it starts at the end of a partition. */

@@ -1,5 +1,5 @@
 import { alwaysNext, type Where } from "../../src/engine/index.ts"
-import { type Replica, replicaName } from "../../src/model/kafka/index.ts"
+import { type Replica, replicaName } from "../../src/model/broker/index.ts"
 import { isRewritten, type KafkaCluster } from "./stored-partitions.ts"
 
 /**

@@ -1,5 +1,5 @@
 import { type Sometimes, sometimes } from "../../src/engine/index.ts"
-import type { ClusterState } from "../../src/model/cluster/index.ts"
+import type { ClusterState } from "../../src/model/zk-mode/index.ts"
 import { storedPartitions } from "./stored-partitions.ts"
 
 const activeControllers = ({ controllers }: ClusterState) =>

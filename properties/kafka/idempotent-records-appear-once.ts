@@ -1,5 +1,5 @@
 import { always, type Where } from "../../src/engine/index.ts"
-import type { Entry } from "../../src/model/kafka/index.ts"
+import type { Entry } from "../../src/model/broker/index.ts"
 import { copyOf, isUnpromised, type KafkaCluster, type Stored, storedPartitions } from "./stored-partitions.ts"
 
 /**

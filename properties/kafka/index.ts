@@ -1,5 +1,5 @@
 import type { Property } from "../../src/engine/index.ts"
-import type { ClusterState } from "../../src/model/cluster/index.ts"
+import type { ClusterState } from "../../src/model/zk-mode/index.ts"
 import { acknowledgedRecordsSurvive, inSyncReplicasHoldAcknowledgedRecords } from "./acknowledged-records-survive.ts"
 import { acknowledgementsNeedMinInsyncReplicas } from "./acknowledgements-need-min-insync-replicas.ts"
 import { bootstrapAnswersAgree } from "./bootstrap-answers-agree.ts"

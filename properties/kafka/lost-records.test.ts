@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { type AlwaysNext, alwaysNext, exhaustive, type Model, type Property } from "../../src/engine/index.ts"
-import type { ClusterState } from "../../src/model/cluster/index.ts"
+import type { ClusterState } from "../../src/model/zk-mode/index.ts"
 import { systems } from "../systems.ts"
 import { small } from "../wrong-models/small-clusters.ts"
 

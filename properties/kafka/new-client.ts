@@ -8,8 +8,8 @@ import {
   newClient,
   type PartitionName,
   replicaName,
-} from "../../src/model/kafka/index.ts"
-import { isServing } from "../../src/model/kafka/liveness.ts"
+} from "../../src/model/broker/index.ts"
+import { isServing } from "../../src/model/broker/liveness.ts"
 import { connected } from "../../src/model/network/channels.ts"
 import type { KafkaCluster } from "./stored-partitions.ts"
 

@@ -1,5 +1,5 @@
 import { alwaysNext } from "../../src/engine/index.ts"
-import type { ClusterState } from "../../src/model/cluster/index.ts"
+import type { ClusterState } from "../../src/model/zk-mode/index.ts"
 import { areEnough, authoritativeTree, leaderServer } from "../../src/model/zookeeper/index.ts"
 import { type NewlyCommitted, newlyCommitted } from "../zookeeper/committed.ts"
 

@@ -1,5 +1,5 @@
 import { always, type Where } from "../../src/engine/index.ts"
-import type { BrokerId } from "../../src/model/kafka/index.ts"
+import type { BrokerId } from "../../src/model/broker/index.ts"
 import { copyOf, type KafkaCluster, type Stored, storedPartitions, upBrokers } from "./stored-partitions.ts"
 
 /**

@@ -1,5 +1,5 @@
 import { always, alwaysNext } from "../../src/engine/index.ts"
-import type { BrokerId, Replica } from "../../src/model/kafka/index.ts"
+import type { BrokerId, Replica } from "../../src/model/broker/index.ts"
 import {
   copyOf,
   isRewritten,

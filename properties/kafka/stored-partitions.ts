@@ -1,5 +1,4 @@
 import { derived } from "../../src/engine/derived.ts"
-import type { ClusterState } from "../../src/model/cluster/index.ts"
 import {
   type BrokerId,
   metadataInZooKeeper,
@@ -7,10 +6,11 @@ import {
   replicaName,
   type Stored,
   type StoredMetadata,
-} from "../../src/model/kafka/index.ts"
+} from "../../src/model/broker/index.ts"
 import { type KraftCluster, metadataInLog } from "../../src/model/kraft/index.ts"
+import type { ClusterState } from "../../src/model/zk-mode/index.ts"
 
-export type { Stored } from "../../src/model/kafka/index.ts"
+export type { Stored } from "../../src/model/broker/index.ts"
 
 /** A cluster of brokers, with ZooKeeper or with KRaft. */
 export type KafkaCluster = ClusterState | KraftCluster

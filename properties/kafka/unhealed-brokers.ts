@@ -1,5 +1,5 @@
 import type { Where } from "../../src/engine/index.ts"
-import { type BrokerId, replicaName, type Stored, topicOf } from "../../src/model/kafka/index.ts"
+import { type BrokerId, replicaName, type Stored, topicOf } from "../../src/model/broker/index.ts"
 import {
   brokersWithDisk,
   copyOf,

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import type { Model } from "../../src/engine/index.ts"
-import type { DataPlane } from "../../src/model/kafka/index.ts"
+import type { DataPlane } from "../../src/model/broker/index.ts"
 import { smallCluster, smallKraftCluster } from "../../test/generated/small-cluster.ts"
 import { visibleToClients } from "./visible-to-clients.ts"
 

@@ -1,6 +1,6 @@
 import { type AfterHealing, afterHealing, type Model, type Where, whileFaultsStay } from "../../src/engine/index.ts"
 import { QuorateError } from "../../src/errors.ts"
-import { partitionName } from "../../src/model/kafka/index.ts"
+import { partitionName } from "../../src/model/broker/index.ts"
 import { upTo } from "../../src/model/up-to.ts"
 import { leadersKnowTheirIsr } from "./leaders-know-their-isr.ts"
 import { type NewClient, startClient } from "./new-client.ts"

@@ -1,5 +1,5 @@
 import { always, type Where } from "../../src/engine/index.ts"
-import { replicaName } from "../../src/model/kafka/index.ts"
+import { replicaName } from "../../src/model/broker/index.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
 import { storedPartitions, upBrokers } from "../kafka/stored-partitions.ts"
 

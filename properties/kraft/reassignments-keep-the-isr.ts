@@ -1,5 +1,5 @@
 import { alwaysNext } from "../../src/engine/index.ts"
-import { isBeingReassigned, topicOf } from "../../src/model/kafka/index.ts"
+import { isBeingReassigned, topicOf } from "../../src/model/broker/index.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
 
 /** Replicas that are to be removed still protect the records. They may go once others do so in their place. */

@@ -1,8 +1,8 @@
 import { exhaustive, type Model, type Property } from "../../src/engine/index.ts"
-import { asyncIsrConfig } from "../../src/model/kafka/published/async-isr/config.ts"
-import { asyncIsr } from "../../src/model/kafka/published/async-isr/model.ts"
-import { publishedConfig } from "../../src/model/kafka/published/config.ts"
-import { publishedSpecs } from "../../src/model/kafka/published/specs.ts"
+import { asyncIsrConfig } from "../../src/model/published/kafka/async-isr/config.ts"
+import { asyncIsr } from "../../src/model/published/kafka/async-isr/model.ts"
+import { publishedConfig } from "../../src/model/published/kafka/config.ts"
+import { publishedSpecs } from "../../src/model/published/kafka/specs.ts"
 import { publishedProperties, validHighWatermark } from "./index.ts"
 import { type TlcFigures, tlcFigures } from "./tlc.ts"
 

@@ -1,5 +1,5 @@
 import type { Property } from "../../src/engine/index.ts"
-import type { PublishedState } from "../../src/model/kafka/published/index.ts"
+import type { PublishedState } from "../../src/model/published/kafka/index.ts"
 import { leaderInIsr } from "./leader-in-isr.ts"
 import { strongIsr } from "./strong-isr.ts"
 import { weakIsr } from "./weak-isr.ts"

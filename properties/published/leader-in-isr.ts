@@ -1,5 +1,5 @@
 import { always } from "../../src/engine/index.ts"
-import type { PublishedState } from "../../src/model/kafka/published/index.ts"
+import type { PublishedState } from "../../src/model/published/kafka/index.ts"
 
 /** The published invariant is false in the initial state, where there is no leader. */
 export const leaderInIsr = always<PublishedState>({

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { asyncIsr, asyncIsrConfig, type PublishedState } from "../../src/model/kafka/published/index.ts"
+import { asyncIsr, asyncIsrConfig, type PublishedState } from "../../src/model/published/kafka/index.ts"
 import { leaderInIsr } from "./leader-in-isr.ts"
 import { strongIsr } from "./strong-isr.ts"
 import { validHighWatermark } from "./valid-high-watermark.ts"

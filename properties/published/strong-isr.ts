@@ -1,5 +1,5 @@
 import { alwaysForEach } from "../../src/engine/index.ts"
-import type { PublishedState } from "../../src/model/kafka/published/index.ts"
+import type { PublishedState } from "../../src/model/published/kafka/index.ts"
 import { replicasOf, unreplicated } from "./unreplicated.ts"
 
 /** If this holds, no record that a consumer could read is lost, whichever member of the stored ISR is elected. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
-import { publishedConfig } from "../../src/model/kafka/published/config.ts"
-import { publishedSpecs } from "../../src/model/kafka/published/specs.ts"
+import { publishedConfig } from "../../src/model/published/kafka/config.ts"
+import { publishedSpecs } from "../../src/model/published/kafka/specs.ts"
 import { some } from "../../test/thorough.ts"
 import { invariants, rows, searched, smallStates } from "./compare-with-tlc.ts"
 import { publishedProperties } from "./index.ts"

@@ -1,5 +1,5 @@
 import type { Where } from "../../src/engine/index.ts"
-import { isSameEntry, type PublishedState, replicaIn } from "../../src/model/kafka/published/index.ts"
+import { isSameEntry, type PublishedState, replicaIn } from "../../src/model/published/kafka/index.ts"
 
 /**
  * Finds a record below the high watermark of a replica that believes to be the leader, which a member of the ISR does

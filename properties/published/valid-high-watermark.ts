@@ -1,5 +1,5 @@
 import { type Always, always } from "../../src/engine/index.ts"
-import { type AsyncIsrConfig, type AsyncIsrState, endOf, highWatermark } from "../../src/model/kafka/published/index.ts"
+import { type AsyncIsrConfig, type AsyncIsrState, endOf, highWatermark } from "../../src/model/published/kafka/index.ts"
 
 /** The configuration decides how the leader computes its high watermark, and the property uses the same way. */
 export const validHighWatermark = (config: Pick<AsyncIsrConfig, "pendingIsr">): Always<AsyncIsrState> =>

@@ -1,5 +1,5 @@
 import { alwaysForEach } from "../../src/engine/index.ts"
-import { type PublishedState, replicaIn } from "../../src/model/kafka/published/index.ts"
+import { type PublishedState, replicaIn } from "../../src/model/published/kafka/index.ts"
 import { replicasOf, unreplicated } from "./unreplicated.ts"
 
 /** This is weak, because the next leader is elected from the stored ISR. A replaced leader does not know that ISR. */

@@ -1,4 +1,4 @@
-import { noBudgets } from "../../src/model/cluster/index.ts"
+import { noBudgets } from "../../src/model/zk-mode/index.ts"
 import type { Config } from "./wrong-model.ts"
 
 /**

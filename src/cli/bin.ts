@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-import { newOutput } from "./output.ts"
-import { reportError } from "./report-error.ts"
+import { newOutput } from "./process/output.ts"
+import { reportError } from "./process/report-error.ts"
 
 const argv = process.argv.slice(2)
 const output = newOutput()
@@ -8,5 +8,5 @@ const output = newOutput()
 process.on("uncaughtException", (error) => process.exit(reportError(error, argv, output)))
 
 // Loaded only now, so that a damaged installation is reported too.
-const { supervise } = await import("./supervisor.ts")
+const { supervise } = await import("./process/supervisor.ts")
 supervise(argv, output)

@@ -1,7 +1,7 @@
-import { explainHelp } from "./explain-help.ts"
+import { explainHelp } from "./commands/explain-help.ts"
 import { judgeHelp } from "./judge/help.ts"
-import { mergeHelp } from "./merge-help.ts"
-import { quorumHelp } from "./quorum-help.ts"
+import { mergeHelp } from "./merge/help.ts"
+import { quorumHelp } from "./quorum/help.ts"
 import { surviveHelp } from "./survive/help.ts"
 
 /** What `quorate` can do. Lines that begin with `$` are examples, printed as this installation is called. */

@@ -1,6 +1,6 @@
 import type { MessagePort } from "node:worker_threads"
 import type { Checkpoint } from "../engine/index.ts"
-import type { RunsJob, SearchJob } from "./messages.ts"
+import type { RunsJob, SearchJob } from "./process/messages.ts"
 
 /** Everything that a command uses of the outside world; tests have their own. */
 export interface Io {

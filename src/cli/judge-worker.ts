@@ -1,8 +1,9 @@
 // `judge` needs no model of a server, and loading them takes longer than a short history. So it has a thread of its own.
-import { compileLate, compileQuickly } from "./compiler.ts"
+
 import { judge } from "./judge/command.ts"
+import { compileLate, compileQuickly } from "./process/compiler.ts"
+import { work } from "./process/worker-io.ts"
 import { runCommand } from "./run-command.ts"
-import { work } from "./worker-io.ts"
 
 compileQuickly()
 compileLate()

@@ -1,10 +1,10 @@
 import { isOutOfMemory, QuorateError } from "../errors.ts"
-import { commandLine } from "./command-line.ts"
 import type { Context } from "./context.ts"
 import { errorExitCodes, exitBug } from "./exit.ts"
 import { helpOf } from "./help.ts"
 import type { Io } from "./io.ts"
-import { memoryRanOut } from "./machine-memory.ts"
+import { commandLine } from "./print/command-line.ts"
+import { memoryRanOut } from "./process/machine-memory.ts"
 
 /** Runs a command, prints its error if it has one, and gives the exit code. Never throws. */
 export function runCommand(argv: readonly string[], io: Io, command: (help: Context["help"]) => number): number {

@@ -3,9 +3,9 @@ import { systems } from "../../properties/systems.ts"
 import { joinRuns, joinSearch, noDeadlockIn } from "../engine/index.ts"
 import { invariant } from "../errors.ts"
 import { propertiesByName } from "../spec/system.ts"
-import { neverReached } from "./goal.ts"
-import * as heap from "./heap.ts"
-import type { RunsTask, SearchTask } from "./messages.ts"
+import { neverReached } from "./check/goal.ts"
+import * as heap from "./process/heap.ts"
+import type { RunsTask, SearchTask } from "./process/messages.ts"
 
 /** One of the other threads of a search or of random runs: receives a job, works until it is over, and waits for the next job. */
 const port = parentPort

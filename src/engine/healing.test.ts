@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
+import { ring } from "../../test/toys/ring.ts"
 import { heal } from "./healing.ts"
 import { action, type Model } from "./model.ts"
 import { replay } from "./replay.ts"
-import { ring } from "./toys/ring.ts"
 import { initialState } from "./walk.ts"
 
 interface Turns {

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest"
+import { dieHard } from "../../test/toys/jugs.ts"
+import { ring } from "../../test/toys/ring.ts"
+import { twoPhase } from "../../test/toys/two-phase.ts"
 import { action, type Model } from "./model.ts"
 import { nearest } from "./names.ts"
 import { replay } from "./replay.ts"
-import { dieHard } from "./toys/jugs.ts"
-import { ring } from "./toys/ring.ts"
-import { twoPhase } from "./toys/two-phase.ts"
 
 const whyOf = (model: Model<never>, steps: Parameters<typeof replay>[1]) => {
   const replayed = replay(model, steps)

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
-import type { ClusterConfig } from "../model/cluster/config.ts"
+import type { ClusterConfig } from "../model/zk-mode/config.ts"
 import { parseText } from "./document.ts"
 import { parseOverride } from "./overrides.ts"
 import { scenarioOf } from "./scenario.ts"

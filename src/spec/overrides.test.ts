@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
-import type { ClusterConfig } from "../model/cluster/config.ts"
+import type { ClusterConfig } from "../model/zk-mode/config.ts"
 import { override, parseOverride } from "./overrides.ts"
 import type { System } from "./system.ts"
 

@@ -1,4 +1,4 @@
-import { replicaName } from "../model/kafka/index.ts"
+import { replicaName } from "../model/broker/index.ts"
 import type { Chapter } from "./runs/chapter.ts"
 import { acknowledgedRecords, lostRecord, storedPartition } from "./runs/records.ts"
 import { after, type Incident, type Run } from "./runs/run.ts"

@@ -1,6 +1,6 @@
 import { MessageChannel, receiveMessageOnPort } from "node:worker_threads"
 import { afterAll, expect } from "vitest"
-import { newSearchThreads } from "../../src/cli/search-threads.ts"
+import { newSearchThreads } from "../../src/cli/process/search-threads.ts"
 import {
   type Crew,
   type ExhaustiveOptions,

@@ -4,7 +4,7 @@ import { kip966Figures } from "../../properties/published/kip-966/tlc.ts"
 import { kraftFigures } from "../../properties/published/kraft/tlc.ts"
 import { zabFigures } from "../../properties/published/zab/tlc.ts"
 import { systems } from "../../properties/systems.ts"
-import { publishedSpecs } from "../../src/model/kafka/published/specs.ts"
+import { publishedSpecs } from "../../src/model/published/kafka/specs.ts"
 import type { System } from "../../src/spec/system.ts"
 import { sameSearches } from "./compare.ts"
 

@@ -1,9 +1,9 @@
 import fc from "fast-check"
 import { clientHistory } from "../../properties/kafka/client-history.ts"
 import { type Model, modelRun } from "../../src/engine/index.ts"
-import { cluster, clusterConfig } from "../../src/model/cluster/index.ts"
-import type { DataPlane } from "../../src/model/kafka/index.ts"
+import type { DataPlane } from "../../src/model/broker/index.ts"
 import { kraftCluster, kraftClusterConfig } from "../../src/model/kraft/index.ts"
+import { cluster, clusterConfig } from "../../src/model/zk-mode/index.ts"
 
 type Given = Readonly<Record<string, unknown>>
 

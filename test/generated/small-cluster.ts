@@ -1,6 +1,6 @@
 import type { Model } from "../../src/engine/index.ts"
-import { type ClusterState, cluster, clusterConfig, noBudgets } from "../../src/model/cluster/index.ts"
 import { type KraftCluster, kraftCluster, kraftClusterConfig, noKraftBudgets } from "../../src/model/kraft/index.ts"
+import { type ClusterState, cluster, clusterConfig, noBudgets } from "../../src/model/zk-mode/index.ts"
 
 type Given = Readonly<Record<string, unknown>>
 

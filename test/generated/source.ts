@@ -1,14 +1,7 @@
 import { action, type Model } from "../../src/engine/model.ts"
 import { noDeadlockIn, type Property } from "../../src/engine/property.ts"
-import {
-  budgetsFall,
-  everyoneServed,
-  oneToken,
-  type RingFault,
-  ring,
-  tokenMadeAgain,
-} from "../../src/engine/toys/ring.ts"
-import { consistent, someoneCommits, twoPhase } from "../../src/engine/toys/two-phase.ts"
+import { budgetsFall, everyoneServed, oneToken, type RingFault, ring, tokenMadeAgain } from "../toys/ring.ts"
+import { consistent, someoneCommits, twoPhase } from "../toys/two-phase.ts"
 import { type Alike, alikeModelOf, alikePropertiesOf } from "./alike.ts"
 import { type Described, modelOf, propertiesOf } from "./described.ts"
 

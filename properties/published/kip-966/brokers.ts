@@ -1,4 +1,4 @@
-import { type BrokerId, brokerIn, type Kip966State } from "../../../src/model/kraft/published/kip-966/index.ts"
+import { type BrokerId, brokerIn, type Kip966State } from "../../../src/model/published/kip-966/index.ts"
 
 export const brokersOf = ({ brokers }: Kip966State): readonly BrokerId[] => Object.keys(brokers).map(Number)
 

@@ -1,5 +1,5 @@
 import { always } from "../../../src/engine/index.ts"
-import { type BrokerId, brokerIn, type Kip966State, leoOf } from "../../../src/model/kraft/published/kip-966/index.ts"
+import { type BrokerId, brokerIn, type Kip966State, leoOf } from "../../../src/model/published/kip-966/index.ts"
 import { brokersOf } from "./brokers.ts"
 
 const hasValue = (state: Kip966State, id: BrokerId, value: string): boolean =>

@@ -1,5 +1,5 @@
 import { type ExhaustiveReport, exhaustive } from "../../../src/engine/index.ts"
-import { kip966, kip966Config } from "../../../src/model/kraft/published/kip-966/index.ts"
+import { kip966, kip966Config } from "../../../src/model/published/kip-966/index.ts"
 import { kip966Properties } from "./index.ts"
 import type { Kip966Figures } from "./tlc.ts"
 

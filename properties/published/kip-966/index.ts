@@ -1,5 +1,5 @@
 import type { Property } from "../../../src/engine/index.ts"
-import type { Kip966Config, Kip966State } from "../../../src/model/kraft/published/kip-966/index.ts"
+import type { Kip966Config, Kip966State } from "../../../src/model/published/kip-966/index.ts"
 import { leaderCandidateCompleteness, leaderCompleteness, noCommittedRecordLost } from "./committed-records.ts"
 import { consistentRead, logMatching, metadataLogMatching } from "./logs.ts"
 import { minIsrRecoveryQuorum, replicationQuorumSuperset } from "./quorums.ts"

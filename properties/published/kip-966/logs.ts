@@ -1,6 +1,6 @@
 import { sameData } from "../../../src/engine/data.ts"
 import { alwaysForEach } from "../../../src/engine/index.ts"
-import { type BrokerId, brokerIn, type Kip966State } from "../../../src/model/kraft/published/kip-966/index.ts"
+import { type BrokerId, brokerIn, type Kip966State } from "../../../src/model/published/kip-966/index.ts"
 import { type Pair, unorderedPairs } from "../pairs.ts"
 import { brokersOf, isCurrentLeader } from "./brokers.ts"
 

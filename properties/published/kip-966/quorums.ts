@@ -5,7 +5,7 @@ import {
   isApPending,
   type Kip966Config,
   type Kip966State,
-} from "../../../src/model/kraft/published/kip-966/index.ts"
+} from "../../../src/model/published/kip-966/index.ts"
 import { brokersOf, isCurrentLeader } from "./brokers.ts"
 
 /** While the leader's ISR is too small, it commits nothing, so it need not wait for everybody. */

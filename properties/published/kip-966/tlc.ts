@@ -1,4 +1,4 @@
-import type { Kip966Config } from "../../../src/model/kraft/published/kip-966/index.ts"
+import type { Kip966Config } from "../../../src/model/published/kip-966/index.ts"
 
 /** TLC's figures for the specification within some bounds. */
 export interface Kip966Figures {

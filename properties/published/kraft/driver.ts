@@ -1,5 +1,5 @@
 import { type ExhaustiveReport, exhaustive } from "../../../src/engine/index.ts"
-import { kraft, kraftConfig } from "../../../src/model/kraft/published/quorum/index.ts"
+import { kraft, kraftConfig } from "../../../src/model/published/kraft/index.ts"
 import { kraftProperties } from "./index.ts"
 import type { KraftFigures } from "./tlc.ts"
 

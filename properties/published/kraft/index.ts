@@ -1,5 +1,5 @@
 import type { Property } from "../../../src/engine/index.ts"
-import type { KraftState } from "../../../src/model/kraft/published/quorum/index.ts"
+import type { KraftState } from "../../../src/model/published/kraft/index.ts"
 import { neverTwoLeadersInSameEpoch, noIllegalState } from "./leadership.ts"
 import { committedEntriesReachMajority, leaderHasAllAckedValues, noLogDivergence } from "./replication.ts"
 

@@ -1,5 +1,5 @@
 import { alwaysForEach } from "../../../src/engine/index.ts"
-import { type KraftState, type ServerId, serverIn } from "../../../src/model/kraft/published/quorum/index.ts"
+import { type KraftState, type ServerId, serverIn } from "../../../src/model/published/kraft/index.ts"
 import type { Pair } from "../pairs.ts"
 import { pairsOf, serversOf } from "./servers.ts"
 

@@ -1,10 +1,5 @@
 import { always, alwaysForEach } from "../../../src/engine/index.ts"
-import {
-  type Entry,
-  type KraftState,
-  type ServerId,
-  serverIn,
-} from "../../../src/model/kraft/published/quorum/index.ts"
+import { type Entry, type KraftState, type ServerId, serverIn } from "../../../src/model/published/kraft/index.ts"
 import { majority } from "../../../src/model/quorum/index.ts"
 import type { Pair } from "../pairs.ts"
 import { hasValue, leadersOf, pairsOf, serversOf } from "./servers.ts"

@@ -1,9 +1,4 @@
-import {
-  type KraftServer,
-  type KraftState,
-  type ServerId,
-  serverIn,
-} from "../../../src/model/kraft/published/quorum/index.ts"
+import { type KraftServer, type KraftState, type ServerId, serverIn } from "../../../src/model/published/kraft/index.ts"
 import { type Pair, unorderedPairs } from "../pairs.ts"
 
 export const serversOf = ({ servers }: KraftState): readonly ServerId[] => Object.keys(servers).map(Number)

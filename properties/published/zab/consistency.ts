@@ -1,5 +1,5 @@
 import { alwaysForEach } from "../../../src/engine/index.ts"
-import { isSameTxn, type ServerId, serverIn, type ZabState } from "../../../src/model/zookeeper/published/index.ts"
+import { isSameTxn, type ServerId, serverIn, type ZabState } from "../../../src/model/published/zab/index.ts"
 import type { Pair } from "../pairs.ts"
 import { deliveredBy, isBefore, pairsOf, positionOf, serversOf, unorderedPairsOf } from "./delivered.ts"
 

@@ -1,10 +1,4 @@
-import {
-  isSameTxn,
-  type ServerId,
-  serverIn,
-  type Txn,
-  type ZabState,
-} from "../../../src/model/zookeeper/published/index.ts"
+import { isSameTxn, type ServerId, serverIn, type Txn, type ZabState } from "../../../src/model/published/zab/index.ts"
 import { orderedPairs, type Pair, unorderedPairs } from "../pairs.ts"
 
 /** The transactions that a server has delivered: the part of its history that it knows to be committed. */

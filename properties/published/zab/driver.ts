@@ -1,5 +1,5 @@
 import { type ExhaustiveReport, exhaustive } from "../../../src/engine/index.ts"
-import { zab, zabConfig } from "../../../src/model/zookeeper/published/index.ts"
+import { zab, zabConfig } from "../../../src/model/published/zab/index.ts"
 import { zabProperties } from "./index.ts"
 import type { ZabFigures } from "./tlc.ts"
 

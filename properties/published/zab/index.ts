@@ -1,5 +1,5 @@
 import type { Property } from "../../../src/engine/index.ts"
-import type { ZabState } from "../../../src/model/zookeeper/published/index.ts"
+import type { ZabState } from "../../../src/model/published/zab/index.ts"
 import { agreement, integrity, prefixConsistency, totalOrder } from "./consistency.ts"
 import { leadership1, leadership2 } from "./leadership.ts"
 import { globalPrimaryOrder, localPrimaryOrder, primaryIntegrity } from "./primary-order.ts"

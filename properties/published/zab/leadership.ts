@@ -1,5 +1,5 @@
 import { always, alwaysForEach } from "../../../src/engine/index.ts"
-import { type ServerId, serverIn, type ZabState } from "../../../src/model/zookeeper/published/index.ts"
+import { type ServerId, serverIn, type ZabState } from "../../../src/model/published/zab/index.ts"
 import type { Pair } from "../pairs.ts"
 import { unorderedPairsOf } from "./delivered.ts"
 

@@ -1,12 +1,12 @@
 import { alwaysForEach } from "../../../src/engine/index.ts"
-import { epochOf } from "../../../src/model/zookeeper/index.ts"
 import {
   type Proposal,
   type ServerId,
   serverIn,
   type Txn,
   type ZabState,
-} from "../../../src/model/zookeeper/published/index.ts"
+} from "../../../src/model/published/zab/index.ts"
+import { epochOf } from "../../../src/model/zookeeper/index.ts"
 import type { Pair } from "../pairs.ts"
 import { deliveredBy, isBefore, pairsOf, positionOf, serversOf } from "./delivered.ts"
 

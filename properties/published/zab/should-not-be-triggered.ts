@@ -1,5 +1,5 @@
 import { always } from "../../../src/engine/index.ts"
-import type { ZabState } from "../../../src/model/zookeeper/published/index.ts"
+import type { ZabState } from "../../../src/model/published/zab/index.ts"
 
 /** The module calls it DuringActionCheck, and its documentation ShouldNotBeTriggered. */
 export const shouldNotBeTriggered = always<ZabState>({

@@ -1,8 +1,8 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
+import { dieHard, neverFour } from "../../../test/toys/jugs.ts"
+import { everyoneServed, oneToken, ring, tokenMadeAgain } from "../../../test/toys/ring.ts"
 import { replay } from "../replay.ts"
-import { dieHard, neverFour } from "../toys/jugs.ts"
-import { everyoneServed, oneToken, ring, tokenMadeAgain } from "../toys/ring.ts"
 import { assertModel, modelRun } from "./assert-model.ts"
 
 test("a model that keeps its promises passes", () => {

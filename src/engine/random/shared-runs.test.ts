@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
+import { everyoneServed, oneToken, ring, tokenMadeAgain } from "../../../test/toys/ring.ts"
 import { always, type ExploreOptions, explore, type Model, type Property, strategies } from "../index.ts"
-import { everyoneServed, oneToken, ring, tokenMadeAgain } from "../toys/ring.ts"
 import { newBlockMaker } from "./run-blocks.ts"
 import { RunBoard } from "./run-board.ts"
 import { newRunSetup } from "./run-setup.ts"

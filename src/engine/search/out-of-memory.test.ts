@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
+import { consistent, someoneCommits, twoPhase } from "../../../test/toys/two-phase.ts"
 import { action, type Model } from "../model.ts"
 import { afterHealing, type Property, sometimes } from "../property.ts"
 import { replay } from "../replay.ts"
-import { consistent, someoneCommits, twoPhase } from "../toys/two-phase.ts"
 import { exhaustive } from "./exhaustive.ts"
 
 type State = ReturnType<typeof twoPhase>["initial"]

@@ -4,6 +4,7 @@ import { alikeModelOf, alikePropertiesOf } from "../../../test/generated/alike.t
 import { alike } from "../../../test/generated/alike-arbitrary.ts"
 import { described } from "../../../test/generated/arbitrary.ts"
 import { modelOf, propertiesOf } from "../../../test/generated/described.ts"
+import { type ReferenceReport, referenceSearch } from "../../../test/reference-search.ts"
 import { runs } from "../../../test/thorough.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
@@ -12,7 +13,6 @@ import type { ExhaustiveReport, Violation } from "../report.ts"
 import { enabledSteps } from "../walk.ts"
 import { isStuck } from "./confirm.ts"
 import { exhaustive } from "./exhaustive.ts"
-import { type ReferenceReport, referenceSearch } from "./reference-search.ts"
 
 const promises = ["always", "alwaysNext", "sometimes", "noDeadlock"] as const
 

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest"
+import { referenceSearch } from "../../../test/reference-search.ts"
+import { dieHard, neverFour } from "../../../test/toys/jugs.ts"
+import { budgetsFall, oneToken, ring } from "../../../test/toys/ring.ts"
+import { consistent, twoPhase } from "../../../test/toys/two-phase.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
-import { dieHard, neverFour } from "../toys/jugs.ts"
-import { budgetsFall, oneToken, ring } from "../toys/ring.ts"
-import { consistent, twoPhase } from "../toys/two-phase.ts"
 import { exhaustive } from "./exhaustive.ts"
-import { referenceSearch } from "./reference-search.ts"
 
 interface Case {
   readonly name: string

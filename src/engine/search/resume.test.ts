@@ -2,10 +2,10 @@ import { afterAll, describe, expect, test } from "vitest"
 import { startHelpers } from "../../../test/generated/helpers.ts"
 import { from, type Source } from "../../../test/generated/source.ts"
 import { type MemoryPlace, memoryPlace } from "../../../test/memory-place.ts"
+import { everyoneServed, ring } from "../../../test/toys/ring.ts"
 import { action } from "../model.ts"
 import type { ExhaustiveOptions } from "../options.ts"
 import type { ExhaustiveReport } from "../report.ts"
-import { everyoneServed, ring } from "../toys/ring.ts"
 import { exhaustive } from "./exhaustive.ts"
 
 const helpers = startHelpers(1)

@@ -1,5 +1,5 @@
 import { QuorateError } from "../../errors.ts"
-import { newSharedKernel, type SharedKernel } from "../kernel/shared-kernel.ts"
+import { newSharedKernel, type SharedKernel } from "./kernel/shared-kernel.ts"
 import { boardOf, initialised, type Room, type SharedBoard, type Sizes } from "./shared-board.ts"
 import { type Meeting, newMeetingPlace } from "./shared-meeting.ts"
 import { newSharedWords, wordsOf } from "./shared-words.ts"

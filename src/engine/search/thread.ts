@@ -1,5 +1,5 @@
-import { KernelLoops } from "../kernel/kernel-loops.ts"
-import type { SharedKernel } from "../kernel/shared-kernel.ts"
+import { KernelLoops } from "./kernel/kernel-loops.ts"
+import type { SharedKernel } from "./kernel/shared-kernel.ts"
 import type { Loops, ThreadParts } from "./loops.ts"
 import { MailboxLoops } from "./mailbox-loops.ts"
 import { unpack } from "./row-layout.ts"

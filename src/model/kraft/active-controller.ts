@@ -1,6 +1,6 @@
 import type { Draft } from "immer"
 import { original } from "../../engine/draft/index.ts"
-import { type Kafka, targetReplicas, topicOf } from "../kafka/index.ts"
+import { type Kafka, targetReplicas, topicOf } from "../broker/index.ts"
 import type { KraftBehaviour } from "./behaviour.ts"
 import { committedVersion, forgetOldVersions } from "./metadata-log.ts"
 import type { ActiveController, KraftCluster, Metadata, Version } from "./state.ts"

@@ -1,9 +1,9 @@
 import { z } from "zod"
-import { clusterBudgets, inFlight, most, processesOf, start } from "../cluster/config.ts"
-import { kafkaConfig, mistakesInTopics, shutdownOrder } from "../kafka/index.ts"
+import { kafkaConfig, mistakesInTopics, shutdownOrder } from "../broker/index.ts"
 import { mistakesInSites, sitesConfig } from "../network/sites.ts"
 import { lateConfig } from "../network/timing.ts"
 import { upTo } from "../up-to.ts"
+import { clusterBudgets, inFlight, most, processesOf, start } from "../zk-mode/config.ts"
 import { kraftBehaviour } from "./behaviour.ts"
 import { controllerName } from "./quorum/voters.ts"
 

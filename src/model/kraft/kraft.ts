@@ -1,4 +1,4 @@
-import type { Kafka } from "../kafka/index.ts"
+import type { Kafka } from "../broker/index.ts"
 import type { Rules } from "./controller/elections.ts"
 import type { KraftCluster } from "./state.ts"
 

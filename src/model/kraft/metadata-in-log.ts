@@ -1,4 +1,4 @@
-import { indexOf, type Stored, type StoredMetadata, targetReplicas, topicOf } from "../kafka/index.ts"
+import { indexOf, type Stored, type StoredMetadata, targetReplicas, topicOf } from "../broker/index.ts"
 import { committedVersion } from "./metadata-log.ts"
 import type { KraftCluster, Metadata } from "./state.ts"
 

@@ -14,7 +14,7 @@ import {
   promptBetweenBrokersAndClients,
   startState,
   withShutdownOrder,
-} from "../kafka/index.ts"
+} from "../broker/index.ts"
 import { cutLink, healLink, type NetworkFaults } from "../network/faults.ts"
 import { type PromptGroup, promptFrom } from "../network/prompt-groups.ts"
 import { siteBudgets, withSites } from "../network/sites.ts"

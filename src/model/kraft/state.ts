@@ -1,5 +1,5 @@
-import type { BrokerId, DataPlane, PartitionName, TopicName } from "../kafka/index.ts"
-import type { ControllerMessage } from "../kafka/messages.ts"
+import type { BrokerId, DataPlane, PartitionName, TopicName } from "../broker/index.ts"
+import type { ControllerMessage } from "../broker/messages.ts"
 import type { Channels } from "../network/state.ts"
 import type { PartitionRegistration } from "./controller/partition.ts"
 import type { Voter, VoterId } from "./quorum/voters.ts"

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
+import { clusterOf } from "../../../test/drivers/cluster.ts"
 import { applyStep, enabledSteps, initialState } from "../../engine/index.ts"
-import { clusterOf } from "../cluster/driver.ts"
-import { clusterConfig } from "../cluster/index.ts"
+import { clusterConfig } from "../zk-mode/index.ts"
 
 const sites = { north: { processes: ["zk1", "broker1"] }, south: { processes: ["broker2"], cuts: 0 } }
 const model = clusterOf({

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest"
 import type { z } from "zod"
+import { run } from "../../../test/drivers/zookeeper.ts"
 import { enabledSteps } from "../../engine/index.ts"
 import { zooKeeperConfig } from "./config.ts"
-import { run } from "./driver.ts"
 import { zooKeeper } from "./model.ts"
 
 type Given = z.input<typeof zooKeeperConfig>

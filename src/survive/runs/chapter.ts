@@ -1,6 +1,6 @@
 import type { ActionKind, Summary } from "../../engine/index.ts"
 import { take } from "../../engine/walk.ts"
-import { isUp } from "../../model/kafka/liveness.ts"
+import { isUp } from "../../model/broker/liveness.ts"
 import { type DrawnArrow, drawStep, together } from "../../picture/picture.ts"
 import { storedPartition } from "./records.ts"
 import { partition, type Situation, type Trail, type Trial } from "./trial.ts"

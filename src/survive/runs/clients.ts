@@ -1,4 +1,4 @@
-import { type DataPlane, partitionName } from "../../model/kafka/index.ts"
+import { type DataPlane, partitionName } from "../../model/broker/index.ts"
 import { happen } from "./happen.ts"
 import { settled } from "./settle.ts"
 import { newTopic, partition, type Situation, type Trial } from "./trial.ts"

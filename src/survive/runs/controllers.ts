@@ -1,4 +1,4 @@
-import { brokerProcess } from "../../model/kafka/index.ts"
+import { brokerProcess } from "../../model/broker/index.ts"
 import { controllerProcess } from "../../model/kraft/names.ts"
 import { happen } from "./happen.ts"
 import type { Situation, Trial } from "./trial.ts"

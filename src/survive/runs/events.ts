@@ -1,5 +1,5 @@
 import { cached } from "../../collections.ts"
-import { type BrokerId, brokerProcess, clientProcess, type DataPlane } from "../../model/kafka/index.ts"
+import { type BrokerId, brokerProcess, clientProcess, type DataPlane } from "../../model/broker/index.ts"
 import { controllerProcess } from "../../model/kraft/names.ts"
 import { serverProcess } from "../../model/zookeeper/state.ts"
 import { write } from "./clients.ts"

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { meaning } from "../../../test/operator-files.ts"
 import { type Always, exhaustive } from "../../engine/index.ts"
-import type { DataPlane } from "../../model/kafka/index.ts"
+import type { DataPlane } from "../../model/broker/index.ts"
 import { losesRecords } from "../losses.ts"
 import { lostRecord } from "./records.ts"
 import { trialWith } from "./trial.ts"

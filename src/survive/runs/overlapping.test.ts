@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { meaning } from "../../../test/operator-files.ts"
 import { type AfterHealing, explore } from "../../engine/index.ts"
-import type { DataPlane } from "../../model/kafka/index.ts"
+import type { DataPlane } from "../../model/broker/index.ts"
 import { upTo } from "../../model/up-to.ts"
 import { someFail } from "../failures.ts"
 import { rowOf } from "../rows.ts"

@@ -1,4 +1,4 @@
-import type { BrokerId } from "../../model/kafka/index.ts"
+import type { BrokerId } from "../../model/broker/index.ts"
 import { happen } from "./happen.ts"
 import type { Situation, Trial } from "./trial.ts"
 

@@ -1,5 +1,5 @@
-import { type BrokerId, type DataPlane, replicaName, type Stored } from "../../model/kafka/index.ts"
-import { isUp } from "../../model/kafka/liveness.ts"
+import { type BrokerId, type DataPlane, replicaName, type Stored } from "../../model/broker/index.ts"
+import { isUp } from "../../model/broker/liveness.ts"
 import { partition, type Situation, type Trial } from "./trial.ts"
 
 /** The leader and the ISR of the partition, as the cluster has stored them. */

@@ -1,4 +1,4 @@
-import type { BrokerId } from "../../model/kafka/index.ts"
+import type { BrokerId } from "../../model/broker/index.ts"
 import { isQuorumIn, type Layout, type Server, votersOf } from "../layout.ts"
 import type { Placement } from "../placements.ts"
 import { type Chapter, chapterOf } from "./chapter.ts"

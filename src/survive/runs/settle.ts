@@ -1,6 +1,6 @@
 import { runFairly } from "../../engine/healing.ts"
 import type { EnabledStep } from "../../engine/index.ts"
-import { type DataPlane, withExpiredMetadata } from "../../model/kafka/index.ts"
+import { type DataPlane, withExpiredMetadata } from "../../model/broker/index.ts"
 import type { Situation, Trial } from "./trial.ts"
 
 /** What the cluster does until it stops. */

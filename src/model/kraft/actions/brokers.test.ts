@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
+import { threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { run } from "../../../../test/drivers/zookeeper.ts"
 import { heal } from "../../../engine/healing.ts"
-import { run } from "../../zookeeper/driver.ts"
-import { threeReplicas } from "../driver.ts"
 import { newestVersion } from "../metadata-log.ts"
 
 const commit = ["CommitMetadata", {}] as const

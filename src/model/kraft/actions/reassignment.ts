@@ -1,6 +1,6 @@
 import type { Draft } from "immer"
 import type { Action } from "../../../engine/model.ts"
-import { type BrokerId, type PartitionName, targetReplicas, topicOf } from "../../kafka/index.ts"
+import { type BrokerId, type PartitionName, targetReplicas, topicOf } from "../../broker/index.ts"
 import { isActive } from "../controller/elections.ts"
 import { withoutReassignment, withReplicas } from "../controller/reassign.ts"
 import type { Kraft } from "../kraft.ts"

@@ -4,7 +4,7 @@ import {
   type PartitionName,
   type TopicName,
   topicOf,
-} from "../../kafka/index.ts"
+} from "../../broker/index.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
 import { versionAt } from "../metadata-log.ts"
 import type { KraftCluster, Metadata } from "../state.ts"

@@ -1,9 +1,9 @@
 import type { Draft } from "immer"
-import { type BrokerId, type DataPlane, type Kafka, type PartitionName, replicaName } from "../../kafka/index.ts"
-import type { PartitionState } from "../../kafka/messages.ts"
-import { becomeFollower } from "../../kafka/replica/follower.ts"
-import { advance, becomeLeader, refuseWaiting } from "../../kafka/replica/leader.ts"
-import { takeIntoUse } from "../../kafka/replica/partition-state.ts"
+import { type BrokerId, type DataPlane, type Kafka, type PartitionName, replicaName } from "../../broker/index.ts"
+import type { PartitionState } from "../../broker/messages.ts"
+import { becomeFollower } from "../../broker/replica/follower.ts"
+import { advance, becomeLeader, refuseWaiting } from "../../broker/replica/leader.ts"
+import { takeIntoUse } from "../../broker/replica/partition-state.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
 
 /** A broker that leads or follows a partition learns what has become of it. Only a new leader epoch changes its role. */

@@ -1,6 +1,6 @@
 import type { Draft } from "immer"
-import { stopServing } from "../../kafka/actions/brokers/lifecycle.ts"
-import { type BrokerId, brokerProcess, freshBroker, type Kafka } from "../../kafka/index.ts"
+import { stopServing } from "../../broker/actions/brokers/lifecycle.ts"
+import { type BrokerId, brokerProcess, freshBroker, type Kafka } from "../../broker/index.ts"
 import { drop } from "../../network/channels.ts"
 import { controllerProcess } from "../names.ts"
 import type { KraftCluster } from "../state.ts"

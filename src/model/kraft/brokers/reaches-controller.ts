@@ -1,4 +1,4 @@
-import { type BrokerId, brokerProcess } from "../../kafka/index.ts"
+import { type BrokerId, brokerProcess } from "../../broker/index.ts"
 import { connected } from "../../network/channels.ts"
 import type { Kraft } from "../kraft.ts"
 import { controllerProcess } from "../names.ts"

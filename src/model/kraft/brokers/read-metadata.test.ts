@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
+import { goOn, threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { run } from "../../../../test/drivers/zookeeper.ts"
 import type { Step } from "../../../engine/index.ts"
-import { run } from "../../zookeeper/driver.ts"
-import { goOn, threeReplicas } from "../driver.ts"
 import type { KraftCluster } from "../state.ts"
 
 const listed = ({ metadata }: KraftCluster, broker: number) => metadata[broker]?.partitions["orders-0"]?.topicId

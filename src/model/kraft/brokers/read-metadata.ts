@@ -1,6 +1,6 @@
 import type { Draft } from "immer"
 import { sameData } from "../../../engine/data.ts"
-import { type BrokerId, type Kafka, type PartitionName, replicaName, topicOf } from "../../kafka/index.ts"
+import { type BrokerId, type Kafka, type PartitionName, replicaName, topicOf } from "../../broker/index.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
 import { forgetOldVersions, versionAt } from "../metadata-log.ts"
 import type { KraftCluster, MetadataLog } from "../state.ts"

@@ -1,5 +1,5 @@
 import type { Draft } from "immer"
-import { type BrokerId, type DataPlane, type PartitionName, replicaName } from "../../kafka/index.ts"
+import { type BrokerId, type DataPlane, type PartitionName, replicaName } from "../../broker/index.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
 import type { PartitionRegistration } from "../controller/partition.ts"
 import { deleteReplica } from "./partition-change.ts"

@@ -1,5 +1,5 @@
-import { type BrokerId, type PartitionName, topicOf } from "../../kafka/index.ts"
-import type { AlterPartitionError, IsrChange } from "../../kafka/messages.ts"
+import { type BrokerId, type PartitionName, topicOf } from "../../broker/index.ts"
+import type { AlterPartitionError, IsrChange } from "../../broker/messages.ts"
 import type { Metadata } from "../state.ts"
 import { isActive, type Rules, withChange } from "./elections.ts"
 

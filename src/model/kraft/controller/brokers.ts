@@ -1,4 +1,4 @@
-import type { BrokerId, PartitionName } from "../../kafka/index.ts"
+import type { BrokerId, PartitionName } from "../../broker/index.ts"
 import type { BrokerRegistration, Metadata } from "../state.ts"
 import { isOffline, type Rules, withChanges } from "./elections.ts"
 

@@ -1,5 +1,5 @@
 import { sameData } from "../../../engine/data.ts"
-import type { BrokerId } from "../../kafka/index.ts"
+import type { BrokerId } from "../../broker/index.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
 import { completed } from "./complete-reassignment.ts"
 import type { PartitionRegistration } from "./partition.ts"

@@ -1,4 +1,4 @@
-import type { BrokerId } from "../../kafka/index.ts"
+import type { BrokerId } from "../../broker/index.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
 import type { PartitionRegistration } from "./partition.ts"
 

@@ -1,5 +1,5 @@
-import type { BrokerId, PartitionName } from "../../kafka/index.ts"
-import { topicOf } from "../../kafka/index.ts"
+import type { BrokerId, PartitionName } from "../../broker/index.ts"
+import { topicOf } from "../../broker/index.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
 import type { Metadata } from "../state.ts"
 import { type Change, changedPartition } from "./change-partition.ts"

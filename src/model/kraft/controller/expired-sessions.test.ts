@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { threeReplicas } from "../driver.ts"
+import { threeReplicas } from "../../../../test/drivers/kraft.ts"
 import { newestVersion } from "../metadata-log.ts"
 import type { Metadata } from "../state.ts"
 import type { Rules } from "./elections.ts"

@@ -1,5 +1,5 @@
 import { sameData } from "../../../engine/data.ts"
-import type { BrokerId } from "../../kafka/index.ts"
+import type { BrokerId } from "../../broker/index.ts"
 import type { Metadata } from "../state.ts"
 import { fenced } from "./brokers.ts"
 import type { Rules } from "./elections.ts"

@@ -1,4 +1,4 @@
-import type { BrokerId } from "../../kafka/index.ts"
+import type { BrokerId } from "../../broker/index.ts"
 
 /** A partition as the metadata log has it (PartitionRegistration). */
 export interface PartitionRegistration {

@@ -1,4 +1,4 @@
-import { type BrokerId, isBeingReassigned, originReplicas, type PartitionName } from "../../kafka/index.ts"
+import { type BrokerId, isBeingReassigned, originReplicas, type PartitionName } from "../../broker/index.ts"
 import type { Metadata } from "../state.ts"
 import { type Rules, withChange } from "./elections.ts"
 import type { PartitionRegistration } from "./partition.ts"

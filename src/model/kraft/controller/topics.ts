@@ -1,4 +1,4 @@
-import { type BrokerId, partitionName, type TopicName, topicOf } from "../../kafka/index.ts"
+import { type BrokerId, partitionName, type TopicName, topicOf } from "../../broker/index.ts"
 import type { Metadata } from "../state.ts"
 import { isActive, type Rules } from "./elections.ts"
 import type { PartitionRegistration } from "./partition.ts"

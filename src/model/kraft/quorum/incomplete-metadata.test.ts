@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
+import { goOn, threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
 import { heal } from "../../../engine/healing.ts"
-import { canRun, run } from "../../zookeeper/driver.ts"
-import { goOn, threeReplicas } from "../driver.ts"
 
 /** Controller 1 leads. */
 const quorum = (kraft: object = {}) =>

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { canRun, run } from "../../zookeeper/driver.ts"
-import { goOn, threeReplicas } from "../driver.ts"
+import { goOn, threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
 import type { KraftCluster } from "../state.ts"
 import { lastOf } from "./voters.ts"
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
+import { goOn, threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
 import { heal } from "../../../engine/healing.ts"
-import { canRun, run } from "../../zookeeper/driver.ts"
-import { goOn, threeReplicas } from "../driver.ts"
 import type { KraftCluster } from "../state.ts"
 import type { Voter } from "./voters.ts"
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { run } from "../../zookeeper/driver.ts"
-import { threeReplicas } from "../driver.ts"
+import { threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { run } from "../../../../test/drivers/zookeeper.ts"
 
 test("a trace names what controllers do among themselves", () => {
   const model = threeReplicas({ controllerCrashes: 1 }, { kraft: { grain: "raft" } })

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
+import { canRun, connecting, run } from "../../../../test/drivers/zookeeper.ts"
 import { zooKeeperConfig } from "../config.ts"
-import { canRun, connecting, run } from "../driver.ts"
 import { zooKeeper } from "../model.ts"
 import type { ZooKeeperState } from "../state.ts"
 

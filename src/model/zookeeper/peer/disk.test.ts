@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest"
 import type { z } from "zod"
+import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
 import { zooKeeperConfig } from "../config.ts"
 import { zxid } from "../data/zxid.ts"
-import { canRun, run } from "../driver.ts"
 import { zooKeeper } from "../model.ts"
 
 type Given = z.input<typeof zooKeeperConfig>

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
+import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
 import { zooKeeperConfig } from "../config.ts"
-import { canRun, run } from "../driver.ts"
 import { zooKeeper } from "../model.ts"
 
 const modelOf = (zookeeper = {}, budgets = {}) =>

@@ -1,0 +1,67 @@
+import { commandLine } from "../print/command-line.ts"
+import type { Checked } from "./run.ts"
+import type { CheckRequest } from "./run-options.ts"
+
+/** What of a request is repeated in the commands that make the check again, or continue it. */
+export type Repeated = Pick<
+  CheckRequest,
+  "overrides" | "properties" | "goal" | "run" | "search" | "deadlock" | "budget" | "maxMemory" | "shard"
+>
+
+type Options = readonly (readonly [name: string, value: string | number | undefined])[]
+
+/** The command that makes the same check again. */
+export const againCommand = (checked: Checked, request: Repeated, program: string): string =>
+  commandWith(checked, request, program, request.run, [
+    ["shard", request.shard && `${request.shard.index}/${request.shard.count}`],
+  ])
+
+/** The command that visits every state, for a scenario in which random runs found nothing. */
+export const searchCommand = (checked: Checked, request: Repeated, program: string): string =>
+  commandWith(checked, request, program, { engine: "exhaustive" }, [])
+
+/** The command that continues a saved search, with a higher limit where it ended by one. */
+export function continueCommand(checked: Checked, file: string, request: Repeated, program: string): string {
+  const { budget, maxMemory, run } = request
+  const { bounds } = checked.report
+  const limitOf = (wanted: (typeof bounds)[number]["bound"]) => bounds.find(({ bound }) => bound === wanted)?.limit
+  const [depth, maxStates] = [limitOf("depth"), limitOf("states")]
+  const higher = {
+    ...run,
+    ...(depth === undefined ? {} : { depth: depth + 1 }),
+    ...(maxStates === undefined ? {} : { maxStates: maxStates * 2 }),
+  }
+  const memory =
+    maxMemory && Math.ceil(maxMemory / 1024 ** 2) * (bounds.some(({ bound }) => bound === "memory") ? 2 : 1)
+  return commandWith(checked, request, program, higher, [
+    ["budget", budget && `${Number(budget.toFixed(6))}s`],
+    ["max-memory", memory && `${memory}m`],
+    ["checkpoint", file],
+  ])
+}
+
+function commandWith(
+  { scenario, report }: Checked,
+  { overrides, properties = [], goal, search, deadlock }: Repeated,
+  program: string,
+  { engine, runs, depth, strategy, maxStates }: Repeated["run"],
+  more: Options,
+): string {
+  const options: Options = [
+    ["engine", engine],
+    ["runs", runs],
+    ["depth", depth],
+    ["strategy", strategy],
+    ["max-states", maxStates],
+    ["symmetry", search.symmetry],
+    ["workers", search.workers],
+    ["seed", report.engine === "random" && engine !== "exhaustive" ? report.seed : undefined],
+    ...overrides.map(({ text }) => ["set", text] as const),
+    ...properties.map((name) => ["property", name] as const),
+    ["goal", goal],
+    ...more,
+  ]
+  const words = options.flatMap(([name, value]) => (value === undefined ? [] : [`--${name}`, String(value)]))
+  const flags = [...(search.all === true ? ["--all"] : []), ...(deadlock ? ["--deadlock"] : [])]
+  return commandLine(program, "check", scenario.file, ...words, ...flags)
+}

@@ -1,0 +1,40 @@
+import { join } from "node:path"
+import { expect, test } from "vitest"
+import { systems } from "../../../properties/systems.ts"
+import { fileIn, quorate, toyDemonstration, toyRoot } from "../../../test/toy-io.ts"
+import { packageRoot } from "../../spec/package-root.ts"
+
+test("a trace that cannot be saved does not cost the result", () => {
+  const root = toyRoot()
+  const folder = join(fileIn(root, "file", ""), "found")
+  const { code, out, err } = quorate(root, ["check", "--set", "target=5", "--trace-dir", folder, "--json"])
+  expect([code, JSON.parse(out).verdict]).toEqual([1, "violated"])
+  expect(err).toContain(`${folder}: the trace cannot be written there`)
+})
+
+test("the exit code is settled by a violation, unless files are still to be written", () => {
+  const root = toyRoot()
+  const settledBy = (...options: readonly string[]): readonly number[] => {
+    const codes: number[] = []
+    const settled = (code: number) => codes.push(code)
+    quorate(root, ["check", "default", "default", ...options], { settled })
+    return codes
+  }
+  expect(settledBy()).toEqual([])
+  expect(settledBy("--set", "target=5")).toEqual([1, 1])
+  expect(settledBy("--set", "target=5", "--trace-dir", join(root, "found"))).toEqual([])
+})
+
+test("random runs that passed name the search that proves it, where there are few states", () => {
+  const passed = (file: string, ...more: readonly string[]) =>
+    quorate(packageRoot, ["check", file, "--runs", "60", ...more], {}, toyDemonstration, systems).out
+  const few = passed(
+    join(packageRoot, "spec/reports/broker-gone-for-good.yaml"),
+    "--engine",
+    "random",
+    "--property",
+    "partitions-are-led",
+  )
+  expect(few).toMatch(/^Prove it: .*--engine exhaustive --property partitions-are-led$/m)
+  expect(passed("default", "--property", "epochs-never-fall")).not.toContain("Prove it")
+})

@@ -1,0 +1,142 @@
+import { existsSync } from "node:fs"
+import { join } from "node:path"
+import { type Explanation, explanationsOf } from "../../corpus/explain-violation.ts"
+import { QuorateError } from "../../errors.ts"
+import { readBugs } from "../../spec/bugs.ts"
+import { readText } from "../../spec/file.ts"
+import { findScenario } from "../../spec/find-scenario.ts"
+import { readScenario } from "../../spec/scenario.ts"
+import { traceOf } from "../../trace/violation.ts"
+import { saveTrace } from "../../trace/write.ts"
+import type { Context } from "../context.ts"
+import { exitCodes, exitInterrupted, worst } from "../exit.ts"
+import { checkHelp } from "../help.ts"
+import { type ShardOrigin, shardJson } from "../merge/shard-json.ts"
+import { commandLine } from "../print/command-line.ts"
+import { writePages } from "../print/page-file.ts"
+import { type DrawnTrace, placeText, printTraces, tracePage } from "../print/picture-options.ts"
+import { version } from "../version.ts"
+import { refuseTrace } from "../wrong-file.ts"
+import { checkJson, violationsOf } from "./json.ts"
+import { checkLines, lengthText } from "./lines.ts"
+import { type Checked, run } from "./run.ts"
+import { type CheckRequest, checkRequest, settingsFor } from "./run-options.ts"
+
+/** `quorate check [SCENARIO…]`: looks for a way to break a promise of each scenario. */
+export function check(args: readonly string[], context: Context): number {
+  const request = checkRequest(args)
+  if (request === "help") return context.help(checkHelp)
+  const { io, root } = context
+  const scenarios = request.scenarios.map((given) => readOne(given, request, context))
+  const settings = scenarios.map((scenario) => settingsFor(scenario.run, request))
+  const single = (["checkpoint", "shard"] as const).find((option) => request[option] !== undefined)
+  if (single !== undefined && scenarios.length > 1)
+    throw new QuorateError(
+      "USAGE",
+      `--${single}: expected one scenario, found ${scenarios.length}; each needs its own file`,
+    )
+  const checks = scenarios.map((scenario, index) => () => run(io, scenario, settings[index] ?? {}, request))
+  const [scenario] = scenarios
+  if (request.shard === undefined || scenario === undefined) return reportChecks(checks, request, context)
+  const text = readText(findScenario(request.scenarios[0] ?? "", root).path)
+  return reportChecks(checks, request, context, { scenario, text, version: version(root) })
+}
+
+/** Makes checks one after another, prints and saves their results, and returns the exit code. */
+export function reportChecks(
+  checks: readonly (() => Checked)[],
+  request: CheckRequest,
+  context: Context,
+  origin?: ShardOrigin,
+): number {
+  const { io } = context
+  const say = request.json || request.form !== undefined ? io.err : io.out
+  const results: object[] = []
+  const traces: DrawnTrace[] = []
+  const pages: DrawnTrace[] = []
+  const codes: number[] = []
+  for (const [index, makeCheck] of checks.entries()) {
+    const checked = makeCheck()
+    const traceFiles = save(checked, request, context)
+    const explained = knownBugs(checked, context)
+    if (index > 0) say("")
+    for (const line of checkLines(checked, traceFiles, explained, request, io)) say(line)
+    results.push({ ...checkJson(checked, traceFiles, explained), shard: origin && shardJson(checked, request, origin) })
+    const drawn = drawnTraces(checked)
+    traces.push(...drawn)
+    pages.push(...(drawn.length > 0 ? drawn : [startOf(checked)]))
+    codes.push(checked.stopped === "interrupted" ? exitInterrupted : exitCodes[checked.verdict])
+    if (checked.stopped === "interrupted") break
+    if (checked.verdict === "violated" && !writesFiles(request)) io.settled?.(exitCodes.violated)
+  }
+  if (request.json) io.out(JSON.stringify(request.scenarios.length === 1 ? results[0] : { results }, null, 2))
+  printTraces(request.form, traces, io)
+  writePages(request.html, pages.map(tracePage), io)
+  return worst(codes)
+}
+
+/** Where nothing is broken, a page shows the start, from where its reader can run the model. */
+const startOf = ({ scenario, properties, verdict }: Checked): DrawnTrace => ({
+  model: scenario.model,
+  system: scenario.system,
+  config: scenario.config,
+  property: properties[0]?.name ?? "no-deadlock",
+  steps: [],
+  where: {},
+  says: scenario.about,
+  source: scenario.file,
+  isBroken: false,
+  verdict: `${exitCodes[verdict] === 0 ? "✓" : "?"} ${verdict}`,
+  notes: ["No promise is broken. See what can happen, and take steps of your own."],
+})
+
+const drawnTraces = ({ scenario, report, properties, verdict }: Checked): readonly DrawnTrace[] =>
+  violationsOf(report).map((violation) => ({
+    ...violation,
+    model: scenario.model,
+    system: scenario.system,
+    config: scenario.config,
+    says: properties.find(({ name }) => name === violation.property)?.says ?? violation.property,
+    source: scenario.file,
+    isBroken: verdict !== "reached",
+    verdict: verdict === "reached" ? "✓ reached" : "✗ violated",
+    notes: [placeText(violation.where), lengthText(violation)].filter((text) => text !== ""),
+  }))
+
+/** For each violation, the known bugs that explain it. */
+function knownBugs({ scenario, report, verdict }: Checked, { root }: Context): readonly (readonly Explanation[])[] {
+  const folder = join(root, "spec/bugs")
+  if (verdict !== "violated" || !existsSync(folder)) return []
+  const bugs = readBugs(folder)
+  return violationsOf(report).map((violation) => explanationsOf(violation, scenario, bugs))
+}
+
+/** Whether a check does more than print. */
+const writesFiles = ({ traceDir, checkpoint, html }: CheckRequest): boolean =>
+  traceDir !== undefined || checkpoint !== undefined || html !== undefined
+
+/** Reads a scenario, by its name or its file. */
+export function readOne(given: string, { overrides }: CheckRequest, { io, systems, root }: Context) {
+  const { path, shownAs } = findScenario(given, root)
+  refuseTrace(path, io.program)
+  return readScenario(path, systems, { overrides, shownAs, root })
+}
+
+/** Writes a trace of each violation, as far as possible: a full disk must not cost the result of a long check. */
+function save(
+  { scenario, report, properties }: Checked,
+  { traceDir }: CheckRequest,
+  { io }: Context,
+): readonly string[] {
+  if (traceDir === undefined) return []
+  const replayWith = (path: string): string => commandLine(io.program, "replay", path)
+  const files: string[] = []
+  try {
+    for (const violation of violationsOf(report))
+      files.push(saveTrace(traceOf({ ...scenario, properties }, report, violation), traceDir, replayWith))
+  } catch (error) {
+    if (!(error instanceof QuorateError)) throw error
+    io.err(`${error.message}\nThe result follows; run the check again with another --trace-dir to get the trace`)
+  }
+  return files
+}

@@ -1,0 +1,30 @@
+import { type AlwaysNext, alwaysNext, type Report, type Verdict } from "../../engine/index.ts"
+import { QuorateError } from "../../errors.ts"
+import { list, nearest } from "../../spec/nearest.ts"
+import type { Scenario } from "../../spec/scenario.ts"
+
+/**
+ * A goal as the promise that it is never reached. So the engines look for the shortest way to it, as for the shortest way to
+ * break any other promise.
+ */
+export function neverReached(
+  { allProperties, system }: Pick<Scenario, "allProperties" | "system">,
+  name: string,
+): AlwaysNext<object> {
+  const goals = allProperties.filter((property) => property.kind === "sometimes")
+  const goal = goals.find((one) => one.name === name)
+  if (goal !== undefined) {
+    const { reached, says, cites = [] } = goal
+    return alwaysNext({ name, says, cites, broken: (...step) => (reached(...step) ? {} : null) })
+  }
+  const valid = goals.map((one) => one.name)
+  const near = nearest(name, valid)
+  const meant = near === undefined ? `; valid: ${list(valid)}` : `; did you mean ${near}?`
+  throw new QuorateError("UNKNOWN_PROPERTY", `--goal: expected a goal of ${system.name}, found ${name}${meant}`)
+}
+
+/** What a search for a goal came to. */
+export function goalVerdict({ verdict }: Pick<Report, "verdict">, isStopped: boolean): Verdict | "reached" {
+  if (verdict === "violated") return "reached"
+  return isStopped || verdict === "undecided" ? "undecided" : "unreached"
+}

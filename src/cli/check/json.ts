@@ -1,0 +1,91 @@
+import type { Explanation } from "../../corpus/explain-violation.ts"
+import type { BoundHit, Report, Violation } from "../../engine/index.ts"
+import { profileIn } from "../../spec/configuration.ts"
+import type { Checked } from "./run.ts"
+
+/**
+ * What `check --json` prints of one scenario. The same seed gives the same bytes, except `seconds` and `workers`.
+ * `bytesPerState` and `learned` also measure the work of a search: they vary with several threads, and in a continued search.
+ */
+export function checkJson(
+  { scenario, report, verdict, stopped, seconds, settings, known, checkpoint, workers }: Checked,
+  traceFiles: readonly string[],
+  explained: readonly (readonly Explanation[])[] = [],
+) {
+  const isRandom = report.engine === "random"
+  const found = violationsOf(report).map((violation, index) => ({
+    ...violationJson(violation, traceFiles[index]),
+    ...(verdict === "violated" && { knownBugs: (explained[index] ?? []).map(explanationJson) }),
+  }))
+  return {
+    verdict,
+    engine: report.engine,
+    model: scenario.system.name,
+    scenario: scenario.file,
+    profile: profileIn(scenario.system, scenario.config),
+    notes: scenario.notes,
+    states: { distinct: report.states.distinct, generated: report.states.generated },
+    depth: report.depth,
+    runs: isRandom ? report.runs : 0,
+    steps: isRandom ? report.steps : 0,
+    seconds: Math.round(seconds * 1000) / 1000,
+    seed: isRandom ? report.seed : null,
+    strategy: isRandom ? (settings.strategy ?? "swarm") : null,
+    workers,
+    bytesPerState: isRandom ? null : report.bytesPerState,
+    learned: isRandom ? null : report.learned,
+    provedDepth: isRandom ? null : (report.provedDepth ?? null),
+    fingerprints: isRandom ? null : (report.fingerprints ?? null),
+    symmetry: isRandom ? null : (report.symmetry ?? null),
+    graph: isRandom ? null : report.graph,
+    properties: report.properties,
+    coverage: report.coverage,
+    known:
+      known === undefined
+        ? null
+        : { states: known.distinct, complete: known.isComplete, share: report.states.distinct / known.distinct },
+    checkpoint: checkpoint ?? null,
+    bounds: bounds(report.bounds, stopped),
+    violation: verdict === "reached" ? null : (found[0] ?? null),
+    violations: verdict === "reached" ? [] : found,
+    ...(verdict === "reached" && { reached: found[0] }),
+  }
+}
+
+/** The violations of a report. */
+export function violationsOf(report: Report): readonly Violation[] {
+  if (report.engine === "exhaustive") return report.violations
+  return report.violation === undefined ? [] : [report.violation]
+}
+
+/** The bounds that the engine reports, with the reason if the run was stopped from outside. */
+function bounds(found: readonly BoundHit[], stopped: Checked["stopped"]): readonly object[] {
+  return found.map((one) => (one.bound === "stopped" ? { ...one, bound: stopped ?? one.bound } : one))
+}
+
+const explanationJson = ({ bug: { id, says, affected, fixed }, without }: Explanation) => ({
+  ...{ id, says, affected, fixed },
+  harmlessWith: without,
+})
+
+function violationJson(violation: Violation, traceFile: string | undefined) {
+  const { property, where, steps, healing, loop, unsettledAfter, length, shrunkFrom, shortest, searchedTo, path } =
+    violation
+  const { shrinkingStopped } = violation
+  const plain = (all: Violation["steps"]) => all.map(({ action, choice }) => ({ action, choice }))
+  return {
+    property,
+    where,
+    steps: plain(steps),
+    ...(healing === undefined ? {} : { healing: plain(healing) }),
+    ...(loop === undefined ? {} : { loop: plain(loop) }),
+    ...(unsettledAfter === undefined ? {} : { unsettledAfter }),
+    length,
+    shrunkFrom: shrunkFrom ?? null,
+    ...(shrinkingStopped === undefined ? {} : { shrinkingStopped }),
+    shortest,
+    searchedTo: searchedTo ?? null,
+    path: path ?? null,
+    traceFile: traceFile ?? null,
+  }
+}

@@ -1,0 +1,158 @@
+import type { Explanation } from "../../corpus/explain-violation.ts"
+import type { Report, Verdict, Violation } from "../../engine/index.ts"
+import { counted, wrapped } from "../../trace/text.ts"
+import { type Io, paintFor } from "../io.ts"
+import { commandLine } from "../print/command-line.ts"
+import { type Shown, traceLines } from "../print/violation-lines.ts"
+import { againCommand, continueCommand, type Repeated, searchCommand } from "./command-again.ts"
+import { violationsOf } from "./json.ts"
+import type { Checked } from "./run.ts"
+import { canContinue, savedLines } from "./saved-lines.ts"
+import { boundLines, detailLines, headLines, knownLines, otherPromises, sizeLines } from "./summary.ts"
+
+/** What a check came to: the story of each violation, or what was covered without one; and how to go on. */
+export function checkLines(
+  checked: Checked,
+  traceFiles: readonly string[],
+  explained: readonly (readonly Explanation[])[],
+  request: Repeated & { readonly shown: Shown },
+  io: Io,
+): readonly string[] {
+  const violations = violationsOf(checked.report)
+  const isViolated = violations.length > 0
+  return [
+    ...headLines(checked, io),
+    ...shardLines(request, io),
+    ...(isViolated ? [] : sizeLines(checked, io)),
+    ...violations.flatMap((violation, index) => [
+      "",
+      ...violationLines(checked, violation, request.shown, io),
+      ...explanationLines(explained[index] ?? [], io),
+    ]),
+    ...(isViolated ? ["", ...otherPromises(checked), ...sizeLines(checked, io)] : []),
+    ...(isViolated && !request.shown.changes ? [] : detailLines(checked, io)),
+    ...knownLines(checked),
+    ...boundLines(checked, io),
+    ...savedLines(checked, io),
+    "",
+    ...(isViolated ? [] : wrapped(meaningOf(checked), io.width)),
+    ...traceFiles.map((file) => `Replay:    ${commandLine(io.program, "replay", file)}`),
+    ...(isViolated ? moreLines(request.shown, traceFiles, io) : []),
+    `Run again: ${againCommand(checked, request, io.program)}`,
+    ...(isSearchable(checked) ? [`Prove it:  ${searchCommand(checked, request, io.program)}`] : []),
+    ...(canContinue(checked)
+      ? [`Continue:  ${continueCommand(checked, checked.checkpoint.file, request, io.program)}`]
+      : []),
+  ]
+}
+
+function shardLines({ shard }: Repeated, io: Io): readonly string[] {
+  if (shard === undefined) return []
+  const text = `Shard ${shard.index}/${shard.count} only. For the verdict of all runs, merge the --json of all shards.`
+  return wrapped(text, io.width, "  ")
+}
+
+function violationLines(
+  { scenario: { model }, properties, verdict }: Checked,
+  violation: Violation,
+  shown: Shown,
+  io: Io,
+): readonly string[] {
+  const says = properties.find(({ name }) => name === violation.property)?.says
+  const isBroken = verdict !== "reached"
+  return [
+    ...wrapped(says ?? violation.property, io.width).map(paintFor(io).strong),
+    ...traceLines({ ...violation, model, isBroken }, shown, io),
+    ...wrapped(
+      `${isBroken ? "Broken" : "Reached"}: ${violation.property}, ${lengthText(violation)}`,
+      io.width,
+      "  ",
+      "    ",
+    ),
+  ]
+}
+
+/** The known bugs behind a violation: the first two in a sentence each, and the IDs of the others. */
+function explanationLines(explained: readonly Explanation[], io: Io): readonly string[] {
+  const more = explained.slice(2).map(({ bug }) => bug.id)
+  return [
+    ...explained
+      .slice(0, 2)
+      .flatMap(({ bug: { id, says, affected }, without }) =>
+        wrapped(
+          `Known bug: ${id} (affected: ${affected}). ${says} With ${without.join(" and ")} the same steps do no harm.`,
+          io.width,
+          "  ",
+          "    ",
+        ),
+      ),
+    ...(more.length === 0 ? [] : wrapped(`Known bugs that explain it too: ${more.join(", ")}`, io.width, "  ", "    ")),
+  ]
+}
+
+/** How many steps break the promise, and whether fewer can. */
+export function lengthText({ length, shortest, shrunkFrom, shrinkingStopped, searchedTo = 0 }: Violation): string {
+  const early = shrinkingStopped === true ? ", until the run was stopped" : ""
+  const shrunk = shrunkFrom === undefined ? "" : ` (shrunk from ${shrunkFrom}${early})`
+  const shorter =
+    shortest === true
+      ? "No shorter way exists."
+      : searchedTo > 0
+        ? `No way of up to ${counted(searchedTo, "step")} exists.`
+        : "A shorter way may exist."
+  return `in ${counted(length, "step")}${shrunk}. ${shorter}`
+}
+
+/** Flags that show more of a trace, without those that were given. */
+function moreLines({ steps, changes }: Shown, traceFiles: readonly string[], io: Io): readonly string[] {
+  const flags = [
+    ...(steps || changes ? [] : ["--steps (every step by name)"]),
+    ...(changes ? [] : ["--changes (all that each step changed)"]),
+    ...(traceFiles.length > 0 ? [] : ["--trace-dir DIR (a file that replays)"]),
+  ]
+  return flags.length === 0 ? [] : wrapped(`See more: ${flags.join(", ")}`, io.width, "", "  ")
+}
+
+const meanings = {
+  holds: "Holds: every reachable state was visited, and none breaks a promise.",
+  "holds-to-bound":
+    "Holds to the bound that you set: every state within it was visited, and none breaks a promise. Beyond it nothing is known.",
+  passed:
+    "Passed: none of these runs broke a promise. This is no proof: more runs, or another seed, may still find something.",
+  violated: "Violated: these steps break a promise.",
+  reached: "Reached: these steps lead there.",
+  undecided:
+    "Undecided: nothing was broken, but the run ended too early to decide. Try smaller sizes or higher limits.",
+  unreached:
+    "Unreached: nothing was broken, but the runs did not reach every goal, so a pass would mean little. Try more --runs or a larger --depth.",
+} as const satisfies Record<Verdict | "reached", string>
+
+/** Whether random runs passed that met many states again. There are so few then that a search can visit them all. */
+const isSearchable = ({ verdict, report }: Checked): boolean =>
+  verdict === "passed" && report.engine === "random" && report.states.distinct < 0.8 * report.steps
+
+const unreachable = "Unreached: every reachable state was visited, and no step leads to the goal."
+
+const nothingJudged =
+  "Unreached: nothing was judged, since no run took a step, or there was no promise to judge. Try more --runs or a larger --depth, or name promises with --property."
+
+/** Whether an unreached verdict comes from a goal, and not from runs that judged nothing. */
+const isJudged = (verdict: Checked["verdict"], { properties }: Pick<Report, "properties">): boolean =>
+  verdict !== "unreached" || properties.some((property) => property.verdict === "unreached")
+
+/** What a verdict means, with what is proved where not all is, and the odds where states were told apart by their hashes. */
+function meaningOf({ verdict, report, isGoalSearch }: Checked): string {
+  if (isGoalSearch && report.verdict === "holds") return unreachable
+  if (report.engine === "random") return isJudged(verdict, report) ? meanings[verdict] : nothingJudged
+  const { provedDepth, fingerprints, properties } = report
+  const isHealingOpen = properties.some((one) => one.kind === "afterHealing" && one.verdict === "undecided")
+  const proved =
+    verdict === "undecided" && provedDepth !== undefined
+      ? ` Proved so far: nothing breaks on any path of up to ${counted(provedDepth, "state")}${isHealingOpen ? ", except for promises about what comes after healing" : ""}.`
+      : ""
+  const odds =
+    fingerprints === undefined
+      ? ""
+      : ` Memory ran out, so states were compared by 64-bit hashes. The probability that two different states had the same hash, and something was missed, is ${fingerprints.odds.toExponential(1)}.`
+  return `${meanings[verdict]}${proved}${odds}`
+}

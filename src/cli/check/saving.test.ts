@@ -1,0 +1,114 @@
+import { execFileSync } from "node:child_process"
+import { mkdirSync, readdirSync } from "node:fs"
+import { join } from "node:path"
+import { describe, expect, test } from "vitest"
+import { fileIn, quorate, toyRoot } from "../../../test/toy-io.ts"
+import type { Checkpoint } from "../../engine/index.ts"
+import { QuorateError } from "../../errors.ts"
+import type { Io } from "../io.ts"
+import { checkpointFile } from "../process/checkpoint-file.ts"
+
+const root = toyRoot()
+const onDisk: Pick<Io, "checkpoint"> = { checkpoint: (file, every) => checkpointFile(file, every, () => 0) }
+const exhaustive = (...more: readonly string[]) => ["check", "--engine", "exhaustive", ...more]
+
+/** The words of a printed command, as `sh` reads them. */
+const wordsOf = (line: string): readonly string[] =>
+  execFileSync("sh", ["-c", `quorate() { printf '%s\\0' "$@"; }; ${line}`], { encoding: "utf8" })
+    .split("\0")
+    .slice(0, -1)
+
+const printed = (out: string, title: string): string =>
+  out
+    .split("\n")
+    .find((line) => line.startsWith(title))
+    ?.slice(title.length)
+    .trim() ?? ""
+
+describe("a search that ends by a limit prints the command that continues it", () => {
+  const folder = join(root, "Käthe's $earch es")
+  mkdirSync(folder)
+  const scenario = fileIn(folder, "two jugs.yaml", "model: jugs\nabout: Two jugs.\nconfig: { target: 9 }\n")
+
+  test.each([
+    ["--max-states", "10", "--max-states 20"],
+    ["--depth", "3", "--depth 4"],
+    ["--budget", "3ms", "--budget 0.003s"],
+  ])("%s %s", (option, value, next) => {
+    const file = join(folder, `of ${option}.search`)
+    const { out } = quorate(root, exhaustive(scenario, option, value, "--checkpoint", file), onDisk)
+    expect(out.replaceAll(/\s+/g, " ")).toContain(`The search is saved in ${file} and can continue from there.`)
+    const command = printed(out, "Continue:")
+    expect(command).toContain(next)
+    const words = wordsOf(command)
+    expect(words.at(-1)).toBe(file)
+    const without = words.filter((word, index) => word !== option && words[index - 1] !== option)
+    const { code, out: json } = quorate(root, [...without, "--json"], onDisk)
+    expect([code, JSON.parse(json)]).toMatchObject([
+      0,
+      { verdict: "holds", states: { distinct: 16 }, checkpoint: { file, resumable: true, failure: null } },
+    ])
+  })
+
+  test("every printed command keeps the names of files", () => {
+    const found = join(folder, "fo und")
+    const { out } = quorate(root, ["check", scenario, "--set", "target=2", "--trace-dir", found])
+    const [trace = ""] = readdirSync(found)
+    expect(wordsOf(printed(out, "Replay:"))).toEqual(["replay", join(found, trace)])
+    expect(wordsOf(printed(out, "Run again:")).slice(0, 2)).toEqual(["check", scenario])
+    const { err } = quorate(root, ["replay", scenario])
+    expect(wordsOf(err.split("\n").at(-1) ?? "")).toEqual(["check", scenario])
+    expect(
+      wordsOf(
+        quorate(root, ["check", join(found, trace)])
+          .err.split("\n")
+          .at(-1) ?? "",
+      )[0],
+    ).toBe("replay")
+  })
+})
+
+test("a finished search has nothing to continue", () => {
+  const { out } = quorate(root, exhaustive("--checkpoint", join(root, "done.search")), onDisk)
+  expect(printed(out, "Continue:")).toBe("")
+  expect(out).not.toContain("saved")
+})
+
+describe("where the disk is full", () => {
+  const fails = (times: number): Pick<Io, "checkpoint"> => {
+    let saves = 0
+    const save = (): void => {
+      saves += 1
+      if (saves <= times) throw new QuorateError("FILE", "x.search: the search cannot be saved there: no space")
+    }
+    const place: Checkpoint = { isDue: () => true, save, load: undefined }
+    return { checkpoint: () => place }
+  }
+
+  test("the search goes on to its verdict, warns once, and says at the end that it is not saved", () => {
+    const { code, out, err } = quorate(root, exhaustive("--checkpoint", "x.search"), fails(Number.POSITIVE_INFINITY))
+    expect(code).toBe(0)
+    expect(err).toBe("note: x.search: the search cannot be saved there: no space. This does not end the search")
+    expect(out).toContain("  x.search: the search cannot be saved there: no space.")
+  })
+
+  test("a later save is enough", () => {
+    const { out, err } = quorate(root, exhaustive("--checkpoint", "x.search", "--json"), fails(2))
+    expect(err.match(/no space/g)).toHaveLength(1)
+    expect(JSON.parse(out)).toMatchObject({
+      verdict: "holds",
+      checkpoint: { file: "x.search", resumable: true, failure: null },
+    })
+  })
+})
+
+test("a saved search is for one scenario, and names its file where it cannot continue", () => {
+  const file = join(root, "other.search")
+  expect(quorate(root, exhaustive("default", "more/dark", "--checkpoint", file), onDisk)).toMatchObject({
+    code: 64,
+    err: expect.stringContaining("--checkpoint: expected one scenario, found 2"),
+  })
+  quorate(root, exhaustive("--checkpoint", file), onDisk)
+  const { code, err } = quorate(root, exhaustive("--set", "target=7", "--checkpoint", file), onDisk)
+  expect([code, err]).toEqual([65, expect.stringContaining(`${file}: the saved search cannot be resumed: it belongs`)])
+})

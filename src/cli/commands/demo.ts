@@ -1,0 +1,138 @@
+import { relative } from "node:path"
+import type { Violation } from "../../engine/index.ts"
+import { QuorateError } from "../../errors.ts"
+import { scenarioFile } from "../../spec/find-scenario.ts"
+import { judgeTrace } from "../../trace/judge.ts"
+import { counted, wrapped } from "../../trace/text.ts"
+import { traceOf } from "../../trace/violation.ts"
+import { parse } from "../arguments.ts"
+import { readOne } from "../check/command.ts"
+import { type Checked, run } from "../check/run.ts"
+import { checkRequest, settingsFor } from "../check/run-options.ts"
+import type { Context, Demonstration } from "../context.ts"
+import { exitCodes, exitInterrupted } from "../exit.ts"
+import { demoHelp } from "../help.ts"
+import { type Io, paintFor } from "../io.ts"
+import { quoted } from "../print/command-line.ts"
+import { storyOnly, traceLines } from "../print/violation-lines.ts"
+import { quorumLines } from "../quorum/command.ts"
+import { usualFailures } from "./usual-failures.ts"
+
+/** The bug that `npm start` shows: records lost by truncating to the high watermark. */
+export const kip101: Demonstration = {
+  scenario: "kip-101",
+  current: "kafka.truncation=fetch",
+  former: "kafka.truncation=highWatermark",
+  about: "Three brokers, one partition, one record and one change of leader",
+  title: "KIP-101: how Kafka lost records until 0.11",
+  story:
+    "A follower learns one fetch late how far the high watermark has moved. When another broker became the leader, followers cut their logs down to the high watermark that they knew.",
+}
+
+const introduction =
+  "Quorate checks the rules by which Kafka and ZooKeeper keep data safe. It runs a model of the cluster through every order of events, faults included, and looks for one that breaks a promise, such as: an acknowledged record is never lost."
+
+/** `quorate demo`: what the usual cluster survives, a search that finds nothing, a famous bug, and the same steps under the current rule. */
+export function demo(args: readonly string[], context: Context): number {
+  const { io, demonstration } = context
+  const { values, positionals } = parse("demo", args, {})
+  if (values.help === true) return context.help(demoHelp)
+  if (positionals.length > 0)
+    throw new QuorateError("USAGE", `demo: expected no more words, found ${positionals.join(" ")}`)
+  if (values.json === true)
+    throw new QuorateError("USAGE", "demo: --json is for check and replay; the demo is for people")
+  const { current, former, about, title, story } = demonstration
+  const section = (heading: string, lines: readonly string[]): void => {
+    for (const line of ["", paintFor(io).strong(heading), ...lines]) io.out(line)
+  }
+
+  for (const line of wrapped(introduction, io.width)) io.out(line)
+  section(
+    "1. What three brokers with three copies survive",
+    usualFailures(io).map((line) => `  ${line}`),
+  )
+  section(
+    "2. Why four ZooKeeper servers are no better than three",
+    quorumLines([3, 4, 5]).map((line) => `  ${line}`),
+  )
+  const sound = checked(current, context)
+  if (sound.stopped === "interrupted") return exitInterrupted
+  section(`3. ${about}: every order of events`, resultLines(sound, io))
+  const broken = checked(former, context)
+  if (broken.stopped === "interrupted") return exitInterrupted
+  section(`4. ${title}`, [...wrapped(story, io.width, "  "), ...resultLines(broken, io)])
+  const { violation } = broken.report
+  const isHarmless = violation !== undefined && sayHarmless(sound, broken, violation, section, io)
+  section("What to type next", nextLines(context))
+  if (exitCodes[sound.verdict] !== 0) return exitCodes[sound.verdict]
+  return isHarmless ? 0 : exitCodes.undecided
+}
+
+/** Checks the scenario with one of its rules. */
+function checked(set: string, context: Context): Checked {
+  const request = checkRequest([context.demonstration.scenario, "--set", set])
+  if (request === "help") throw new QuorateError("USAGE", "demo: expected a scenario, found a call for help")
+  const scenario = readOne(request.scenarios[0] ?? "", request, context)
+  return run(context.io, scenario, settingsFor(scenario.run, request), request)
+}
+
+/** How much was searched, and the story of what was found. */
+function resultLines({ scenario, report, properties, seconds }: Checked, io: Io): readonly string[] {
+  const { good, bad, strong } = paintFor(io)
+  const { violation } = report
+  const size = `${counted(report.states.distinct, "state")} in ${seconds.toFixed(1)} s`
+  if (violation === undefined) return [`  ${good("✓")} ${size}: no promise is broken.`]
+  const says = properties.find(({ name }) => name === violation.property)?.says ?? violation.property
+  return [
+    `  ${bad("✗")} ${size}: a promise is broken, in ${counted(violation.length, "step")}.`,
+    ...wrapped(says, io.width, "    ").map(strong),
+    "",
+    ...traceLines({ ...violation, model: scenario.model, isBroken: true }, storyOnly, io),
+  ]
+}
+
+/** Runs the steps of a violation under the current rule, and says whether they break the promise there too. */
+function sayHarmless(
+  sound: Checked,
+  { scenario, report, properties }: Checked,
+  violation: Violation,
+  section: (heading: string, lines: readonly string[]) => void,
+  io: Io,
+): boolean {
+  const { model, config } = sound.scenario
+  const property = sound.properties.find(({ name }) => name === violation.property)
+  if (property === undefined) return false
+  const data = traceOf({ ...scenario, properties }, report, violation)
+  const { system, file } = scenario
+  const judgement = judgeTrace({
+    file,
+    data,
+    system,
+    config,
+    notes: [],
+    model,
+    property,
+    overrides: [{ text: "", path: [], value: "" }],
+  })
+  const isHarmless = judgement.kind === "fixed"
+  section("5. The same steps with the current rule", [
+    ...traceLines({ ...violation, model, isBroken: !isHarmless }, storyOnly, io),
+    `  ${isHarmless ? "✓ The promise is kept." : "✗ The promise is broken here too."}`,
+  ])
+  return isHarmless
+}
+
+/** Commands to go on with. */
+function nextLines({ io: { program }, root, demonstration: { scenario } }: Context): readonly string[] {
+  const example = relative("", scenarioFile("default", root).path)
+  const commands = [
+    [`check ${scenario} --steps`, "this bug, step by step"],
+    ["survive docker-compose.yml", "the failures that your own cluster survives"],
+    ["check", "a whole cluster, with every kind of fault"],
+    ["bugs", "published bugs of Kafka and ZooKeeper"],
+    ["check my-cluster.yaml", `a scenario of your own: copy ${quoted(example)}`],
+    ["help", "all commands"],
+  ] as const
+  const width = Math.max(...commands.map(([command]) => command.length))
+  return commands.map(([command, says]) => `  ${program} ${command.padEnd(width)}  ${says}`)
+}

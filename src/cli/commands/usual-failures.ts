@@ -1,0 +1,18 @@
+import { rollingRestart, someFail } from "../../survive/failures.ts"
+import { kindsOf } from "../../survive/kinds.ts"
+import { rowOf } from "../../survive/rows.ts"
+import { understand } from "../../survive/understand/understand.ts"
+import { wrapped } from "../../trace/text.ts"
+import type { Io } from "../io.ts"
+import { failureTable } from "../survive/table.ts"
+
+/** What the usual cluster does after the failures that happen most. */
+export function usualFailures(io: Io): readonly string[] {
+  const failures = [someFail("broker", 1), someFail("broker", 2), someFail("zookeeper", 1), rollingRestart]
+  const rows = understand([], {}).flatMap(({ layout }) =>
+    kindsOf(layout.topics).flatMap((kind) => failures.map((failure) => rowOf(layout, kind, failure))),
+  )
+  const why =
+    "A write with acks=all needs two living copies, because min.insync.replicas=2. A new topic needs a broker for each copy."
+  return [...failureTable(rows, 3, { ...io, width: io.width - 2 }), ...wrapped(why, io.width - 2)]
+}

@@ -1,0 +1,79 @@
+import { join } from "node:path"
+import { QuorateError } from "../../errors.ts"
+import { type Knockout, knockout as knockoutOf } from "../../knockout/knockout.ts"
+import type { KnockoutRow } from "../../knockout/row.ts"
+import { changeText } from "../../knockout/rule-change.ts"
+import { findScenario } from "../../spec/find-scenario.ts"
+import { readRules } from "../../spec/rules.ts"
+import { type RunSettings, readScenario, type Scenario } from "../../spec/scenario.ts"
+import { duration, parse, seedNumber, wholeNumber } from "../arguments.ts"
+import type { Context } from "../context.ts"
+import { exitCodes, exitInterrupted } from "../exit.ts"
+import { knockoutHelp } from "../help.ts"
+import type { Io } from "../io.ts"
+import { setOptions } from "../set-options.ts"
+import { knockoutJson } from "./json.ts"
+import { knockoutLines } from "./lines.ts"
+
+/** Seconds for all of it by default: enough to see something, and not so long that a user gives up. */
+const usualBudget = 300
+
+const options = {
+  budget: { type: "string" },
+  set: { type: "string", multiple: true },
+  runs: { type: "string" },
+  seed: { type: "string" },
+} as const
+
+/** `quorate knockout SCENARIO`: which rule protects which promise, found by changing each rule in turn. */
+export function knockout(args: readonly string[], context: Context): number {
+  const { io, root, systems, help } = context
+  const { values, positionals } = parse("knockout", args, options)
+  if (values.help === true) return help(knockoutHelp)
+  const [given = "default", ...more] = positionals
+  if (more.length > 0) throw new QuorateError("USAGE", `knockout: expected one scenario, found ${more.join(" ")} too`)
+  const { path, shownAs } = findScenario(given, root)
+  const overrides = setOptions(values.set, args)
+  const scenario = readScenario(path, systems, { overrides, shownAs, root })
+  for (const note of scenario.notes) io.err(`note: ${note}`)
+  const budget = duration("budget", values.budget) ?? usualBudget
+  const runs = wholeNumber("runs", values.runs, 1)
+  const seed = seedNumber(values.seed)
+  const settings = { ...scenario.run, ...(runs === undefined ? {} : { runs }), ...(seed === undefined ? {} : { seed }) }
+  const found = search(scenario, settings, budget, context)
+  io.status("")
+  if (values.json === true) io.out(JSON.stringify(knockoutJson(scenario, settings, found), null, 2))
+  else for (const line of knockoutLines(scenario, found, io)) io.out(line)
+  if (io.isInterrupted()) return exitInterrupted
+  return found.unchanged.breaks.length > 0 ? exitCodes.violated : 0
+}
+
+function search(scenario: Scenario, settings: RunSettings, budget: number, { io, root, systems }: Context): Knockout {
+  const end = io.now() + budget
+  return knockoutOf(scenario, systems, {
+    root,
+    settings,
+    rules: readRules(join(root, "spec/rules")),
+    watch: (searchesLeft, kept) => {
+      const now = io.now()
+      const until = now + Math.max(end - kept * budget - now, 0) / searchesLeft
+      return {
+        shouldStop: () => io.isInterrupted() || io.now() >= until,
+        onProgress: () => undefined,
+        memoryLeft: (needed) => {
+          const { used, limit } = io.memory(undefined, needed)
+          return limit - used
+        },
+      }
+    },
+    onRow: (row) => reportRow(row, io),
+  })
+}
+
+/** A line for each change as soon as its result is known: the matrix can only be printed at the end. */
+function reportRow(row: KnockoutRow, io: Io): void {
+  const known = row.broken.map(({ property, length }) => `${property} ${length}`).join(", ")
+  const line = `… ${changeText(row.change)}: ${known === "" ? "nothing so far" : known}`
+  if (io.isTerminal) io.status(line)
+  else io.err(line)
+}

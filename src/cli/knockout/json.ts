@@ -1,0 +1,38 @@
+import { gapsOf } from "../../knockout/gaps.ts"
+import type { Knockout } from "../../knockout/knockout.ts"
+import { changeText } from "../../knockout/rule-change.ts"
+import type { RunSettings, Scenario } from "../../spec/scenario.ts"
+
+/** What `knockout --json` prints. */
+export function knockoutJson(scenario: Scenario, settings: RunSettings, found: Knockout) {
+  const gaps = gapsOf(found)
+  return {
+    scenario: scenario.file,
+    model: scenario.system.name,
+    engine: settings.engine ?? "random",
+    standing: found.unchanged,
+    promises: found.promises.map(({ name }) => name),
+    losses: found.rows.map(({ change, here, isPossible, broken, small, together, why }) => ({
+      rule: change.rule.id,
+      value: change.value,
+      instead: change.instead,
+      possible: isPossible,
+      runs: here?.runs ?? 0,
+      complete: here !== null && !here.isCut,
+      smallScenarios: small,
+      noticed: broken,
+      together: together.map(({ property, length, shortest, file, set }) => ({
+        property,
+        length,
+        shortest,
+        file,
+        set,
+      })),
+      unnoticed: broken.length === 0 ? why : null,
+    })),
+    gaps: {
+      losses: gaps.changes.map(({ change }) => changeText(change)),
+      promises: gaps.promises.map(({ name }) => name),
+    },
+  }
+}

@@ -1,0 +1,178 @@
+import { gapsOf } from "../../knockout/gaps.ts"
+import type { Knockout } from "../../knockout/knockout.ts"
+import type { BrokenPromise, KnockoutRow } from "../../knockout/row.ts"
+import { changeText } from "../../knockout/rule-change.ts"
+import type { RunSettings, Scenario } from "../../spec/scenario.ts"
+import { counted, wrapped } from "../../trace/text.ts"
+import { type Io, paintFor } from "../io.ts"
+
+/** The matrix, the meaning of its columns, which rule protects which promise, and the gaps. */
+export function knockoutLines(scenario: Scenario, found: Knockout, io: Io): readonly string[] {
+  const { strong } = paintFor(io)
+  const { rows, promises, unchanged } = found
+  const columns = promises
+    .map(({ name }) => name)
+    .filter((name) => rows.some(({ broken }) => broken.some(({ property }) => property === name)))
+  const files = [
+    ...new Set(
+      rows.flatMap(({ broken }) => broken.flatMap(({ file, by }) => (file === null ? [] : [placeText(file, by)]))),
+    ),
+  ]
+  const lines = (title: string, body: readonly string[]): readonly string[] =>
+    body.length === 0 ? [] : ["", strong(title), ...body]
+  return [
+    `${strong("Each rule changed in turn")}: ${scenario.file}`,
+    ...wrapped(scenario.about, io.width, "  "),
+    ...lines(
+      "Broken without any change, and left out below",
+      unchanged.breaks.map(({ property, length }) => `  ${property}, in ${counted(length, "step")}`),
+    ),
+    ...blocks(columns, files, io).flatMap((block) => ["", ...matrixLines(found, columns, block, files)]),
+    "",
+    "  N   steps of the shortest trace found     N!  no shorter trace exists",
+    "  ·   not broken                            ?   not broken so far, but time ran out",
+    ...(files.length === 0 ? [] : ["  a, b, …  broken not in this scenario, but in the smaller one listed below"]),
+    ...lines(
+      "Smaller scenarios",
+      files.map((file, index) => `  ${letter(index)}  ${file}`),
+    ),
+    ...lines(
+      "Rules that protect each promise",
+      columns.flatMap((name, index) => protectors(found, name, index, io)),
+    ),
+    ...lines(
+      "Changes that break no promise",
+      rows.flatMap((row) => unnoticedLines(row, io)),
+    ),
+    ...lines(
+      "Changes that break a promise, although the rule's entry explains why they would not",
+      rows.flatMap((row) =>
+        row.broken.length > 0 && row.why !== null
+          ? wrapped(`${changeText(row.change)}: ${row.why}`, io.width, "  ", "    ")
+          : [],
+      ),
+    ),
+    ...lines("Promises that no rule protects", unprotectedLines(found, io)),
+    "",
+    summary(found, scenario.run),
+  ]
+}
+
+/** Columns that fit beside each other. */
+function blocks(columns: readonly string[], files: readonly string[], io: Io): readonly (readonly string[])[] {
+  const many = Math.max(1, Math.floor((io.width - labelWidth) / cellWidth(files)))
+  return Array.from({ length: Math.ceil(columns.length / many) }, (_, index) =>
+    columns.slice(index * many, (index + 1) * many),
+  )
+}
+
+const labelWidth = 24
+/** Two digits, a mark, the letters of a file, and a space. */
+const cellWidth = (files: readonly string[]): number => (files.length > 26 ? 6 : 5)
+
+function matrixLines(
+  { rows }: Knockout,
+  columns: readonly string[],
+  block: readonly string[],
+  files: readonly string[],
+): readonly string[] {
+  const head = block.map((name) => String(columns.indexOf(name) + 1).padEnd(cellWidth(files))).join("")
+  return [
+    `${" ".repeat(labelWidth)}${head}`.trimEnd(),
+    ...rows.flatMap((row, index) => {
+      const { rule, value, instead } = row.change
+      const isFirst = rows[index - 1]?.change.rule.id !== rule.id
+      const cells = block.map((name) => cell(row, name, files).padEnd(cellWidth(files))).join("")
+      return [...(isFirst ? [`${rule.id}, here ${instead}`] : []), `  ${value}`.padEnd(labelWidth) + cells].map(
+        (line) => line.trimEnd(),
+      )
+    }),
+  ]
+}
+
+function cell({ here, broken, isPossible }: KnockoutRow, name: string, files: readonly string[]): string {
+  const known = broken.find(({ property }) => property === name)
+  if (known === undefined) return !isPossible ? "" : here === null || here.isCut ? "?" : "·"
+  const { length, shortest, file, by } = known
+  return `${length}${shortest ? "!" : ""}${file === null ? "" : letter(files.indexOf(placeText(file, by)))}`
+}
+
+/** a, b, …, z, aa, ab, … */
+const letter = (index: number): string =>
+  index < 26 ? String.fromCharCode(97 + index) : `${letter(Math.floor(index / 26) - 1)}${letter(index % 26)}`
+
+const placeText = (file: string, by: BrokenPromise["by"]): string =>
+  by === "trace" ? file : `runs in the scenario of ${file}`
+
+function protectors({ rows }: Knockout, name: string, index: number, io: Io): readonly string[] {
+  const rules = new Set(
+    rows.filter(({ broken }) => broken.some(({ property }) => property === name)).map(({ change }) => change.rule.id),
+  )
+  return wrapped(`${index + 1} ${name}: ${[...rules].join(", ")}`, io.width, "  ", "       ")
+}
+
+/** Why a change breaks no promise, or that this is a gap. */
+function unnoticedLines(row: KnockoutRow, io: Io): readonly string[] {
+  if (row.broken.length > 0) return []
+  const [first] = row.together
+  const says = !row.isPossible
+    ? "the scenario cannot be built with it"
+    : (row.why ?? (first === undefined ? `a gap: no promise was broken by it${triedText(row)}` : togetherText(row)))
+  return wrapped(`${changeText(row.change)}: ${says}`, io.width, "  ", "    ")
+}
+
+function triedText({ here, small }: KnockoutRow): string {
+  const parts = [
+    ...(here === null ? ["this scenario was not tried"] : []),
+    ...(here?.isCut === true && here.runsMax > 0
+      ? [`only ${here.runs} of ${counted(here.runsMax, "run")} were made here`]
+      : []),
+    ...(here?.isCut === true && here.runsMax === 0 ? ["the search here was stopped early"] : []),
+    ...(small.tried < small.of ? [`only ${small.tried} of ${counted(small.of, "smaller scenario")} were tried`] : []),
+  ]
+  return parts.length === 0 ? "" : `, but ${parts.join(", and ")}`
+}
+
+function togetherText({ together, change }: KnockoutRow): string {
+  const combinations = together.map(({ set, property, length, file }) => {
+    const others = Object.entries(set)
+      .filter(([id]) => id !== change.rule.id)
+      .map(([id, value]) => `${id}=${value}`)
+    return `${property} in ${counted(length, "step")} together with ${others.join(" and ")} (${file})`
+  })
+  return `alone it breaks nothing. It breaks ${combinations.join("; ")}`
+}
+
+/** The promises that no single change breaks, with the rules that they rest on. */
+function unprotectedLines(found: Knockout, io: Io): readonly string[] {
+  const gaps = gapsOf(found).promises
+  const { rows, promises, unchanged } = found
+  const isBroken = (name: string): boolean =>
+    rows.some(({ broken }) => broken.some(({ property }) => property === name)) ||
+    unchanged.breaks.some(({ property }) => property === name)
+  return promises
+    .filter(({ name }) => !isBroken(name))
+    .flatMap((promise) => {
+      const { name, cites = [] } = promise
+      const both = rows.flatMap(({ together }) => together).find(({ property }) => property === name)
+      const rests = cites.length === 0 ? "" : `; its rules are ${cites.join(", ")}`
+      const says = gaps.includes(promise)
+        ? `a gap: no rule that can be changed breaks it${rests}`
+        : `only several changes together break it: ${Object.entries(both?.set ?? {})
+            .map(([id, value]) => `${id}=${value}`)
+            .join(" and ")} (${both?.file})`
+      return wrapped(`${name}: ${says}`, io.width, "  ", "    ")
+    })
+}
+
+function summary(found: Knockout, { engine = "random" }: RunSettings): string {
+  const { rows } = found
+  const { changes, promises } = gapsOf(found)
+  const broken = rows.filter((row) => row.broken.length > 0).length
+  const cut = rows.filter(({ here, isPossible }) => isPossible && (here === null || here.isCut)).length
+  const what = engine === "random" ? "random runs" : "searches"
+  return [
+    `${broken} of ${counted(rows.length, "change")} break a promise. Gaps: ${counted(changes.length, "change")}, ${counted(promises.length, "promise")}.`,
+    ...(cut === 0 ? [] : [`The ${what} of ${cut} were stopped early; --budget gives them more time.`]),
+  ].join(" ")
+}

@@ -1,0 +1,50 @@
+import type { RunTally } from "../../engine/index.ts"
+import { QuorateError } from "../../errors.ts"
+import { parseText } from "../../spec/document.ts"
+import { scenarioOf } from "../../spec/scenario.ts"
+import { parse } from "../arguments.ts"
+import { reportChecks } from "../check/command.ts"
+import { run } from "../check/run.ts"
+import { type CheckRequest, checkRequest, mergeOptions } from "../check/run-options.ts"
+import type { Context } from "../context.ts"
+import { setOptions } from "../set-options.ts"
+import { version } from "../version.ts"
+import { mergeHelp } from "./help.ts"
+import { readShard } from "./shard-file.ts"
+import { modelDigest, tallyIn } from "./shard-json.ts"
+import { completeShards, type ShardFile } from "./shard-set.ts"
+
+/** `quorate merge REPORT…`: makes the check of some shards again, with their tallies in place of the runs. */
+export function merge(args: readonly string[], context: Context): number {
+  const { positionals: files } = parse("merge", args, mergeOptions)
+  const own = checkRequest(args)
+  if (own === "help") return context.help(mergeHelp)
+  const { io, systems, root } = context
+  const shards = completeShards(files, version(root))
+  const [first] = shards
+  if (first === undefined) throw new QuorateError("USAGE", "merge: expected the reports of all shards, found none")
+  const { source } = first
+  const { model, property, goal, deadlock, ...settings } = first.check
+  const request: CheckRequest = {
+    ...own,
+    ...{ scenarios: [source.file], overrides: setOptions(source.set), run: source.run },
+    ...{ properties: property ?? undefined, goal: goal ?? undefined, deadlock },
+  }
+  const scenario = scenarioOf(parseText(source.text, source.file), systems, request.overrides, root)
+  if (modelDigest(scenario) !== model)
+    throw new QuorateError(
+      "FILE",
+      `${first.file}: its scenario gives another model here. Merge with the build of Quorate that ran the shards`,
+    )
+  const firstEarlyEnd = shards.find(({ isBroken, stopped }) => isBroken || stopped !== null)
+  const merged = { tallies: talliesOf(shards), isTimeOver: firstEarlyEnd?.isBroken === false }
+  return reportChecks([() => run(io, scenario, settings, request, merged)], request, context)
+}
+
+function* talliesOf(shards: readonly ShardFile[]): Iterable<RunTally> {
+  for (const { file, version, checksum } of shards) {
+    const shard = readShard(file, version)
+    if (shard.checksum !== checksum) throw new QuorateError("FILE", `${file}: it changed during the merge. Merge again`)
+    yield tallyIn(shard)
+  }
+}

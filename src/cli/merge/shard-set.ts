@@ -1,0 +1,84 @@
+import { QuorateError } from "../../errors.ts"
+import { counted } from "../../trace/text.ts"
+import { readShard } from "./shard-file.ts"
+import { digestOf, type ShardJson } from "./shard-json.ts"
+
+/** A shard without its tally. The tallies of hundreds of shards would not fit into memory together. */
+export interface ShardFile extends Omit<ShardJson, "tally"> {
+  readonly file: string
+  readonly tallyDigest: string
+  readonly steps: number
+  readonly isBroken: boolean
+}
+
+/** Missing shards that a message names. */
+const namedMax = 20
+
+/** One file for each shard of a check, in their order. Fails unless the files are all shards of one check. */
+export function completeShards(files: readonly string[], version: string): readonly ShardFile[] {
+  const byIndex = new Map<number, ShardFile>()
+  let first: ShardFile | undefined
+  for (const file of files) {
+    const { tally, ...rest } = readShard(file, version)
+    const shard = { ...rest, file, tallyDigest: digestOf(tally), steps: tally.steps, isBroken: tally.broken !== null }
+    first ??= shard
+    refuseForeign(shard, first)
+    byIndex.set(shard.index, betterOf(byIndex.get(shard.index) ?? shard, shard))
+  }
+  refuseMissing(byIndex, first?.count ?? 0)
+  const shards = [...byIndex.values()].sort((a, b) => a.index - b.index)
+  const cut = shards.find((shard) => worthOf(shard) === 0)
+  if (cut === undefined) return shards
+  const why = cut.stopped === "memory" ? "ran out of memory" : "was interrupted"
+  throw new QuorateError("FILE", `${cut.file}: shard ${cut.index}/${cut.count} ${why}. Run this shard again`)
+}
+
+function refuseForeign(shard: ShardFile, first: ShardFile): void {
+  const [found, expected] = [traitsOf(shard), traitsOf(first)]
+  const name = [...found.keys(), ...expected.keys()].find((key) => found.get(key) !== expected.get(key))
+  if (name === undefined) return
+  const difference =
+    name === "model"
+      ? "its scenario or --set differs"
+      : `${name} is ${found.get(name) ?? "not set"} here, and ${expected.get(name) ?? "not set"} there`
+  throw new QuorateError(
+    "FILE",
+    `${shard.file}: it belongs to another check than ${first.file}: ${difference}. Give all shards the same options`,
+  )
+}
+
+const traitsOf = ({ check: { model, ...options }, count }: ShardFile): ReadonlyMap<string, string> =>
+  new Map(
+    Object.entries({ model, ...options, "the number of shards": count })
+      .filter(([, value]) => value !== null)
+      .map(([name, value]) => [name, JSON.stringify(value)]),
+  )
+
+/** Of two reports of the same shard, the one that came further. Two complete ones must agree. */
+function betterOf(one: ShardFile, other: ShardFile): ShardFile {
+  if (one.stopped === null && other.stopped === null && one.tallyDigest !== other.tallyDigest)
+    throw new QuorateError(
+      "FILE",
+      `${other.file}: ${one.file} is shard ${one.index}/${one.count} too, and has different results. Run all shards with the same build of Quorate`,
+    )
+  return (worthOf(other) - worthOf(one) || other.steps - one.steps) > 0 ? other : one
+}
+
+/** A shard that was stopped counts only if it had found a violation, or if its `--budget` was over. */
+function worthOf({ stopped, isBroken }: ShardFile): number {
+  if (stopped === null) return 3
+  return isBroken ? 2 : Number(stopped === "time")
+}
+
+function refuseMissing(byIndex: ReadonlyMap<number, ShardFile>, count: number): void {
+  const missing = count - byIndex.size
+  if (missing === 0) return
+  const named: string[] = []
+  for (let index = 1; index <= count && named.length < namedMax; index += 1)
+    if (!byIndex.has(index)) named.push(`${index}/${count}`)
+  const more = missing > named.length ? ` and ${missing - named.length} more` : ""
+  throw new QuorateError(
+    "FILE",
+    `merge: expected ${counted(count, "shard")}, found ${byIndex.size}. Missing: ${named.join(", ")}${more}. Run each with check --shard, and merge again`,
+  )
+}

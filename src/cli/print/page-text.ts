@@ -1,0 +1,73 @@
+import { execFileSync } from "node:child_process"
+import { createHash } from "node:crypto"
+import { existsSync, readFileSync } from "node:fs"
+import { join } from "node:path"
+import { createContext, runInContext } from "node:vm"
+import { QuorateError } from "../../errors.ts"
+import type { PageData } from "../../page/page-data.ts"
+import { packageRoot } from "../../spec/package-root.ts"
+
+/** What the page's code offers outside a browser. */
+interface PageCode {
+  readonly code: string
+  readonly style: string
+  /** The page as HTML, where every text stays a text. */
+  readonly draw: (data: string) => string
+}
+
+let known: PageCode | undefined
+
+/**
+ * A page that needs no other file and no network. Its policy lets a browser run our code only, so nothing in a trace or a
+ * history could, even if it got past the escaping.
+ */
+export function pageText(data: PageData): string {
+  known ??= pageCode()
+  const { code, style, draw } = known
+  const json = JSON.stringify(data).replaceAll("<", "\\u003c")
+  const policy = `default-src 'none'; script-src ${hashOf(code)}; style-src ${hashOf(style)}; base-uri 'none'; form-action 'none'`
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width">
+<meta http-equiv="Content-Security-Policy" content="${policy}">
+<title>${escaped(data.title)}</title>
+<style>${style}</style>
+</head>
+<body>
+<div id="page">${draw(json)}</div>
+<script type="application/json" id="data">${json}</script>
+<script>${code}</script>
+</body>
+</html>
+`
+}
+
+const hashOf = (text: string): string => `'sha256-${createHash("sha256").update(text).digest("base64")}'`
+
+const escaped = (text: string): string =>
+  text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;")
+
+function pageCode(): PageCode {
+  // An end tag or a comment within a text of the code would end the script, or hide what follows.
+  const code = bundle().replaceAll("</script", "<\\/script").replaceAll("<!--", "<\\!--")
+  const context = createContext({ TextEncoder, TextDecoder, structuredClone, URL })
+  runInContext(code, context)
+  return { code, ...(context as { readonly style: string; readonly draw: PageCode["draw"] }) }
+}
+
+/** The code of the page, with the engine and the models. A package has it ready, and a clone bundles its current sources. */
+function bundle(): string {
+  const bundler = join(packageRoot, "scripts/bundle-page.js")
+  if (!existsSync(bundler)) return readFileSync(join(packageRoot, "dist/page.js"), "utf8")
+  try {
+    return execFileSync(process.execPath, [bundler, "--print"], {
+      encoding: "utf8",
+      maxBuffer: 64 * 1024 * 1024,
+      stdio: ["ignore", "pipe", "pipe"],
+    })
+  } catch (error) {
+    throw new QuorateError("FILE", `the page cannot be built: run npm ci in ${packageRoot} first`, { cause: error })
+  }
+}

@@ -1,0 +1,91 @@
+import type { Model, Step, Where } from "../../engine/index.ts"
+import { QuorateError } from "../../errors.ts"
+import type { TracePage } from "../../page/page-data.ts"
+import { itfText } from "../../picture/itf.ts"
+import { mermaidText } from "../../picture/mermaid.ts"
+import { pictureOf } from "../../picture/picture.ts"
+import type { System } from "../../spec/system.ts"
+import { whereText } from "../../trace/where.ts"
+import type { Io } from "../io.ts"
+
+/** Options of every command that can draw a trace. */
+export const pictureOptions = {
+  html: { type: "string" },
+  mermaid: { type: "boolean" },
+  itf: { type: "boolean" },
+} as const
+
+/** What takes the place of the story on stdout. */
+export type PrintedForm = "mermaid" | "itf" | undefined
+
+/** The form that was asked for. Only one document fits on stdout. */
+export function printedForm(values: {
+  readonly mermaid?: boolean | undefined
+  readonly itf?: boolean | undefined
+  readonly json?: boolean | undefined
+}): PrintedForm {
+  const given = (["mermaid", "itf", "json"] as const).filter((name) => values[name] === true)
+  if (given.length > 1)
+    throw new QuorateError(
+      "USAGE",
+      `--${given.join(" and --")}: expected one of them, because each prints a document of its own`,
+    )
+  return given.find((name) => name !== "json")
+}
+
+/** A trace to be drawn. */
+export interface DrawnTrace {
+  readonly model: Model<object>
+  readonly system: Pick<System, "name">
+  readonly config: unknown
+  /** The name of the promise. */
+  readonly property: string
+  readonly steps: readonly Step[]
+  readonly healing?: readonly Step[] | undefined
+  readonly loop?: readonly Step[] | undefined
+  readonly where: Where
+  /** The promise, in a sentence. */
+  readonly says: string
+  /** The file or the scenario that the trace comes from. */
+  readonly source: string
+  readonly isBroken: boolean
+  /** What the trace comes to, in a word with its mark. */
+  readonly verdict: string
+  /** More to say of it, a sentence each. */
+  readonly notes: readonly string[]
+}
+
+/** Where a promise is broken, as a sentence; empty where that says nothing. */
+export function placeText(where: Where): string {
+  const place = whereText(where)
+  return place === "" ? "" : `Where: ${place}`
+}
+
+/** The page of a trace. */
+export function tracePage(trace: DrawnTrace): TracePage {
+  const { model, system, config, property, where, says, source, isBroken, verdict, notes } = trace
+  return {
+    kind: "trace",
+    title: `${property} · Quorate`,
+    says,
+    verdict,
+    isBroken,
+    notes,
+    source,
+    picture: pictureOf(model, trace),
+    model: { system: system.name, config, property, where },
+  }
+}
+
+/** Prints traces in one of the forms for other programs. */
+export function printTraces(form: PrintedForm, traces: readonly DrawnTrace[], io: Io): void {
+  const [first] = traces
+  if (form === undefined) return
+  if (first === undefined) io.err(`note: --${form}: no promise is broken, so there is no trace to print`)
+  else if (form === "mermaid") for (const trace of traces) io.out(mermaidText(pictureOf(trace.model, trace), trace))
+  else {
+    io.out(itfText(first.model, first, { source: first.source, description: first.says }))
+    if (traces.length > 1)
+      io.err(`note: --itf: this is the first of ${traces.length} traces; --trace-dir DIR writes them all`)
+  }
+}

@@ -1,0 +1,64 @@
+import type { Model, Step, Where } from "../../engine/index.ts"
+import { inFull } from "../../trace/changes.ts"
+import { stepLines } from "../../trace/steps.ts"
+import { storyOf } from "../../trace/story.ts"
+import { storyLines } from "../../trace/story-lines.ts"
+import { counted, wrapped } from "../../trace/text.ts"
+import { withChanges } from "../../trace/violation.ts"
+import { whereText } from "../../trace/where.ts"
+import { type Io, paintFor } from "../io.ts"
+
+/** How much of a trace is printed beside its story: every step by name, or with all that it changed. */
+export interface Shown {
+  readonly steps: boolean
+  readonly changes: boolean
+}
+
+export const storyOnly: Shown = { steps: false, changes: false }
+
+/** A trace to be printed. */
+export interface PrintedTrace {
+  readonly model: Model<object>
+  readonly steps: readonly Step[]
+  readonly healing?: readonly Step[] | undefined
+  readonly loop?: readonly Step[] | undefined
+  /** Of a healing that was cut: after how many steps. */
+  readonly unsettledAfter?: number | undefined
+  /** Where the promise is broken. */
+  readonly where: Where
+  /** Whether it still is: a trace may be fixed by now. */
+  readonly isBroken: boolean
+}
+
+/** The story of a trace, where it breaks its promise, and as much of its steps as was asked for. */
+export function traceLines(trace: PrintedTrace, shown: Shown, io: Io): readonly string[] {
+  const { model, steps, healing, loop, unsettledAfter, where, isBroken } = trace
+  const emphasis = paintFor(io)
+  const story = storyOf(model, { steps, healing, loop, where })
+  const place = isBroken ? whereText(where, { isWhole: shown.changes }) : ""
+  return [
+    ...storyLines(story, { width: io.width, emphasis, isBroken, unsettledAfter }),
+    ...(story.legend === undefined ? [] : wrapped(story.legend, io.width, "  ").map(emphasis.faint)),
+    ...(place === "" ? [] : wrapped(`Where: ${place}`, io.width, "  ", "    ")),
+    ...(shown.steps || shown.changes ? everyStep(trace, shown, io) : []),
+  ]
+}
+
+function everyStep({ model, steps, healing = [], loop = [] }: PrintedTrace, { changes }: Shown, io: Io) {
+  const { strong, faint } = paintFor(io)
+  const all = withChanges(model, [...steps, ...healing, ...loop], inFull)
+  const shown = changes ? all : all.map(({ action, choice }) => ({ action, choice }))
+  const part = (title: string, from: number, count: number): readonly string[] =>
+    count === 0
+      ? []
+      : [
+          "",
+          strong(`${title}${counted(count, "step")}`),
+          ...stepLines(shown.slice(from, from + count), { from: from + 1, faint }),
+        ]
+  return [
+    ...part("Step by step: ", 0, steps.length),
+    ...part("After faults have stopped: ", steps.length, healing.length),
+    ...part("Round and round for ever: ", steps.length + healing.length, loop.length),
+  ]
+}

@@ -1,0 +1,95 @@
+import { closeSync, existsSync, fsyncSync, openSync, readSync, realpathSync, rmSync, writeSync } from "node:fs"
+import type { Checkpoint } from "../../engine/index.ts"
+import { QuorateError } from "../../errors.ts"
+import { reason } from "../../spec/file.ts"
+import { removeDrafts } from "./remove-drafts.ts"
+import { replaceFile } from "./replace-file.ts"
+
+/**
+ * Saves a search in a file every so many seconds, or never if that is infinite. The new file is written beside the old one
+ * and replaces it once it is complete, so there is always a complete one. If the file exists at the start, the search
+ * continues from it. A file that cannot be written is refused now, and not after the first minutes of the search.
+ */
+export function checkpointFile(path: string, every: number, now: () => number): Checkpoint {
+  const target = existsSync(path) ? realpathSync(path) : path
+  const draft = `${target}.${process.pid}.tmp`
+  let triedAt = now()
+
+  /** Leaves no draft behind, whatever happens. */
+  function withDraft(work: () => void): void {
+    try {
+      work()
+    } catch (error) {
+      throw error instanceof Error && "syscall" in error ? notSaved(path, error) : error
+    } finally {
+      rmSync(draft, { force: true })
+    }
+  }
+
+  if (every < Number.POSITIVE_INFINITY)
+    withDraft(() => {
+      removeDrafts(target)
+      write(draft, [])
+    })
+  return {
+    isDue: () => now() - triedAt >= every,
+    save(parts) {
+      try {
+        withDraft(() => {
+          write(draft, parts)
+          replaceFile(draft, target)
+        })
+      } finally {
+        triedAt = now()
+      }
+    },
+    load: loaderOf(path),
+  }
+}
+
+function write(path: string, parts: Iterable<Uint8Array>): void {
+  const file = openSync(path, "w")
+  try {
+    for (const part of parts) for (let at = 0; at < part.length; ) at += writeSync(file, part, at)
+    fsyncSync(file)
+  } finally {
+    closeSync(file)
+  }
+}
+
+const reasons: Readonly<Record<string, string>> = {
+  ENOSPC: "no space is left on the disk",
+  EDQUOT: "no space is left for you on the disk",
+  ENOENT: "there is no such folder",
+  ENOTDIR: "there is no such folder",
+  EACCES: "permission to write was refused",
+  EPERM: "permission to write was refused",
+  EROFS: "the disk can only be read",
+}
+
+function notSaved(path: string, error: Error): QuorateError {
+  const why = reasons["code" in error ? String(error.code) : ""] ?? error.message
+  return new QuorateError("FILE", `${path}: the search cannot be saved there: ${why}`, { cause: error })
+}
+
+/** Reads the file piece by piece. It is open only while a piece is read, so that the next save can replace it on Windows. */
+function loaderOf(path: string): Checkpoint["load"] {
+  if (!existsSync(path)) return undefined
+  let position = 0
+  return (count) => {
+    const bytes = new Uint8Array(count)
+    let file: number | undefined
+    let at = 0
+    try {
+      file = openSync(path, "r")
+      for (let read = -1; read !== 0 && at < count; at += read)
+        read = readSync(file, bytes, at, count - at, position + at)
+    } catch (error) {
+      throw new QuorateError("FILE", `${path}: the saved search cannot be read: ${reason(error)}`, { cause: error })
+    } finally {
+      if (file !== undefined) closeSync(file)
+    }
+    position += at
+    return bytes.subarray(0, at)
+  }
+}

@@ -1,0 +1,44 @@
+import type { Io } from "../io.ts"
+import { collectGarbage, isNearlyFull } from "./heap.ts"
+import { machineMemory } from "./machine-memory.ts"
+
+/** The share of the machine's memory that may be used. Beyond it the machine swaps. */
+const fullAt = 0.85
+/** Bytes that stay free in any case, because other threads can take them between two measurements. */
+const reserve = 128 * 1024 ** 2
+/** Seconds between two measurements, which cost some time, and between two collections, which cost a lot. */
+const lookEvery = 0.02
+const collectEvery = 2
+/** From this share of the limit on, garbage is collected to find out how much memory is really used. */
+const collectAt = 0.9
+/** Where more than this share is needed after a collection, the next one would come too soon. So memory counts as full. */
+const spareFrom = 0.95
+
+/**
+ * Measures the memory of the process, as the operating system sees it, and gives the limit. Where less than `needed` is left,
+ * garbage is collected first.
+ */
+export function newMemoryWatch(now: () => number): Io["memory"] {
+  const memory = machineMemory()
+  const limit = Math.max(Math.min(memory * fullAt, memory - reserve), memory / 2)
+  let used = 0
+  let lookedAt = Number.NEGATIVE_INFINITY
+  let collectedAt = Number.NEGATIVE_INFINITY
+
+  function look(isHeapFull: boolean): void {
+    used = isHeapFull ? Number.POSITIVE_INFINITY : process.memoryUsage.rss()
+    lookedAt = now()
+  }
+
+  return (most = limit, needed = 0) => {
+    const wanted = Math.min(limit, most)
+    if (now() - lookedAt >= lookEvery) look(isNearlyFull())
+    const isShort = used + needed >= wanted
+    if (isShort || (used >= wanted * collectAt && now() - collectedAt >= collectEvery)) {
+      look(collectGarbage())
+      collectedAt = now()
+    }
+    const isFull = isShort && used + needed >= wanted * spareFrom
+    return { used: isFull ? Math.max(used, wanted) : used, limit: wanted }
+  }
+}

@@ -1,0 +1,20 @@
+import { isOutOfMemory } from "../../errors.ts"
+import { exitBug, exitCodes } from "../exit.ts"
+import { memoryRanOut } from "./machine-memory.ts"
+import type { Output } from "./output.ts"
+
+/** Reports an error that no command has caught, and gives the exit code. */
+export function reportError(thrown: unknown, argv: readonly string[], { out, err }: Output): number {
+  const error = thrown instanceof Error ? thrown : new Error(String(thrown))
+  const isMemory = isOutOfMemory(error)
+  const message = isMemory ? memoryRanOut : `quorate has a bug: ${error.message}`
+  if (argv.includes("--json")) {
+    const json = isMemory ? { code: "MEMORY", message } : { code: "BUG", message: error.message }
+    out(JSON.stringify({ error: json }, null, 2))
+  }
+  err(message)
+  if (isMemory) return exitCodes.undecided
+  if (process.env.QUORATE_DEBUG) err(String(error.stack))
+  else err("Run it again with QUORATE_DEBUG=1 to see where it happened, and report that with the command line")
+  return exitBug
+}

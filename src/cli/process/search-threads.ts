@@ -1,0 +1,75 @@
+import type { MessagePort, Worker } from "node:worker_threads"
+import { fail } from "../../engine/search/shared-meeting.ts"
+import { startThread } from "../thread.ts"
+import { helperHeapMegabytes } from "./machine-memory.ts"
+import type { RunsJob, RunsTask, SearchJob, SearchTask } from "./messages.ts"
+
+/** Threads of a search at most. */
+export const workersMax = 64
+
+/** The other threads of a search or of random runs. They start early if the command line asks for them. */
+export interface SearchThreads {
+  /** Gives a job to all threads of a search except the first. */
+  start(job: SearchJob, threads: number): void
+  /** Gives random runs to one thread for each port. The runs go on without a thread that fails. */
+  startRuns(job: RunsJob, ports: readonly MessagePort[], onFailure: (error: Error) => void): void
+  /** Ends them. */
+  end(): void
+}
+
+/**
+ * They are started by the thread that is never busy, so that it notices when one of them ends. That ends the search, and the next
+ * one gets a new thread in its place.
+ */
+export function newSearchThreads(ahead: number): SearchThreads {
+  const workers = new Set<Worker>()
+  let failJob: ((error: Error) => void) | undefined
+  /** Why a thread ended before there was a job. */
+  let early: Error | undefined
+
+  function ensure(count: number): void {
+    const resourceLimits = { maxOldGenerationSizeMb: helperHeapMegabytes(count + 1) }
+    while (workers.size < count) {
+      const worker = startThread("search-thread", { resourceLimits })
+      const ended = (error: Error): void => {
+        if (!workers.delete(worker)) return
+        if (failJob === undefined) early ??= error
+        else failJob(error)
+      }
+      worker.on("error", ended)
+      worker.on("exit", (code) => ended(new Error(`a thread of the search ended by itself, with exit code ${code}`)))
+      workers.add(worker)
+    }
+  }
+
+  /** The threads for a new job. */
+  function take(count: number, onFailure: (error: Error) => void): readonly Worker[] {
+    failJob = onFailure
+    if (early !== undefined) onFailure(early)
+    early = undefined
+    ensure(count)
+    return [...workers].slice(0, count)
+  }
+
+  ensure(ahead)
+  return {
+    start(job, threads) {
+      for (const [index, worker] of take(threads - 1, (error) => fail(job.memory, error)).entries()) {
+        const task: SearchTask = { ...job, thread: index + 1 }
+        worker.postMessage(task)
+      }
+    },
+    startRuns(job, ports, onFailure) {
+      const taken = take(ports.length, onFailure)
+      for (const [index, tallies] of ports.entries()) {
+        const task: RunsTask = { ...job, tallies }
+        taken[index]?.postMessage(task, [tallies])
+      }
+    },
+    end() {
+      const all = [...workers]
+      workers.clear()
+      for (const worker of all) void worker.terminate()
+    },
+  }
+}

@@ -1,0 +1,27 @@
+import { expect, test } from "vitest"
+import { inShell, program } from "../../../test/processes.ts"
+
+/** A program that gets signals, the later ones so many milliseconds after the first, and goes on for two seconds after that. */
+const signalled = (first: NodeJS.Signals, later: NodeJS.Signals, after: number) =>
+  inShell(
+    "sh",
+    '"$@"',
+    program(
+      'import { onStopSignal } from "./stop-signals.ts"',
+      `const later = () => process.kill(process.pid, "${later}")`,
+      "const finish = () => process.exit(3)",
+      `onStopSignal((signal) => { console.log(signal); setTimeout(later, ${after}); setTimeout(finish, 2000) })`,
+      `process.kill(process.pid, "${first}")`,
+      "setInterval(() => undefined, 1000)",
+    ),
+  )
+
+test.each([
+  // As under npm.
+  { first: "SIGINT", later: "SIGINT", after: 1, code: 3 },
+  { first: "SIGINT", later: "SIGINT", after: 600, code: 130 },
+  { first: "SIGHUP", later: "SIGTERM", after: 600, code: 143 },
+  { first: "SIGHUP", later: "SIGHUP", after: 600, code: 3 },
+] as const)("$first, and $later after $after ms, give exit code $code", ({ first, later, after, code }) => {
+  expect(signalled(first, later, after)).toEqual({ code, out: `${first}\n`, err: "" })
+})

@@ -1,0 +1,57 @@
+import { exitInterrupted, stopExitCodes } from "../exit.ts"
+import { startThread } from "../thread.ts"
+import { heapMegabytes } from "./machine-memory.ts"
+import type { WorkerInput, WorkerMessage } from "./messages.ts"
+import type { Output } from "./output.ts"
+import { reportError } from "./report-error.ts"
+import { newSearchThreads, workersMax } from "./search-threads.ts"
+import { onStopSignal } from "./stop-signals.ts"
+import { terminal } from "./terminal.ts"
+
+/**
+ * Runs a command in another thread, so that this one can receive signals and print while the engine is busy. This thread loads
+ * little, since every command waits for it.
+ */
+export function supervise(argv: readonly string[], output: Output): void {
+  const interrupted = new SharedArrayBuffer(4)
+  const input: WorkerInput = { argv, interrupted, ...terminal() }
+  const resourceLimits = { maxOldGenerationSizeMb: heapMegabytes() }
+  const searchThreads = newSearchThreads(workersIn(argv) - 1)
+  const isJudge = argv[0] === "judge"
+  // Node opens standard input so that reads do not block. Then a pipe that gives nothing cannot keep a command from stopping.
+  if (isJudge && argv.includes("-")) process.stdin.pause()
+  let stopCode: number = exitInterrupted
+  onStopSignal((signal) => {
+    stopCode = stopExitCodes[signal]
+    Atomics.store(new Int32Array(interrupted), 0, 1)
+    output.err(signal === "SIGINT" ? "stopping; Ctrl-C again ends at once" : `stopping, because of ${signal}`)
+  })
+
+  let isOver = false
+  const end = (code: number): void => {
+    isOver = true
+    process.exitCode = code
+    searchThreads.end()
+  }
+  const noteFailure = ({ message }: Error): void =>
+    output.err(`note: a thread has failed, and the others make its runs: ${message}`)
+  const worker = startThread(isJudge ? "judge-worker" : "worker", { workerData: input, resourceLimits })
+  worker.on("message", (message: WorkerMessage) => {
+    if ("line" in message) output[message.kind](message.line)
+    else if (message.kind === "search") searchThreads.start(message.job, message.threads)
+    else if (message.kind === "runs") searchThreads.startRuns(message.job, message.ports, noteFailure)
+    else if (message.kind === "settled") output.settle(message.code)
+    else end(message.code === exitInterrupted ? stopCode : message.code)
+  })
+  worker.on("error", (error) => end(reportError(error, argv, output)))
+  worker.on("exit", (code) => {
+    if (!isOver) end(reportError(new Error(`the command ended without a result (${code})`), argv, output))
+  })
+}
+
+/** The value of `--workers`, read early so that the threads start at once. The command reports a wrong value. */
+function workersIn(argv: readonly string[]): number {
+  const at = argv.findIndex((word) => word === "--workers" || word.startsWith("--workers="))
+  const count = Number(argv[at]?.split("=", 2)[1] ?? argv[at + 1])
+  return at === -1 || !Number.isInteger(count) ? 1 : Math.min(Math.max(count, 1), workersMax)
+}

@@ -1,0 +1,40 @@
+import { availableParallelism } from "node:os"
+import { parentPort, workerData } from "node:worker_threads"
+import { invariant } from "../../errors.ts"
+import type { Io } from "../io.ts"
+import { checkpointFile } from "./checkpoint-file.ts"
+import { newMemoryWatch } from "./memory-watch.ts"
+import type { WorkerInput, WorkerMessage } from "./messages.ts"
+
+const input = workerData as WorkerInput
+const flag = new Int32Array(input.interrupted)
+const width = new Int32Array(input.width)
+const port = parentPort
+invariant(port !== null, "the worker runs in a thread of its own")
+const send = (message: WorkerMessage): void => port.postMessage(message)
+const now = (): number => performance.now() / 1000
+
+const io: Io = {
+  out: (line) => send({ kind: "out", line }),
+  err: (line) => send({ kind: "err", line }),
+  status: (line) => input.isTerminal && send({ kind: "status", line }),
+  now,
+  isInterrupted: () => Atomics.load(flag, 0) > 0,
+  memory: newMemoryWatch(now),
+  checkpoint: (file, every) => checkpointFile(file, every, now),
+  startSearch: (job, threads) => send({ kind: "search", job, threads }),
+  startRuns: (job, ports) => port.postMessage({ kind: "runs", job, ports } satisfies WorkerMessage, ports),
+  cores: availableParallelism(),
+  settled: (code) => send({ kind: "settled", code }),
+  isTerminal: input.isTerminal,
+  hasColour: input.hasColour,
+  get width() {
+    return Atomics.load(width, 0)
+  },
+  program: input.program,
+  isVerbose: input.isVerbose,
+}
+
+/** Runs the command of this thread, and sends its exit code to the main thread. */
+export const work = (command: (argv: readonly string[], io: Io) => number): void =>
+  send({ kind: "exit", code: command(input.argv, io) })

@@ -1,0 +1,86 @@
+import { QuorateError } from "../../errors.ts"
+import { isHierarchicalQuorum, type WeighedVoter } from "../../model/quorum/index.ts"
+import { counted } from "../../trace/text.ts"
+
+/** The most servers in several places: every set of them is tried. */
+const serversMax = 15
+
+/** How the servers of several places decide together. */
+export interface Places {
+  readonly servers: number
+  /** The number of servers in each place. */
+  readonly places: readonly number[]
+  /** The fewest servers that are a quorum. */
+  readonly quorum: number
+  /** So many servers may fail, whichever they are. */
+  readonly failuresTolerated: number
+  /** The places that may fail as a whole, by number. */
+  readonly placesThatMayFail: readonly number[]
+}
+
+interface Votes {
+  /** Whether each place is a group of ZooKeeper, so that a quorum needs a majority of the places. */
+  readonly areGroups: boolean
+  /** By the number of the server; 1 where nothing is said. */
+  readonly weights: ReadonlyMap<number, number>
+}
+
+/** Reads `7=2,1=0`: server 7 counts twice, and server 1 not at all. */
+export function weightsIn(text: string | undefined): ReadonlyMap<number, number> {
+  const parts = text === undefined ? [] : text.split(",")
+  return new Map(
+    parts.map((part) => {
+      const [, server, weight] = /^\s*([1-9]\d?)\s*[=:]\s*(\d{1,3})\s*$/.exec(part) ?? []
+      if (server !== undefined) return [Number(server), Number(weight)] as const
+      throw new QuorateError("USAGE", `--weights: expected server=weight, such as 7=2, found ${part}`)
+    }),
+  )
+}
+
+/** What can fail where servers stand in several places, such as `2+2+1`. */
+export function placesOf(text: string, { areGroups, weights }: Votes): Places {
+  const places = text.split("+").map(Number)
+  const servers = places.reduce((sum, size) => sum + size, 0)
+  if (servers > serversMax)
+    throw new QuorateError(
+      "USAGE",
+      `quorum: expected at most ${serversMax} servers in several places, found ${servers}`,
+    )
+  const odd = [...weights.keys()].find((id) => id > servers)
+  if (odd !== undefined)
+    throw new QuorateError("USAGE", `--weights: expected servers from 1 to ${servers}, found ${odd}`)
+  const placeOf = places.flatMap((size, index) => Array.from({ length: size }, () => index + 1))
+  const voters: readonly WeighedVoter<number>[] = placeOf.map((place, index) => ({
+    id: index + 1,
+    group: areGroups ? place : 1,
+    weight: weights.get(index + 1) ?? 1,
+  }))
+  const isQuorum = (members: readonly number[]): boolean => isHierarchicalQuorum(members, voters)
+  const sets = Array.from({ length: 2 ** servers }, (_, bits) =>
+    voters.map(({ id }) => id).filter((id) => (bits & (1 << (id - 1))) !== 0),
+  )
+  const sizes = (wanted: boolean) => sets.filter((set) => isQuorum(set) === wanted).map((set) => set.length)
+  return {
+    servers,
+    places,
+    quorum: Math.min(...sizes(true)),
+    failuresTolerated: Math.max(0, servers - Math.max(...sizes(false)) - 1),
+    placesThatMayFail: places
+      .map((_, index) => index + 1)
+      .filter((place) => isQuorum(voters.filter((_voter, index) => placeOf[index] !== place).map(({ id }) => id))),
+  }
+}
+
+/** The same in words. */
+export function placesLine({ servers, places, quorum, failuresTolerated, placesThatMayFail }: Places): string {
+  const all = places.length
+  const few = placesThatMayFail.join(" or ")
+  const which =
+    placesThatMayFail.length === all
+      ? "any one place may fail"
+      : placesThatMayFail.length === 0
+        ? "no place may fail"
+        : `only place ${few} may fail`
+  const any = counted(failuresTolerated, "server")
+  return `${places.join("+")}: ${quorum} of ${servers} servers can decide, any ${any} may fail; ${which}`
+}

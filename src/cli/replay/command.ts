@@ -1,0 +1,108 @@
+import { QuorateError } from "../../errors.ts"
+import { readDocument } from "../../spec/document.ts"
+import { findTrace } from "../../trace/find-trace.ts"
+import { type Judgement, judgeTrace } from "../../trace/judge.ts"
+import { type Trace, traceFrom } from "../../trace/read.ts"
+import { wrapped } from "../../trace/text.ts"
+import { parse } from "../arguments.ts"
+import { shownBy, traceOptions } from "../check/run-options.ts"
+import type { Context } from "../context.ts"
+import { worst } from "../exit.ts"
+import { replayHelp } from "../help.ts"
+import { paintFor } from "../io.ts"
+import { pageFile, writePages } from "../print/page-file.ts"
+import {
+  type DrawnTrace,
+  pictureOptions,
+  placeText,
+  printedForm,
+  printTraces,
+  tracePage,
+} from "../print/picture-options.ts"
+import { type PrintedTrace, type Shown, traceLines } from "../print/violation-lines.ts"
+import { setOptions } from "../set-options.ts"
+import { refuseScenario } from "../wrong-file.ts"
+import { outcome, replayJson } from "./outcome.ts"
+
+/** `quorate replay TRACE…`: runs the steps of traces again, and says whether their promises are still broken. */
+export function replay(args: readonly string[], context: Context): number {
+  const { io, systems, root, help } = context
+  const { values, positionals } = parse("replay", args, {
+    set: { type: "string", multiple: true },
+    ...traceOptions,
+    ...pictureOptions,
+  })
+  if (values.help === true) return help(replayHelp)
+  if (positionals.length === 0) throw new QuorateError("USAGE", "replay: expected a trace file, found none")
+  const form = printedForm(values)
+  const html = pageFile(values.html)
+  if (form === "itf" && positionals.length > 1)
+    throw new QuorateError("USAGE", `--itf: expected one trace, found ${positionals.length}; print each by itself`)
+  const overrides = setOptions(values.set, args)
+  const say = values.json === true || form !== undefined ? io.err : io.out
+  const results = positionals.map((given) => {
+    const { path, shownAs } = findTrace(given, root)
+    refuseScenario(path, root, io.program)
+    const trace = traceFrom({ ...readDocument(path, "BAD_TRACE"), file: shownAs }, systems, overrides, root)
+    return { trace, judgement: judgeTrace(trace) }
+  })
+  for (const [index, { trace, judgement }] of results.entries()) {
+    if (index > 0) say("")
+    for (const line of lines(trace, judgement, shownBy(values), context)) say(line)
+  }
+  const drawn = results.map(({ trace, judgement }) => drawnTrace(trace, judgement))
+  printTraces(form, drawn, io)
+  writePages(html, drawn.map(tracePage), io)
+  const documents = results.map(({ trace, judgement }) => replayJson(trace, judgement))
+  if (values.json === true)
+    io.out(JSON.stringify(documents.length === 1 ? documents[0] : { results: documents }, null, 2))
+  return worst(results.map(({ trace, judgement }) => outcome(trace, judgement).exitCode))
+}
+
+function lines(trace: Trace, judgement: Judgement, shown: Shown, { io }: Context): readonly string[] {
+  const { strong, good, bad } = paintFor(io)
+  const { data, property, model, file, notes } = trace
+  const { verdict, sentences, exitCode } = outcome(trace, judgement)
+  const mark = exitCode === 0 ? good("✓") : bad("✗")
+  const parts = partsOf(trace, judgement)
+  return [
+    ...wrapped(`${file}: ${data.says ?? property.says}`, io.width).map(strong),
+    ...notes.flatMap((note) => wrapped(note, io.width, "  ")),
+    ...traceLines({ ...parts, model }, shown, io),
+    "",
+    ...wrapped(`${mark} ${strong(verdict)}: ${sentences[0] ?? ""}`, io.width, "", "  "),
+    ...sentences.slice(1).flatMap((sentence) => wrapped(sentence, io.width, "  ")),
+  ]
+}
+
+/** What a replay shows of a trace: the steps that ran, and where they break the promise. */
+function partsOf(trace: Trace, judgement: Judgement): Omit<PrintedTrace, "model"> {
+  const isBroken = judgement.kind === "violated"
+  const { healing, unsettledAfter, loop, where = trace.data.where ?? {} } = isBroken ? judgement : {}
+  return { steps: stepsOf(trace, judgement), healing, unsettledAfter, loop, where, isBroken }
+}
+
+function drawnTrace(trace: Trace, judgement: Judgement): DrawnTrace {
+  const { data, property, model, system, config, file } = trace
+  const { verdict, exitCode, sentences } = outcome(trace, judgement)
+  const parts = partsOf(trace, judgement)
+  const place = parts.isBroken ? placeText(parts.where) : ""
+  return {
+    ...parts,
+    model,
+    system,
+    config,
+    property: property.name,
+    says: data.says ?? property.says,
+    source: file,
+    verdict: `${exitCode === 0 ? "✓" : "✗"} ${verdict}`,
+    notes: [place, ...sentences].filter((text) => text !== ""),
+  }
+}
+
+/** The steps that still run, up to the one that breaks the promise or reaches the goal. */
+function stepsOf({ data: { steps } }: Trace, judgement: Judgement): Trace["data"]["steps"] {
+  const leftOut = "leftOut" in judgement ? judgement.leftOut.map(({ index }) => index) : []
+  const end = "step" in judgement ? judgement.step : steps.length
+  return steps.filter((_, index) => !leftOut.includes(index)).slice(0, end)
+}

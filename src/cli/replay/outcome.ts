@@ -1,0 +1,98 @@
+import type { Refusal, Verdict } from "../../engine/index.ts"
+import { unreachable } from "../../errors.ts"
+import type { Judgement } from "../../trace/judge.ts"
+import type { Trace } from "../../trace/read.ts"
+import { stepText } from "../../trace/steps.ts"
+import { counted, cut, textOf } from "../../trace/text.ts"
+import { exitCodes } from "../exit.ts"
+
+/** What a replay comes to: a word, the exit code, and what to say. */
+export interface Outcome {
+  readonly verdict: Extract<Verdict, "violated" | "undecided" | "unreached"> | "fixed" | "reached"
+  readonly exitCode: number
+  readonly sentences: readonly string[]
+}
+
+/** Puts a judgement into words. */
+export function outcome(trace: Trace, judgement: Judgement): Outcome {
+  const { property, data } = trace
+  switch (judgement.kind) {
+    case "violated": {
+      const { step, healing, loop = [], leftOut } = judgement
+      const after =
+        healing === undefined
+          ? ""
+          : `, and ${counted(healing.length, "step")} after faults have stopped do not repair it`
+      const round = loop.length === 0 ? "" : `; ${counted(loop.length, "step")} repeat for ever`
+      const at = `at step ${step} of ${data.steps.length - leftOut.length}${after}${round}`
+      const sentences = [`${property.name} is broken ${at}`, ...leftOutSentences(leftOut, trace)]
+      return { verdict: "violated", exitCode: exitCodes.violated, sentences }
+    }
+    case "fixed": {
+      const [first, ...rest] = leftOutSentences(judgement.leftOut, trace)
+      const how = first ?? `${counted(data.steps.length, "step")} ran as recorded, and ${property.name} is not broken`
+      const sentences = [
+        how,
+        ...rest,
+        ...(first === undefined ? [] : [`The other steps do not break ${property.name}.`]),
+      ]
+      return { verdict: "fixed", exitCode: 0, sentences }
+    }
+    case "refused":
+      return { verdict: "undecided", exitCode: exitCodes.undecided, sentences: refusalSentences(judgement) }
+    case "reached":
+      return { verdict: "reached", exitCode: 0, sentences: [`${property.name} is reached at step ${judgement.step}`] }
+    case "unreached":
+      return { verdict: "unreached", exitCode: exitCodes.unreached, sentences: [`${property.name} is not reached`] }
+    default:
+      return unreachable(judgement)
+  }
+}
+
+function leftOutSentences(leftOut: readonly Refusal[], { overrides }: Trace): readonly string[] {
+  const [first, ...more] = leftOut
+  if (first === undefined) return []
+  const under = overrides.map(({ text }) => text).join(", ")
+  const later =
+    more.length === 0 ? "" : `, and neither ${more.length === 1 ? "is" : "are"} ${counted(more.length, "later step")}`
+  return [`step ${first.index + 1}, ${stepText(first.step)}, is no longer possible with ${under}${later}`]
+}
+
+function refusalSentences({ refusal, enabled }: Extract<Judgement, { kind: "refused" }>): readonly string[] {
+  const { index, step, why } = refusal
+  const shown = enabled.slice(0, 5).map((choice) => stepText({ action: step.action, choice }))
+  const more = enabled.length > shown.length ? ` and ${enabled.length - shown.length} more` : ""
+  return [
+    `step ${index + 1}, ${stepText(step)}, is no longer possible: ${why}`,
+    shown.length === 0 ? `No ${step.action} is possible there.` : `Possible there: ${shown.join("; ")}${more}`,
+    "The model has changed since the trace was written, or somebody edited the trace. Run quorate check to find a new one.",
+  ]
+}
+
+/** What `replay --json` prints of one trace. */
+export function replayJson(trace: Trace, judgement: Judgement) {
+  const { verdict, sentences } = outcome(trace, judgement)
+  const [first = "", ...more] = sentences
+  const where = judgement.kind === "violated" ? [`where: ${cut(textOf(judgement.where), 200)}`] : []
+  return {
+    verdict,
+    trace: trace.file,
+    model: trace.system.name,
+    notes: trace.notes,
+    property: trace.property.name,
+    steps: trace.data.steps.length,
+    step: "step" in judgement ? judgement.step : null,
+    where: judgement.kind === "violated" ? judgement.where : null,
+    refused: judgement.kind === "refused" ? refusedJson(judgement.refusal) : null,
+    leftOut: "leftOut" in judgement ? judgement.leftOut.map(refusedJson) : [],
+    says: [first, ...where, ...more],
+  }
+}
+
+const refusedJson = ({ index, step, kind, why }: Refusal) => ({
+  step: index + 1,
+  action: step.action,
+  choice: step.choice,
+  kind,
+  why,
+})

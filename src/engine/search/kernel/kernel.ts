@@ -1,0 +1,136 @@
+import type { RowModel } from "../../memo/row-model.ts"
+import type { Canon } from "../canon.ts"
+import { type Layout, newLayout } from "../row-layout.ts"
+import type { ThreadReport } from "../thread-report.ts"
+import { Components } from "./components.ts"
+import { type Exports, instantiate } from "./instance.ts"
+import { Arena, type Memory } from "./memory.ts"
+import { Mirror, newAnswerCopier } from "./mirror.ts"
+import { Permutations } from "./permutations.ts"
+import { columnWords } from "./sizes.ts"
+
+/** The first fields of `Workspace` in assembly/workspace.ts. */
+export const workspace = { written: 0, obstacle: 1, outDegree: 2, rowBytes: 3, layout: 4, words: 22 } as const
+
+const memos = { transitions: 0, stateJudge: 1, stepJudge: 2 } as const
+
+/** Ends a call of the kernel whose rows or permutations lack a new component. */
+class Outgrown extends Error {}
+
+/** The kernel of one thread, with its copies of everything that the thread has learned about the model. */
+export class Kernel<S extends object> {
+  readonly exports: Exports
+  readonly memory: Memory
+  readonly components: Components
+  /** For records that are needed until the search ends. */
+  readonly lasting: Arena
+  /** The address of the workspace. */
+  readonly space: number
+  /** A packed row has at least one word here. */
+  layout: Layout = { ...newLayout([]), words: 1 }
+  /** The row that the kernel unpacks states to. */
+  row: Int32Array = new Int32Array(0)
+  #both: Int32Array = new Int32Array(0)
+  readonly #rowModel: RowModel<S>
+  readonly #mirrors: readonly Mirror[]
+  readonly #permutations: Permutations | undefined
+  readonly #rows: Arena
+  /** How many components the records have room for, and how many values they have. */
+  #slotsMax = -1
+  #values = 0
+
+  constructor(memory: Memory, rowModel: RowModel<S>, canon: Canon | undefined, report: ThreadReport) {
+    const { catalogue, transitions, stateJudge, stepJudge, invariants } = rowModel
+    const lasting = new Arena(memory)
+    this.memory = memory
+    this.lasting = lasting
+    this.space = lasting.take(workspace.words)
+    this.components = new Components(memory, lasting, catalogue.slots)
+    this.#rowModel = rowModel
+    this.#rows = new Arena(memory)
+    this.#permutations = canon && new Permutations(memory, canon)
+    this.#mirrors = [
+      new Mirror(
+        memory,
+        lasting,
+        memos.transitions,
+        transitions.memo.bundles,
+        newAnswerCopier(memory, lasting, transitions),
+      ),
+      new Mirror(memory, lasting, memos.stateJudge, stateJudge.bundles),
+      new Mirror(memory, lasting, memos.stepJudge, stepJudge.memo.bundles),
+    ]
+    const mirrorOf = (memo: number): Mirror => this.#mirrors[memo] as Mirror
+    this.exports = instantiate(memory.shared, {
+      resolve: (memo, bundle) =>
+        this.#learned(mirrorOf(memo).resolve(bundle, memo === memos.stepJudge ? this.#both : this.row)),
+      allocate: (memo, bytes) => mirrorOf(memo).tables.take(bytes / 4),
+      imageOf: (permutation, position, value) =>
+        this.#learned((this.#permutations as Permutations).imageOf(permutation, position, value)),
+      report: (memo, answer, parent, ordinal) =>
+        report.reportFinding((memo === memos.stepJudge ? invariants.length : 0) + answer - 1, parent, ordinal),
+    })
+    this.#rebuild()
+  }
+
+  /** Calls the kernel with tables that are up to date. It may call it again, so `work` must be safe to repeat. */
+  call<T>(work: () => T): T {
+    for (;;) {
+      if (this.#isOutgrown()) this.#rebuild()
+      this.#update()
+      try {
+        return work()
+      } catch (error) {
+        if (!(error instanceof Outgrown)) throw error
+      }
+    }
+  }
+
+  /** Changes the layout, and returns the address of the old one. */
+  setLayout(layout: Layout): number {
+    if (this.#isOutgrown()) this.#rebuild()
+    const old = this.components.layout
+    this.layout = layout
+    this.components.setLayout(layout, this.row.length)
+    this.memory.set(this.space, workspace.layout, this.components.layout)
+    return old
+  }
+
+  /** The model's code has run, so there may be new values and components. */
+  #learned(answer: number): number {
+    if (this.#isOutgrown()) throw new Outgrown()
+    this.#update()
+    return answer
+  }
+
+  #isOutgrown(): boolean {
+    return this.#rowModel.catalogue.slots.length > this.#slotsMax
+  }
+
+  #update(): void {
+    const { slots, added } = this.#rowModel.catalogue
+    for (let memo = 0; memo < this.#mirrors.length; memo += 1) (this.#mirrors[memo] as Mirror).update()
+    for (; this.#values < added.length; this.#values += 1) this.components.addValues(added.all[this.#values] as number)
+    this.memory.set(this.space, workspace.rowBytes, slots.length * 4)
+  }
+
+  /** Writes the records again whose size depends on the number of components. */
+  #rebuild(): void {
+    const { catalogue, stepProperties, transitions } = this.#rowModel
+    const group = this.#permutations?.write() ?? 0
+    const capacity = 2 ** Math.ceil(Math.log2(catalogue.slots.length + 1))
+    this.#slotsMax = group === 0 ? capacity : catalogue.slots.length
+    this.#rows.clear()
+    this.row = this.memory.view(this.#rows.take(capacity), capacity)
+    this.#both = this.memory.view(this.#rows.take(capacity * 2 + 1), capacity * 2 + 1)
+    this.components.setLayout(this.layout, capacity)
+    const columns = (count: number): number => this.#rows.take(count * columnWords)
+    this.memory.write(this.space + workspace.layout * 4, [
+      ...[this.components.layout, this.row.byteOffset, this.#both.byteOffset],
+      ...[columns(capacity), columns(capacity), stepProperties.length === 0 ? 0 : columns(this.#both.length)],
+      ...[columns(1), columns(2), columns(1), columns(1), this.#rows.take(capacity * 2), this.#rows.take(capacity + 3)],
+      ...[this.#rows.take(transitions.queryCount), transitions.queryCount, group],
+      ...this.#mirrors.map(({ address }) => address),
+    ])
+  }
+}

@@ -1,0 +1,84 @@
+import type { Bundles } from "../../memo/queries.ts"
+import type { Transitions } from "../../memo/transitions.ts"
+import { Arena, type Memory } from "./memory.ts"
+import { blockStates } from "./sizes.ts"
+
+/** An address in the first page, which reads as a result without bundles and answers. */
+const nothing = 16
+const itemWords = 4
+
+/** Copies the bundles of a memo to the kernel as it asks for them. assembly/lookup.ts describes the records. */
+export class Mirror {
+  readonly address: number
+  readonly tables: Arena
+  readonly #memory: Memory
+  readonly #bundles: Bundles
+  readonly #wordOf: (answer: number) => number
+  #version: number
+
+  /** `wordOf` converts an answer to the word that the kernel gets for it. */
+  constructor(memory: Memory, lasting: Arena, id: number, bundles: Bundles, wordOf = (answer: number) => answer) {
+    const newList = (): number => lasting.take((bundles.queries * blockStates + 1) * itemWords)
+    this.address = lasting.put([0, id, newList(), newList(), newList(), 1])
+    this.tables = new Arena(memory)
+    this.#memory = memory
+    this.#bundles = bundles
+    this.#wordOf = wordOf
+    this.#version = bundles.version
+  }
+
+  /** Drops the copies if the memo has dropped its bundles. */
+  update(): void {
+    if (this.#version === this.#bundles.version) return
+    this.#version = this.#bundles.version
+    this.#memory.set(this.address, 0, 0)
+    this.tables.clear()
+  }
+
+  /** The address of a bundle's result for a row. Returns 0 where the memo has dropped its bundles meanwhile. */
+  resolve(bundle: number, row: Int32Array): number {
+    const { answers, next, positionOf } = this.#bundles
+    if (!this.#bundles.visit(bundle, row)) return 0
+    if (answers.length + next.length === 0) return nothing
+    const memory = this.#memory
+    const result = this.tables.take(2 + next.length * 4 + Math.max(1, answers.length))
+    memory.set(result, 0, next.length)
+    memory.set(result, 1, answers.length)
+    let field = 2
+    for (let at = 0; at < next.length; at += 1, field += 4) {
+      memory.set(result, field, positionOf(next.all[at] as number) * 4)
+      memory.set(result, field + 3, next.all[at] as number)
+    }
+    for (let at = 0; at < answers.length; at += 1)
+      memory.set(result, field + at, this.#wordOf(answers.all[at] as number))
+    return result
+  }
+}
+
+/** Copies the transitions of an answer to the kernel, once, and gives their address. assembly/workspace.ts describes the records. */
+export function newAnswerCopier<S>(
+  memory: Memory,
+  lasting: Arena,
+  { queryOf, firstTransition, actionNumbers, stepNumbers, from, written }: Transitions<S>,
+): (answer: number) => number {
+  const addresses = new Map<number, number>()
+  return (answer) => {
+    const known = addresses.get(answer)
+    if (known !== undefined) return known
+    const first = firstTransition.all[answer] as number
+    const end = firstTransition.all[answer + 1] as number
+    const address = lasting.take(2 + (end - first) * 3 + (from.all[end] as number) - (from.all[first] as number))
+    const words = [queryOf.all[answer] as number, end - first]
+    for (let transition = first; transition < end; transition += 1) {
+      const begin = from.all[transition] as number
+      const count = (from.all[transition + 1] as number) - begin
+      const next = address + (words.length + 3 + count) * 4
+      words.push(actionNumbers.all[transition] as number, stepNumbers.all[transition] as number, next)
+      for (let at = begin; at < begin + count; at += 2)
+        words.push((written.all[at] as number) * 4, written.all[at + 1] as number)
+    }
+    memory.write(address, words)
+    addresses.set(answer, address)
+    return address
+  }
+}

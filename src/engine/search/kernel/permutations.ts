@@ -1,0 +1,61 @@
+import type { Canon } from "../canon.ts"
+import { Arena, type Memory } from "./memory.ts"
+
+const move = { source: 0, images: 1, length: 2, words: 3 } as const
+
+/** Copies the permutations of a canon to the kernel, from the second one on. assembly/canon.ts describes the records. */
+export class Permutations {
+  readonly #memory: Memory
+  readonly #canon: Canon
+  readonly #arena: Arena
+  #order: Int32Array = new Int32Array(0)
+  #moves = 0
+
+  constructor(memory: Memory, canon: Canon) {
+    this.#memory = memory
+    this.#canon = canon
+    this.#arena = new Arena(memory)
+  }
+
+  /** Writes where the present components move, and returns the address. This can add components. */
+  write(): number {
+    const arena = this.#arena
+    const order = this.#canon.order()
+    const count = this.#canon.size - 1
+    arena.clear()
+    this.#order = order
+    this.#moves = arena.take(count * order.length * move.words)
+    for (let permutation = 0; permutation < count; permutation += 1)
+      for (const [position, slot] of order.entries())
+        this.#memory.set(
+          this.#moveOf(permutation, position),
+          move.source,
+          this.#canon.sourceOf(permutation + 1, slot) * 4,
+        )
+    return arena.put([
+      count,
+      order.length,
+      arena.put(order.map((slot) => slot * 4)),
+      this.#moves,
+      arena.take(order.length),
+    ])
+  }
+
+  /** Finds the image of a value, and adds it to the kernel's table. */
+  imageOf(permutation: number, position: number, value: number): number {
+    const memory = this.#memory
+    const image = this.#canon.imageAt(permutation + 1, this.#order[position] as number, value)
+    const address = this.#moveOf(permutation, position)
+    const length = memory.get(address, move.length)
+    if (value >= length) {
+      memory.set(address, move.images, this.#arena.extend(memory.get(address, move.images), length, value * 2 + 4))
+      memory.set(address, move.length, value * 2 + 4)
+    }
+    memory.set(memory.get(address, move.images), value, image + 1)
+    return image
+  }
+
+  #moveOf(permutation: number, position: number): number {
+    return this.#moves + (permutation * this.#order.length + position) * move.words * 4
+  }
+}

@@ -1,0 +1,184 @@
+import type { Draft } from "immer"
+import { type Action, action } from "../../../../engine/model.ts"
+import { affords, spend } from "../../../budgets.ts"
+import { drop } from "../../../network/channels.ts"
+import { dropAnswers, dropRequests } from "../../../zk-mode/controller/control-requests.ts"
+import { recordAbandonedReplicas } from "../../../zk-mode/controller/reassignment-start.ts"
+import { metadataInZooKeeper } from "../../../zk-mode/metadata-in-zookeeper.ts"
+import { startClient, stopClient } from "../../../zookeeper/index.ts"
+import type { Kafka } from "../../config.ts"
+import { isUp } from "../../liveness.ts"
+import { brokerProcess, clientProcess, replicaName } from "../../names.ts"
+import { recoverWithoutTail, restarted } from "../../replica/log.ts"
+import type { Broker, BrokerId, DataPlane, KafkaState, Replica } from "../../state.ts"
+import type { StoredMetadata } from "../../stored-metadata.ts"
+import { canLoseTail, loseData, loseFlushedSegments } from "./data-loss.ts"
+
+type Choice = { readonly broker: BrokerId }
+
+/** A broker process that runs and is not registered yet. */
+export const freshBroker = (): Draft<Broker> => ({
+  status: "up",
+  brokerEpoch: null,
+  registeredSession: null,
+  controllerEpoch: 0,
+  activeController: null,
+  isrUpdates: {},
+  checkpoints: false,
+  shutdown: null,
+  minInsyncReplicas: {},
+})
+
+/** How the processes of brokers start and stop, where more than the data plane takes part in it. */
+export interface Processes<S extends DataPlane> {
+  start(draft: Draft<S>, broker: BrokerId): void
+  stop(draft: Draft<S>, broker: BrokerId, status: "crashed" | "removed"): void
+  /** Removes what a broker keeps on its disk beside logs and checkpoints. */
+  emptyDisk?(draft: Draft<S>, broker: BrokerId): void
+  /** The metadata of a state, to tell which lost records matter. */
+  metadata(draft: Draft<S>): StoredMetadata
+}
+
+/** Broker processes crash and restart, and brokers are added and removed. */
+export function lifecycleActions<S extends DataPlane>(kafka: Kafka, processes: Processes<S>): Action<S>[] {
+  const choices: Choice[] = kafka.brokers.map((broker) => ({ broker }))
+  const isCrashed = (state: Pick<DataPlane, "brokers">, { broker }: Choice) =>
+    state.brokers[broker]?.status === "crashed"
+  const holdsRecords = (state: Pick<DataPlane, "replicas">, { broker }: Choice) =>
+    kafka.partitions.some((partition) => (state.replicas[replicaName(broker, partition)]?.log.length ?? 0) > 0)
+
+  const crashBroker = action<S, Choice>("CrashBroker", {
+    kind: "fault",
+    cites: ["network.crash", "kafka.restart"],
+    choices,
+    guard: (state, { broker }) => affords(state, "brokerCrashes") && isUp(state, broker),
+    effect(draft, { broker }) {
+      spend(draft, "brokerCrashes")
+      processes.stop(draft, broker, "crashed")
+    },
+  })
+
+  const restartBroker = action<S, Choice>("RestartBroker", {
+    kind: "healing",
+    cites: ["kafka.restart", "kafka.interrupted-load"],
+    choices,
+    guard: isCrashed,
+    effect: (draft, { broker }) => processes.start(draft, broker),
+  })
+
+  const restartBrokerWithoutTail = action<S, Choice>("RestartBrokerWithoutTail", {
+    kind: "fault",
+    cites: ["kafka.restart", "kafka.epoch-recovery", "kafka.segment-flush"],
+    choices,
+    guard: (state, choice) =>
+      affords(state, "lostTails") && canLoseTail(kafka) && isCrashed(state, choice) && holdsRecords(state, choice),
+    effect(draft, { broker }) {
+      spend(draft, "lostTails")
+      if (kafka.behaviour.flushesEveryRecord) loseFlushedSegments(kafka, draft, broker)
+      else
+        loseData(kafka, draft, processes.metadata(draft), broker, (replica) => {
+          recoverWithoutTail(kafka.behaviour, replica)
+          return replica
+        })
+      processes.start(draft, broker)
+    },
+  })
+
+  const restartBrokerWithoutDisk = action<S, Choice>("RestartBrokerWithoutDisk", {
+    kind: "fault",
+    cites: ["kafka.restart"],
+    choices,
+    guard: (state, choice) => affords(state, "lostDisks") && isCrashed(state, choice) && holdsRecords(state, choice),
+    effect(draft, { broker }) {
+      spend(draft, "lostDisks")
+      loseData(kafka, draft, processes.metadata(draft), broker, () => null)
+      draft.checkpoints[broker] = {}
+      processes.emptyDisk?.(draft, broker)
+      processes.start(draft, broker)
+    },
+  })
+
+  const addBroker = action<S, Choice>("AddBroker", {
+    kind: "workload",
+    cites: ["kafka.broker-registration"],
+    choices,
+    guard: (state, { broker }) => affords(state, "brokersAdded") && state.brokers[broker]?.status === "absent",
+    effect(draft, { broker }) {
+      spend(draft, "brokersAdded")
+      processes.start(draft, broker)
+    },
+  })
+
+  const removeBroker = action<S, Choice>("RemoveBroker", {
+    kind: "workload",
+    cites: ["kafka.broker-failure"],
+    choices,
+    guard: (state, { broker }) => affords(state, "brokersRemoved") && isUp(state, broker),
+    effect(draft, { broker }) {
+      spend(draft, "brokersRemoved")
+      processes.stop(draft, broker, "removed")
+    },
+  })
+
+  return [crashBroker, restartBroker, restartBrokerWithoutTail, restartBrokerWithoutDisk, addBroker, removeBroker]
+}
+
+/** The processes of a cluster with ZooKeeper. */
+export const processesWithZooKeeper = (kafka: Kafka): Processes<KafkaState> => ({
+  start: startBroker,
+  stop: (draft, broker, status) => stopBroker(kafka, draft, broker, status),
+  metadata: metadataInZooKeeper,
+})
+
+/** Starts a broker's process with what is on its disks. */
+export function startBroker(draft: Draft<KafkaState>, broker: BrokerId): void {
+  draft.brokers[broker] = freshBroker()
+  startClient(draft, brokerProcess(broker))
+}
+
+/**
+ * Stops a broker's process; only what is on disk survives. Messages that it has sent may still arrive, except responses
+ * on connections that the other side has closed. Controllers keep the requests that they have for it until they learn
+ * that it is gone (`kafka.control-channel`).
+ */
+export function stopBroker(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  broker: BrokerId,
+  status: "crashed" | "removed",
+): void {
+  const process = brokerProcess(broker)
+  stopServing(kafka, draft, broker, status)
+  recordAbandonedReplicas(draft, broker)
+  draft.controllers[broker] = null
+  stopClient(draft, process)
+  drop(draft.controlChannels, process, process)
+  draft.lateRequests[broker] = []
+  drop(draft.controllerRequestChannels, process, process)
+  for (const other of kafka.brokers) {
+    dropRequests(draft, broker, other)
+    dropAnswers(draft, other, broker)
+    drop(draft.controllerRequestChannels, brokerProcess(other), process)
+  }
+}
+
+/** What becomes of a broker's replicas, metadata and connections when its process stops. */
+export function stopServing(
+  kafka: Kafka,
+  draft: Draft<DataPlane>,
+  broker: BrokerId,
+  status: "crashed" | "removed",
+): void {
+  const process = brokerProcess(broker)
+  draft.brokers[broker] = { ...freshBroker(), status }
+  draft.metadata[broker] = { controller: null, brokers: [], partitions: {} }
+  for (const partition of kafka.partitions) {
+    const replica = draft.replicas[replicaName(broker, partition)]
+    if (replica) draft.replicas[replicaName(broker, partition)] = restarted(replica as Replica) as Draft<Replica>
+  }
+  for (const other of kafka.brokers) {
+    drop(draft.fetchChannels, brokerProcess(other), process)
+    drop(draft.fetchChannels, process, brokerProcess(other))
+  }
+  for (const client of kafka.clients) drop(draft.clientChannels, clientProcess(client), process)
+}

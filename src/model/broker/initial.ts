@@ -1,0 +1,156 @@
+import { emptyChannels } from "../network/channels.ts"
+import { allLinks, linkName } from "../network/state.ts"
+import { firstControllerEpoch, topLevelNodes } from "../zk-mode/top-level-nodes.ts"
+import type { Planted } from "../zookeeper/index.ts"
+import { freshBroker } from "./actions/brokers/lifecycle.ts"
+import { type Kafka, topicConfig } from "./config.ts"
+import { assignReplicas, assignWithRepetition } from "./decisions/replica-assignment.ts"
+import type { KafkaHistory } from "./history.ts"
+import { brokerProcess, clientProcess, partitionName, paths, replicaName } from "./names.ts"
+import type { BrokerId, Client, DataPlane, KafkaState, TopicName } from "./state.ts"
+
+/** How the data plane splits into components. */
+export const dataPlaneComponents = {
+  brokers: "eachField",
+  metadata: "each",
+  replicas: "eachField",
+  checkpoints: "each",
+  clients: "eachField",
+  fetchChannels: "each",
+  clientChannels: "each",
+  counters: "each",
+} as const
+
+/** The data plane without the network, the budgets and the history. */
+type ColdDataPlane = Pick<DataPlane, keyof typeof dataPlaneComponents>
+
+/** The Kafka part of a cluster with ZooKeeper, without the history. */
+type KafkaPart = ColdDataPlane &
+  Pick<KafkaState, "controllers" | "controlChannels" | "lateRequests" | "controllerRequestChannels">
+
+/** How that part splits into components. */
+export const kafkaComponents = {
+  ...dataPlaneComponents,
+  controllers: "eachField",
+  controlChannels: "each",
+  lateRequests: "each",
+  controllerRequestChannels: "each",
+} as const
+
+/** The function that assigns the partitions of a topic to brokers. */
+export const assignmentFunction = ({ behaviour }: Kafka): typeof assignReplicas =>
+  behaviour.replicaAssignment === "rackUnaware" ? assignReplicas : assignWithRepetition
+
+const existing = (kafka: Kafka) => kafka.topics.filter((topic) => topicConfig(kafka, topic).exists)
+
+interface InitialTopic {
+  readonly topic: TopicName
+  readonly topicId: number
+  readonly minInsyncReplicas: number
+  readonly assignment: readonly (readonly BrokerId[])[]
+}
+
+/** The topics that exist at the start, with the replicas of each partition. */
+export function initialTopics(kafka: Kafka): readonly InitialTopic[] {
+  const brokers = kafka.initialBrokers
+  return existing(kafka).map((topic, index) => {
+    const { partitions, replicationFactor, minInsyncReplicas, startIndex: begin } = topicConfig(kafka, topic)
+    const startIndex = (begin ?? index) % brokers.length
+    const start = { startIndex, shift: startIndex, firstPartition: 0 }
+    const assignment = assignmentFunction(kafka)(brokers, partitions, replicationFactor, start)
+    return { topic, topicId: index + 1, minInsyncReplicas, assignment }
+  })
+}
+
+/** The ZooKeeper nodes of a cluster that has its topics and has never had a controller. */
+export function kafkaNodes(kafka: Kafka): Planted[] {
+  const topics = initialTopics(kafka).flatMap(({ topic, topicId, minInsyncReplicas, assignment }): Planted[] => [
+    { path: paths.topicConfig(topic), data: { minInsyncReplicas } },
+    { path: paths.topic(topic), data: { topicId, assignment } },
+    { path: paths.partitions(topic), data: null },
+  ])
+  return [...topLevelNodes, firstControllerEpoch, ...topics]
+}
+
+/** A client that has just been started. */
+export const newClient: Client = {
+  metadata: null,
+  stale: false,
+  outstanding: { producer: null, consumer: null },
+  batch: null,
+  numbering: { epoch: 0, partitions: {} },
+  positions: {},
+  lastEpochs: {},
+  preferred: {},
+}
+
+/** Consumers have read the partitions that exist at the start before, so they have a position there. */
+const firstPositions = (kafka: Kafka): Client["positions"] =>
+  Object.fromEntries(
+    initialTopics(kafka).flatMap(({ topic, assignment }) =>
+      assignment.map((_, index) => [partitionName(topic, index), 0]),
+    ),
+  )
+
+/** What brokers and clients are when all of them have just been started. */
+export function coldDataPlane(kafka: Kafka): ColdDataPlane {
+  const { brokers, initialBrokers, clients, partitions } = kafka
+  const byBroker = <T>(value: (broker: BrokerId) => T): Record<BrokerId, T> =>
+    Object.fromEntries(brokers.map((broker) => [broker, value(broker)]))
+  const processes = brokers.map(brokerProcess)
+  const toClients = clients.flatMap((client) =>
+    processes.flatMap((process) => [
+      linkName(process, clientProcess(client)),
+      linkName(clientProcess(client), process),
+    ]),
+  )
+  const sending = kafka.behaviour.produceRequests > 1 ? { sending: {} } : {}
+  const positions = kafka.behaviour.offsetReset === "latest" ? firstPositions(kafka) : {}
+  return {
+    brokers: byBroker((broker) => ({ ...freshBroker(), status: initialBrokers.includes(broker) ? "up" : "absent" })),
+    metadata: byBroker(() => ({ controller: null, brokers: [], partitions: {} })),
+    replicas: Object.fromEntries(
+      brokers.flatMap((broker) => partitions.map((partition) => [replicaName(broker, partition), null])),
+    ),
+    checkpoints: byBroker(() => ({})),
+    clients: Object.fromEntries(
+      clients.map((client) => [clientProcess(client), { ...newClient, ...sending, positions }]),
+    ),
+    fetchChannels: emptyChannels(allLinks(processes)),
+    clientChannels: emptyChannels(toClients),
+    counters: { topicIds: existing(kafka).length, records: 0 },
+  }
+}
+
+/** The state in which every process has just been started. */
+export function coldKafka(kafka: Kafka): KafkaPart {
+  const processes = kafka.brokers.map(brokerProcess)
+  const toAll = [...allLinks(processes), ...processes.map((process) => linkName(process, process))]
+  return {
+    ...coldDataPlane(kafka),
+    controllers: Object.fromEntries(kafka.brokers.map((broker) => [broker, null])),
+    controlChannels: emptyChannels(toAll),
+    lateRequests: Object.fromEntries(kafka.brokers.map((broker) => [broker, []])),
+    controllerRequestChannels: emptyChannels(toAll),
+  }
+}
+
+/** Before anything has happened. */
+export const noKafkaHistory: KafkaHistory = {
+  acknowledged: {},
+  consumed: {},
+  lastRead: {},
+  unnoticed: [],
+  latestOffsets: {},
+  thinAcknowledgements: [],
+  misdirected: [],
+  origins: {},
+  deletedBelow: {},
+  atRisk: {},
+  lostEpochs: {},
+  rewritten: [],
+  lossy: [],
+  reassigned: {},
+  unstopped: [],
+  deletedTopicIds: [],
+}

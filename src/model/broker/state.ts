@@ -1,0 +1,130 @@
+import type { Channels, ProcessName } from "../network/state.ts"
+import type { Controller } from "../zk-mode/controller/state.ts"
+import type { ZooKeeperState } from "../zookeeper/index.ts"
+import type { Client } from "./client/state.ts"
+import type { KafkaHistory } from "./history.ts"
+import type { BrokerId, PartitionName, ReplicaName, TopicName } from "./ids.ts"
+import type {
+  ClientMessage,
+  ControllerMessage,
+  ControlMessage,
+  FetchMessage,
+  IsrChange,
+  StopReplica,
+} from "./messages.ts"
+import type { Replica } from "./replica/state.ts"
+
+export type { Batch, Client, Outstanding } from "./client/state.ts"
+export type { ReadRecord } from "./history.ts"
+export type { BrokerId, PartitionName, ReplicaName, TopicName } from "./ids.ts"
+export type {
+  DeletedBatch,
+  Entry,
+  EpochStart,
+  Fetcher,
+  Leadership,
+  ProducerStamp,
+  Replica,
+  WaitingProduce,
+} from "./replica/state.ts"
+
+/** One partition in the metadata of a broker or client. */
+export interface PartitionMetadata {
+  readonly topicId: number
+  readonly leader: BrokerId | null
+  readonly leaderEpoch: number
+}
+
+/** What a broker or client knows about the cluster. It may be out of date. */
+export interface Metadata {
+  readonly brokers: readonly BrokerId[]
+  readonly partitions: Readonly<Record<PartitionName, PartitionMetadata>>
+}
+
+/** A broker's metadata, with the controller that has sent the last update. Null before the first one. */
+export interface BrokerMetadata extends Metadata {
+  readonly controller: BrokerId | null
+}
+
+/** A change of one partition's ISR that a leader requests with AlterPartition (AlterPartitionManager). */
+export interface IsrUpdate {
+  /** The change to send until it is answered. Null if it was cancelled. */
+  readonly unsent: IsrChange | null
+  /**
+   * The request that has been sent, with its receiver and the broker epoch in it. Null if there is none. A KRaft controller is no
+   * broker, and has the id 0.
+   */
+  readonly inFlight: { readonly change: IsrChange; readonly to: BrokerId; readonly brokerEpoch: number } | null
+}
+
+export interface Broker {
+  /**
+   * `absent` before the broker is added, and `removed` once it is gone for good. A `crashed` process can be restarted.
+   */
+  readonly status: "absent" | "up" | "crashed" | "removed"
+  /** The czxid or the offset of its registration. Null before it is registered. */
+  readonly brokerEpoch: number | null
+  /** Whether it is registered and accepts no requests yet, as with KRaft until it may lead. */
+  readonly isStarting?: true
+  /** On disk: it has closed its logs in an orderly way. Only set while `budgets.interruptedLoads` has anything left. */
+  readonly hasCleanShutdownFile?: true
+  /** The session in which this process has registered last. It may replace that registration. */
+  readonly registeredSession: number | null
+  /**
+   * Set after it resigned as controller, under the old behaviour by which a former controller ignores later changes.
+   */
+  readonly hasResigned?: true
+  /** The session in which it has resigned as controller although its node stays. It takes that node for an election that is over. */
+  readonly resignedIn?: number
+  /** Whether its process cannot become the controller any more, because a connection of its last election is still open. */
+  readonly isBarred?: true
+  /** Set after it was replaced as controller with requests about replicas prepared, under the behaviour by which they stay. */
+  readonly hasUnsentRequests?: true
+  /** The largest controller epoch in a request that it has accepted. */
+  readonly controllerEpoch: number
+  /**
+   * The broker that it takes for the controller. It keeps the connection until that fails or the broker answers
+   * NOT_CONTROLLER.
+   */
+  readonly activeController: BrokerId | null
+  /** The changes of ISRs that it has requested and that are not answered yet. */
+  readonly isrUpdates: Readonly<Record<PartitionName, IsrUpdate>>
+  /** Whether it already writes high watermarks to disk. */
+  readonly checkpoints: boolean
+  /** Controlled shutdown in progress: the attempts left, and the controller that has the last request. */
+  readonly shutdown: { readonly attempts: number; readonly asked: BrokerId | null } | null
+  /** `min.insync.replicas` of each topic, as it has last read it. */
+  readonly minInsyncReplicas: Readonly<Record<TopicName, number>>
+  /** `min.insync.replicas` as it was read for a new log. The log uses it until a notification of a change reaches the log. */
+  readonly logSettings?: Readonly<Record<PartitionName, number>>
+  /** Reassignment targets kept after resigning as controller. Absent under the current behaviour, which clears them. */
+  readonly remembered?: Readonly<Record<PartitionName, readonly BrokerId[]>>
+}
+
+/**
+ * Brokers with their replicas, and clients. What leaders, followers and clients do needs no more than this, whoever keeps the
+ * cluster's metadata. Every entry of the records is a component of its own.
+ */
+export interface DataPlane extends Pick<ZooKeeperState, "links" | "budgets"> {
+  readonly brokers: Readonly<Record<BrokerId, Broker>>
+  readonly metadata: Readonly<Record<BrokerId, BrokerMetadata>>
+  readonly replicas: Readonly<Record<ReplicaName, Replica | null>>
+  /** The high watermarks that each broker has on disk, by partition. */
+  readonly checkpoints: Readonly<Record<BrokerId, Readonly<Record<PartitionName, number>>>>
+  readonly clients: Readonly<Record<ProcessName, Client>>
+  readonly fetchChannels: Channels<FetchMessage>
+  readonly clientChannels: Channels<ClientMessage>
+  /** The last topic id, and the number of the last record. */
+  readonly counters: { readonly topicIds: number; readonly records: number }
+  readonly history: KafkaHistory
+}
+
+/** A Kafka cluster with ZooKeeper, where one of the brokers is the controller. */
+export interface KafkaState extends Omit<ZooKeeperState, "history">, Omit<DataPlane, "history"> {
+  readonly controllers: Readonly<Record<BrokerId, Controller | null>>
+  readonly controlChannels: Channels<ControlMessage>
+  /** First copies of requests that have been sent twice. They wait at the broker and are handled later. */
+  readonly lateRequests: Readonly<Record<BrokerId, readonly StopReplica[]>>
+  readonly controllerRequestChannels: Channels<ControllerMessage>
+  readonly history: ZooKeeperState["history"] & KafkaHistory
+}

@@ -1,9 +1,0 @@
-import type { Visible } from "../../../engine/model.ts"
-import { leaderServer, type Tree } from "../../zookeeper/index.ts"
-import type { KafkaState } from "../state.ts"
-
-/** The tree of ZooKeeper's leader, for reads that take no step of their own. */
-export function leaderTree(state: Visible<KafkaState>): Tree | undefined {
-  const leader = leaderServer(state)
-  return leader === null ? undefined : state.servers[leader]?.tree
-}

@@ -1,6 +1,0 @@
-import { majority } from "../../../quorum/index.ts"
-import type { KraftConfig } from "./config.ts"
-import type { ServerId } from "./state.ts"
-
-export const isQuorum = (members: readonly ServerId[], { servers, quorum }: KraftConfig): boolean =>
-  members.length >= (quorum === "majority" ? majority(servers) : Math.ceil(servers / 2))

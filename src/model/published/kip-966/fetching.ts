@@ -1,0 +1,145 @@
+import { type Action, action } from "../../../engine/model.ts"
+import { eachTwo, type OfTwo } from "./choices.ts"
+import type { Kip966Config } from "./config.ts"
+import { committedEnd, raiseHighWatermark } from "./high-watermark.ts"
+import { type Channel, type Messages, pending, receive, send } from "./messages.ts"
+import {
+  type Broker,
+  type BrokerId,
+  brokerIn,
+  type Fetcher,
+  type Kip966Draft,
+  type Kip966State,
+  type LogRecord,
+  leoOf,
+} from "./state.ts"
+import { endOfEpoch, truncated } from "./truncation.ts"
+
+type Request = Messages["FetchRequest"]
+type Response = Messages["FetchResponse"]
+
+const requests = (from: BrokerId, to: BrokerId): Channel<"FetchRequest"> => ({ type: "FetchRequest", from, to })
+const answers = (from: BrokerId, to: BrokerId): Channel<"FetchResponse"> => ({ type: "FetchResponse", from, to })
+
+/** Followers fetch one record at a time. A broker has at most one request on its way to each other one. */
+export function fetchActions(config: Kip966Config): readonly Action<Kip966State>[] {
+  const choices = eachTwo(config)
+
+  /** A follower stops fetching when it and its leader know that they have the same. */
+  const sendRequest = action<Kip966State, OfTwo>("SendFetchRequest", {
+    kind: "protocol",
+    cites: ["published.kip-966-send-fetch-request"],
+    choices,
+    guard(state, { broker: id, other }) {
+      const broker = brokerIn(state, id)
+      const fetcher = broker.fetchers[other]
+      return (
+        fetcher !== undefined &&
+        fetcher.partition !== null &&
+        !fetcher.pendingResponse &&
+        broker.status === "RUNNING" &&
+        broker.metadata.leader === other &&
+        !isConverged(brokerIn(state, other), broker, id)
+      )
+    },
+    effect(draft, { broker: id, other }) {
+      const { fetchers, brokerEpoch, metadata } = brokerIn(draft, id)
+      const fetcher = fetchers[other]
+      if (!fetcher?.partition) return
+      const { fetchOffset, lastFetchedEpoch } = fetcher.partition
+      fetcher.partition.delayed = false
+      fetcher.pendingResponse = true
+      const { leaderEpoch } = metadata
+      send(draft, requests(id, other), { brokerEpoch, leaderEpoch, fetchOffset, lastFetchedEpoch })
+    },
+  })
+
+  const receiveRequest = action<Kip966State, OfTwo>("ReceiveFetchRequest", {
+    kind: "protocol",
+    cites: [
+      "published.kip-966-receive-fetch-request",
+      "published.kip-966-last-offset-for-epoch",
+      "published.kip-966-advance-high-watermark",
+    ],
+    choices,
+    guard: (state, { broker, other }) =>
+      pending(state, requests(other, broker)).length > 0 && brokerIn(state, broker).status === "RUNNING",
+    effect(draft, { broker: id, other }) {
+      const request = receive(draft, requests(other, id), 0)
+      send(draft, answers(id, other), answerTo(draft, id, other, request, config))
+    },
+  })
+
+  const receiveResponse = action<Kip966State, OfTwo>("ReceiveFetchResponse", {
+    kind: "protocol",
+    cites: ["published.kip-966-receive-fetch-response", "published.kip-966-truncate"],
+    choices,
+    guard: (state, { broker: id, other }) => {
+      if (pending(state, answers(other, id)).length === 0) return false
+      const { status, fetchers } = brokerIn(state, id)
+      return status === "RUNNING" && fetchers[other]?.pendingResponse === true
+    },
+    effect(draft, { broker: id, other }) {
+      const response = receive(draft, answers(other, id), 0)
+      const broker = brokerIn(draft, id)
+      const fetcher = broker.fetchers[other] as (typeof broker.fetchers)[BrokerId]
+      fetcher.pendingResponse = false
+      const { partition } = fetcher
+      if (partition === null || partition.fetchOffset !== response.fetchOffset) return
+      if (broker.metadata.leaderEpoch !== response.leaderEpoch) return
+      if (response.error !== null) partition.delayed = true
+      else fetcher.partition = replicate(broker, response, partition.lastFetchedEpoch)
+    },
+  })
+
+  return [sendRequest, receiveRequest, receiveResponse]
+}
+
+function isConverged(leader: Broker, follower: Broker, id: BrokerId): boolean {
+  const known = leader.replicaState[id]
+  return (
+    leoOf(leader) === leoOf(follower) &&
+    leader.hwm === follower.hwm &&
+    known?.leo === leoOf(follower) &&
+    known.brokerEpoch === follower.brokerEpoch
+  )
+}
+
+/** A leader checks the epoch of a request, then whether the logs diverge. If all is well, it sends the next record. */
+function answerTo(
+  draft: Kip966Draft,
+  id: BrokerId,
+  follower: BrokerId,
+  { brokerEpoch, leaderEpoch: epoch, fetchOffset, lastFetchedEpoch }: Request,
+  config: Kip966Config,
+): Response {
+  const broker = brokerIn(draft, id)
+  const { leaderEpoch, isr, maximalIsr } = broker.metadata
+  const answer: Response = { error: null, leaderEpoch, fetchOffset, divergingEpoch: null, hwm: broker.hwm, records: [] }
+  if (leaderEpoch < epoch) return { ...answer, error: "UnknownLeaderEpoch" }
+  if (leaderEpoch > epoch) return { ...answer, error: "FencedLeaderEpoch" }
+  if (broker.partitionStatus !== "Leader") return { ...answer, error: "NotLeaderOrFollower" }
+  const end = endOfEpoch(broker as Broker, lastFetchedEpoch, "leader")
+  const isDiverging = end.epoch < lastFetchedEpoch || end.offset < fetchOffset
+  if (isDiverging && config.divergence === "checked") return { ...answer, divergingEpoch: end }
+  broker.replicaState[follower] = { leo: fetchOffset, brokerEpoch }
+  raiseHighWatermark(draft, id, isr, committedEnd(id, leoOf(broker), maximalIsr, broker.replicaState), config)
+  return { ...answer, hwm: broker.hwm, records: broker.log.slice(fetchOffset - 1, fetchOffset) as readonly LogRecord[] }
+}
+
+/** Truncates the log of a follower, or adds records to it. Returns what to fetch next. */
+function replicate(
+  follower: Kip966Draft["brokers"][BrokerId],
+  { divergingEpoch, records, hwm }: Response,
+  lastFetchedEpoch: number,
+): NonNullable<Fetcher["partition"]> {
+  if (divergingEpoch !== null) {
+    const log = truncated(follower as Broker, divergingEpoch)
+    follower.log = [...log] as never
+    return { fetchOffset: leoOf({ log }), lastFetchedEpoch: log.at(-1)?.epoch ?? 0, delayed: false }
+  }
+  follower.log.push(...records)
+  const fetchOffset = leoOf(follower)
+  if (hwm <= fetchOffset) follower.hwm = hwm
+  return { fetchOffset, lastFetchedEpoch: records.at(-1)?.epoch ?? lastFetchedEpoch, delayed: false }
+}

@@ -1,0 +1,86 @@
+import { type Action, action } from "../../../engine/model.ts"
+import { uncleanAgain, unfencedAgain } from "./brokers-change.ts"
+import { eachBroker, type OfBroker, type OfBrokerAndLeader } from "./choices.ts"
+import type { Kip966Config } from "./config.ts"
+import { eachPending, fromController, type OfMessage, toController } from "./controller-channels.ts"
+import { type Messages, pending, receive, send } from "./messages.ts"
+import { applyBrokerChange, electable } from "./partition-change.ts"
+import { blankMetadata, isOffline } from "./replica.ts"
+import { type Broker, type BrokerId, brokerIds, brokerIn, type Kip966State, type Partition } from "./state.ts"
+
+const requests = toController("RegisterBrokerRequest")
+const answers = fromController("RegisterBrokerResponse")
+
+/** How a broker that has stopped becomes a member of the cluster again. */
+export function registrationActions(config: Kip966Config): readonly Action<Kip966State>[] {
+  const start = action<Kip966State, OfBroker>("BrokerStart", {
+    kind: "protocol",
+    cites: ["published.kip-966-broker-start"],
+    choices: eachBroker(config),
+    guard: (state, { broker }) => isOffline(brokerIn(state, broker)),
+    effect(draft, { broker: id }) {
+      const broker = brokerIn(draft, id)
+      const incarnationId = draft.counters.incarnation
+      draft.counters.incarnation += 1
+      broker.status = "STARTING"
+      broker.incarnationId = incarnationId
+      broker.registered = false
+      broker.partitionStatus = null
+      send(draft, requests(id), { brokerEpoch: broker.brokerEpoch, incarnationId })
+    },
+  })
+
+  /** What registering changes for the controller. A broker epoch of 0 shows that the broker may have lost records. */
+  const changeOf = (state: Kip966State, broker: BrokerId, { brokerEpoch }: Messages["RegisterBrokerRequest"]) =>
+    brokerEpoch === 0 && config.uncleanBrokers === "removed"
+      ? uncleanAgain(state, broker)
+      : unfencedAgain(state, broker)
+
+  const receiveRequest = action<Kip966State, OfBrokerAndLeader & OfMessage>("ReceiveBrokerRegRequest", {
+    kind: "protocol",
+    cites: ["published.kip-966-receive-broker-reg-request"],
+    choices: (state) =>
+      brokerIds(config).flatMap((broker) =>
+        pending(state, requests(broker)).flatMap((request, nth) =>
+          electable(state.partition, changeOf(state, broker, request)).map((elected) => ({ broker, nth, elected })),
+        ),
+      ),
+    guard: (state, { broker, nth }) =>
+      !state.unfenced.includes(broker) ||
+      state.registrations[broker]?.incarnationId === pending(state, requests(broker))[nth]?.incarnationId,
+    effect(draft, { broker, nth, elected }) {
+      const request = receive(draft, requests(broker), nth)
+      const { incarnationId } = request
+      const metadataOffset = draft.metadataLog.length
+      applyBrokerChange(draft, changeOf(draft as Kip966State, broker, request), elected, config)
+      draft.counters.brokerEpoch += 1
+      const { brokerEpoch } = draft.counters
+      draft.registrations[broker] = { brokerEpoch, incarnationId }
+      send(draft, answers(broker), { brokerEpoch, incarnationId, metadataOffset })
+    },
+  })
+
+  const receiveResponse = action<Kip966State, OfMessage>("ReceiveBrokerRegResponse", {
+    kind: "protocol",
+    cites: ["published.kip-966-receive-broker-reg-response"],
+    choices: eachPending(config, answers),
+    guard(state, { broker: id, nth }) {
+      const { status, registered, incarnationId } = brokerIn(state, id)
+      return status === "STARTING" && !registered && pending(state, answers(id))[nth]?.incarnationId === incarnationId
+    },
+    effect(draft, { broker: id, nth }) {
+      const { brokerEpoch, metadataOffset } = receive(draft, answers(id), nth)
+      const broker = brokerIn(draft, id)
+      broker.status = "RUNNING"
+      broker.brokerEpoch = brokerEpoch
+      broker.registered = true
+      broker.metadataLog = (draft.metadataLog as readonly Partition[]).slice(
+        0,
+        Math.max(0, metadataOffset - 1),
+      ) as never
+      broker.metadata = blankMetadata as Broker["metadata"] as never
+    },
+  })
+
+  return [start, receiveRequest, receiveResponse]
+}

@@ -1,0 +1,129 @@
+import type { Happening, Step, Story, Summary } from "../../../engine/index.ts"
+import type { OfTwo } from "./choices.ts"
+import { isOffline } from "./replica.ts"
+import { type Broker, type BrokerId, type Brokers, brokerIn, type Kip966State, type Partition } from "./state.ts"
+
+/** What a trace shows: the decisions of the controller, and the role and the records of each broker. */
+export const kip966Story: Story<Kip966State> = {
+  summary,
+  happenings,
+  legend:
+    "1 leads e2, ISR 1 2, ELR 3: in leader epoch 2. leads e2 A | B: of its records, it knows A to be committed, and B not yet.",
+}
+
+const idsOf = ({ brokers }: Kip966State): Brokers => Object.keys(brokers).map(Number)
+
+const nameOf = (broker: BrokerId): string => `broker ${broker}`
+
+function summary(state: Kip966State): Summary {
+  return {
+    controller: partitionText(state.partition),
+    ...Object.fromEntries(idsOf(state).map((id) => [nameOf(id), brokerText(brokerIn(state, id))])),
+  }
+}
+
+function partitionText({ leader, leaderEpoch, isr, elr }: Partition): string {
+  const leads = leader === null ? `no leader e${leaderEpoch}` : `${leader} leads e${leaderEpoch}`
+  return `${leads}, ${candidatesText({ isr, elr })}`
+}
+
+const candidatesText = ({ isr, elr }: Pick<Partition, "isr" | "elr">): string =>
+  elr.length > 0 ? `${isrText(isr)}, ELR ${elr.join(" ")}` : isrText(isr)
+
+const isrText = (isr: Brokers): string => (isr.length > 0 ? `ISR ${isr.join(" ")}` : "ISR empty")
+
+const roles = { Leader: "leads", Follower: "follows" } as const
+
+function brokerText(broker: Broker): string {
+  const { status, partitionStatus, metadata, log, hwm } = broker
+  const values = log.map(({ value }) => value)
+  const open = values.slice(hwm - 1)
+  const records = [...values.slice(0, hwm - 1), ...(open.length > 0 ? ["|", ...open] : [])]
+  if (status !== "RUNNING") return [isOffline(broker) ? "is down" : "starts", ...records].join(" ")
+  const role = partitionStatus === null ? "waits" : `${roles[partitionStatus]} e${metadata.leaderEpoch}`
+  return [role, ...records].join(" ")
+}
+
+function happenings(before: Kip966State, after: Kip966State, step: Step): readonly Happening[] {
+  return [
+    ...deedsOf(step),
+    ...(before.partition === after.partition
+      ? []
+      : partitionNews(before.partition, after.partition).map((does) => ({ who: "the controller", does }))),
+    ...idsOf(after).flatMap((id) =>
+      brokerNews(brokerIn(before, id), brokerIn(after, id)).map((does) => ({ who: nameOf(id), does })),
+    ),
+    ...receiptOf(step),
+  ]
+}
+
+/** Steps with a subject that no change of the state shows. */
+function deedsOf({ action, choice }: Step): readonly Happening[] {
+  const { broker, isClean } = choice as { readonly broker: BrokerId; readonly isClean?: boolean }
+  const who = nameOf(broker)
+  if (action === "FenceBroker") return [{ who: "the controller", does: `fences ${who}` }]
+  if (action === "UnfenceBroker") return [{ who: "the controller", does: `unfences ${who}` }]
+  if (action === "DataLossShutdown") return [{ who, does: "stops and loses its log" }]
+  if (action === "NoDataLossShutdown") return [{ who, does: isClean ? "stops cleanly" : "stops uncleanly" }]
+  return []
+}
+
+function partitionNews(was: Partition, is: Partition): readonly string[] {
+  const leader = is.leader === null ? "has nobody to elect" : `elects ${nameOf(is.leader)}`
+  return [
+    ...(is.replicas.join() === was.replicas.join() ? [] : [`changes the replicas to ${is.replicas.join(" ")}`]),
+    ...(is.leader === was.leader ? [] : [leader]),
+    ...(was.isr.join() === is.isr.join() && was.elr.join() === is.elr.join() ? [] : [`stores ${candidatesText(is)}`]),
+  ]
+}
+
+function brokerNews(was: Broker, is: Broker): readonly string[] {
+  if (was === is) return []
+  const isLeading = is.partitionStatus === "Leader"
+  const isNewEpoch = is.metadata.leaderEpoch !== was.metadata.leaderEpoch && is.partitionStatus !== null
+  const added = is.log.slice(was.log.length).map(({ value }) => value)
+  const cut = isOffline(is) ? [] : was.log.slice(is.log.length).map(({ value }) => value)
+  const { request } = is.pendingAp
+  return [
+    ...(is.status === was.status || isOffline(is) ? [] : [is.status === "STARTING" ? "starts" : "has registered"]),
+    ...(isNewEpoch ? [isLeading ? "starts to lead" : `follows ${nameOf(is.metadata.leader as BrokerId)}`] : []),
+    ...(request !== null && was.pendingAp.request === null ? [`requests ${isrText(request.isr)}`] : []),
+    ...(cut.length > 0 ? [`removes ${cut.join(" ")} from its log`] : []),
+    ...(added.length > 0 ? [`${isLeading ? "appends" : "copies"} ${added.join(" ")}`] : []),
+    ...(is.hwm > was.hwm && isLeading ? [`raises its high watermark to ${is.hwm}`] : []),
+  ]
+}
+
+const controller = "controller"
+
+/** Of a step in which a broker or the controller receives something: what it is. */
+function receiptOf({ action, choice }: Step): readonly Happening[] {
+  const { broker, other } = choice as OfTwo
+  const [who, sender] = [nameOf(broker), nameOf(other)]
+  const toController = (does: string, says: string): Happening => ({
+    who: "the controller",
+    does,
+    isMinor: true,
+    arrow: { from: who, to: controller, says },
+  })
+  const toBroker = (does: string, from: string, says: string): Happening => ({
+    who,
+    does,
+    isMinor: true,
+    arrow: { from, to: who, says },
+  })
+  const receipt = {
+    ReceiveFetchRequest: toBroker(`receives a fetch request from ${sender}`, sender, "fetch"),
+    ReceiveFetchResponse: toBroker(`receives an answer from ${sender}`, sender, "answer to fetch"),
+    ReceiveMetadataUpdate: toBroker("reads the metadata log", controller, "metadata log"),
+    ReceiveAlterPartitionRequest: toController(`receives AlterPartition from ${who}`, "AlterPartition"),
+    ReceiveAlterPartitionResponse: toBroker(
+      "receives an answer from the controller",
+      controller,
+      "answer to AlterPartition",
+    ),
+    ReceiveBrokerRegRequest: toController(`receives the registration of ${who}`, "registration"),
+    ReceiveBrokerRegResponse: toBroker("receives its registration", controller, "answer to registration"),
+  }[action]
+  return receipt === undefined ? [] : [receipt]
+}

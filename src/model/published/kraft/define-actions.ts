@@ -1,0 +1,88 @@
+import { original } from "../../../engine/draft/index.ts"
+import { type Action, type ActionKind, action } from "../../../engine/model.ts"
+import type { KraftConfig } from "./config.ts"
+import { channelOf, deliverable, discard, type MessageType, type Of } from "./messages.ts"
+import { type KraftDraft, type KraftState, othersThan, type ServerId, serverIds } from "./state.ts"
+
+/** The server that acts. */
+export interface Actor {
+  readonly server: ServerId
+}
+
+interface Definition {
+  readonly kind: ActionKind
+  readonly cites: readonly string[]
+  guard(state: KraftState, server: ServerId): boolean
+  effect(draft: KraftDraft, server: ServerId): void
+}
+
+/** Defines an action that a server takes without a message. */
+export const actionOfOne = (
+  config: Pick<KraftConfig, "servers">,
+  name: string,
+  { kind, cites, guard, effect }: Definition,
+): Action<KraftState> =>
+  action<KraftState, Actor>(name, {
+    kind,
+    cites,
+    choices: serverIds(config).map((server) => ({ server })),
+    guard: (state, { server }) => guard(state, server),
+    effect: (draft, { server }) => effect(draft, server),
+  })
+
+/** A message that a server receives: its sender, and its number among those of its type, in order of their names. */
+export interface Receipt extends Actor {
+  readonly from: ServerId
+  readonly nth: number
+}
+
+/** How a server processes one type of message. */
+interface Processing<Type extends MessageType> {
+  readonly type: Type
+  readonly cites: readonly string[]
+  /** Whether the server can process the message now. If it cannot, the message waits. By default it can. */
+  guard?(state: KraftState, message: Of<Type>): boolean
+  /** The message is removed before this. */
+  effect(draft: KraftDraft, message: Of<Type>): void
+}
+
+/** Defines how any server processes a type of message from any other one. */
+export const receives = <Type extends MessageType>(
+  config: KraftConfig,
+  name: string,
+  { type, cites, guard = () => true, effect }: Processing<Type>,
+): Action<KraftState> =>
+  action<KraftState, Receipt>(name, {
+    kind: "protocol",
+    cites,
+    choices: receipts(config),
+    guard(state, receipt) {
+      const message = received(state, receipt, type)
+      return message !== undefined && guard(state, message)
+    },
+    effect(draft, receipt) {
+      const message = original(received(draft as KraftState, receipt, type)) as Of<Type>
+      discard(draft, message)
+      effect(draft, message)
+    },
+  })
+
+const received = <Type extends MessageType>(
+  state: Pick<KraftState, "messages">,
+  { server, from, nth }: Receipt,
+  type: Type,
+): Of<Type> | undefined =>
+  deliverable(state, channelOf({ mtype: type, msource: from, mdest: server }))[nth - 1] as Of<Type> | undefined
+
+function receipts(config: KraftConfig): readonly Receipt[] {
+  const numbers = Array.from({ length: mostDeliverable(config) }, (_, index) => index + 1)
+  return serverIds(config).flatMap((server) =>
+    othersThan(config, server).flatMap((from) => numbers.map((nth) => ({ server, from, nth }))),
+  )
+}
+
+/**
+ * How many different messages of a type can wait in a channel. A server sends a fetch while an earlier one waits only after
+ * it has forgotten that one: in an election, when it learns of the new leader, or in a restart.
+ */
+const mostDeliverable = ({ maxElections, maxRestarts }: KraftConfig): number => 2 * maxElections + maxRestarts + 2

@@ -1,0 +1,123 @@
+import type { Action } from "../../../engine/model.ts"
+import type { KraftConfig } from "./config.ts"
+import { actionOfOne, receives } from "./define-actions.ts"
+import { newHighWatermark } from "./high-watermark.ts"
+import { endOf, endOfEpoch, hasPosition, type Position } from "./logs.ts"
+import { type ErrorCode, type FetchRequest, type FetchResponse, type FetchResult, send, wasSent } from "./messages.ts"
+import { type Entry, type KraftServer, type KraftState, serverIn } from "./state.ts"
+
+/**
+ * Followers fetch one record at a time, and servers answer. An answer is sent only once. If an equal one was sent before,
+ * the request waits until the answer would be different.
+ */
+export function fetchRequestActions(config: KraftConfig): readonly Action<KraftState>[] {
+  const sendRequest = actionOfOne(config, "SendFetchRequest", {
+    kind: "protocol",
+    cites: ["published.kraft-send-fetch-request"],
+    guard(state, id) {
+      const { state: role, leader, pendingFetch } = serverIn(state, id)
+      return role === "Follower" && leader !== null && leader !== id && pendingFetch === null
+    },
+    effect(draft, id) {
+      const follower = serverIn(draft, id)
+      const { epoch: mlastFetchedEpoch, offset: mfetchOffset } = endOf(follower.log as readonly Entry[])
+      const [mepoch, mdest] = [follower.currentEpoch, follower.leader as number]
+      const request = { mtype: "FetchRequest", mepoch, mfetchOffset, mlastFetchedEpoch, msource: id, mdest } as const
+      follower.pendingFetch = request
+      send(draft, request)
+    },
+  })
+
+  const isAccepted = ({ log }: KraftServer, request: FetchRequest): boolean =>
+    config.fetchPosition === "unchecked" || hasPosition(log, positionOf(request))
+
+  const reject = receives(config, "RejectFetchRequest", {
+    type: "FetchRequest",
+    cites: ["published.kraft-reject-fetch-request"],
+    guard(state, request) {
+      const server = serverIn(state, request.mdest)
+      return errorOf(server, request) !== null && !wasSent(state, rejection(server, request))
+    },
+    effect: (draft, request) => send(draft, rejection(serverIn(draft, request.mdest) as KraftServer, request)),
+  })
+
+  const diverge = receives(config, "DivergingFetchRequest", {
+    type: "FetchRequest",
+    cites: ["published.kraft-diverging-fetch-request", "published.kraft-fetch-position"],
+    guard(state, request) {
+      const leader = serverIn(state, request.mdest)
+      if (errorOf(leader, request) !== null || isAccepted(leader, request)) return false
+      return !wasSent(state, divergence(leader, request))
+    },
+    effect: (draft, request) => send(draft, divergence(serverIn(draft, request.mdest) as KraftServer, request)),
+  })
+
+  const accept = receives(config, "AcceptFetchRequest", {
+    type: "FetchRequest",
+    cites: ["published.kraft-accept-fetch-request", "published.kraft-high-watermark", "published.kraft-quorum"],
+    guard(state, request) {
+      const leader = serverIn(state, request.mdest)
+      if (errorOf(leader, request) !== null || !isAccepted(leader, request)) return false
+      return !wasSent(state, acceptance(leader, request, committedWith(leader, request)))
+    },
+    effect(draft, request) {
+      const leader = serverIn(draft, request.mdest)
+      const committed = committedWith(leader as KraftServer, request)
+      for (const { value } of leader.log.slice(leader.highWatermark, committed))
+        if (draft.acked[value] === false) draft.acked[value] = true
+      leader.endOffset[request.msource] = request.mfetchOffset
+      leader.highWatermark = committed
+      send(draft, acceptance(leader as KraftServer, request, committed))
+    },
+  })
+
+  /** The high watermark of a leader that learns from a fetch how much the follower has. */
+  const committedWith = (leader: KraftServer, { mdest, msource, mfetchOffset }: FetchRequest): number =>
+    newHighWatermark(mdest, leader, { ...leader.endOffset, [msource]: mfetchOffset }, config)
+
+  return [sendRequest, reject, diverge, accept]
+}
+
+const positionOf = ({ mlastFetchedEpoch, mfetchOffset }: FetchRequest): Position => ({
+  epoch: mlastFetchedEpoch,
+  offset: mfetchOffset,
+})
+
+/** Why a server does not serve a fetch, or null. */
+function errorOf({ state, currentEpoch }: KraftServer, { mepoch }: FetchRequest): ErrorCode | null {
+  if (state !== "Leader") return "NotLeader"
+  if (mepoch === currentEpoch) return null
+  return mepoch < currentEpoch ? "FencedLeaderEpoch" : "UnknownLeader"
+}
+
+const answer = (server: KraftServer, request: FetchRequest, result: FetchResult, mhwm: number): FetchResponse => ({
+  mtype: "FetchResponse",
+  mepoch: server.currentEpoch,
+  mleader: server.leader,
+  mhwm,
+  msource: request.mdest,
+  mdest: request.msource,
+  correlation: request,
+  ...result,
+})
+
+const rejection = (server: KraftServer, request: FetchRequest): FetchResponse =>
+  answer(server, request, { mresult: "NotOk", merror: errorOf(server, request) as ErrorCode }, server.highWatermark)
+
+function divergence(leader: KraftServer, request: FetchRequest): FetchResponse {
+  const { epoch, offset } = endOfEpoch(leader.log, request.mlastFetchedEpoch)
+  const result = { mresult: "Diverging", merror: null, mdivergingEpoch: epoch, mdivergingEndOffset: offset } as const
+  return answer(leader, request, result, leader.highWatermark)
+}
+
+/** The next record, if there is one, and the high watermark up to there. */
+function acceptance(leader: KraftServer, request: FetchRequest, committed: number): FetchResponse {
+  const next = leader.log[request.mfetchOffset]
+  const mentries = next === undefined ? [] : [{ epoch: next.epoch, value: next.value }]
+  return answer(
+    leader,
+    request,
+    { mresult: "Ok", merror: null, mentries },
+    Math.min(committed, request.mfetchOffset + 1),
+  )
+}

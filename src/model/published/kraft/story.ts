@@ -1,0 +1,79 @@
+import type { Happening, Step, Story, Summary } from "../../../engine/index.ts"
+import type { Receipt } from "./define-actions.ts"
+import { type KraftServer, type KraftState, type ServerId, serverIn } from "./state.ts"
+
+/** What a trace shows: the role and the epoch of each server, and the records that it has. */
+export const kraftStory: Story<KraftState> = {
+  summary,
+  happenings,
+  legend:
+    "leads e2 2:v1: leads in epoch 2, and has the value v1, which was written in epoch 2. Behind a | it is not committed there.",
+}
+
+const idsOf = ({ servers }: KraftState): readonly ServerId[] => Object.keys(servers).map(Number)
+
+const roles = {
+  Follower: "follows",
+  Candidate: "stands",
+  Leader: "leads",
+  Unattached: "waits",
+  Voted: "voted",
+  IllegalState: "illegal",
+} as const satisfies Record<KraftServer["state"], string>
+
+const recordsOf = ({ log }: KraftServer): readonly string[] => log.map(({ epoch, value }) => `${epoch}:${value}`)
+
+function summary(state: KraftState): Summary {
+  return Object.fromEntries(idsOf(state).map((id) => [`server ${id}`, serverText(serverIn(state, id))]))
+}
+
+function serverText(server: KraftServer): string {
+  const records = recordsOf(server)
+  const open = records.slice(server.highWatermark)
+  const parts = [...records.slice(0, server.highWatermark), ...(open.length > 0 ? ["|", ...open] : [])]
+  return [roles[server.state], `e${server.currentEpoch}`, ...parts].join(" ")
+}
+
+function happenings(before: KraftState, after: KraftState, { action, choice }: Step): readonly Happening[] {
+  const { server, from, nth } = choice as Receipt
+  const who = `server ${server}`
+  return [
+    ...(action === "Restart" ? [{ who, does: "restarts" }] : []),
+    ...serverNews(serverIn(before, server), serverIn(after, server)).map((does) => ({ who, does })),
+    ...(nth === undefined ? [] : [receipt(action, who, `server ${from}`)]),
+  ]
+}
+
+/** The name of the action has the message: `HandleRequestVoteRequest` handles a vote request. */
+function receipt(action: string, to: string, from: string): Happening {
+  const message = action.replace(/^(?:(?:Accept|Reject|Diverging)(?=FetchRequest)|Handle)(?:Request(?=Vote))?/, "")
+  const says = message.replaceAll(/(?<=[a-z])(?=[A-Z])/g, " ").toLowerCase()
+  return { who: to, does: `receives from ${from}`, isMinor: true, arrow: { from, to, says } }
+}
+
+function serverNews(was: KraftServer, is: KraftServer): readonly string[] {
+  const [old, now] = [recordsOf(was), recordsOf(is)]
+  const come = now.slice(old.length).join(" ")
+  const gone = old.slice(now.length).join(" ")
+  return [
+    ...roleNews(was, is),
+    ...(gone === "" ? [] : [`drops ${gone}`]),
+    ...(come === "" ? [] : [`logs ${come}`]),
+    ...(is.highWatermark > was.highWatermark
+      ? [`commits ${now.slice(was.highWatermark, is.highWatermark).join(" ")}`]
+      : []),
+  ]
+}
+
+function roleNews(was: KraftServer, is: KraftServer): readonly string[] {
+  if (is.state === was.state && is.currentEpoch === was.currentEpoch && is.leader === was.leader) return []
+  const news = {
+    Follower: is.leader === null ? "follows nobody" : `follows server ${is.leader}`,
+    Candidate: `stands for election in epoch ${is.currentEpoch}`,
+    Leader: `leads epoch ${is.currentEpoch}`,
+    Unattached: `enters epoch ${is.currentEpoch}`,
+    Voted: `votes for server ${is.votedFor} in epoch ${is.currentEpoch}`,
+    IllegalState: "must change to a role that it cannot have",
+  } as const satisfies Record<KraftServer["state"], string>
+  return [news[is.state]]
+}

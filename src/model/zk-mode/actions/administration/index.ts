@@ -1,0 +1,27 @@
+import type { Action } from "../../../../engine/model.ts"
+import type { Kafka } from "../../../broker/config.ts"
+import type { KafkaState } from "../../../broker/state.ts"
+import { allowedBy, type Budgets } from "../../../budgets.ts"
+import type { Ensemble } from "../../../zookeeper/index.ts"
+import { preferredElectionActions } from "./preferred-election.ts"
+import { reassignmentActions } from "./reassignment.ts"
+import { writeReassignment } from "./reassignment-node.ts"
+import { createMissingTopic } from "./topic-creation.ts"
+import { allowUncleanElection } from "./topic-settings.ts"
+import { topicActions } from "./topics.ts"
+import { electUncleanLeader } from "./unclean-election.ts"
+
+/** Each budget that is 0 by default here, with the action that spends it. */
+const rare = [
+  ["missingTopicsCreated", createMissingTopic],
+  ["uncleanElections", electUncleanLeader],
+] as const
+
+/** What administrators request. Only a broker that believes to be the controller serves them. */
+export const administrationActions = (kafka: Kafka, ensemble: Ensemble, budgets: Budgets): Action<KafkaState>[] => [
+  ...topicActions(kafka, ensemble),
+  ...preferredElectionActions(kafka),
+  ...(kafka.behaviour.reassignsThroughZooKeeper ? [writeReassignment(kafka, ensemble)] : reassignmentActions(kafka)),
+  ...(kafka.behaviour.altersUncleanElection ? [allowUncleanElection(kafka)] : []),
+  ...allowedBy(budgets, rare).map((make) => make(kafka)),
+]

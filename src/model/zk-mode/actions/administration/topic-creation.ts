@@ -1,0 +1,81 @@
+import type { Draft } from "immer"
+import { type Action, action, type Visible } from "../../../../engine/model.ts"
+import type { BrokerAndClient } from "../../../broker/actions/participants.ts"
+import { type Kafka, topicConfig } from "../../../broker/config.ts"
+import { assignmentFunction } from "../../../broker/initial.ts"
+import { asksForMissing, recordReturn } from "../../../broker/missing-topics.ts"
+import { paths } from "../../../broker/names.ts"
+import type { BrokerId, KafkaState, TopicName } from "../../../broker/state.ts"
+import { affords, spend } from "../../../budgets.ts"
+import { liveBrokers } from "../../controller/context.ts"
+import { servingController, writeToZooKeeper } from "./serving-controller.ts"
+
+interface NewTopic {
+  readonly broker: BrokerId
+  readonly topic: TopicName
+  /** The position of the live broker that gets the first replica. */
+  readonly startIndex: number
+}
+
+/** An administrator creates a topic. */
+export const createTopic = (kafka: Kafka): Action<KafkaState> =>
+  action<KafkaState, NewTopic>("CreateTopic", {
+    kind: "workload",
+    cites: ["kafka.topic-creation", "kafka.replica-assignment"],
+    choices: newTopics(kafka),
+    guard: (state, choice) => affords(state, "topicsCreated") && canCreate(kafka, state, choice),
+    effect(draft, choice) {
+      spend(draft, "topicsCreated")
+      create(kafka, draft, choice)
+    },
+  })
+
+/** A client asks a broker for a topic that the broker does not know, and so the topic is created. */
+export const createMissingTopic = (kafka: Kafka): Action<KafkaState> =>
+  action<KafkaState, NewTopic & BrokerAndClient>("CreateMissingTopic", {
+    kind: "workload",
+    cites: ["kafka.auto-creation", "kafka.topic-creation"],
+    choices:
+      kafka.behaviour.autoCreateTopics === "on"
+        ? newTopics(kafka).flatMap((choice) => kafka.clients.map((client) => ({ ...choice, client })))
+        : [],
+    guard: (state, choice) =>
+      affords(state, "missingTopicsCreated") && canCreate(kafka, state, choice) && asksForMissing(state, choice),
+    effect(draft, choice) {
+      spend(draft, "missingTopicsCreated")
+      create(kafka, draft, choice)
+      recordReturn(kafka, draft, choice.topic)
+    },
+  })
+
+const newTopics = ({ brokers, topics }: Kafka): readonly NewTopic[] =>
+  brokers.flatMap((broker) =>
+    topics.flatMap((topic) => brokers.map((_, startIndex) => ({ broker, topic, startIndex }))),
+  )
+
+/** Whether a broker believes to be the controller, and can create a topic of that name. */
+function canCreate(kafka: Kafka, state: Visible<KafkaState>, { broker, topic, startIndex }: NewTopic): boolean {
+  const controller = servingController(state, broker)
+  if (!controller || controller.topics[topic] || controller.deletions[topic] !== undefined) return false
+  const live = liveBrokers(controller)
+  return startIndex < live.length && live.length >= topicConfig(kafka, topic).replicationFactor
+}
+
+function create(kafka: Kafka, draft: Draft<KafkaState>, { broker, topic, startIndex }: NewTopic): void {
+  const controller = draft.controllers[broker]
+  if (!controller) return
+  draft.counters.topicIds += 1
+  const { partitions: many, replicationFactor, minInsyncReplicas } = topicConfig(kafka, topic)
+  const start = { startIndex, shift: startIndex, firstPartition: 0 }
+  const assignment = assignmentFunction(kafka)(liveBrokers(controller), many, replicationFactor, start)
+  writeToZooKeeper(draft, broker, [
+    {
+      op: "multi",
+      operations: [
+        { op: "create", path: paths.topicConfig(topic), data: { minInsyncReplicas } },
+        { op: "create", path: paths.topic(topic), data: { topicId: draft.counters.topicIds, assignment } },
+        { op: "create", path: paths.partitions(topic), data: null },
+      ],
+    },
+  ])
+}

@@ -1,0 +1,40 @@
+import type { Draft } from "immer"
+import { type Action, action } from "../../../../engine/model.ts"
+import type { Kafka } from "../../../broker/config.ts"
+import { paths } from "../../../broker/names.ts"
+import type { BrokerId, KafkaState, TopicName } from "../../../broker/state.ts"
+import { allowsUncleanElection, type TopicSettings } from "../../../broker/topic-settings.ts"
+import { affords, spend } from "../../../budgets.ts"
+import { leaderTree } from "../leader-tree.ts"
+import { servingController, writeToZooKeeper } from "./serving-controller.ts"
+
+/** Replaces all settings of a topic, as AlterConfigs does, and notifies the brokers. */
+export function alterSettings(
+  draft: Draft<KafkaState>,
+  broker: BrokerId,
+  topic: TopicName,
+  settings: TopicSettings,
+): void {
+  spend(draft, "configsAltered")
+  writeToZooKeeper(draft, broker, [
+    { op: "setData", path: paths.topicConfig(topic), data: { ...settings }, version: -1 },
+    { op: "create", path: paths.configChange, data: topic, sequential: true },
+  ])
+}
+
+/** An administrator sets unclean.leader.election.enable for a topic. */
+export const allowUncleanElection = ({ brokers, topics }: Kafka): Action<KafkaState> =>
+  action<KafkaState, { broker: BrokerId; topic: TopicName }>("AllowUncleanElection", {
+    kind: "workload",
+    cites: ["kafka.unclean-election-enabled", "kafka.topic-config"],
+    choices: brokers.flatMap((broker) => topics.map((topic) => ({ broker, topic }))),
+    guard(state, { broker, topic }) {
+      if (!affords(state, "configsAltered") || !servingController(state, broker)) return false
+      const node = leaderTree(state)?.nodes[paths.topicConfig(topic)]
+      return node !== undefined && !allowsUncleanElection(node)
+    },
+    effect(draft, { broker, topic }) {
+      const before = leaderTree(draft)?.nodes[paths.topicConfig(topic)]?.data as TopicSettings
+      alterSettings(draft, broker, topic, { ...before, uncleanElection: true })
+    },
+  })

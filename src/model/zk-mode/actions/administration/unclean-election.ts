@@ -1,0 +1,45 @@
+import { type Action, action, type Visible } from "../../../../engine/model.ts"
+import { type BrokerAndPartition, brokersAndPartitions } from "../../../broker/actions/participants.ts"
+import type { Kafka } from "../../../broker/config.ts"
+import { offlineElection } from "../../../broker/decisions/leader-election.ts"
+import { topicOf } from "../../../broker/names.ts"
+import type { KafkaState } from "../../../broker/state.ts"
+import { affords, spend } from "../../../budgets.ts"
+import { isEligible, knownFor, replicasOf } from "../../controller/context.ts"
+import { startTask } from "../../controller/event-queue.ts"
+import type { Transition } from "../../controller/state.ts"
+import { stateInNewEpoch } from "../../controller/transitions.ts"
+import { servingController } from "./serving-controller.ts"
+
+/** An administrator gives a partition without a leader any live replica as its leader (KIP-460). */
+export const electUncleanLeader = (kafka: Kafka): Action<KafkaState> =>
+  action<KafkaState, BrokerAndPartition>("ElectUncleanLeader", {
+    kind: "workload",
+    cites: ["kafka.unclean-election"],
+    choices: brokersAndPartitions(kafka),
+    guard: (state, choice) => affords(state, "uncleanElections") && election(kafka, state, choice) !== null,
+    effect(draft, choice) {
+      const transition = election(kafka, draft, choice)
+      if (transition === null) return
+      spend(draft, "uncleanElections")
+      startTask(kafka, draft, choice.broker, { kind: "writing", transitions: [transition] })
+    },
+  })
+
+/** What the controller writes, or null if the partition has a live leader, or nobody can lead. */
+function election(
+  kafka: Kafka,
+  state: Visible<KafkaState>,
+  { broker, partition }: BrokerAndPartition,
+): Transition | null {
+  const controller = servingController(state, broker)
+  const stored = controller?.states[partition]
+  if (!controller || !stored || controller.task !== null) return null
+  if (controller.deletions[topicOf(partition)] !== undefined) return null
+  const known = knownFor(controller, partition)
+  if (stored.leader !== null && known.live[stored.leader] !== undefined) return null
+  const isLive = (other: number): boolean => isEligible(known, other)
+  const elected = offlineElection(replicasOf(controller, partition), stored.isr, isLive, true)
+  if (elected === null) return null
+  return { partition, next: stateInNewEpoch(kafka, controller, stored, elected), expected: stored.version }
+}

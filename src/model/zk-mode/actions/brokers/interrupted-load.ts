@@ -1,0 +1,62 @@
+import type { Draft } from "immer"
+import { type Action, action } from "../../../../engine/model.ts"
+import { stopBroker } from "../../../broker/actions/brokers/lifecycle.ts"
+import { type BrokerAndPartition, brokersAndPartitions } from "../../../broker/actions/participants.ts"
+import type { Kafka } from "../../../broker/config.ts"
+import { replicaName } from "../../../broker/names.ts"
+import { startLogAt } from "../../../broker/replica/log.ts"
+import type { BrokerId, KafkaState } from "../../../broker/state.ts"
+import { affords, spend } from "../../../budgets.ts"
+
+/** A broker closes its logs, and leaves a file that says so. */
+export function stopCleanly(kafka: Kafka, draft: Draft<KafkaState>, broker: BrokerId): void {
+  stopBroker(kafka, draft, broker, "crashed")
+  const stopped = draft.brokers[broker]
+  if (stopped && affords(draft, "interruptedLoads")) stopped.hasCleanShutdownFile = true
+}
+
+/** A broker crashes during its start, after it has filled the indexes of its newest segments up with zeros. */
+export function interruptedLoadActions(kafka: Kafka): Action<KafkaState>[] {
+  const cites = ["kafka.interrupted-load"]
+
+  const crash = action<KafkaState, { readonly broker: BrokerId }>("CrashWhileLoadingLogs", {
+    kind: "fault",
+    cites,
+    choices: kafka.brokers.map((broker) => ({ broker })),
+    guard: (state, { broker }) =>
+      affords(state, "interruptedLoads") && state.brokers[broker]?.hasCleanShutdownFile === true,
+    effect(draft, { broker }) {
+      spend(draft, "interruptedLoads")
+      if (kafka.behaviour.interruptedLoad === "trustsIndexes") loseTimestamps(kafka, draft, broker)
+      else delete draft.brokers[broker]?.hasCleanShutdownFile
+    },
+  })
+
+  /** Retention takes the segment for one of 1970. Nobody wanted it deleted, so its record counts as lost. */
+  const deleteSegment = action<KafkaState, BrokerAndPartition>("DeleteUndatedSegment", {
+    kind: "protocol",
+    cites,
+    choices: brokersAndPartitions(kafka),
+    guard(state, { broker, partition }) {
+      const replica = state.replicas[replicaName(broker, partition)]
+      if (replica?.undatedRecord === undefined || replica.isOffline) return false
+      return replica.log[replica.logStart]?.value === replica.undatedRecord && replica.logStart < replica.highWatermark
+    },
+    effect(draft, { broker, partition }) {
+      const replica = draft.replicas[replicaName(broker, partition)]
+      if (!replica) return
+      delete replica.undatedRecord
+      startLogAt(kafka.behaviour, replica, replica.logStart + 1)
+    },
+  })
+
+  return [crash, deleteSegment]
+}
+
+function loseTimestamps({ partitions }: Kafka, draft: Draft<KafkaState>, broker: BrokerId): void {
+  for (const partition of partitions) {
+    const replica = draft.replicas[replicaName(broker, partition)]
+    const newest = replica?.log.at(-1)
+    if (replica && newest) replica.undatedRecord = newest.value
+  }
+}

@@ -1,0 +1,124 @@
+import type { Draft } from "immer"
+import { type Action, action } from "../../../../engine/model.ts"
+import { type BrokerAndController, brokersAndControllers } from "../../../broker/actions/participants.ts"
+import type { Kafka } from "../../../broker/config.ts"
+import { isServing } from "../../../broker/liveness.ts"
+import { type ControlMessage, epochDuringDelete } from "../../../broker/messages.ts"
+import { brokerProcess, replicaName } from "../../../broker/names.ts"
+import { acceptsRequest, type ControlRequest } from "../../../broker/replica/accept-request.ts"
+import { dropUnusedLogSettings } from "../../../broker/replica/log-settings.ts"
+import { applyPartitionState } from "../../../broker/replica/partition-state.ts"
+import { stopReplicas } from "../../../broker/replica/stop.ts"
+import type { BrokerId, KafkaState } from "../../../broker/state.ts"
+import { arriving, receive, send } from "../../../network/channels.ts"
+import { handleReplicaDeletion } from "../../controller/topic-deletion.ts"
+
+/** How brokers handle the controller's requests, and how the controller handles the one response that it waits for. */
+export function controlRequestActions(kafka: Kafka): Action<KafkaState>[] {
+  const pairs = brokersAndControllers(kafka)
+
+  const handle = <K extends ControlRequest["kind"]>(
+    name: string,
+    kind: K,
+    cites: readonly string[],
+    apply: (
+      draft: Draft<KafkaState>,
+      broker: BrokerId,
+      request: Extract<ControlMessage, { kind: K }>,
+      controller: BrokerId,
+    ) => void,
+  ): Action<KafkaState> =>
+    action<KafkaState, BrokerAndController>(name, {
+      kind: "protocol",
+      cites: [...cites, "kafka.broker-epoch-check", "kafka.controller-epoch-check", "kafka.control-channel"],
+      choices: pairs,
+      guard: (state, { broker, controller }) =>
+        arriving(state.controlChannels, state.links, brokerProcess(controller), brokerProcess(broker))?.kind === kind &&
+        isServing(state, broker),
+      effect(draft, { broker, controller }) {
+        const message = receive(draft.controlChannels, brokerProcess(controller), brokerProcess(broker))
+        const request = message as Extract<ControlMessage, { kind: K }> & ControlRequest
+        if (acceptsRequest(kafka, draft, broker, request)) apply(draft, broker, request, controller)
+        dropUnusedLogSettings(draft, broker)
+      },
+    })
+
+  const handleLeaderAndIsr = handle(
+    "HandleLeaderAndIsr",
+    "LeaderAndIsr",
+    [
+      "kafka.leader-and-isr",
+      "kafka.topic-id-check",
+      "kafka.become-leader",
+      "kafka.epoch-start",
+      "kafka.become-follower",
+      "kafka.high-watermark-checkpoint",
+      "kafka.disk-errors",
+      "kafka.moved-replica",
+      "kafka.failed-log-creation",
+    ],
+    (draft, id, { partitions }) => {
+      for (const partition of partitions) applyPartitionState(kafka, draft, id, partition)
+      const broker = draft.brokers[id]
+      if (broker) broker.checkpoints = true
+    },
+  )
+
+  const handleUpdateMetadata = handle(
+    "HandleUpdateMetadata",
+    "UpdateMetadata",
+    ["kafka.update-metadata"],
+    (draft, id, update) => {
+      const metadata = draft.metadata[id]
+      if (!metadata) return
+      metadata.controller = update.controller
+      const broker = draft.brokers[id]
+      if (broker) broker.activeController ??= update.controller
+      metadata.brokers = [...update.brokers]
+      for (const [partition, next] of Object.entries(update.partitions)) {
+        if (next === null) delete metadata.partitions[partition]
+        else metadata.partitions[partition] = { ...next }
+      }
+    },
+  )
+
+  const handleStopReplica = handle(
+    "HandleStopReplica",
+    "StopReplica",
+    [
+      "kafka.stop-replica",
+      "kafka.stopped-log",
+      "kafka.waiting-at-stopped-replica",
+      "kafka.topic-deletion",
+      "kafka.fetch-after-deletion",
+    ],
+    (draft, broker, request, controller) => {
+      stopReplicas(kafka, draft, broker, request)
+      const { topic, topicId, partitions, controllerEpoch } = request
+      if (!partitions.every(({ leaderEpoch }) => leaderEpoch === epochDuringDelete)) return
+      if (partitions.some(({ partition }) => draft.replicas[replicaName(broker, partition)]?.isOffline)) return
+      delete draft.brokers[broker]?.minInsyncReplicas[topic]
+      send(draft.controlChannels, brokerProcess(broker), brokerProcess(controller), {
+        kind: "StopReplicaResponse",
+        topic,
+        topicId,
+        controllerEpoch,
+      })
+    },
+  )
+
+  const handleStopReplicaResponse = action<KafkaState, BrokerAndController>("HandleStopReplicaResponse", {
+    kind: "protocol",
+    cites: ["kafka.topic-deletion", "kafka.stateless-replicas"],
+    choices: pairs,
+    guard: (state, { broker, controller }) =>
+      arriving(state.controlChannels, state.links, brokerProcess(broker), brokerProcess(controller))?.kind ===
+        "StopReplicaResponse" && isServing(state, controller),
+    effect(draft, { broker, controller }) {
+      const response = receive(draft.controlChannels, brokerProcess(broker), brokerProcess(controller))
+      if (response.kind === "StopReplicaResponse") handleReplicaDeletion(kafka, draft, controller, broker, response)
+    },
+  })
+
+  return [handleLeaderAndIsr, handleUpdateMetadata, handleStopReplica, handleStopReplicaResponse]
+}

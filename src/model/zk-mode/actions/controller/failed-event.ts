@@ -1,0 +1,35 @@
+import { type Action, action } from "../../../../engine/model.ts"
+import type { Kafka } from "../../../broker/config.ts"
+import type { BrokerId, KafkaState } from "../../../broker/state.ts"
+import { affords, spend } from "../../../budgets.ts"
+import type { FailingPoint } from "../../controller/state.ts"
+
+/** The next event that reaches a point fails there. The controller only logs the error (KafkaController.process). */
+const failure =
+  (name: string, budget: string, rule: string, points: readonly FailingPoint[]) =>
+  (kafka: Kafka): Action<KafkaState> =>
+    action<KafkaState, { readonly broker: BrokerId; readonly at: FailingPoint }>(name, {
+      kind: "fault",
+      cites: [rule],
+      choices: kafka.brokers.flatMap((broker) => points.map((at) => ({ broker, at }))),
+      guard: (state, { broker }) =>
+        affords(state, budget) && state.controllers[broker] !== null && !state.controllers[broker]?.failsAt,
+      effect(draft, { broker, at }) {
+        spend(draft, budget)
+        const controller = draft.controllers[broker]
+        if (controller) controller.failsAt = at
+      },
+    })
+
+/** An event about brokers, topics or deletions fails. */
+export const failControllerEvent = failure("FailControllerEvent", "failedEvents", "kafka.failed-event", [
+  "brokers",
+  "topics",
+  "deletions",
+  "brokerStartup",
+])
+
+/** A reassignment fails after its replicas are stored, and before they learn of it. */
+export const failReassignment = failure("FailReassignment", "failedReassignments", "kafka.failed-reassignment", [
+  "reassignment",
+])

@@ -1,0 +1,19 @@
+import { expect, test } from "vitest"
+import { clusterOf, goOn, isOf, oneByOne, storedState, threeReplicas } from "../../../../../test/drivers/cluster.ts"
+import { run } from "../../../../../test/drivers/zookeeper.ts"
+
+test.each([
+  ["retried", { isr: [1, 2, 3] }, [1, 2, 3]],
+  ["reverted", null, [1, 2, 3]],
+  ["stuck", { isr: [1, 2, 3] }, [1, 2]],
+])("after an unexpected error, a change of the ISR is %s", (alterPartitionError, pending, isr) => {
+  const model = clusterOf(threeReplicas({ alterPartitionError }, 0), { brokerCrashes: 1, failedIsrWrites: 1 })
+  const pair = { broker: 1, controller: 1 }
+  const down = oneByOne(model, model.initial, ["CrashBroker", { broker: 3 }])
+  const requested = goOn(model, run(model, down, ["RestartBroker", { broker: 3 }]), {
+    hold: isOf(1, "HandleAlterPartition"),
+  })
+  const failed = run(model, requested, ["FailIsrWrite", pair], ["HandleAlterPartitionResponse", pair])
+  expect(failed.replicas["1/orders-0"]?.leadership?.pending).toEqual(pending)
+  expect(storedState(goOn(model, failed), "orders-0")?.isr).toEqual(isr)
+})

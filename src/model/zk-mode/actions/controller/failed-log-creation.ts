@@ -1,0 +1,81 @@
+import type { Draft } from "immer"
+import { type Action, action } from "../../../../engine/model.ts"
+import {
+  type BrokerAndController,
+  type BrokerAndPartition,
+  brokersAndControllers,
+} from "../../../broker/actions/participants.ts"
+import type { Kafka } from "../../../broker/config.ts"
+import { isServing } from "../../../broker/liveness.ts"
+import type { PartitionState } from "../../../broker/messages.ts"
+import { brokerProcess, replicaName } from "../../../broker/names.ts"
+import { acceptsRequest } from "../../../broker/replica/accept-request.ts"
+import { applyPartitionState } from "../../../broker/replica/partition-state.ts"
+import type { BrokerId, DataPlane, KafkaState } from "../../../broker/state.ts"
+import { affords, spend } from "../../../budgets.ts"
+import { arriving, receive } from "../../../network/channels.ts"
+
+/** A broker handles LeaderAndIsr while its session expires, and cannot read the settings for the new log of a follower. */
+export const failToCreateLog = (kafka: Kafka): Action<KafkaState> =>
+  action<KafkaState, BrokerAndController & BrokerAndPartition>("FailToCreateLog", {
+    kind: "fault",
+    cites: ["kafka.failed-log-creation", "kafka.leader-and-isr"],
+    choices: brokersAndControllers(kafka).flatMap((pair) =>
+      kafka.partitions.map((partition) => ({ ...pair, partition })),
+    ),
+    guard(state, { broker, controller, partition }) {
+      if (!affords(state, "failedLogCreations") || state.replicas[replicaName(broker, partition)]) return false
+      if (state.zkClients[brokerProcess(broker)]?.phase !== "expired" || !isServing(state, broker)) return false
+      const request = arriving(state.controlChannels, state.links, brokerProcess(controller), brokerProcess(broker))
+      return (
+        request?.kind === "LeaderAndIsr" &&
+        request.partitions.some(
+          (next) => next.partition === partition && next.leader !== broker && next.replicas.includes(broker),
+        )
+      )
+    },
+    effect(draft, { broker, controller, partition }) {
+      spend(draft, "failedLogCreations")
+      const request = receive(draft.controlChannels, brokerProcess(controller), brokerProcess(broker))
+      if (request.kind !== "LeaderAndIsr" || !acceptsRequest(kafka, draft, broker, request)) return
+      const failed = request.partitions.findIndex((next) => next.partition === partition)
+      const handle = kafka.behaviour.failedLogCreation === "skipsPartition" ? skipPartition : abortRequest
+      handle(kafka, draft, broker, request.partitions, failed)
+    },
+  })
+
+function skipPartition(
+  kafka: Kafka,
+  draft: Draft<DataPlane>,
+  id: BrokerId,
+  partitions: readonly PartitionState[],
+  failed: number,
+): void {
+  for (const [index, next] of partitions.entries()) if (index !== failed) applyPartitionState(kafka, draft, id, next)
+  const broker = draft.brokers[id]
+  if (broker) broker.checkpoints = true
+}
+
+/** Before KAFKA-9769 the error ended the request after all leaders and some followers (ReplicaManager.makeFollowers). */
+function abortRequest(
+  kafka: Kafka,
+  draft: Draft<DataPlane>,
+  broker: BrokerId,
+  partitions: readonly PartitionState[],
+  failed: number,
+): void {
+  for (const [index, next] of partitions.entries())
+    if (next.leader === broker || index < failed) applyPartitionState(kafka, draft, broker, next, followWithoutFetcher)
+}
+
+function followWithoutFetcher(
+  _kafka: Kafka,
+  draft: Draft<DataPlane>,
+  broker: BrokerId,
+  { partition }: PartitionState,
+): void {
+  const replica = draft.replicas[replicaName(broker, partition)]
+  if (!replica) return
+  replica.leadership = null
+  replica.fetcher = null
+}

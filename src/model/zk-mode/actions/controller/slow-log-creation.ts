@@ -1,0 +1,33 @@
+import { type Action, action } from "../../../../engine/model.ts"
+import { type BrokerAndPartition, brokersAndPartitions } from "../../../broker/actions/participants.ts"
+import type { Kafka } from "../../../broker/config.ts"
+import { isServing } from "../../../broker/liveness.ts"
+import { brokerProcess, paths, replicaName, topicOf } from "../../../broker/names.ts"
+import type { KafkaState } from "../../../broker/state.ts"
+import type { TopicSettings } from "../../../broker/topic-settings.ts"
+import { affords, spend } from "../../../budgets.ts"
+import { arriving } from "../../../network/channels.ts"
+import { canRequest } from "../../../zookeeper/index.ts"
+import { leaderTree } from "../leader-tree.ts"
+
+/** A broker reads the settings for a new log. The log exists only once it has handled the rest of LeaderAndIsr (Partition.createLog). */
+export const beginLogCreation = (kafka: Kafka): Action<KafkaState> =>
+  action<KafkaState, BrokerAndPartition>("BeginLogCreation", {
+    kind: "fault",
+    cites: ["kafka.config-in-log-creation"],
+    choices: brokersAndPartitions(kafka),
+    guard(state, { broker, partition }) {
+      if (!affords(state, "slowLogCreations") || state.replicas[replicaName(broker, partition)]) return false
+      if (!isServing(state, broker) || !canRequest(state, brokerProcess(broker))) return false
+      return kafka.brokers.some((controller) => {
+        const request = arriving(state.controlChannels, state.links, brokerProcess(controller), brokerProcess(broker))
+        return request?.kind === "LeaderAndIsr" && request.partitions.some((next) => next.partition === partition)
+      })
+    },
+    effect(draft, { broker: id, partition }) {
+      spend(draft, "slowLogCreations")
+      const broker = draft.brokers[id]
+      const read = leaderTree(draft)?.nodes[paths.topicConfig(topicOf(partition))]?.data as TopicSettings | undefined
+      if (broker && read) broker.logSettings = { ...broker.logSettings, [partition]: read.minInsyncReplicas }
+    },
+  })

@@ -1,0 +1,51 @@
+import type { Action } from "../../../engine/model.ts"
+import { checkpointActions } from "../../broker/actions/brokers/checkpoints.ts"
+import { diskFailureActions } from "../../broker/actions/brokers/disk-failure.ts"
+import { lifecycleActions, processesWithZooKeeper } from "../../broker/actions/brokers/lifecycle.ts"
+import { retentionActions } from "../../broker/actions/brokers/retention.ts"
+import { clientActions } from "../../broker/actions/clients/index.ts"
+import { replicationActions } from "../../broker/actions/replication/index.ts"
+import type { Kafka } from "../../broker/config.ts"
+import type { KafkaState } from "../../broker/state.ts"
+import { allowedBy, type Budgets } from "../../budgets.ts"
+import type { Ensemble } from "../../zookeeper/index.ts"
+import { zooKeeperClientActions } from "../zookeeper-client/actions.ts"
+import { lostSessionActions } from "../zookeeper-client/lost-sessions.ts"
+import { administrationActions } from "./administration/index.ts"
+import { controlledShutdownActions } from "./brokers/controlled-shutdown.ts"
+import { interruptedLoadActions } from "./brokers/interrupted-load.ts"
+import { alterPartitionActions, failIsrWrite } from "./controller/alter-partition.ts"
+import { controlRequestActions } from "./controller/control-requests.ts"
+import { duplicateStopReplicaActions } from "./controller/duplicate-stop-replica.ts"
+import { failControllerEvent, failReassignment } from "./controller/failed-event.ts"
+import { failToCreateLog } from "./controller/failed-log-creation.ts"
+import { beginLogCreation } from "./controller/slow-log-creation.ts"
+import { operatorActions } from "./operator.ts"
+
+/**
+ * Everything that can happen to brokers and clients. A seed finds the same runs only while this order stays the same.
+ */
+export const kafkaActions = (kafka: Kafka, ensemble: Ensemble, budgets: Budgets): Action<KafkaState>[] => [
+  ...checkpointActions(kafka),
+  ...zooKeeperClientActions(kafka, ensemble),
+  ...controlRequestActions(kafka),
+  ...alterPartitionActions(kafka),
+  ...controlledShutdownActions(kafka),
+  ...replicationActions(kafka),
+  ...clientActions(kafka),
+  ...administrationActions(kafka, ensemble, budgets),
+  ...lifecycleActions(kafka, processesWithZooKeeper(kafka)),
+  ...retentionActions(kafka),
+  ...operatorActions(kafka, ensemble),
+  ...duplicateStopReplicaActions(kafka),
+  ...lostSessionActions(kafka, ensemble, budgets),
+  ...allowedBy(budgets, [["failedEvents", failControllerEvent]]).map((make) => make(kafka)),
+  ...allowedBy(budgets, [["interruptedLoads", interruptedLoadActions]]).flatMap((make) => make(kafka)),
+  ...allowedBy(budgets, [["diskFailures", diskFailureActions]]).flatMap((make) => make(kafka)),
+  ...allowedBy(budgets, [
+    ["failedLogCreations", failToCreateLog],
+    ["failedReassignments", failReassignment],
+    ["failedIsrWrites", failIsrWrite],
+    ["slowLogCreations", beginLogCreation],
+  ]).map((make) => make(kafka)),
+]

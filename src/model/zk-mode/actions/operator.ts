@@ -1,0 +1,49 @@
+import { type Action, action } from "../../../engine/model.ts"
+import type { Kafka } from "../../broker/config.ts"
+import { paths } from "../../broker/names.ts"
+import type { BrokerId, KafkaState } from "../../broker/state.ts"
+import { affords, spend } from "../../budgets.ts"
+import { type Ensemble, leaderServer, writeThroughLeader } from "../../zookeeper/index.ts"
+
+/** What an operator does directly in ZooKeeper, on purpose or by mistake. */
+export function operatorActions(kafka: Kafka, ensemble: Ensemble): Action<KafkaState>[] {
+  const deleteControllerNode = action<KafkaState, Record<string, never>>("DeleteControllerNode", {
+    kind: "fault",
+    cites: ["kafka.controller-election"],
+    choices: [{}],
+    guard: (state) => {
+      if (!affords(state, "controllerMoves")) return false
+      const leader = leaderServer(state)
+      return leader !== null && state.servers[leader]?.tree.nodes[paths.controller] !== undefined
+    },
+    effect(draft) {
+      spend(draft, "controllerMoves")
+      writeThroughLeader(draft, ensemble, null, { op: "delete", path: paths.controller, version: -1 })
+    },
+  })
+
+  /**
+   * The second process itself is not modelled. If it is refused, it stops. If it takes over the id, it answers nobody.
+   */
+  const startSecondBroker = action<KafkaState, { broker: BrokerId }>("StartSecondBroker", {
+    kind: "fault",
+    cites: ["kafka.broker-registration"],
+    choices: kafka.brokers.map((broker) => ({ broker })),
+    guard: (state, { broker }) => {
+      if (!affords(state, "secondBrokers")) return false
+      const leader = leaderServer(state)
+      return leader !== null && state.servers[leader]?.tree.nodes[paths.brokerId(broker)] !== undefined
+    },
+    effect(draft, { broker }) {
+      spend(draft, "secondBrokers")
+      const path = paths.brokerId(broker)
+      const create = { op: "create", path, data: { broker } } as const
+      const isRefused = writeThroughLeader(draft, ensemble, null, create)?.ok === false
+      if (!isRefused || kafka.behaviour.brokerRegistration === "exclusive") return
+      writeThroughLeader(draft, ensemble, null, { op: "delete", path, version: -1 })
+      if (kafka.behaviour.brokerRegistration === "overwrite") writeThroughLeader(draft, ensemble, null, create)
+    },
+  })
+
+  return [deleteControllerNode, startSecondBroker]
+}

@@ -1,0 +1,56 @@
+import type { Draft } from "immer"
+import type { Kafka } from "../../broker/config.ts"
+import type { BrokerId, KafkaState, PartitionName } from "../../broker/state.ts"
+import { activePartitions, liveBrokers } from "./context.ts"
+import { sendLeaderAndIsr, sendUpdateMetadata } from "./control-requests.ts"
+import type { Controller } from "./state.ts"
+
+/**
+ * Sends brokers the list of live brokers, and the leaders of some partitions. Before KAFKA-1867 a cluster without
+ * partitions got nothing.
+ */
+export function sendMetadata(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  me: BrokerId,
+  brokers: readonly BrokerId[],
+  partitions: readonly PartitionName[] = [],
+): void {
+  const controller = draft.controllers[me]
+  if (!controller || (kafka.behaviour.emptyMetadata === "dropped" && activePartitions(controller).length === 0)) return
+  sendUpdateMetadata(draft, me, brokers, partitions)
+}
+
+/** Sends all live brokers the new list after brokers have left. */
+export function sendMetadataAfterFailure(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId): void {
+  const controller = draft.controllers[me]
+  if (controller && isSentAfterFailure(kafka, controller)) sendMetadata(kafka, draft, me, liveBrokers(controller))
+}
+
+/**
+ * Before KAFKA-13225 the controller sent no list if a partition had no live leader, because it expected to send that
+ * partition's new state. There is no new state if nobody can lead. Before KAFKA-972 the list always waited for the next
+ * change of a partition.
+ */
+function isSentAfterFailure({ behaviour }: Kafka, controller: Controller): boolean {
+  if (behaviour.brokerNews === "withStates") return false
+  const isLed = (partition: PartitionName) => controller.live[controller.states[partition]?.leader ?? 0] !== undefined
+  return behaviour.brokerNews === "always" || activePartitions(controller).every(isLed)
+}
+
+/**
+ * Sends the new state of partitions to their replicas, except to those that `isRecipient` leaves out, and the leaders
+ * to all live brokers.
+ */
+export function sendPartitionStates(
+  draft: Draft<KafkaState>,
+  me: BrokerId,
+  partitions: readonly PartitionName[],
+  isRecipient: (broker: BrokerId, partition: PartitionName) => boolean = () => true,
+): void {
+  const controller = draft.controllers[me]
+  if (!controller || partitions.length === 0) return
+  const live = liveBrokers(controller)
+  sendLeaderAndIsr(draft, me, live, partitions, isRecipient)
+  sendUpdateMetadata(draft, me, live, partitions)
+}

@@ -1,0 +1,75 @@
+import type { Draft } from "immer"
+import type { Kafka } from "../../broker/config.ts"
+import { isBeingReassigned, type PartitionAssignment, targetReplicas } from "../../broker/decisions/reassignment.ts"
+import { indexOf, topicOf } from "../../broker/names.ts"
+import type { BrokerId, PartitionName } from "../../broker/state.ts"
+import type { Controller, KnownTopic, ReassignmentStep, StoredTopic } from "./state.ts"
+
+/** The assignment of one partition of a topic. */
+export function assignmentIn(topic: StoredTopic, index: number): PartitionAssignment {
+  const { adding = [], removing = [] } = topic.reassignments?.[index] ?? {}
+  return { replicas: topic.assignment[index] ?? [], adding, removing }
+}
+
+/** The assignment of a partition as the controller knows it. It has no replicas if there is no such partition. */
+export function assignmentOf(controller: Pick<Controller, "topics">, partition: PartitionName): PartitionAssignment {
+  const topic = controller.topics[topicOf(partition)]
+  return topic ? assignmentIn(topic, indexOf(partition)) : { replicas: [], adding: [], removing: [] }
+}
+
+/**
+ * The node of a topic with a new assignment of one partition. Only partitions that are being reassigned are under
+ * `reassignments`.
+ */
+export function withAssignment(topic: StoredTopic, index: number, next: PartitionAssignment): StoredTopic {
+  const { topicId, assignment, reassignments = {} } = topic
+  const { replicas, adding, removing } = next
+  const others = Object.entries(reassignments).filter(([other]) => Number(other) !== index)
+  const current = isBeingReassigned(next) ? [...others, [String(index), { adding, removing }] as const] : others
+  return {
+    topicId,
+    assignment: assignment.map((before, other) => (other === index ? replicas : before)),
+    ...(current.length > 0 ? { reassignments: Object.fromEntries(current) } : {}),
+  }
+}
+
+/** Updates the assignment that the controller has cached for a partition. */
+export function setAssignment(
+  controller: Draft<Controller>,
+  partition: PartitionName,
+  assignment: PartitionAssignment,
+): void {
+  const topic = controller.topics[topicOf(partition)]
+  if (!topic) return
+  const { version } = topic
+  controller.topics[topicOf(partition)] = {
+    ...withAssignment(topic, indexOf(partition), assignment),
+    version,
+  } as Draft<KnownTopic>
+}
+
+/**
+ * Moves a reassignment to its next step, or ends it. From the step `removing` on, only the target replicas count as
+ * replicas.
+ */
+export function setReassignmentStep(
+  controller: Draft<Controller>,
+  partition: PartitionName,
+  to: ReassignmentStep | null,
+): void {
+  if (to === null) delete controller.reassignments[partition]
+  else controller.reassignments[partition] = to as Draft<ReassignmentStep>
+  if (to?.kind !== "removing") return
+  const replicas = targetReplicas(assignmentOf(controller, partition))
+  setAssignment(controller, partition, { replicas, adding: [], removing: [] })
+}
+
+/** Notes that a request is complete or has failed, so that the controller removes it from /admin/reassign_partitions. */
+export function markFinished(
+  { behaviour }: Kafka,
+  controller: Draft<Controller>,
+  partition: PartitionName,
+  target: readonly BrokerId[],
+): void {
+  if (behaviour.reassignsThroughZooKeeper) controller.finished = { ...controller.finished, [partition]: [...target] }
+}

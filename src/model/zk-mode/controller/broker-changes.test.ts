@@ -1,0 +1,55 @@
+import { describe, expect, test } from "vitest"
+import { clusterHeals } from "../../../../properties/kafka/cluster-heals.ts"
+import { clusterOf, controllerOf, goOn, isOf, storedState } from "../../../../test/drivers/cluster.ts"
+import { run } from "../../../../test/drivers/zookeeper.ts"
+
+/** Broker 2 leads a partition, and broker 4 follows it. Broker 1 is the controller. */
+const given = (behaviour: Record<string, unknown>) => ({
+  zookeeper: { servers: 1 },
+  prompt: ["clients", "control", "checkpoints", "fetches"],
+  kafka: {
+    brokers: 4,
+    clients: 0,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1 } },
+    ...behaviour,
+  },
+})
+
+/** One broker restarts and another one dies, before the controller reads which brokers are there. */
+function afterBoth(restarted: number, dead: number, behaviour: Record<string, unknown> = {}) {
+  const model = clusterOf(given(behaviour), { brokerCrashes: 2 })
+  expect(controllerOf(model.initial)).toBe(1)
+  const epoch = model.initial.brokers[restarted]?.brokerEpoch ?? 0
+  const stopped = run(
+    model,
+    model.initial,
+    ["CrashBroker", { broker: restarted }],
+    ["ExpireLostSession", { client: `broker${restarted}` }],
+    ["RestartBroker", { broker: restarted }],
+  )
+  const back = goOn(model, stopped, {
+    hold: isOf(1, "HandleZooKeeper"),
+    until: ({ brokers }) => (brokers[restarted]?.brokerEpoch ?? 0) > epoch,
+  })
+  const read = run(model, back, ["CrashBroker", { broker: dead }], ["ExpireLostSession", { client: `broker${dead}` }])
+  return { model, rest: goOn(model, read) }
+}
+
+describe("a controller that reads of a restart and of a death at once", () => {
+  test.each([
+    ["the leader dies, the follower restarts", { restarted: 4, dead: 2 }],
+    ["the follower dies, the leader restarts", { restarted: 2, dead: 4 }],
+  ])("handles the restart first, and the partition has no leader: %s", (_, { restarted, dead }) => {
+    const { model, rest } = afterBoth(restarted, dead)
+    expect(storedState(rest, "orders-0")).toMatchObject({ leader: null, isr: [dead] })
+    expect(rest.controllers[1]).not.toHaveProperty("registered")
+    const healed = goOn(model, rest, { healing: true })
+    expect(storedState(healed, "orders-0")).toMatchObject({ leader: dead, isr: [dead, restarted] })
+    expect(clusterHeals.broken(healed)).toBeNull()
+  })
+
+  test("before KIP-380 it removed both at once, and the last member of the ISR could lead", () => {
+    const { rest } = afterBoth(4, 2, { brokerChanges: "together" })
+    expect(storedState(rest, "orders-0")).toMatchObject({ leader: 4, isr: [4] })
+  })
+})

@@ -1,0 +1,88 @@
+import type { Draft } from "immer"
+import type { Kafka } from "../../broker/config.ts"
+import type { BrokerId, KafkaState } from "../../broker/state.ts"
+import { sendMetadata, sendMetadataAfterFailure } from "./announcements.ts"
+import { activePartitions, liveBrokers, startedPartitions } from "./context.ts"
+import { dropRequests, sendLeaderAndIsr } from "./control-requests.ts"
+import { failsAt } from "./event-queue.ts"
+import { resumeReassignments } from "./reassignment-start.ts"
+import type { Controller } from "./state.ts"
+import { resumeDeletions } from "./topic-deletion.ts"
+
+type Registered = Readonly<Record<BrokerId, number>>
+
+/** Compares the registered brokers with the known ones, and closes the connections to the brokers that have left. */
+export function updateBrokers(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId, registered: Registered): void {
+  const controller = draft.controllers[me]
+  if (!controller) return
+  const { bounced, dead } = brokerChanges(kafka, controller, registered)
+  for (const broker of [...bounced, ...dead]) dropRequests(draft, me, broker)
+  controller.registered = { ...registered }
+  continueBrokerChanges(kafka, draft, me)
+}
+
+/**
+ * Handles the next kind of change: first the new brokers, then the ones that have restarted, and last the dead ones. Until
+ * then a dead broker counts as live, and can be elected (KafkaController.processBrokerChange). Before KIP-380 a
+ * controller removed the dead brokers first.
+ */
+export function continueBrokerChanges(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId): void {
+  const controller = draft.controllers[me]
+  if (!controller?.registered) return
+  const { registered } = controller
+  const { started, bounced, dead } = brokerChanges(kafka, controller, registered)
+  const kinds = [started, bounced, dead].filter((brokers) => brokers.length > 0)
+  const isTogether = kafka.behaviour.brokerChanges === "together"
+  const current = isTogether ? kinds.flat() : (kinds[0] ?? [])
+  if (isTogether || kinds.length < 2) delete controller.registered
+  const gone = current.filter((broker) => !started.includes(broker))
+  for (const broker of gone) {
+    delete controller.live[broker]
+    controller.shuttingDown = controller.shuttingDown.filter((other) => other !== broker)
+    controller.offlineReplicas &&= controller.offlineReplicas.filter((replica) => !replica.startsWith(`${broker}/`))
+  }
+  for (const [id, epoch] of Object.entries(registered)) {
+    const broker = Number(id)
+    if (current.includes(broker)) controller.starting[broker] = epoch
+    else if (kafka.behaviour.bounceDetection === "off") controller.live[broker] = epoch
+  }
+  if (gone.length > 0) sendMetadataAfterFailure(kafka, draft, me)
+}
+
+/**
+ * The brokers that have started, restarted, and left since the controller last read them. A broker whose broker epoch
+ * (the czxid of its registration) is larger than before has left and returned between two reads (KIP-380).
+ */
+function brokerChanges({ behaviour }: Kafka, controller: Draft<Controller>, registered: Registered) {
+  const { live } = controller
+  const before = liveBrokers(controller)
+  const hasNewEpoch = (broker: BrokerId) => (registered[broker] ?? 0) > (live[broker] ?? 0)
+  return {
+    started: Object.keys(registered)
+      .map(Number)
+      .filter((broker) => live[broker] === undefined),
+    bounced: behaviour.bounceDetection === "on" ? before.filter(hasNewEpoch) : [],
+    dead: before.filter((broker) => registered[broker] === undefined),
+  }
+}
+
+/**
+ * Brings started brokers online. The other brokers get the new list of live brokers. The started ones get the whole
+ * metadata, and then the state of every partition that they host in one request. Then deletions and reassignments that
+ * waited for them continue (KafkaController.onBrokerStartup).
+ */
+export function bringOnline(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId): void {
+  const controller = draft.controllers[me]
+  if (!controller) return
+  const others = liveBrokers(controller)
+  const starting = Object.keys(controller.starting).map(Number)
+  Object.assign(controller.live, controller.starting)
+  controller.leftAlone &&= controller.leftAlone.filter((broker) => !starting.includes(broker))
+  controller.starting = {}
+  if (kafka.behaviour.brokerNews !== "withStates") sendMetadata(kafka, draft, me, others)
+  if (kafka.behaviour.startupMetadata === "full") sendMetadata(kafka, draft, me, starting, activePartitions(controller))
+  if (!controller.failsReplicaChanges) sendLeaderAndIsr(draft, me, starting, startedPartitions(controller))
+  if (failsAt(draft, me, "brokerStartup")) return
+  resumeReassignments(controller, starting)
+  resumeDeletions(kafka, draft, me)
+}

@@ -1,0 +1,59 @@
+import { indexOf, replicaName, topicOf } from "../../broker/names.ts"
+import type { BrokerId, PartitionName } from "../../broker/state.ts"
+import type { Controller } from "./state.ts"
+
+/** Lookups in what a controller knows about the cluster (Kafka's ControllerContext). */
+
+/** The brokers that the controller believes to be alive, by id. */
+export const liveBrokers = ({ live }: Pick<Controller, "live">): BrokerId[] =>
+  Object.keys(live)
+    .map(Number)
+    .sort((a, b) => a - b)
+
+/** Whether the controller has a connection to a broker. One that has left can count as live for a while longer. */
+export const isConnected = ({ live, registered }: Pick<Controller, "live" | "registered">, broker: BrokerId): boolean =>
+  live[broker] !== undefined && (registered === undefined || registered[broker] !== undefined)
+
+/**
+ * Whether a broker can become a leader or join an ISR: it is believed to be alive and is not shutting down
+ * (ControllerContext.isLiveBroker).
+ */
+export const isEligible = (
+  { live, shuttingDown }: Pick<Controller, "live" | "shuttingDown">,
+  broker: BrokerId,
+): boolean => live[broker] !== undefined && !shuttingDown.includes(broker)
+
+/**
+ * What a controller knows, for decisions about one partition. A broker whose disk with that partition has failed counts as dead
+ * (ControllerContext.isReplicaOnline).
+ */
+export function knownFor(controller: Controller, partition: PartitionName): Controller {
+  const { offlineReplicas = [], live } = controller
+  const isOnline = ([broker]: readonly [string, number]) =>
+    !offlineReplicas.includes(replicaName(Number(broker), partition))
+  return offlineReplicas.length === 0
+    ? controller
+    : { ...controller, live: Object.fromEntries(Object.entries(live).filter(isOnline)) }
+}
+
+export const replicasOf = (controller: Pick<Controller, "topics">, partition: PartitionName): readonly BrokerId[] =>
+  controller.topics[topicOf(partition)]?.assignment[indexOf(partition)] ?? []
+
+/** The partitions that have a state and whose topic is not being deleted, in order. */
+export const activePartitions = (controller: Controller): PartitionName[] =>
+  partitionsWhere(controller, (deletion) => deletion === undefined)
+
+/**
+ * The same, with the partitions of topics whose deletion waits for a reassignment and has not started. A broker that
+ * starts is sent their state too.
+ */
+export const startedPartitions = (controller: Controller): PartitionName[] =>
+  partitionsWhere(controller, (deletion) => deletion === undefined || deletion === null)
+
+const partitionsWhere = (
+  { states, deletions }: Controller,
+  isWanted: (deletion: Controller["deletions"][string] | undefined) => boolean,
+): PartitionName[] =>
+  Object.keys(states)
+    .filter((partition) => isWanted(deletions[topicOf(partition)]))
+    .sort()

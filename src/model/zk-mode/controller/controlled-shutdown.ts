@@ -1,0 +1,58 @@
+import type { Draft } from "immer"
+import type { ControllerMessage } from "../../broker/messages.ts"
+import { brokerProcess, topicOf } from "../../broker/names.ts"
+import type { BrokerId, KafkaState, PartitionName } from "../../broker/state.ts"
+import { send } from "../../network/channels.ts"
+import { activePartitions, replicasOf } from "./context.ts"
+import { sendStopReplica } from "./control-requests.ts"
+import type { Controller, ShutdownRequest } from "./state.ts"
+
+/**
+ * A broker wants to stop. From now on it counts as shutting down, and its followers are told to stop fetching. The
+ * broker gets its answer once its leaderships are moved and it has left the other ISRs
+ * (KafkaController.doControlledShutdown). Returns false if the request is refused at once.
+ */
+export function beginShutdown(draft: Draft<KafkaState>, me: BrokerId, request: ShutdownRequest): boolean {
+  const controller = draft.controllers[me]
+  const { broker, brokerEpoch } = request
+  const knownEpoch = controller?.live[broker]
+  if (!controller || knownEpoch === undefined || brokerEpoch < knownEpoch) {
+    answer(draft, me, request, null)
+    return false
+  }
+  if (!controller.shuttingDown.includes(broker)) controller.shuttingDown.push(broker)
+  controller.leaving = { ...request }
+  const followed = activePartitions(controller).filter((partition) => {
+    const replicas = replicasOf(controller, partition)
+    return replicas.includes(broker) && replicas.length > 1 && controller.states[partition]?.leader !== broker
+  })
+  for (const topic of new Set(followed.map(topicOf))) {
+    const ofTopic = followed.filter((partition) => topicOf(partition) === topic)
+    sendStopReplica(draft, me, [broker], ofTopic, false)
+  }
+  return true
+}
+
+/** Answers the broker that is shutting down with the partitions that it still leads. */
+export function endShutdown(draft: Draft<KafkaState>, me: BrokerId): void {
+  const controller = draft.controllers[me]
+  if (!controller?.leaving) return
+  const request = controller.leaving
+  controller.leaving = null
+  answer(draft, me, request, stillLed(controller, request.broker))
+}
+
+const stillLed = (controller: Controller, broker: BrokerId): PartitionName[] =>
+  activePartitions(controller).filter(
+    (partition) => controller.states[partition]?.leader === broker && replicasOf(controller, partition).length > 1,
+  )
+
+function answer(
+  draft: Draft<KafkaState>,
+  me: BrokerId,
+  { broker, brokerEpoch }: ShutdownRequest,
+  remaining: readonly PartitionName[] | null,
+): void {
+  const response: ControllerMessage = { kind: "ControlledShutdownResponse", brokerEpoch, remaining }
+  send(draft.controllerRequestChannels, brokerProcess(me), brokerProcess(broker), response as Draft<ControllerMessage>)
+}

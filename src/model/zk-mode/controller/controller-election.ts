@@ -1,0 +1,161 @@
+import type { Draft } from "immer"
+import type { Kafka } from "../../broker/config.ts"
+import { brokerProcess, paths } from "../../broker/names.ts"
+import type { BrokerId, KafkaState } from "../../broker/state.ts"
+import { canRequest, type Operation, type Result, request } from "../../zookeeper/index.ts"
+import type { ZooKeeperPurpose } from "../zookeeper-client/purpose.ts"
+import { alterPartition } from "./alter-partition.ts"
+import { dropRequests } from "./control-requests.ts"
+import { beginShutdown } from "./controlled-shutdown.ts"
+import { enqueue, sendTask } from "./event-queue.ts"
+import { recordAbandonedReplicas, targetsOf } from "./reassignment-start.ts"
+import type { AlterPartitionRequest } from "./state.ts"
+
+/** Reads who the controller is, with a watch for changes, and the last controller epoch. */
+export function lookUpController(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId): void {
+  sendRequest(draft, me, { kind: "controllerLookup" }, [
+    { op: "exists", path: paths.controller, watch: true },
+    { op: "getData", path: paths.controller },
+    { op: "getData", path: paths.controllerEpoch, watch: kafka.behaviour.controllerEpoch === "watched" },
+  ])
+}
+
+/** Before KAFKA-1096 every broker watched the controller epoch. Reads it again, with a watch for the next change. */
+export function lookUpEpoch(draft: Draft<KafkaState>, me: BrokerId): void {
+  sendRequest(draft, me, { kind: "controllerEpoch" }, [{ op: "getData", path: paths.controllerEpoch, watch: true }])
+}
+
+/**
+ * Before KAFKA-1096 a controller took over that epoch, whoever had raised it, and sent its current task again under the
+ * new epoch.
+ */
+export function handleControllerEpoch(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  me: BrokerId,
+  [epoch]: readonly Result[],
+): void {
+  const controller = draft.controllers[me]
+  if (!controller || !epoch?.ok || epoch.version === undefined || controller.epochVersion === epoch.version) return
+  controller.epoch = Number(epoch.data)
+  controller.epochVersion = epoch.version
+  sendTask(kafka, draft, me)
+}
+
+/**
+ * A broker has learned who the controller is. It resigns if it was the controller and is not any more. It stands for
+ * election if there is no controller. If the node belongs to its own session, it was elected and the response was lost.
+ */
+export function handleControllerLookup(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  me: BrokerId,
+  results: readonly Result[],
+): void {
+  const [controller, , epoch] = results
+  if (!epoch?.ok || epoch.version === undefined) return
+  if (!controller?.ok) {
+    if (!draft.controllers[me]?.isReplaced) resign(kafka, draft, me)
+    if (!draft.brokers[me]?.isBarred) standForElection(draft, me, Number(epoch.data) + 1, epoch.version)
+    return
+  }
+  const isOwn = controller.ephemeralOwner === draft.zkClients[brokerProcess(me)]?.session
+  if (!isOwn) handleOtherController(kafka, draft, me)
+  else if (draft.controllers[me] === null && draft.brokers[me]?.resignedIn !== controller.ephemeralOwner)
+    becomeController(kafka, draft, me, Number(epoch.data), epoch.version)
+}
+
+/**
+ * Another broker is the controller. Before KAFKA-2437 a replaced controller continued, and stood for election once the
+ * other was gone.
+ */
+function handleOtherController(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId): void {
+  const controller = draft.controllers[me]
+  if (controller && kafka.behaviour.controllerResignation === "deleted") controller.isReplaced = true
+  else resign(kafka, draft, me)
+}
+
+/**
+ * Creates `/controller` and raises the controller epoch in one transaction
+ * (KafkaZkClient.registerControllerAndIncrementControllerEpoch).
+ */
+function standForElection(draft: Draft<KafkaState>, me: BrokerId, epoch: number, version: number): void {
+  delete draft.brokers[me]?.resignedIn
+  const operations: Operation[] = [
+    {
+      op: "multi",
+      operations: [
+        { op: "create", path: paths.controller, data: { broker: me }, ephemeral: true },
+        { op: "setData", path: paths.controllerEpoch, data: epoch, version },
+      ],
+    },
+  ]
+  sendRequest(draft, me, { kind: "controllerElection", epoch }, operations)
+}
+
+export function handleElectionResult(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  me: BrokerId,
+  epoch: number,
+  [result]: readonly Result[],
+): void {
+  const version = result?.ok ? result.results?.[1] : undefined
+  if (version?.ok && version.version !== undefined) becomeController(kafka, draft, me, epoch, version.version)
+  else lookUpController(kafka, draft, me)
+}
+
+/**
+ * A new controller knows nothing. It reads everything before it does anything (KafkaController.onControllerFailover).
+ */
+function becomeController(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  me: BrokerId,
+  epoch: number,
+  epochVersion: number,
+): void {
+  draft.controllers[me] = {
+    epoch,
+    epochVersion,
+    ...(draft.brokers[me]?.hasUnsentRequests ? { failsReplicaChanges: true } : {}),
+    queue: [],
+    task: null,
+    starting: {},
+    live: {},
+    shuttingDown: [],
+    leaving: null,
+    topics: {},
+    states: {},
+    deletions: {},
+    reassignments: {},
+  }
+  enqueue(kafka, draft, me, "failover")
+}
+
+/**
+ * Resigns as controller: forgets everything cached, drops requests that are not sent yet, and answers brokers that wait
+ * for it.
+ */
+export function resign(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId): void {
+  const controller = draft.controllers[me]
+  const broker = draft.brokers[me]
+  if (!controller || !broker) return
+  if (kafka.behaviour.resignation === "keepsReassignments") broker.remembered = targetsOf(controller)
+  recordAbandonedReplicas(draft, me)
+  const { task, leaving } = controller
+  draft.controllers[me] = null
+  if (kafka.behaviour.laterReigns === "areDeaf") broker.hasResigned = true
+  if (leaving) beginShutdown(draft, me, { ...leaving })
+  if (task && "asked" in task) alterPartition(kafka, draft, me, task.asked as AlterPartitionRequest)
+  for (const broker of kafka.brokers) dropRequests(draft, me, broker)
+}
+
+function sendRequest(
+  draft: Draft<KafkaState>,
+  me: BrokerId,
+  purpose: ZooKeeperPurpose,
+  operations: readonly Operation[],
+): void {
+  if (canRequest(draft, brokerProcess(me))) request(draft, brokerProcess(me), operations, purpose)
+}

@@ -1,0 +1,64 @@
+import type { Draft } from "immer"
+import type { Kafka } from "../../broker/config.ts"
+import { brokerProcess } from "../../broker/names.ts"
+import type { BrokerId, KafkaState } from "../../broker/state.ts"
+import { canRequest, request } from "../../zookeeper/index.ts"
+import type { ZooKeeperPurpose } from "../zookeeper-client/purpose.ts"
+import type { ControllerEvent, ControllerTask, FailingPoint } from "./state.ts"
+import { operationsOf } from "./zookeeper-operations.ts"
+
+/**
+ * Adds an event to the queue of an active controller, unless it is there already, and handles it at once if the
+ * controller is idle.
+ */
+export function enqueue(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId, event: ControllerEvent): void {
+  const controller = draft.controllers[me]
+  if (!controller) return
+  if (!controller.queue.includes(event)) controller.queue.push(event)
+  if (controller.task === null) startNextEvent(kafka, draft, me)
+}
+
+/**
+ * Starts the next event of the queue. The controller handles one event at a time, and reads ZooKeeper only now
+ * (KAFKA-5879).
+ */
+export function startNextEvent(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId): void {
+  const controller = draft.controllers[me]
+  const event = controller?.queue.shift()
+  if (!controller || event === undefined) return
+  if (event !== "completeDeletion") {
+    startTask(kafka, draft, me, { kind: "reading", event, partitions: kafka.partitions })
+    return
+  }
+  const topic = Object.keys(controller.deletions).find((name) => controller.deletions[name]?.length === 0)
+  if (topic === undefined) startNextEvent(kafka, draft, me)
+  else startTask(kafka, draft, me, { kind: "deleting", topic })
+}
+
+/** Starts a task: a batch of requests to ZooKeeper. */
+export function startTask(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId, task: ControllerTask): void {
+  const controller = draft.controllers[me]
+  if (!controller) return
+  controller.task = task as Draft<ControllerTask>
+  sendTask(kafka, draft, me)
+}
+
+/**
+ * Sends the requests of the current task, for the first time or again after a lost connection (KafkaZkClient retries
+ * until connected).
+ */
+export function sendTask(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId): void {
+  const controller = draft.controllers[me]
+  if (!controller?.task || !canRequest(draft, brokerProcess(me))) return
+  const purpose: ZooKeeperPurpose = { kind: "controllerTask", epoch: controller.epoch }
+  request(draft, brokerProcess(me), operationsOf(kafka, controller, controller.task), purpose)
+}
+
+/** Whether an unexpected error ends the event here. It happens once, and drops the changes of brokers that are not handled yet. */
+export function failsAt(draft: Draft<KafkaState>, me: BrokerId, point: ControllerEvent | FailingPoint): boolean {
+  const controller = draft.controllers[me]
+  if (controller?.failsAt !== point) return false
+  delete controller.failsAt
+  delete controller.registered
+  return true
+}

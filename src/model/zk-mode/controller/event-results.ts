@@ -1,0 +1,128 @@
+import type { Draft } from "immer"
+import type { Kafka } from "../../broker/config.ts"
+import { paths } from "../../broker/names.ts"
+import type { BrokerId, KafkaState, PartitionName, TopicName } from "../../broker/state.ts"
+import { sendMetadata, sendPartitionStates } from "./announcements.ts"
+import { updateBrokers } from "./broker-changes.ts"
+import { liveBrokers, startedPartitions } from "./context.ts"
+import { startTask } from "./event-queue.ts"
+import { continueWork } from "./next-work.ts"
+import {
+  childrenIn,
+  keepDeadMembers,
+  type ReadResults,
+  registeredBrokers,
+  storedTopics,
+  updateStates,
+  updateTopics,
+  updateUncleanTopics,
+} from "./read-results.ts"
+import { removeFinished, startRequested } from "./reassignment-node.ts"
+import { reassignmentsToResume } from "./reassignment-start.ts"
+import type { Controller, ControllerEvent } from "./state.ts"
+import { resumeDeletions } from "./topic-deletion.ts"
+import { neededTransitions } from "./transitions.ts"
+
+/** Handles an event, once everything that it needs has been read from ZooKeeper. */
+export function handleReadResult(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  me: BrokerId,
+  event: ControllerEvent,
+  partitions: readonly PartitionName[],
+  found: ReadResults,
+): void {
+  const controller = draft.controllers[me]
+  if (!controller) return
+  if (event === "finishedReassignments" && removeFinished(kafka, draft, me, found)) return
+  updateUncleanTopics(kafka, controller, found)
+  if (event === "failover") {
+    const topics = takeOffice(kafka, draft, me, controller, found)
+    if (topics.length > 0) {
+      startTask(kafka, draft, me, { kind: "restoring", topics })
+      return
+    }
+  } else if (event === "brokers") updateBrokers(kafka, draft, me, registeredBrokers(kafka, found))
+  else if (event === "topics") {
+    const expanded = updateTopics(kafka, controller, storedTopics(kafka, found))
+    if (expanded.length > 0 && kafka.behaviour.expansionInDeletion === "undone") {
+      startTask(kafka, draft, me, { kind: "restoring", topics: expanded })
+      return
+    }
+  } else if (event === "deletions") {
+    for (const topic of childrenIn(found, paths.deletions)) controller.deletions[topic] ??= null
+    resumeDeletions(kafka, draft, me)
+  } else if (event === "isrChanges") {
+    updateStates(controller, partitions, found)
+    keepDeadMembers(controller, partitions)
+  } else if (event === "requestedReassignments") startRequested(kafka, draft, controller, found)
+  else if (event === "states") {
+    updateStates(controller, partitions, found)
+    const isChanging = (partition: PartitionName) =>
+      neededTransitions(kafka, controller).some((needed) => needed.partition === partition)
+    sendPartitionStates(
+      draft,
+      me,
+      partitions.filter((partition) => !isChanging(partition)),
+    )
+  }
+  continueWork(kafka, draft, me)
+}
+
+/**
+ * A new controller takes everything from what it has read, and sends its first requests
+ * (KafkaController.onControllerFailover). Returns the topics whose nodes it has to write.
+ */
+function takeOffice(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  me: BrokerId,
+  controller: Draft<Controller>,
+  found: ReadResults,
+): TopicName[] {
+  controller.live = registeredBrokers(kafka, found)
+  if (kafka.behaviour.failoverReplicas === "kept") keepDeadReplicas(kafka, controller)
+  controller.topics = storedTopics(kafka, found)
+  const identified = kafka.behaviour.topicIds === "on" ? giveMissingIds(draft, controller) : []
+  updateStates(controller, kafka.partitions, found)
+  for (const topic of childrenIn(found, paths.deletions)) controller.deletions[topic] = null
+  controller.reassignments = reassignmentsToResume(kafka, controller, draft.brokers[me]?.remembered)
+  startRequested(kafka, draft, controller, found)
+  sendFirstRequests(kafka, draft, me, controller)
+  if (kafka.behaviour.pendingDeletions === "takenUp") resumeDeletions(kafka, draft, me, "ifAllLive")
+  return identified
+}
+
+/**
+ * A topic whose node has no id gets a new one, although its replicas may know another (KafkaController.processTopicIds). Returns
+ * these topics.
+ */
+function giveMissingIds(draft: Draft<KafkaState>, { topics }: Draft<Controller>): TopicName[] {
+  const without = Object.keys(topics).filter((topic) => topics[topic]?.hasNoId)
+  for (const topic of without) {
+    const known = topics[topic]
+    if (!known) continue
+    draft.counters.topicIds += 1
+    known.topicId = draft.counters.topicIds
+    delete known.hasNoId
+  }
+  return without
+}
+
+/** Before KAFKA-3143 a new controller left replicas alone whose brokers were dead at its election. */
+function keepDeadReplicas(kafka: Kafka, controller: Draft<Controller>): void {
+  controller.leftAlone = kafka.brokers.filter((broker) => controller.live[broker] === undefined)
+}
+
+/**
+ * A new controller sends all live brokers the list of live brokers, and then the state of every partition to its
+ * replicas. The order matters, because a broker follows only leaders that it knows to be alive. Before KAFKA-4443 the
+ * list came last, at the latest with the results of elections.
+ */
+function sendFirstRequests(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId, controller: Draft<Controller>): void {
+  const isListFirst = kafka.behaviour.failoverRequests === "metadataFirst"
+  if (isListFirst) sendMetadata(kafka, draft, me, liveBrokers(controller))
+  if (!controller.failsReplicaChanges) sendPartitionStates(draft, me, startedPartitions(controller))
+  if (!isListFirst && neededTransitions(kafka, controller).length === 0)
+    sendMetadata(kafka, draft, me, liveBrokers(controller))
+}

@@ -1,0 +1,30 @@
+import type { Draft } from "immer"
+import type { Kafka } from "../../broker/config.ts"
+import type { BrokerId, KafkaState } from "../../broker/state.ts"
+import { bringOnline, continueBrokerChanges } from "./broker-changes.ts"
+import { endShutdown } from "./controlled-shutdown.ts"
+import { startNextEvent, startTask } from "./event-queue.ts"
+import { continueReassignments } from "./reassignment.ts"
+import { neededTransitions } from "./transitions.ts"
+
+/** Starts the next task that the current event needs. If there is none, the event is done and the next one starts. */
+export function continueWork(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId): void {
+  const controller = draft.controllers[me]
+  if (!controller) return
+  const transitions = neededTransitions(kafka, controller)
+  if (transitions.length > 0) startTask(kafka, draft, me, { kind: "writing", transitions })
+  else if (Object.keys(controller.starting).length > 0) {
+    bringOnline(kafka, draft, me)
+    continueWork(kafka, draft, me)
+  } else if (controller.registered) {
+    continueBrokerChanges(kafka, draft, me)
+    continueWork(kafka, draft, me)
+  } else if (controller.leaving !== null) {
+    endShutdown(draft, me)
+    continueWork(kafka, draft, me)
+  } else if (!continueReassignments(kafka, draft, me)) {
+    controller.task = null
+    if (controller.finished) controller.queue.unshift("finishedReassignments")
+    startNextEvent(kafka, draft, me)
+  }
+}

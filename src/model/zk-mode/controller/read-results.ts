@@ -1,0 +1,104 @@
+import type { Draft } from "immer"
+import type { Kafka } from "../../broker/config.ts"
+import { indexOf, paths, topicOf } from "../../broker/names.ts"
+import type { BrokerId, PartitionName, TopicName } from "../../broker/state.ts"
+import { allowsUncleanElection } from "../../broker/topic-settings.ts"
+import type { Result, Success } from "../../zookeeper/index.ts"
+import type { Controller, KnownTopic, StoredPartition, StoredTopic } from "./state.ts"
+
+/** The nodes that a batch of reads has found, by path. Lists of children are under the path with a slash at the end. */
+export type ReadResults = ReadonlyMap<string, Success>
+
+export const readResults = (results: readonly Result[]): ReadResults =>
+  new Map(results.flatMap((result) => (result.ok && result.path !== undefined ? [[key(result), result] as const] : [])))
+
+const key = (result: Success): string => (result.children === undefined ? `${result.path}` : `${result.path}/`)
+
+/** The names of a node's children. */
+export const childrenIn = (found: ReadResults, path: string): readonly string[] => found.get(`${path}/`)?.children ?? []
+
+/** The registered brokers, each with its broker epoch: the czxid of its node. */
+export function registeredBrokers(kafka: Kafka, found: ReadResults): Record<BrokerId, number> {
+  const live = kafka.brokers.flatMap((broker) => {
+    const czxid = found.get(paths.brokerId(broker))?.czxid
+    return czxid === undefined ? [] : [[broker, czxid] as const]
+  })
+  return Object.fromEntries(live)
+}
+
+export function storedTopics(kafka: Kafka, found: ReadResults): Record<TopicName, Draft<KnownTopic>> {
+  const topics = kafka.topics.flatMap((topic) => {
+    const node = found.get(paths.topic(topic))
+    if (node?.version === undefined) return []
+    return [[topic, { ...(node.data as Draft<StoredTopic>), version: node.version }] as const]
+  })
+  return Object.fromEntries(topics)
+}
+
+/**
+ * Replaces the controller's topics by the stored ones. Partitions that were added to a topic while it is being deleted
+ * are ignored. Returns the topics with such partitions (KafkaController.processPartitionModifications).
+ */
+export function updateTopics(
+  kafka: Kafka,
+  controller: Draft<Controller>,
+  stored: Record<TopicName, Draft<KnownTopic>>,
+): TopicName[] {
+  const before = controller.topics
+  if (kafka.behaviour.expansionWrite === "unconditional") keepAssignments(before, stored)
+  controller.topics = stored
+  return Object.keys(controller.deletions).filter((topic) => {
+    const [known, now] = [before[topic], stored[topic]]
+    if (!known || known.topicId !== now?.topicId || now.assignment.length <= known.assignment.length) return false
+    stored[topic] = { ...known, version: now.version }
+    return true
+  })
+}
+
+/** A controller takes only new partitions from the node, since what it knows of the others may have been overwritten. */
+function keepAssignments(before: Draft<Controller>["topics"], stored: Record<TopicName, Draft<KnownTopic>>): void {
+  for (const [topic, now] of Object.entries(stored)) {
+    const known = before[topic]
+    if (known?.topicId !== now.topicId) continue
+    const { assignment, reassignments } = known
+    now.assignment = [...assignment, ...now.assignment.slice(assignment.length)]
+    if (reassignments === undefined) delete now.reassignments
+    else now.reassignments = reassignments
+  }
+}
+
+/** Replaces the controller's states of some partitions by the stored ones. */
+export function updateStates(
+  controller: Draft<Controller>,
+  partitions: readonly PartitionName[],
+  found: ReadResults,
+): void {
+  for (const partition of partitions) {
+    const node = found.get(paths.state(partition))
+    const assignment = controller.topics[topicOf(partition)]?.assignment[indexOf(partition)]
+    if (node?.version === undefined || !assignment) delete controller.states[partition]
+    else controller.states[partition] = { ...(node.data as Draft<StoredPartition>), version: node.version }
+  }
+}
+
+/**
+ * A leader may have added a broker to its ISR that the controller knows to be dead. That broker stays in the ISR. The
+ * controller removes only replicas whose broker it sees fail, and this failure is past (ReplicaStateMachine). Since
+ * KAFKA-14140 the controller refuses such an ISR with INELIGIBLE_REPLICA.
+ */
+export function keepDeadMembers(controller: Draft<Controller>, partitions: readonly PartitionName[]): void {
+  const isDead = (broker: BrokerId) => controller.live[broker] === undefined
+  for (const partition of partitions) {
+    const { leader = null, isr = [] } = controller.states[partition] ?? {}
+    if (leader === null || isDead(leader)) continue
+    const { leftAlone = [] } = controller
+    const more = isr.filter((member) => isDead(member) && !leftAlone.includes(member))
+    if (more.length > 0) controller.leftAlone = [...leftAlone, ...more]
+  }
+}
+
+/** Takes over which topics allow unclean elections, if the event has read their settings. */
+export function updateUncleanTopics({ topics }: Kafka, controller: Draft<Controller>, found: ReadResults): void {
+  if (topics.some((topic) => found.has(paths.topicConfig(topic))))
+    controller.uncleanTopics = topics.filter((topic) => allowsUncleanElection(found.get(paths.topicConfig(topic))))
+}

@@ -1,0 +1,51 @@
+import { expect, test } from "vitest"
+import { clusterOf, goOn, isOf, threeReplicas } from "../../../../test/drivers/cluster.ts"
+import { run } from "../../../../test/drivers/zookeeper.ts"
+import { metadataInZooKeeper, paths } from "../../broker/index.ts"
+import { authoritativeTree } from "../../zookeeper/index.ts"
+import type { ClusterState } from "../state.ts"
+
+const topics = { orders: { partitions: 2, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0 } }
+const modelWith = (addedReassignment: string) =>
+  clusterOf(threeReplicas({ topics, reassignsThroughZooKeeper: true, addedReassignment }, 0), {
+    reassignments: 2,
+    controllerMoves: 1,
+    topicsDeleted: 1,
+  })
+const first = ["WriteReassignment", { partition: "orders-0", from: 1, to: 3 }] as const
+const second = ["WriteReassignment", { partition: "orders-1", from: 2, to: 3 }] as const
+const requests = (state: ClusterState) => authoritativeTree(state).nodes[paths.reassignments]?.data
+const replicas = (state: ClusterState) => metadataInZooKeeper(state).topics.orders?.assignment.flat()
+const left = modelWith("left")
+
+function afterAddedRequest(model: typeof left): ClusterState {
+  const running = goOn(model, run(model, model.initial, first), { hold: isOf(3, "HandleFetch") })
+  return goOn(model, run(model, running, second))
+}
+
+test("the controller deletes the node after a reassignment, and notices the next one", () => {
+  const done = goOn(left, run(left, left.initial, first))
+  expect([requests(done), replicas(done)]).toEqual([undefined, [3, 2]])
+  expect(replicas(goOn(left, run(left, done, second)))).toEqual([3, 3])
+})
+
+test.each([
+  ["left", { "orders-1": [3] }, [3, 2]],
+  ["dropped", undefined, [3, 2]],
+  ["started", undefined, [3, 3]],
+])("a request that is added to the node is %s", (value, ...expected) => {
+  const state = afterAddedRequest(modelWith(value))
+  expect([requests(state), replicas(state)]).toEqual(expected)
+})
+
+test("the next controller starts a request that was left", () => {
+  const state = goOn(left, run(left, afterAddedRequest(left), ["DeleteControllerNode", {}]))
+  expect([requests(state), replicas(state)]).toEqual([undefined, [3, 3]])
+})
+
+test("the controller removes a request for a topic that is being deleted", () => {
+  const course = { hold: isOf(2, "HandleStopReplica") }
+  const deleting = goOn(left, run(left, left.initial, ["DeleteTopic", { broker: 1, topic: "orders" }]), course)
+  const state = goOn(left, run(left, deleting, first), course)
+  expect([requests(state), replicas(state)]).toEqual([undefined, [1, 2]])
+})

@@ -1,0 +1,61 @@
+import type { Draft } from "immer"
+import type { Kafka } from "../../broker/config.ts"
+import { paths, topicOf } from "../../broker/names.ts"
+import type { BrokerId, KafkaState } from "../../broker/state.ts"
+import type { WatchEvent } from "../../zookeeper/index.ts"
+import { markFinished } from "./assignments.ts"
+import { replicasOf } from "./context.ts"
+import { enqueue, startTask } from "./event-queue.ts"
+import type { ReadResults } from "./read-results.ts"
+import { recordRequest, targetsOf } from "./reassignment-start.ts"
+import type { Controller, Targets } from "./state.ts"
+
+const requestsIn = (found: ReadResults) => Object.entries((found.get(paths.reassignments)?.data ?? {}) as Targets)
+
+/** Since 1.1 the controller notices only that /admin/reassign_partitions is created (PartitionReassignmentHandler). */
+export function handleRequestsEvent(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  me: BrokerId,
+  type: WatchEvent["type"],
+): void {
+  if (type === "NodeCreated" || (type === "NodeDataChanged" && kafka.behaviour.addedReassignment === "started"))
+    enqueue(kafka, draft, me, "requestedReassignments")
+}
+
+/**
+ * Starts the requests in the node. It refuses a partition that is unknown or is being deleted
+ * (KafkaController.processZkPartitionReassignment).
+ */
+export function startRequested(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  controller: Draft<Controller>,
+  found: ReadResults,
+): void {
+  for (const [partition, target] of requestsIn(found)) {
+    if (targetsOf(controller)[partition]?.join() === target.join()) continue
+    if (replicasOf(controller, partition).length === 0 || controller.deletions[topicOf(partition)] !== undefined)
+      markFinished(kafka, controller, partition, target)
+    else {
+      recordRequest(draft, controller, partition, target)
+      controller.reassignments[partition] = { kind: "asked", target: [...target] }
+    }
+  }
+}
+
+/**
+ * Writes the node without the finished requests (KafkaController.maybeRemoveFromZkReassignment). From 1.1 to 2.3 the
+ * controller kept only the requests that it had started. Returns whether a task was started.
+ */
+export function removeFinished(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId, found: ReadResults): boolean {
+  const controller = draft.controllers[me]
+  if (!controller) return false
+  const remaining = requestsIn(found)
+    .filter(([partition, target]) => controller.finished?.[partition]?.join() !== target.join())
+    .filter(([partition]) => controller.reassignments[partition] || kafka.behaviour.addedReassignment !== "dropped")
+  delete controller.finished
+  if (!found.has(paths.reassignments)) return false
+  startTask(kafka, draft, me, { kind: "listing", remaining: Object.fromEntries(remaining) })
+  return true
+}

@@ -1,0 +1,99 @@
+import type { Draft } from "immer"
+import type { Kafka } from "../../broker/config.ts"
+import { targetReplicas } from "../../broker/decisions/reassignment.ts"
+import { topicOf } from "../../broker/names.ts"
+import type { BrokerId, KafkaState, PartitionName } from "../../broker/state.ts"
+import type { Result } from "../../zookeeper/index.ts"
+import { sendPartitionStates } from "./announcements.ts"
+import { markFinished, setAssignment, setReassignmentStep } from "./assignments.ts"
+import { liveBrokers } from "./context.ts"
+import { sendLeaderAndIsr, sendUpdateMetadata } from "./control-requests.ts"
+import type { ControllerTask, StoredPartition, Transition } from "./state.ts"
+import { resumeDeletions } from "./topic-deletion.ts"
+
+/**
+ * ZooKeeper has stored an assignment, and the controller takes it over. The last one ends the reassignment, and the
+ * topic can be deleted.
+ */
+export function handleAssignmentWrite(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  me: BrokerId,
+  { partition, assignment, to }: Extract<ControllerTask, { kind: "assigning" }>,
+  [result]: readonly Result[],
+): void {
+  const controller = draft.controllers[me]
+  const topic = controller?.topics[topicOf(partition)]
+  if (!controller || !topic) return
+  if (!result?.ok || to === null) markFinished(kafka, controller, partition, targetReplicas(assignment))
+  if (!result?.ok) {
+    setReassignmentStep(controller, partition, null)
+    return
+  }
+  const written = result.results?.at(-1)
+  if (written?.ok && written.version !== undefined) topic.version = written.version
+  setAssignment(controller, partition, assignment)
+  setReassignmentStep(controller, partition, to)
+  if (to !== null) {
+    recordAcceptedTarget(draft, partition, topic.topicId, targetReplicas(assignment))
+    return
+  }
+  sendUpdateMetadata(draft, me, liveBrokers(controller), [partition])
+  if (controller.deletions[topicOf(partition)] !== undefined) resumeDeletions(kafka, draft, me)
+}
+
+/** For the properties: from now on the partition must have this target, or one that was requested after it. */
+function recordAcceptedTarget(
+  draft: Draft<KafkaState>,
+  partition: PartitionName,
+  topicId: number,
+  target: readonly BrokerId[],
+): void {
+  const reassigned = draft.history.reassigned[partition]
+  if (reassigned?.topicId !== topicId) return
+  const index = reassigned.asked.findIndex((requested) => requested.join() === target.join())
+  reassigned.asked = reassigned.asked.slice(Math.max(0, index))
+}
+
+/**
+ * Handles the write of a partition state that belongs to a reassignment. Returns false if the node had another version.
+ */
+export function handleReassignmentWrite(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  me: BrokerId,
+  { transition, to }: Extract<ControllerTask, { kind: "reassigning" }>,
+  [result]: readonly Result[],
+): boolean {
+  const controller = draft.controllers[me]
+  if (!controller || !result?.ok) return false
+  const { partition, next, expected } = transition
+  const before = controller.states[partition]
+  controller.states[partition] = { ...next, isr: [...next.isr], version: (expected ?? -1) + 1 }
+  setReassignmentStep(controller, partition, to)
+  if (kafka.behaviour.reassignmentEpoch === "forgotten" && before !== undefined && isOnlyNewEpoch(before, next))
+    sendAndForgetEpoch(draft, me, partition, before)
+  else sendPartitionStates(draft, me, [partition])
+  return true
+}
+
+/**
+ * Before KAFKA-9212 only the replicas received the new leader epoch. The controller itself forgot it, so its metadata
+ * had the old one.
+ */
+function sendAndForgetEpoch(
+  draft: Draft<KafkaState>,
+  me: BrokerId,
+  partition: PartitionName,
+  before: Draft<StoredPartition>,
+): void {
+  const controller = draft.controllers[me]
+  if (!controller) return
+  sendLeaderAndIsr(draft, me, liveBrokers(controller), [partition])
+  controller.states[partition] = before
+  sendUpdateMetadata(draft, me, liveBrokers(controller), [partition])
+}
+
+/** Whether the leader epoch is all that changes. */
+const isOnlyNewEpoch = (before: Pick<StoredPartition, "leader" | "isr">, next: Transition["next"]): boolean =>
+  before.leader === next.leader && before.isr.length === next.isr.length

@@ -1,0 +1,94 @@
+import type { Draft } from "immer"
+import type { Kafka } from "../../broker/config.ts"
+import { isBeingReassigned, reassignTo, targetReplicas } from "../../broker/decisions/reassignment.ts"
+import { recordMissedDeletions } from "../../broker/missed-deletions.ts"
+import { topicOf } from "../../broker/names.ts"
+import type { BrokerId, KafkaState, PartitionName } from "../../broker/state.ts"
+import { assignmentOf } from "./assignments.ts"
+import { continueReassignments } from "./reassignment.ts"
+import type { Controller, ReassignmentStep } from "./state.ts"
+
+/**
+ * Starts to give a partition other replicas. This replaces a reassignment that is under way
+ * (KafkaController.processApiPartitionReassignment).
+ */
+export function startReassignment(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  me: BrokerId,
+  partition: PartitionName,
+  target: readonly BrokerId[],
+): void {
+  const controller = draft.controllers[me]
+  if (!controller) return
+  controller.reassignments[partition] = { kind: "asked", target: [...target] }
+  continueReassignments(kafka, draft, me)
+}
+
+/** The target replicas of all reassignments that a controller knows. */
+export const targetsOf = (controller: Controller): Record<PartitionName, BrokerId[]> =>
+  Object.fromEntries(
+    Object.entries(controller.reassignments).map(([partition, step]) => [
+      partition,
+      step.kind === "asked" ? [...step.target] : targetReplicas(assignmentOf(controller, partition)),
+    ]),
+  )
+
+/**
+ * The reassignments that a new controller continues: those that it finds in ZooKeeper
+ * (KafkaController.initializePartitionReassignments). Before KAFKA-5310 it also started those again that it remembered
+ * from the last time it was the controller.
+ */
+export function reassignmentsToResume(
+  kafka: Kafka,
+  controller: Pick<Controller, "topics">,
+  remembered: Readonly<Record<PartitionName, readonly BrokerId[]>> = {},
+): Record<PartitionName, Draft<ReassignmentStep>> {
+  const resumed = kafka.partitions.flatMap((partition): [PartitionName, Draft<ReassignmentStep>][] => {
+    const assignment = assignmentOf(controller, partition)
+    const target = remembered[partition] ?? targetReplicas(assignment)
+    const isStored = target.join() === targetReplicas(assignment).join()
+    if (!isStored && assignment.replicas.length > 0) return [[partition, { kind: "asked", target: [...target] }]]
+    return isBeingReassigned(assignment) ? [[partition, { kind: "deciding" }]] : []
+  })
+  return Object.fromEntries(resumed)
+}
+
+/**
+ * A reassignment may wait for a broker that has just started. It is tried again
+ * (KafkaController.maybeResumeReassignments).
+ */
+export function resumeReassignments(controller: Draft<Controller>, started: readonly BrokerId[]): void {
+  for (const partition of Object.keys(controller.reassignments)) {
+    const target = targetReplicas(assignmentOf(controller, partition))
+    if (target.some((broker) => started.includes(broker))) controller.reassignments[partition] = { kind: "deciding" }
+  }
+}
+
+/**
+ * For the properties: records the replicas that a controller was about to delete when it resigned. ZooKeeper no longer
+ * lists them as replicas, so no other controller deletes them.
+ */
+export function recordAbandonedReplicas(draft: Draft<KafkaState>, me: BrokerId): void {
+  const controller = draft.controllers[me]
+  if (!controller) return
+  const { task, reassignments } = controller
+  const next = task?.kind === "assigning" && task.to !== null ? [[task.partition, task.to] as const] : []
+  for (const [partition, step] of [...Object.entries(reassignments), ...next])
+    if (step.kind === "dropping") for (const broker of step.replicas) recordMissedDeletions(draft, broker, [partition])
+}
+
+/** For the properties: records the requested target. */
+export function recordRequest(
+  draft: Draft<KafkaState>,
+  controller: Draft<Controller>,
+  partition: PartitionName,
+  target: readonly BrokerId[],
+): void {
+  const topicId = controller.topics[topicOf(partition)]?.topicId ?? 0
+  const assignment = assignmentOf(controller, partition)
+  const known = draft.history.reassigned[partition]
+  const { asked, added } = known?.topicId === topicId ? known : { asked: [targetReplicas(assignment)], added: [] }
+  const { adding } = reassignTo(assignment, target)
+  draft.history.reassigned[partition] = { topicId, asked: [...asked, [...target]], added: [...added, ...adding] }
+}

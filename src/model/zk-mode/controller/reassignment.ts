@@ -1,0 +1,141 @@
+import type { Draft } from "immer"
+import type { Kafka } from "../../broker/config.ts"
+import { reassignElection } from "../../broker/decisions/leader-election.ts"
+import { isBeingReassigned, reassignTo, targetReplicas } from "../../broker/decisions/reassignment.ts"
+import { topicOf } from "../../broker/names.ts"
+import type { BrokerId, KafkaState, PartitionName } from "../../broker/state.ts"
+import { assignmentOf, markFinished, setReassignmentStep } from "./assignments.ts"
+import { knownFor } from "./context.ts"
+import { sendStopReplica } from "./control-requests.ts"
+import { failsAt, startTask } from "./event-queue.ts"
+import type { ReassignmentStep, StoredPartition, Transition } from "./state.ts"
+import { stateInNewEpoch } from "./transitions.ts"
+
+/**
+ * Continues reassignments until one of them needs ZooKeeper. Returns whether a task was started. Call this whenever the
+ * controller has learned of a new ISR, because the target replicas of a reassignment may be in sync now.
+ */
+export function continueReassignments(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId): boolean {
+  const partitions = Object.keys(draft.controllers[me]?.reassignments ?? {}).sort()
+  return partitions.some((partition) => runStep(kafka, draft, me, partition))
+}
+
+/**
+ * Runs the current step of a reassignment, and those after it that need no task. Returns whether a task was started.
+ */
+function runStep(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId, partition: PartitionName): boolean {
+  const controller = draft.controllers[me]
+  const step = controller?.reassignments[partition]
+  const stored = controller?.states[partition]
+  if (!controller || !step || !stored || stored.controllerEpoch > controller.epoch) return false
+  const assignment = assignmentOf(controller, partition)
+  const target = targetReplicas(assignment)
+  switch (step.kind) {
+    case "asked": {
+      const next = reassignTo(assignment, step.target)
+      const dropped = assignment.replicas.filter((broker) => !next.replicas.includes(broker))
+      const to: ReassignmentStep = dropped.length > 0 ? { kind: "dropping", replicas: dropped } : { kind: "deciding" }
+      startTask(kafka, draft, me, { kind: "assigning", partition, assignment: next, to })
+      return true
+    }
+    case "waiting":
+      return isInSync(target, stored) && decide(kafka, draft, me, partition)
+    case "deciding":
+      return decide(kafka, draft, me, partition)
+    case "dropping":
+    case "removing": {
+      const after = withoutReplicas(stored, step.replicas)
+      if (after !== null) return writeState(kafka, draft, me, partition, after, step)
+      deleteReplicas(draft, me, partition, step.replicas)
+      controller.reassignments[partition] = { kind: step.kind === "dropping" ? "deciding" : "storing" }
+      return runStep(kafka, draft, me, partition)
+    }
+    case "storing": {
+      const outcome = { replicas: target, adding: [], removing: [] }
+      startTask(kafka, draft, me, { kind: "assigning", partition, assignment: outcome, to: null })
+      return true
+    }
+  }
+}
+
+const isInSync = (target: readonly BrokerId[], { isr }: StoredPartition): boolean =>
+  target.every((broker) => isr.includes(broker))
+
+/**
+ * While a target replica is not in sync, the controller raises the leader epoch, so that old and new replicas learn of
+ * each other (phase A). Once all are in sync, one of them leads in a new epoch, and the removed brokers are no replicas
+ * any more (phase B).
+ */
+function decide(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId, partition: PartitionName): boolean {
+  const controller = draft.controllers[me]
+  const stored = controller?.states[partition]
+  if (!controller || !stored) return false
+  const assignment = assignmentOf(controller, partition)
+  const target = targetReplicas(assignment)
+  if (isBeingReassigned(assignment) && !isInSync(target, stored)) {
+    if (!failsAt(draft, me, "reassignment")) return writeState(kafka, draft, me, partition, stored, { kind: "waiting" })
+    setReassignmentStep(
+      controller,
+      partition,
+      kafka.behaviour.failedReassignment === "kept" ? { kind: "waiting" } : null,
+    )
+    markFinished(kafka, controller, partition, target)
+    return false
+  }
+  const { live } = knownFor(controller, partition)
+  const isLive = (broker: BrokerId) => live[broker] !== undefined
+  const keepsLeader = stored.leader !== null && target.includes(stored.leader) && isLive(stored.leader)
+  const elected = keepsLeader ? stored : reassignElection(target, stored.isr, isLive)
+  const to: ReassignmentStep = { kind: "removing", replicas: assignment.removing }
+  if (elected !== null) return writeState(kafka, draft, me, partition, elected, to)
+  setReassignmentStep(controller, partition, to)
+  return runStep(kafka, draft, me, partition)
+}
+
+/** The state after some replicas have left the ISR. The last member always stays. Null if nothing changes. */
+function withoutReplicas(
+  stored: StoredPartition,
+  replicas: readonly BrokerId[],
+): Pick<StoredPartition, "leader" | "isr"> | null {
+  const staying = stored.isr.filter((broker) => !replicas.includes(broker))
+  const isr = staying.length > 0 ? staying : stored.isr.slice(-1)
+  const leader = stored.leader !== null && replicas.includes(stored.leader) ? null : stored.leader
+  return leader === stored.leader && isr.length === stored.isr.length ? null : { leader, isr }
+}
+
+/**
+ * Stops replicas and deletes them. If they include the whole ISR, records can be lost, and Kafka promises nothing about
+ * them any more.
+ */
+function deleteReplicas(
+  draft: Draft<KafkaState>,
+  me: BrokerId,
+  partition: PartitionName,
+  replicas: readonly BrokerId[],
+): void {
+  const controller = draft.controllers[me]
+  const topicId = controller?.topics[topicOf(partition)]?.topicId
+  if (!controller || topicId === undefined) return
+  const key = `${topicId}/${partition}`
+  const isWholeIsr = controller.states[partition]?.isr.every((broker) => replicas.includes(broker))
+  if (isWholeIsr) draft.history.atRisk[key] = 0
+  sendStopReplica(draft, me, replicas, [partition], false)
+  sendStopReplica(draft, me, replicas, [partition], true)
+}
+
+function writeState(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  me: BrokerId,
+  partition: PartitionName,
+  after: Pick<StoredPartition, "leader" | "isr">,
+  to: ReassignmentStep,
+): boolean {
+  const controller = draft.controllers[me]
+  const stored = controller?.states[partition]
+  if (!controller || !stored) return false
+  const next = stateInNewEpoch(kafka, controller, stored, after)
+  const transition: Transition = { partition, next, expected: stored.version }
+  startTask(kafka, draft, me, { kind: "reassigning", transition, to })
+  return true
+}

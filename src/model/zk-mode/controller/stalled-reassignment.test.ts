@@ -1,0 +1,43 @@
+import { expect, test } from "vitest"
+import { reassignmentsEnd } from "../../../../properties/administration/reassignments-end.ts"
+import { clusterOf, goOn, oneByOne, storedState, threeReplicas } from "../../../../test/drivers/cluster.ts"
+import { run } from "../../../../test/drivers/zookeeper.ts"
+
+const onTwo = { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0 }
+const modelWith = (behaviour: object) =>
+  clusterOf(threeReplicas({ topics: { orders: onTwo, payments: onTwo }, ...behaviour }, 0), {
+    reassignments: 2,
+    brokerCrashes: 1,
+    failedReassignments: 1,
+  })
+const move = ["ReassignReplica", { broker: 1, partition: "orders-0", from: 2, to: 3 }] as const
+const crash = ["CrashBroker", { broker: 3 }] as const
+
+test("a reassignment to a dead broker waits until it is cancelled", () => {
+  const model = modelWith({})
+  const waiting = goOn(model, run(model, model.initial, move, crash))
+  expect(reassignmentsEnd.broken(waiting)).toMatchObject({ target: [1, 3] })
+  const cancelled = oneByOne(model, waiting, ["CancelReassignment", { broker: 1, partition: "orders-0" }])
+  expect(reassignmentsEnd.broken(cancelled)).toBeNull()
+})
+
+test.each([
+  ["continues", 2],
+  ["pauses", 1],
+])("the rebalance of another topic %s during a reassignment", (rebalanceInReassignment, leader) => {
+  const model = modelWith({ autoLeaderRebalance: true, rebalanceInReassignment })
+  const waiting = goOn(model, run(model, model.initial, move, crash))
+  const state = oneByOne(model, waiting, ["ReverseReplicas", { broker: 1, partition: "payments-0" }])
+  expect(storedState(state, "payments-0")?.leader).toBe(leader)
+})
+
+test.each([
+  ["kept", [1, 3]],
+  ["forgotten", [1, 2]],
+])("a failed reassignment that is %s has the ISR %j after its target restarts", (failedReassignment, isr) => {
+  const model = modelWith({ failedReassignment })
+  const failed = oneByOne(model, model.initial, ["FailReassignment", { broker: 1, at: "reassignment" }], move)
+  expect(reassignmentsEnd.broken(failed)).toMatchObject({ replicas: [1, 3, 2] })
+  const state = oneByOne(model, failed, crash, ["RestartBroker", { broker: 3 }])
+  expect(storedState(state, "orders-0")?.isr).toEqual(isr)
+})

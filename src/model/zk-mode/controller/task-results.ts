@@ -1,0 +1,181 @@
+import type { Draft } from "immer"
+import type { Kafka } from "../../broker/config.ts"
+import { topicOf } from "../../broker/names.ts"
+import type { BrokerId, KafkaState, PartitionName, TopicName } from "../../broker/state.ts"
+import type { Result } from "../../zookeeper/index.ts"
+import { handleAlterPartitionRead, handleAlterPartitionWrite } from "./alter-partition.ts"
+import { sendPartitionStates } from "./announcements.ts"
+import { enqueue, failsAt, startTask } from "./event-queue.ts"
+import { handleReadResult } from "./event-results.ts"
+import { continueWork } from "./next-work.ts"
+import { readResults } from "./read-results.ts"
+import { handleAssignmentWrite, handleReassignmentWrite } from "./reassignment-results.ts"
+import type { AlterPartitionRequest, Controller, ControllerTask, Transition } from "./state.ts"
+import { isElection } from "./transitions.ts"
+
+/**
+ * Handles ZooKeeper's response to the current task. Returns false if it shows that another controller has been elected.
+ */
+export function handleTaskResult(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  me: BrokerId,
+  results: readonly Result[],
+): boolean {
+  const task = draft.controllers[me]?.task
+  if (!task || results.some((result) => !result.ok && result.error === "SessionExpired")) return true
+  if (task.kind === "reading") {
+    if (failsAt(draft, me, task.event)) continueWork(kafka, draft, me)
+    else handleReadResult(kafka, draft, me, task.event, [...task.partitions], readResults(results))
+    return true
+  }
+  if (task.kind === "comparing") {
+    const isDone = handleAlterPartitionRead(kafka, draft, me, task.asked as AlterPartitionRequest, results) === "done"
+    if (isDone) continueWork(kafka, draft, me)
+    return true
+  }
+  if (kafka.behaviour.controllerWriteFencing === "on" && results.some(isFenced)) {
+    keepUnsentRequests(kafka, draft, me)
+    return false
+  }
+  if (task.kind === "writing") handleStateWrites(kafka, draft, me, [...task.transitions], results)
+  else if (task.kind === "altering") {
+    const isDone = handleAlterPartitionWrite(kafka, draft, me, task.asked as AlterPartitionRequest, results) === "done"
+    if (isDone) continueWork(kafka, draft, me)
+  } else if (task.kind === "restoring") continueWork(kafka, draft, me)
+  else if (task.kind === "listing") {
+    if (Object.keys(task.remaining).length === 0) enqueue(kafka, draft, me, "requestedReassignments")
+    continueWork(kafka, draft, me)
+  } else if (task.kind === "deleting") handleTopicRemoval(kafka, draft, me, task.topic)
+  else handleReassignmentResult(kafka, draft, me, task, results)
+  return true
+}
+
+/**
+ * A controller prepares StopReplica requests before it removes replicas from ISRs. If it learns from that write that it has
+ * been replaced, it leaves them there (ZkReplicaStateMachine.handleStateChanges, KAFKA-12315). Elections come first, and
+ * leave nothing.
+ */
+function keepUnsentRequests({ behaviour }: Kafka, draft: Draft<KafkaState>, me: BrokerId): void {
+  const [controller, broker] = [draft.controllers[me], draft.brokers[me]]
+  if (behaviour.unsentRequests === "cleared" || !broker || controller?.task?.kind !== "writing") return
+  if (!controller.task.transitions.some((transition) => isElection(controller, transition)))
+    broker.hasUnsentRequests = true
+}
+
+/** Whether a write failed because the controller epoch, which every write checks first, has changed. */
+const isFenced = (result: Result): boolean => !result.ok && result.index === 0 && result.error === "BadVersion"
+
+/**
+ * A reassignment continues from the state that is stored now. If another process has written the state, the controller
+ * reads it again.
+ */
+function handleReassignmentResult(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  me: BrokerId,
+  task: Extract<ControllerTask, { kind: "assigning" | "reassigning" }>,
+  results: readonly Result[],
+): void {
+  if (task.kind === "assigning") handleAssignmentWrite(kafka, draft, me, task, results)
+  else if (!handleReassignmentWrite(kafka, draft, me, task, results)) {
+    startTask(kafka, draft, me, { kind: "reading", event: "states", partitions: [task.transition.partition] })
+    return
+  }
+  continueWork(kafka, draft, me)
+}
+
+/**
+ * Sends out the partition states that were written. States that another process has written in the meantime are read
+ * again. A broker that is shutting down does not receive the state in which it has left the ISR as a follower
+ * (ReplicaStateMachine.doHandleStateChanges). Before KAFKA-7482 it did not learn either who leads in its place.
+ */
+function handleStateWrites(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  me: BrokerId,
+  transitions: readonly Draft<Transition>[],
+  results: readonly Result[],
+): void {
+  const controller = draft.controllers[me]
+  if (!controller) return
+  const leaving = controller.leaving?.broker
+  const isUninformed = kafka.behaviour.stoppingLeader === "uninformed"
+  const hasLeftIsr = partitionsLeftBy(controller, transitions, leaving)
+  const isForLeaderOnly = partitionsForLeaderOnly(kafka, controller, transitions)
+  const written = transitions.filter((_, index) => results[index]?.ok)
+  const refused = withoutRepeated(
+    kafka,
+    controller,
+    transitions.filter((_, index) => !results[index]?.ok),
+  )
+  for (const { partition, next, expected } of written)
+    controller.states[partition] = { ...next, version: expected === null ? 0 : expected + 1 }
+  sendPartitionStates(
+    draft,
+    me,
+    written.map(({ partition }) => partition),
+    (broker, partition) =>
+      !(broker === leaving && (isUninformed || hasLeftIsr.includes(partition))) &&
+      (!isForLeaderOnly.includes(partition) || controller.states[partition]?.leader === broker),
+  )
+  if (refused.length > 0) startTask(kafka, draft, me, { kind: "reading", event: "states", partitions: refused })
+  else continueWork(kafka, draft, me)
+}
+
+/**
+ * The partitions to read again after their writes were refused. A controller that creates a state for the second time
+ * takes the refusal for a failure (PartitionStateMachine.initializeLeaderAndIsrForPartitions).
+ */
+function withoutRepeated(
+  { behaviour }: Kafka,
+  controller: Draft<Controller>,
+  refused: readonly Draft<Transition>[],
+): PartitionName[] {
+  const isNew = ({ expected }: Draft<Transition>) => behaviour.repeatedCreation === "refused" && expected === null
+  const given = refused.filter(isNew).map(({ partition }) => partition)
+  if (given.length > 0) controller.notCreated = [...(controller.notCreated ?? []), ...given]
+  return refused.filter((one) => !isNew(one)).map(({ partition }) => partition)
+}
+
+/** The partitions whose ISR a broker leaves as a follower. */
+const partitionsLeftBy = (
+  { states }: Draft<Controller>,
+  transitions: readonly Draft<Transition>[],
+  broker: BrokerId | undefined,
+): PartitionName[] =>
+  transitions
+    .filter(
+      ({ partition, next }) =>
+        broker !== undefined && states[partition]?.leader !== broker && !next.isr.includes(broker),
+    )
+    .map(({ partition }) => partition)
+
+/** Before KAFKA-1188 only the leader received the new state, if it stayed the leader. */
+const partitionsForLeaderOnly = (
+  { behaviour }: Kafka,
+  { states }: Draft<Controller>,
+  transitions: readonly Draft<Transition>[],
+): PartitionName[] =>
+  behaviour.shrunkIsr === "toLeader"
+    ? transitions
+        .filter(({ partition, next }) => states[partition]?.leader === next.leader)
+        .map(({ partition }) => partition)
+    : []
+
+/** The topic is gone from ZooKeeper, removed by this write or by an earlier one whose response was lost. */
+function handleTopicRemoval(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId, topic: TopicName): void {
+  const controller = draft.controllers[me]
+  if (!controller) return
+  const topicId = controller.topics[topic]?.topicId
+  if (topicId !== undefined) draft.history.deletedTopicIds.push(topicId)
+  for (const partition of Object.keys(controller.states))
+    if (topicOf(partition) === topic) delete controller.states[partition]
+  controller.notCreated &&= controller.notCreated.filter((partition) => topicOf(partition) !== topic)
+  for (const partition of Object.keys(controller.unseenWrites ?? {}))
+    if (topicOf(partition) === topic) delete controller.unseenWrites?.[partition]
+  controller.uncleanTopics &&= controller.uncleanTopics.filter((other) => other !== topic)
+  delete controller.topics[topic]
+  delete controller.deletions[topic]
+  continueWork(kafka, draft, me)
+}

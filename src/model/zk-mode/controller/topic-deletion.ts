@@ -1,0 +1,73 @@
+import type { Draft } from "immer"
+import type { Kafka } from "../../broker/config.ts"
+import type { ControlMessage } from "../../broker/messages.ts"
+import { partitionName, topicOf } from "../../broker/names.ts"
+import type { BrokerId, KafkaState, TopicName } from "../../broker/state.ts"
+import { liveBrokers, replicasOf } from "./context.ts"
+import { sendStopReplica, sendUpdateMetadata } from "./control-requests.ts"
+import { enqueue } from "./event-queue.ts"
+import type { Controller } from "./state.ts"
+
+const hostsOf = (controller: Draft<Controller>, topic: TopicName): BrokerId[] =>
+  [...new Set(controller.topics[topic]?.assignment.flat() ?? [])].sort((a, b) => a - b)
+
+const hasReassignment = ({ reassignments }: Draft<Controller>, topic: TopicName): boolean =>
+  Object.keys(reassignments).some((partition) => topicOf(partition) === topic)
+
+/**
+ * Continues all topic deletions. The controller tells all brokers that the topic is gone, and asks the live replicas to
+ * delete their logs, again if their broker has restarted. A dead replica holds the deletion up. A topic with a
+ * partition that is being reassigned waits. With `ifAllLive`, as at a new controller, a deletion does not start while
+ * any of its brokers is dead (TopicDeletionManager, KafkaController.fetchTopicDeletionsInProgress).
+ */
+export function resumeDeletions(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  me: BrokerId,
+  start: "always" | "ifAllLive" = "always",
+): void {
+  const controller = draft.controllers[me]
+  if (!controller) return
+  const live = liveBrokers(controller)
+  for (const topic of Object.keys(controller.deletions).sort()) {
+    if (hasReassignment(controller, topic)) continue
+    const hosts = hostsOf(controller, topic)
+    if (start === "ifAllLive" && !hosts.every((broker) => live.includes(broker))) continue
+    const remaining = controller.deletions[topic] ?? hosts
+    controller.deletions[topic] =
+      kafka.behaviour.topicDeletion === "allReplicas" ? remaining : remaining.filter((broker) => live.includes(broker))
+    const partitions = (controller.topics[topic]?.assignment ?? []).map((_, index) => partitionName(topic, index))
+    sendUpdateMetadata(draft, me, live, partitions)
+    for (const broker of controller.deletions[topic] ?? []) {
+      const hosted = partitions.filter((partition) => replicasOf(controller, partition).includes(broker))
+      sendStopReplica(draft, me, [broker], hosted, true)
+    }
+    if (controller.deletions[topic]?.length === 0) enqueue(kafka, draft, me, "completeDeletion")
+  }
+}
+
+/** A broker has deleted its replicas of a topic. Once all have, the topic can be removed from ZooKeeper. */
+export function handleReplicaDeletion(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  me: BrokerId,
+  broker: BrokerId,
+  response: Extract<ControlMessage, { kind: "StopReplicaResponse" }>,
+): void {
+  const controller = draft.controllers[me]
+  const remaining = controller?.deletions[response.topic]
+  if (!controller || !remaining || controller.epoch !== response.controllerEpoch) return
+  if (controller.topics[response.topic]?.topicId !== response.topicId) return
+  if (kafka.behaviour.statelessReplicas === "stuck" && hostsStateless(controller, response.topic, broker)) return
+  controller.deletions[response.topic] = remaining.filter((other) => other !== broker)
+  if (controller.deletions[response.topic]?.length === 0) enqueue(kafka, draft, me, "completeDeletion")
+}
+
+/**
+ * Whether a broker hosts a replica of a partition that never had a state. Before KAFKA-6650 such a replica was never
+ * counted as deleted.
+ */
+const hostsStateless = (controller: Draft<Controller>, topic: TopicName, broker: BrokerId): boolean =>
+  controller.topics[topic]?.assignment.some(
+    (replicas, index) => replicas.includes(broker) && controller.states[partitionName(topic, index)] === undefined,
+  ) ?? false

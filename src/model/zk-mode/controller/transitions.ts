@@ -1,0 +1,107 @@
+import type { Kafka } from "../../broker/config.ts"
+import { controlledShutdownElection, firstElection, offlineElection } from "../../broker/decisions/leader-election.ts"
+import { indexOf, topicOf } from "../../broker/names.ts"
+import type { BrokerId, PartitionName } from "../../broker/state.ts"
+import { isEligible, knownFor } from "./context.ts"
+import type { Controller, StoredPartition, Transition } from "./state.ts"
+
+type LeaderAndIsr = Pick<StoredPartition, "leader" | "isr">
+
+/**
+ * The partition states that the controller has to write, given the brokers that it believes to be alive. A new
+ * partition gets its first leader, a partition whose leader is dead gets another one, and dead brokers leave the ISR.
+ * Partitions that a later controller has written are left alone (PartitionStateMachine,
+ * ReplicaStateMachine.removeReplicasFromIsr).
+ */
+export function neededTransitions(kafka: Kafka, controller: Controller): Transition[] {
+  return kafka.partitions.flatMap((partition) => {
+    const topic = controller.topics[topicOf(partition)]
+    const assignment = topic?.assignment[indexOf(partition)]
+    if (!assignment || controller.deletions[topicOf(partition)] !== undefined) return []
+    return transition(kafka, knownFor(controller, partition), partition, assignment) ?? []
+  })
+}
+
+function transition(
+  kafka: Kafka,
+  controller: Controller,
+  partition: PartitionName,
+  assignment: readonly BrokerId[],
+): Transition | null {
+  const stored = controller.states[partition]
+  if (!stored) {
+    if (controller.notCreated?.includes(partition)) return null
+    const first = firstElection(assignment, (broker) => isEligible(controller, broker))
+    if (first === null) return null
+    return { partition, next: { ...first, leaderEpoch: 0, controllerEpoch: controller.epoch }, expected: null }
+  }
+  if (stored.controllerEpoch > controller.epoch) return null
+  const after = nextLeaderAndIsr(kafka, controller, partition, stored, assignment)
+  if (after.leader === stored.leader && after.isr.length === stored.isr.length) return null
+  if (controller.failsReplicaChanges && !isElection(controller, { partition, next: after })) return null
+  return { partition, next: stateInNewEpoch(kafka, controller, stored, after), expected: stored.version }
+}
+
+/** Whether a partition gets a leader or another one. All other transitions take replicas out of the ISR. */
+export const isElection = (
+  { states }: Pick<Controller, "states">,
+  { partition, next }: { readonly partition: PartitionName; readonly next: LeaderAndIsr },
+): boolean => next.leader !== null && next.leader !== states[partition]?.leader
+
+/** The state to store for a new leader and ISR. Every change by a controller raises the leader epoch. */
+export function stateInNewEpoch(
+  kafka: Kafka,
+  controller: Pick<Controller, "epoch">,
+  stored: StoredPartition,
+  after: LeaderAndIsr,
+): Transition["next"] {
+  const leaderEpoch = stored.leaderEpoch + (kafka.behaviour.electionEpoch === "raised" ? 1 : 0)
+  return { leader: after.leader, isr: [...after.isr], leaderEpoch, controllerEpoch: controller.epoch }
+}
+
+/** The leader and ISR of a partition without the brokers that are dead or shutting down. */
+function nextLeaderAndIsr(
+  kafka: Kafka,
+  controller: Controller,
+  partition: PartitionName,
+  stored: StoredPartition,
+  assignment: readonly BrokerId[],
+): LeaderAndIsr {
+  const { leader, isr } = stored
+  const isLive = (broker: BrokerId) => controller.live[broker] !== undefined
+  if (leader === null || !isLive(leader)) return withoutDeadLeader(kafka, controller, partition, stored, assignment)
+  const staying = isr.filter((broker) => stays(controller, broker))
+  const leaving = controller.leaving?.broker
+  if (leader !== leaving) return { leader, isr: staying.filter((broker) => broker !== leaving) }
+  const isStopping = (broker: BrokerId) => controller.shuttingDown.includes(broker)
+  return controlledShutdownElection(assignment, isr.filter(isLive), isLive, isStopping) ?? { leader, isr: staying }
+}
+
+/**
+ * An election removes all dead brokers from the ISR. If nobody can be elected, the partition has no leader and its ISR
+ * keeps at least one member.
+ */
+function withoutDeadLeader(
+  { behaviour }: Kafka,
+  controller: Controller,
+  partition: PartitionName,
+  { leader, isr }: StoredPartition,
+  assignment: readonly BrokerId[],
+): LeaderAndIsr {
+  const isUnclean =
+    behaviour.uncleanElection === "on" || controller.uncleanTopics?.includes(topicOf(partition)) === true
+  const elected = offlineElection(assignment, isr, (broker) => isEligible(controller, broker), isUnclean)
+  if (elected !== null) return elected
+  const staying = isr.filter((broker) => stays(controller, broker))
+  const keepsLeader = behaviour.offlineLeader === "kept" || (leader !== null && stays(controller, leader))
+  const isEmptied = behaviour.offlineIsr === "emptied" || (behaviour.offlineIsr === "emptiedIfUnclean" && isUnclean)
+  const last = isEmptied ? [] : isr.slice(-1)
+  return { leader: keepsLeader ? leader : null, isr: staying.length > 0 ? staying : last }
+}
+
+/**
+ * Whether a broker stays in the ISR without an election: it is alive, or it is a dead one that the controller leaves
+ * alone.
+ */
+const stays = ({ live, leftAlone }: Controller, broker: BrokerId): boolean =>
+  live[broker] !== undefined || leftAlone?.includes(broker) === true

@@ -1,0 +1,140 @@
+import type { Kafka } from "../../broker/config.ts"
+import { indexOf, partitionName, paths, topicOf } from "../../broker/names.ts"
+import type { PartitionName, TopicName } from "../../broker/state.ts"
+import type { Operation, Write } from "../../zookeeper/index.ts"
+import { withAssignment } from "./assignments.ts"
+import type {
+  AlterPartitionRequest,
+  Controller,
+  ControllerEvent,
+  ControllerTask,
+  Targets,
+  Transition,
+} from "./state.ts"
+
+/** The operations that a task sends to ZooKeeper. */
+export function operationsOf(kafka: Kafka, controller: Controller, task: ControllerTask): readonly Operation[] {
+  if (task.kind === "reading") return reads(kafka, task.event, task.partitions)
+  if (task.kind === "writing")
+    return task.transitions.map((transition) => fenced(kafka, controller, stateWrites(transition)))
+  if (task.kind === "restoring")
+    return task.topics.map((topic) => fenced(kafka, controller, topicRestoration(controller, topic)))
+  if (task.kind === "reassigning") return [fenced(kafka, controller, stateWrites(task.transition))]
+  if (task.kind === "assigning") return [fenced(kafka, controller, assignmentWrites(controller, task))]
+  if (task.kind === "listing") return [fenced(kafka, controller, [requestsWrite(task.remaining)])]
+  if (task.kind === "altering") return [fenced(kafka, controller, [isrWrite(controller, task.asked)])]
+  if (task.kind === "comparing") return [{ op: "getData", path: paths.state(task.asked.partition) }]
+  return [fenced(kafka, controller, topicRemoval(controller, task.topic))]
+}
+
+/**
+ * Writes of the controller succeed together or not at all, and only if no other controller has been elected since
+ * (KAFKA-6082).
+ */
+function fenced(kafka: Kafka, controller: Controller, writes: readonly Write[]): Operation {
+  const fence: Write = { op: "check", path: paths.controllerEpoch, version: controller.epochVersion }
+  return { op: "multi", operations: kafka.behaviour.controllerWriteFencing === "on" ? [fence, ...writes] : writes }
+}
+
+function stateWrites({ partition, next, expected }: Transition): Write[] {
+  const data = { ...next, isr: [...next.isr] }
+  if (expected !== null) return [{ op: "setData", path: paths.state(partition), data, version: expected }]
+  return [
+    { op: "create", path: paths.partition(partition), data: null },
+    { op: "create", path: paths.state(partition), data },
+  ]
+}
+
+/** Overwrites the assignment of a topic with the one that the controller knows. */
+function topicRestoration(controller: Controller, topic: TopicName): Write[] {
+  const known = controller.topics[topic]
+  if (known === undefined) return []
+  const { version: _, ...node } = known
+  return [{ op: "setData", path: paths.topic(topic), data: node, version: -1 }]
+}
+
+/**
+ * Stores a new assignment of one partition. The assignments of the topic's other partitions are written as the
+ * controller knows them, whatever the version of the node (KafkaController.updateReplicaAssignmentForPartition).
+ */
+function assignmentWrites(
+  controller: Controller,
+  { partition, assignment }: Extract<ControllerTask, { kind: "assigning" }>,
+): Write[] {
+  const topic = controller.topics[topicOf(partition)]
+  if (!topic) return []
+  const data = withAssignment(topic, indexOf(partition), assignment)
+  return [{ op: "setData", path: paths.topic(topicOf(partition)), data, version: -1 }]
+}
+
+/** Stores the remaining requests for reassignments, whatever a tool has written since the controller read them. */
+const requestsWrite = (remaining: Targets): Write =>
+  Object.keys(remaining).length === 0
+    ? { op: "delete", path: paths.reassignments, version: -1 }
+    : { op: "setData", path: paths.reassignments, data: remaining, version: -1 }
+
+/** Stores a new ISR, conditional on the version that the leader knows. */
+function isrWrite({ epoch }: Controller, { broker, partition, change }: AlterPartitionRequest): Write {
+  const { leaderEpoch, partitionEpoch, isr } = change
+  const data = { leader: broker, leaderEpoch, isr: [...isr], controllerEpoch: epoch }
+  return { op: "setData", path: paths.state(partition), data, version: partitionEpoch }
+}
+
+/**
+ * Removes a topic, its configuration, and the request to delete it. The removal is recursive (KafkaZkClient.deleteTopicZNode),
+ * so it includes states that the controller has created without knowing it.
+ */
+function topicRemoval(controller: Controller, topic: TopicName): Write[] {
+  const assignment = controller.topics[topic]?.assignment ?? []
+  const partitions = assignment
+    .map((_, index) => partitionName(topic, index))
+    .filter((partition) => controller.states[partition] || controller.notCreated?.includes(partition))
+  const nodes = [
+    ...partitions.flatMap((partition) => [paths.state(partition), paths.partition(partition)]),
+    ...(controller.topics[topic] ? [paths.partitions(topic), paths.topic(topic), paths.topicConfig(topic)] : []),
+    paths.deletion(topic),
+  ]
+  return nodes.map((path) => ({ op: "delete", path, version: -1 }))
+}
+
+/** What the controller reads for an event. Each read also sets a watch, so that no later change is missed. */
+function reads(kafka: Kafka, event: ControllerEvent, partitions: readonly PartitionName[]): Operation[] {
+  const brokers: Operation[] = [
+    { op: "getChildren", path: paths.brokerIds, watch: true },
+    ...kafka.brokers.map((broker): Operation => ({ op: "getData", path: paths.brokerId(broker) })),
+  ]
+  const topics: Operation[] = [
+    { op: "getChildren", path: paths.topics, watch: true },
+    ...kafka.topics.map((topic): Operation => ({ op: "getData", path: paths.topic(topic), watch: true })),
+  ]
+  const states = partitions.map((partition): Operation => ({ op: "getData", path: paths.state(partition) }))
+  const isrChanges: Operation[] = [{ op: "getChildren", path: paths.isrChanges, watch: true }]
+  const deletions: Operation[] = [{ op: "getChildren", path: paths.deletions, watch: true }]
+  const settings = kafka.behaviour.altersUncleanElection
+    ? kafka.topics.map((topic): Operation => ({ op: "getData", path: paths.topicConfig(topic) }))
+    : []
+  const requests: Operation = { op: "getData", path: paths.reassignments }
+  const watchedRequests: Operation[] = kafka.behaviour.reassignsThroughZooKeeper
+    ? [{ op: "exists", path: paths.reassignments, watch: true }, requests]
+    : []
+  switch (event) {
+    case "uncleanElections":
+      return settings
+    case "requestedReassignments":
+      return watchedRequests
+    case "finishedReassignments":
+      return [requests]
+    case "brokers":
+      return [...brokers, ...settings]
+    case "topics":
+      return topics
+    case "deletions":
+      return deletions
+    case "states":
+      return states
+    case "isrChanges":
+      return [...isrChanges, ...states]
+    default:
+      return [...brokers, ...topics, ...isrChanges, ...states, ...deletions, ...settings, ...watchedRequests]
+  }
+}

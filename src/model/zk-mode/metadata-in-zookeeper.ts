@@ -1,0 +1,71 @@
+import { targetReplicas } from "../broker/decisions/reassignment.ts"
+import type { BrokerId, TopicName } from "../broker/ids.ts"
+import { partitionName, paths } from "../broker/names.ts"
+import type { Stored, StoredMetadata, StoredMetadataOfTopic } from "../broker/stored-metadata.ts"
+import { authoritativeTree, children, type Tree, type ZooKeeperState } from "../zookeeper/index.ts"
+import { assignmentIn } from "./controller/assignments.ts"
+import type { StoredPartition, StoredTopic } from "./controller/state.ts"
+
+/** A partition with what only ZooKeeper's node of it says. */
+type InZooKeeper = Stored & StoredPartition
+
+interface MetadataInZooKeeper extends StoredMetadata {
+  readonly partitions: readonly InZooKeeper[]
+}
+
+const byTree = new WeakMap<Tree, MetadataInZooKeeper>()
+
+export const metadataInZooKeeper = (state: ZooKeeperState): MetadataInZooKeeper => metadataIn(authoritativeTree(state))
+
+/** The metadata in a ZooKeeper tree. The result is kept for each tree. */
+export function metadataIn(tree: Tree): MetadataInZooKeeper {
+  const known = byTree.get(tree)
+  if (known !== undefined) return known
+  const { nodes } = tree
+  const brokers = children(tree, paths.brokerIds).map((id) => [id, nodes[paths.brokerId(Number(id))]?.czxid ?? 0])
+  const topics = children(tree, paths.topics)
+  const controller = nodes[paths.controller]
+  const found: MetadataInZooKeeper = {
+    brokers: Object.fromEntries(brokers),
+    topics: Object.fromEntries(topics.map((topic) => [topic, topicIn(tree, topic)])),
+    partitions: topics.flatMap((topic) => partitionsOf(tree, topic)),
+    controllerEpoch: Number(nodes[paths.controllerEpoch]?.data ?? 0),
+    controller: controller
+      ? { broker: (controller.data as { readonly broker: BrokerId }).broker, since: controller.czxid }
+      : null,
+  }
+  byTree.set(tree, found)
+  return found
+}
+
+const noTopic: StoredTopic = { topicId: 0, assignment: [] }
+
+function topicIn({ nodes }: Tree, topic: TopicName): StoredMetadataOfTopic {
+  const { topicId, assignment } = (nodes[paths.topic(topic)]?.data ?? noTopic) as StoredTopic
+  const config = nodes[paths.topicConfig(topic)]?.data as { readonly minInsyncReplicas: number } | undefined
+  const isBeingDeleted = nodes[paths.deletion(topic)] !== undefined
+  return { topicId, assignment, isBeingDeleted, minInsyncReplicas: config?.minInsyncReplicas ?? 1 }
+}
+
+function partitionsOf({ nodes }: Tree, topic: TopicName): readonly InZooKeeper[] {
+  const stored = (nodes[paths.topic(topic)]?.data ?? noTopic) as StoredTopic
+  const isBeingDeleted = nodes[paths.deletion(topic)] !== undefined
+  return stored.assignment.flatMap((replicas, index): InZooKeeper[] => {
+    const partition = partitionName(topic, index)
+    const node = nodes[paths.state(partition)]
+    if (node === undefined) return []
+    const { topicId } = stored
+    const target = targetReplicas(assignmentIn(stored, index))
+    return [
+      {
+        partition,
+        topicId,
+        replicas,
+        target,
+        isBeingDeleted,
+        ...(node.data as StoredPartition),
+        version: node.version,
+      },
+    ]
+  })
+}

@@ -1,0 +1,128 @@
+import type { Draft } from "immer"
+import type { Components, Model } from "../../engine/model.ts"
+import {
+  type BrokerId,
+  brokerProcess,
+  clientProcess,
+  coldKafka,
+  isrInZooKeeper,
+  type Kafka,
+  kafkaActions,
+  kafkaComponents,
+  kafkaFrom,
+  kafkaNodes,
+  noKafkaHistory,
+  startBroker,
+  startState,
+  withShutdownOrder,
+} from "../broker/index.ts"
+import { listed } from "../budgets.ts"
+import { cutLink, healLink, type NetworkFaults } from "../network/faults.ts"
+import { siteBudgets, withSites } from "../network/sites.ts"
+import { allLinks, ends } from "../network/state.ts"
+import { withTiming } from "../network/timing.ts"
+import {
+  breakConnection,
+  freshClient,
+  initialHistory,
+  initialPeers,
+  initialServers,
+  newestIn,
+  serverProcess,
+  treeWith,
+  zooKeeperActions,
+  zooKeeperChannelKeys,
+  zooKeeperChannels,
+  zooKeeperComponents,
+} from "../zookeeper/index.ts"
+import type { ClusterConfig } from "./config.ts"
+import { promptOf } from "./prompt.ts"
+import type { ClusterState } from "./state.ts"
+import { clusterStory } from "./story.ts"
+
+const noSymmetry =
+  "no two processes are interchangeable: replicas are assigned and leaders preferred in the order of broker ids, and of two equal ZooKeeper servers the one with the larger id wins an election"
+
+const components: Components<ClusterState> = { ...zooKeeperComponents, ...kafkaComponents }
+
+/** The model `cluster`: brokers, their controller, clients, and the ZooKeeper ensemble. */
+export function cluster(config: ClusterConfig): Model<ClusterState> {
+  const kafka = kafkaFrom(config.kafka, isrInZooKeeper)
+  const actions = actionsOf(config, kafka)
+  const cold: Model<ClusterState> = {
+    name: "cluster",
+    components,
+    initial: coldStart(config, kafka),
+    actions,
+    symmetry: { none: noSymmetry },
+    story: clusterStory,
+  }
+  const prompt = promptOf(config, cold)
+  const initial = startState(config.start, cold, startBroker, forgetClient)
+  return withTiming({ ...cold, initial }, prompt, config.late)
+}
+
+function forgetClient(draft: Draft<ClusterState>, broker: BrokerId): void {
+  draft.zkClients[brokerProcess(broker)] = { ...freshClient, pending: [], watches: {}, alive: false }
+}
+
+function actionsOf(
+  { zookeeper, inFlight, sites, shutdowns, budgets }: ClusterConfig,
+  kafka: Kafka,
+): Model<ClusterState>["actions"] {
+  const { servers, ...behaviour } = zookeeper
+  const ensemble = { servers, clients: kafka.brokers.map(brokerProcess), behaviour }
+  const links = linksOf(servers + behaviour.observers, kafka).map(ends)
+  const channels = [
+    ...zooKeeperChannelKeys,
+    "fetchChannels",
+    "clientChannels",
+    "controllerRequestChannels",
+    ...controlLosses(kafka),
+  ] as const
+  const network: NetworkFaults<ClusterState> = { links, channels, inFlight, onLoss: breakConnection }
+  const actions = [
+    ...zooKeeperActions(ensemble),
+    ...kafkaActions(kafka, ensemble, listed(budgets)),
+    healLink<ClusterState>({ links }),
+    cutLink<ClusterState>(network),
+  ]
+  return withSites(withShutdownOrder(actions, shutdowns, kafka), sites, network)
+}
+
+/** The controller's requests are lost with a link only if controllers do not send them again (before KAFKA-1187). */
+const controlLosses = ({ behaviour }: Kafka): readonly "controlChannels"[] =>
+  behaviour.controlRetry === "never" ? ["controlChannels"] : []
+
+function coldStart({ zookeeper, budgets, sites }: ClusterConfig, kafka: Kafka): ClusterState {
+  const tree = treeWith(kafkaNodes(kafka))
+  const zkClients = kafka.brokers.map(brokerProcess)
+  const running = kafka.initialBrokers.map(brokerProcess)
+  return {
+    servers: initialServers(zookeeper.servers, tree, zookeeper),
+    zkClients: Object.fromEntries(
+      zkClients.map((process) => [process, { ...freshClient, alive: running.includes(process) }]),
+    ),
+    links: Object.fromEntries(linksOf(zookeeper.servers + zookeeper.observers, kafka).map((link) => [link, true])),
+    zkChannels: zooKeeperChannels(zkClients, zookeeper.servers + zookeeper.observers),
+    ...initialPeers(zookeeper, zookeeper.servers, newestIn(tree)),
+    budgets: { ...listed(budgets), ...siteBudgets(sites) },
+    ...coldKafka(kafka),
+    history: {
+      ...initialHistory(tree, zookeeper.servers, zookeeper),
+      ...noKafkaHistory,
+    },
+  }
+}
+
+/** The links that are used. Clients are linked only to brokers. */
+function linksOf(servers: number, kafka: Kafka): string[] {
+  const ensemble = Array.from({ length: servers }, (_, index) => serverProcess(index + 1))
+  const brokers = kafka.brokers.map(brokerProcess)
+  const clients = kafka.clients.map(clientProcess)
+  return allLinks([...ensemble, ...brokers, ...clients]).filter((link) => {
+    const { from, to } = ends(link)
+    const isClient = (process: string) => clients.includes(process)
+    return !(isClient(from) && !brokers.includes(to)) && !(isClient(to) && !brokers.includes(from))
+  })
+}

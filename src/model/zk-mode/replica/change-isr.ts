@@ -1,0 +1,67 @@
+import type { Draft } from "immer"
+import type { Kafka } from "../../broker/config.ts"
+import { brokerProcess, replicaName } from "../../broker/names.ts"
+import { submitIsrChange } from "../../broker/replica/alter-partition-manager.ts"
+import { isrChange } from "../../broker/replica/isr-change.ts"
+import type { StoredIsr } from "../../broker/replica/stored-isr.ts"
+import type { BrokerId, KafkaState, Leadership, PartitionName } from "../../broker/state.ts"
+import { canRequest } from "../../zookeeper/index.ts"
+import type { ZooKeeperPurpose } from "../zookeeper-client/purpose.ts"
+import { writeIsr } from "./isr-in-zookeeper.ts"
+
+/** ZooKeeper has the ISR. Leaders write it there, or ask the controller to. */
+export const isrInZooKeeper: StoredIsr = {
+  canChange: canChangeIsr,
+  isWaiting: isWaitingForZooKeeper,
+  change: changeIsr,
+  isEligible: ({ metadata }, leader, follower) => metadata[leader]?.brokers.includes(follower) === true,
+}
+
+/**
+ * Whether a leader can change the ISR now. There is one change at a time. A leader that writes to ZooKeeper itself
+ * needs a session. One that asks the controller must first have the answer to its previous request, even if that answer
+ * no longer matters.
+ */
+function canChangeIsr(
+  kafka: Kafka,
+  state: Pick<KafkaState, "zkClients" | "brokers">,
+  broker: BrokerId,
+  partition: PartitionName,
+  { pending }: Leadership,
+): boolean {
+  if (pending !== null) return false
+  if (kafka.behaviour.isrChange === "zooKeeper") return canRequest(state, brokerProcess(broker))
+  return (state.brokers[broker]?.isrUpdates[partition]?.unsent ?? null) === null
+}
+
+/**
+ * Before KIP-497 a leader kept the lock of a partition while it wrote the ISR. Appends and reads need that lock
+ * (Partition.maybeShrinkIsr).
+ */
+function isWaitingForZooKeeper(
+  { behaviour }: Kafka,
+  { zkClients, replicas }: Pick<KafkaState, "zkClients" | "replicas">,
+  broker: BrokerId,
+  partition: PartitionName,
+): boolean {
+  if (behaviour.isrWriteLock === "released" || behaviour.isrChange !== "zooKeeper") return false
+  if ((replicas[replicaName(broker, partition)]?.leadership?.pending ?? null) === null) return false
+  const client = zkClients[brokerProcess(broker)]
+  const isWrite = (purpose: ZooKeeperPurpose) => purpose.kind === "isrChange" && purpose.partition === partition
+  return client?.phase !== "connected" || client.pending.some(({ purpose }) => isWrite(purpose as ZooKeeperPurpose))
+}
+
+/** Requests a new ISR, which is pending until the answer arrives (Partition.prepareIsrExpand, prepareIsrShrink). */
+function changeIsr(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  broker: BrokerId,
+  partition: PartitionName,
+  isr: readonly BrokerId[],
+): void {
+  const replica = draft.replicas[replicaName(broker, partition)]
+  if (!replica?.leadership) return
+  replica.leadership.pending = { isr: [...isr] }
+  if (kafka.behaviour.isrChange === "zooKeeper") writeIsr(kafka, draft, broker, partition, isr)
+  else submitIsrChange(draft, broker, partition, isrChange(kafka, draft, broker, replica, isr))
+}

@@ -1,0 +1,18 @@
+import { paths } from "../broker/names.ts"
+import type { Planted } from "../zookeeper/index.ts"
+
+/** The ZooKeeper nodes that the first broker of a cluster creates when it starts, parents first. */
+export const topLevelNodes: readonly Planted[] = [
+  "/brokers",
+  paths.brokerIds,
+  paths.topics,
+  "/admin",
+  paths.deletions,
+  "/config",
+  paths.topicConfigs,
+  paths.configChanges,
+  paths.isrChanges,
+].map((path) => ({ path, data: null }))
+
+/** The epoch of the controller before the first one is elected. */
+export const firstControllerEpoch: Planted = { path: paths.controllerEpoch, data: 0 }

@@ -1,0 +1,204 @@
+import type { Draft } from "immer"
+import { type Action, action } from "../../../engine/model.ts"
+import type { Kafka } from "../../broker/config.ts"
+import { brokerProcess, paths } from "../../broker/names.ts"
+import type { BrokerId, KafkaState } from "../../broker/state.ts"
+import {
+  canConnect,
+  connect,
+  disconnect,
+  type Ensemble,
+  hasIncoming,
+  mustDisconnect,
+  type Result,
+  receive,
+  servingIds,
+  type WatchEvent,
+} from "../../zookeeper/index.ts"
+import { expandStoredTopic } from "../actions/administration/topic-expansion.ts"
+import {
+  handleControllerEpoch,
+  handleControllerLookup,
+  handleElectionResult,
+  lookUpController,
+  lookUpEpoch,
+  resign,
+} from "../controller/controller-election.ts"
+import { enqueue } from "../controller/event-queue.ts"
+import { handleRequestsEvent } from "../controller/reassignment-node.ts"
+import { handleTaskResult } from "../controller/task-results.ts"
+import { handleIsrWrite } from "../replica/isr-in-zookeeper.ts"
+import type { ZooKeeperPurpose } from "./purpose.ts"
+import {
+  handleConnection,
+  handleOwnerGone,
+  handleRegistration,
+  handleRegistrationOwner,
+  handleTopicConfigs,
+  readTopicConfigs,
+} from "./registration.ts"
+
+/** How brokers use ZooKeeper: they connect to any server, and handle its responses and watch events one at a time. */
+export function zooKeeperClientActions(kafka: Kafka, ensemble: Ensemble): Action<KafkaState>[] {
+  const { brokers } = kafka
+  const ids = servingIds(ensemble)
+
+  const connectToZooKeeper = action<KafkaState, { broker: BrokerId; server: number }>("ConnectToZooKeeper", {
+    kind: "protocol",
+    cites: [
+      "zookeeper.reconnection",
+      "zookeeper.monotonic-client",
+      "zookeeper.session-creation",
+      "zookeeper.session-reattach",
+      "kafka.authentication-failure",
+      "kafka.session-renewal",
+      "kafka.interrupted-resignation",
+    ],
+    choices: brokers.flatMap((broker) => rotated(ids, broker - 1).map((server) => ({ broker, server }))),
+    guard: (state, { broker, server }) => canConnect(state, brokerProcess(broker), server, ensemble.behaviour),
+    effect: (draft, { broker, server }) => connect(draft, brokerProcess(broker), server),
+  })
+
+  const disconnectFromZooKeeper = action<KafkaState, { broker: BrokerId }>("DisconnectFromZooKeeper", {
+    kind: "protocol",
+    cites: ["zookeeper.connection-loss"],
+    choices: brokers.map((broker) => ({ broker })),
+    guard: (state, { broker }) => mustDisconnect(state, brokerProcess(broker)),
+    effect: (draft, { broker }) => void disconnect(draft, brokerProcess(broker)),
+  })
+
+  const handleZooKeeper = action<KafkaState, { broker: BrokerId }>("HandleZooKeeper", {
+    kind: "protocol",
+    cites: [
+      "kafka.broker-registration",
+      "kafka.exclusive-registration",
+      "kafka.unknown-registration",
+      "kafka.refused-start",
+      "kafka.failed-event",
+      "kafka.cluster-id",
+      "kafka.session-expiry",
+      "kafka.controller-election",
+      "kafka.controller-resignation",
+      "kafka.later-reigns",
+      "kafka.controller-context",
+      "kafka.controller-epoch",
+      "kafka.controller-event-loop",
+      "kafka.controller-failover",
+      "kafka.pending-deletions",
+      "kafka.reassignment",
+      "kafka.reassignment-replacement",
+      "kafka.reassignment-epoch",
+      "kafka.reassignment-node",
+      "kafka.failed-reassignment",
+      "kafka.unclean-election-enabled",
+      "kafka.config-in-log-creation",
+      "kafka.controller-write-fencing",
+      "kafka.partition-state-version",
+      "kafka.repeated-creation",
+      "kafka.broker-startup",
+      "kafka.broker-failure",
+      "kafka.broker-news",
+      "kafka.empty-metadata",
+      "kafka.bounce-detection",
+      "kafka.broker-change-order",
+      "kafka.unsent-requests",
+      "kafka.expansion-in-deletion",
+      "kafka.leader-election",
+      "kafka.unclean-election",
+      "kafka.isr-removal",
+      "kafka.offline-leader",
+      "kafka.last-in-isr",
+      "kafka.isr-change-response",
+      "kafka.alter-partition-conflict",
+      "zookeeper.response-order",
+    ],
+    choices: brokers.map((broker) => ({ broker })),
+    guard: (state, { broker }) => hasIncoming(state, brokerProcess(broker)),
+    effect(draft, { broker }) {
+      const incoming = receive(draft, brokerProcess(broker))
+      if (incoming.kind === "connected") handleConnection(kafka, draft, broker)
+      else if (incoming.kind === "expired") resign(kafka, draft, broker)
+      else if (incoming.kind === "watchEvent") handleWatchEvent(kafka, draft, broker, incoming.event)
+      else handleResponse(kafka, draft, broker, incoming.purpose as ZooKeeperPurpose, incoming.results)
+    },
+  })
+
+  return [connectToZooKeeper, disconnectFromZooKeeper, handleZooKeeper]
+}
+
+/** Each broker tries another server first, as clients do that shuffle their list of servers. */
+const rotated = (servers: readonly number[], by: number): number[] =>
+  servers.map((_, index) => servers[(index + by) % servers.length] as number)
+
+/**
+ * An event says only that something has changed, and the broker reads what. Before KAFKA-928 a broker that had resigned
+ * as controller ignored changes of brokers and topics from then on.
+ */
+function handleWatchEvent(kafka: Kafka, draft: Draft<KafkaState>, broker: BrokerId, { path, type }: WatchEvent): void {
+  const ignoresChanges = draft.brokers[broker]?.hasResigned === true
+  if (path === paths.controller) lookUpController(kafka, draft, broker)
+  else if (path === paths.controllerEpoch) lookUpEpoch(draft, broker)
+  else if (path === paths.configChanges) readTopicConfigs(kafka, draft, broker)
+  else if (path === paths.brokerId(broker)) handleOwnerGone(kafka, draft, broker)
+  else if (ignoresChanges && (path === paths.brokerIds || path.startsWith(paths.topics))) return
+  else if (path === paths.brokerIds) enqueue(kafka, draft, broker, "brokers")
+  else if (path === paths.isrChanges) enqueue(kafka, draft, broker, "isrChanges")
+  else if (path === paths.reassignments) handleRequestsEvent(kafka, draft, broker, type)
+  else if (path === paths.deletions) enqueue(kafka, draft, broker, "deletions")
+  else if (path.startsWith(paths.topics)) enqueue(kafka, draft, broker, "topics")
+}
+
+/**
+ * Handles a response by the purpose of its request. Responses for an earlier election of the controller are ignored.
+ */
+function handleResponse(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  broker: BrokerId,
+  purpose: ZooKeeperPurpose,
+  results: readonly Result[],
+): void {
+  switch (purpose.kind) {
+    case "register":
+      handleRegistration(kafka, draft, broker, results)
+      break
+    case "registrationOwner":
+      handleRegistrationOwner(kafka, draft, broker, results)
+      break
+    case "topicConfigs":
+      handleTopicConfigs(kafka, draft, broker, results)
+      break
+    case "controllerLookup":
+      handleControllerLookup(kafka, draft, broker, results)
+      break
+    case "controllerEpoch":
+      handleControllerEpoch(kafka, draft, broker, results)
+      break
+    case "controllerElection":
+      handleElectionResult(kafka, draft, broker, purpose.epoch, results)
+      break
+    case "controllerTask":
+      if (draft.controllers[broker]?.epoch === purpose.epoch) handleTaskResponse(kafka, draft, broker, results)
+      break
+    case "isrChange":
+      handleIsrWrite(kafka, draft, broker, purpose, results)
+      break
+    case "expansion":
+      expandStoredTopic(kafka, draft, broker, purpose.topic, results)
+      break
+    case "administration":
+      break
+  }
+}
+
+/** A controller whose write was refused because another one has been elected resigns, and looks up the new one. */
+function handleTaskResponse(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  broker: BrokerId,
+  results: readonly Result[],
+): void {
+  if (handleTaskResult(kafka, draft, broker, results)) return
+  resign(kafka, draft, broker)
+  lookUpController(kafka, draft, broker)
+}

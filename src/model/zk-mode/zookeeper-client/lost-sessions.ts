@@ -1,0 +1,108 @@
+import type { Draft } from "immer"
+import { type Action, action } from "../../../engine/model.ts"
+import type { Kafka } from "../../broker/config.ts"
+import { brokerProcess } from "../../broker/names.ts"
+import type { BrokerId, KafkaState } from "../../broker/state.ts"
+import { affords, allowedBy, type Budgets, spend } from "../../budgets.ts"
+import { linkName } from "../../network/state.ts"
+import { canRequest, type Ensemble, forgetSession, leaderServer, writeThroughLeader } from "../../zookeeper/index.ts"
+import { resign } from "../controller/controller-election.ts"
+
+type Refusal = { readonly broker: BrokerId; readonly connection: "lost" | "kept" }
+
+/**
+ * ZooKeeper refuses the authentication of a broker. If that ends the connection, the broker gives up its session, and ZooKeeper
+ * keeps it. An ensemble that also takes clients without authentication may keep the connection.
+ */
+const failAuthentication = (kafka: Kafka): Action<KafkaState> =>
+  action<KafkaState, Refusal>("FailAuthentication", {
+    kind: "fault",
+    cites: ["kafka.authentication-failure", "zookeeper.session-expiry"],
+    choices: kafka.brokers.flatMap((broker) => [
+      { broker, connection: "lost" },
+      ...(kafka.behaviour.authenticationFailure === "resignation" ? [{ broker, connection: "kept" } as const] : []),
+    ]),
+    guard: (state, { broker, connection }) =>
+      affords(state, "authenticationFailures") &&
+      canRequest(state, brokerProcess(broker)) &&
+      (connection === "lost" || state.controllers[broker] !== null),
+    effect(draft, { broker, connection }) {
+      spend(draft, "authenticationFailures")
+      if (connection === "kept") resignInSession(kafka, draft, broker)
+      else if (kafka.behaviour.authenticationFailure === "noSession")
+        forgetSession(draft, brokerProcess(broker), "closed")
+      else {
+        forgetSession(draft, brokerProcess(broker), "expired")
+        resign(kafka, draft, broker)
+      }
+    },
+  })
+
+/** The controller resigns and keeps its session, so that its node stays. It finds the node and does not stand for election. */
+function resignInSession(kafka: Kafka, draft: Draft<KafkaState>, id: BrokerId): void {
+  const [broker, session] = [draft.brokers[id], draft.zkClients[brokerProcess(id)]?.session]
+  if (broker && session) broker.resignedIn = session
+  resign(kafka, draft, id)
+}
+
+/**
+ * The session of a broker expires while its controller thread waits for an answer that never comes. The broker opens a new session
+ * only when that thread has let go of the old one, and so never does. A controller goes on as if it still were one.
+ */
+const failToRenewSession = (kafka: Kafka, ensemble: Ensemble): Action<KafkaState> =>
+  action<KafkaState, { readonly broker: BrokerId }>("FailToRenewSession", {
+    kind: "fault",
+    cites: ["kafka.session-renewal", "zookeeper.session-expiry"],
+    choices: kafka.brokers.map((broker) => ({ broker })),
+    guard: (state, { broker }) =>
+      affords(state, "failedRenewals") && canRequest(state, brokerProcess(broker)) && leaderServer(state) !== null,
+    effect(draft, { broker }) {
+      spend(draft, "failedRenewals")
+      const isRenewed = kafka.behaviour.sessionRenewal === "certain"
+      expire(draft, ensemble, broker, isRenewed ? "expired" : "closed")
+      if (isRenewed) resign(kafka, draft, broker)
+    },
+  })
+
+/** The session of the controller expires while it sends requests, and it fails to close one of its connections. */
+const failToResign = (kafka: Kafka, ensemble: Ensemble): Action<KafkaState> =>
+  action<KafkaState, { readonly broker: BrokerId }>("FailToResign", {
+    kind: "fault",
+    cites: ["kafka.interrupted-resignation", "zookeeper.session-expiry"],
+    choices: kafka.behaviour.interruptedResignation === "barsBroker" ? kafka.brokers.map((broker) => ({ broker })) : [],
+    guard: (state, { broker }) =>
+      affords(state, "failedResignations") &&
+      state.controllers[broker] !== null &&
+      canRequest(state, brokerProcess(broker)) &&
+      leaderServer(state) !== null &&
+      kafka.brokers.some((other) => isSending(state, broker, other)),
+    effect(draft, { broker: id }) {
+      spend(draft, "failedResignations")
+      expire(draft, ensemble, id, "expired")
+      resign(kafka, draft, id)
+      const broker = draft.brokers[id]
+      if (broker) broker.isBarred = true
+    },
+  })
+
+const isSending = ({ controlChannels }: Pick<KafkaState, "controlChannels">, from: BrokerId, to: BrokerId): boolean =>
+  controlChannels[linkName(brokerProcess(from), brokerProcess(to))]?.some(
+    ({ kind }) => kind !== "StopReplicaResponse",
+  ) === true
+
+/** Ends the session of a broker in ZooKeeper and in the broker's client library, which is `closed` if it opens no other. */
+function expire(draft: Draft<KafkaState>, ensemble: Ensemble, broker: BrokerId, phase: "expired" | "closed"): void {
+  const process = brokerProcess(broker)
+  writeThroughLeader(draft, ensemble, draft.zkClients[process]?.session ?? null, { op: "closeSession" })
+  forgetSession(draft, process, phase)
+}
+
+const rare = [
+  ["authenticationFailures", failAuthentication],
+  ["failedRenewals", failToRenewSession],
+  ["failedResignations", failToResign],
+] as const
+
+/** Running brokers lose their sessions by a fault that is not ZooKeeper's. */
+export const lostSessionActions = (kafka: Kafka, ensemble: Ensemble, budgets: Budgets): Action<KafkaState>[] =>
+  allowedBy(budgets, rare).map((make) => make(kafka, ensemble))

@@ -1,0 +1,24 @@
+import type { PartitionName, TopicName } from "../../broker/state.ts"
+
+/** Why a broker sent a request to ZooKeeper. The broker needs it to handle the response. */
+export type ZooKeeperPurpose =
+  /** Create the node of this broker's id. */
+  | { readonly kind: "register" }
+  /** Find out which session owns the node of this broker's id, and watch it. */
+  | { readonly kind: "registrationOwner" }
+  /** Read the configuration of the topics. */
+  | { readonly kind: "topicConfigs" }
+  /** Read whether there is a controller, and the last controller epoch. */
+  | { readonly kind: "controllerLookup" }
+  /** Read the controller epoch after it has changed. */
+  | { readonly kind: "controllerEpoch" }
+  /** Become the controller in this epoch. */
+  | { readonly kind: "controllerElection"; readonly epoch: number }
+  /** Carry out the current task of the controller of this epoch. */
+  | { readonly kind: "controllerTask"; readonly epoch: number }
+  /** Store a new ISR, as the leader in this epoch. */
+  | { readonly kind: "isrChange"; readonly partition: PartitionName; readonly leaderEpoch: number }
+  /** Read a topic that an administrator wants to give more partitions. */
+  | { readonly kind: "expansion"; readonly topic: TopicName }
+  /** Store an administrator's change. Nobody waits for the response. */
+  | { readonly kind: "administration" }

@@ -1,0 +1,199 @@
+import type { Draft } from "immer"
+import type { Kafka } from "../../broker/config.ts"
+import { brokerProcess, paths, replicaName } from "../../broker/names.ts"
+import { advance } from "../../broker/replica/leader.ts"
+import { refreshLogSettings } from "../../broker/replica/log-settings.ts"
+import type { BrokerId, KafkaState, PartitionName } from "../../broker/state.ts"
+import { allowsUncleanElection, type TopicSettings } from "../../broker/topic-settings.ts"
+import { type Result, request } from "../../zookeeper/index.ts"
+import { lookUpController } from "../controller/controller-election.ts"
+import { enqueue, sendTask, startNextEvent } from "../controller/event-queue.ts"
+import { writeIsr } from "../replica/isr-in-zookeeper.ts"
+import { firstControllerEpoch, topLevelNodes } from "../top-level-nodes.ts"
+import type { ZooKeeperPurpose } from "./purpose.ts"
+
+const sendRequest = (
+  draft: Draft<KafkaState>,
+  broker: BrokerId,
+  purpose: ZooKeeperPurpose,
+  operations: Parameters<typeof request>[2],
+) => request(draft, brokerProcess(broker), operations, purpose)
+
+/** A broker has connected to ZooKeeper. It registers, or continues if it is registered in this session already. */
+export function handleConnection(kafka: Kafka, draft: Draft<KafkaState>, broker: BrokerId): void {
+  const session = draft.zkClients[brokerProcess(broker)]?.session
+  const registeredSession = draft.brokers[broker]?.registeredSession ?? null
+  if (registeredSession === session) resume(kafka, draft, broker)
+  else if (registeredSession !== null || !isOfOtherCluster(kafka, draft, broker, storedClusterId(draft, broker)))
+    register(draft, broker)
+}
+
+/** The id of the cluster in ZooKeeper. The cluster of the start has none. */
+function storedClusterId(draft: Draft<KafkaState>, broker: BrokerId): number | undefined {
+  const server = draft.zkClients[brokerProcess(broker)]?.server ?? null
+  return server === null ? undefined : (draft.servers[server]?.tree.nodes[paths.clusterId]?.data as number | undefined)
+}
+
+/**
+ * Whether a broker that starts refuses to, because its data are of an earlier cluster (InconsistentClusterIdException). The id of
+ * a cluster is the last topic id that was given before. So its own topics have larger ids, and all others are of earlier clusters.
+ */
+const isOfOtherCluster = (
+  { behaviour, partitions }: Kafka,
+  { replicas }: Draft<KafkaState>,
+  broker: BrokerId,
+  clusterId = 0,
+): boolean =>
+  behaviour.clusterId === "compared" &&
+  partitions.some((partition) => (replicas[replicaName(broker, partition)]?.topicId ?? clusterId + 1) <= clusterId)
+
+/**
+ * Creates the ephemeral node of the broker's id. With `replacing`, it deletes the existing node in the same request.
+ */
+function register(draft: Draft<KafkaState>, broker: BrokerId, mode: "new" | "replacing" = "new"): void {
+  const path = paths.brokerId(broker)
+  const create = { op: "create", path, data: { broker }, ephemeral: true } as const
+  const removal = mode === "new" ? [] : [{ op: "delete", path, version: -1 } as const]
+  sendRequest(draft, broker, { kind: "register" }, [...removal, create])
+}
+
+/**
+ * The zxid of the creation becomes the broker epoch, which distinguishes this registration from earlier ones (KIP-380).
+ */
+export function handleRegistration(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  broker: BrokerId,
+  results: readonly Result[],
+): void {
+  const result = results.at(-1)
+  if (result?.ok && result.czxid !== undefined) completeRegistration(kafka, draft, broker, result.czxid)
+  else if (result?.ok === false && result.error === "NoNode" && draft.brokers[broker]?.registeredSession === null)
+    beginCluster(kafka, draft, broker)
+  else
+    sendRequest(draft, broker, { kind: "registrationOwner" }, [
+      { op: "exists", path: paths.brokerId(broker), watch: true },
+    ])
+}
+
+/**
+ * ZooKeeper is empty, so a broker that starts begins a new cluster. It creates the nodes that every cluster needs, and registers
+ * (KafkaZkClient.createTopLevelPaths). A broker with data refuses that too.
+ */
+function beginCluster(kafka: Kafka, draft: Draft<KafkaState>, broker: BrokerId): void {
+  const clusterId = draft.counters.topicIds
+  if (isOfOtherCluster(kafka, draft, broker, clusterId)) return
+  const cluster = { path: paths.cluster, data: null }
+  const nodes = [...topLevelNodes, firstControllerEpoch, cluster, { path: paths.clusterId, data: clusterId }]
+  const creations = nodes.map((node) => ({ op: "create", ...node }) as const)
+  const create = { op: "create", path: paths.brokerId(broker), data: { broker }, ephemeral: true } as const
+  sendRequest(draft, broker, { kind: "register" }, [...creations, create])
+}
+
+/**
+ * The node of the broker's id existed already. If it belongs to the broker's current session, an earlier attempt had
+ * succeeded and its response was lost. If it belongs to the broker's previous session, the broker replaces it, because
+ * ZooKeeper may take a while to delete it (KAFKA-7165). If it belongs to another broker, this one waits until the node
+ * is gone.
+ */
+export function handleRegistrationOwner(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  broker: BrokerId,
+  [owner]: readonly Result[],
+): void {
+  const { formerRegistration } = kafka.behaviour
+  if (!owner?.ok) register(draft, broker)
+  else if (owner.ephemeralOwner === draft.zkClients[brokerProcess(broker)]?.session || formerRegistration === "counted")
+    completeRegistration(kafka, draft, broker, owner.czxid ?? 0)
+  else if (owner.ephemeralOwner === draft.brokers[broker]?.registeredSession && formerRegistration === "replaced")
+    register(draft, broker, "replacing")
+}
+
+/** The node that prevented the registration is gone. A broker that a supervisor restarts tries again, and so does one that waits. */
+export function handleOwnerGone(kafka: Kafka, draft: Draft<KafkaState>, broker: BrokerId): void {
+  const { registeredSession = null } = draft.brokers[broker] ?? {}
+  const isRegistered = registeredSession === draft.zkClients[brokerProcess(broker)]?.session
+  const triesAgain = registeredSession === null ? kafka.behaviour.refusedStart === "restarted" : !givesUp(kafka)
+  if (!isRegistered && triesAgain) register(draft, broker)
+}
+
+/** Whether a running broker gives up when it cannot register because of a node that it does not replace. */
+const givesUp = ({ behaviour: { formerRegistration, unknownRegistration } }: Kafka): boolean =>
+  formerRegistration === "refused" || (formerRegistration === "replaced" && unknownRegistration === "refused")
+
+function completeRegistration(kafka: Kafka, draft: Draft<KafkaState>, id: BrokerId, brokerEpoch: number): void {
+  const broker = draft.brokers[id]
+  if (!broker) return
+  broker.brokerEpoch = brokerEpoch
+  broker.registeredSession = draft.zkClients[brokerProcess(id)]?.session ?? null
+  if (kafka.behaviour.isrWriteInNewSession === "forgotten") forgetIsrWrites(kafka, draft, id)
+  resume(kafka, draft, id)
+}
+
+/** Sends all requests again whose response may have been lost with a connection. */
+function resume(kafka: Kafka, draft: Draft<KafkaState>, broker: BrokerId): void {
+  readTopicConfigs(kafka, draft, broker)
+  lookUpController(kafka, draft, broker)
+  const controller = draft.controllers[broker]
+  if (controller?.task) sendTask(kafka, draft, broker)
+  else if (controller) startNextEvent(kafka, draft, broker)
+  if (kafka.behaviour.isrChange === "zooKeeper") resumeIsrWrites(kafka, draft, broker)
+}
+
+/**
+ * The write of an ISR fails with the session in which it was sent. The leader keeps the ISR and the version that it knew
+ * (KafkaZkClient.conditionalUpdatePath).
+ */
+function forgetIsrWrites({ behaviour, partitions }: Kafka, draft: Draft<KafkaState>, broker: BrokerId): void {
+  if (behaviour.isrChange !== "zooKeeper") return
+  for (const partition of partitions) {
+    const leadership = draft.replicas[replicaName(broker, partition)]?.leadership
+    if (leadership) leadership.pending = null
+  }
+}
+
+/** Before KIP-497 leaders wrote ISRs to ZooKeeper themselves. */
+function resumeIsrWrites(kafka: Kafka, draft: Draft<KafkaState>, broker: BrokerId): void {
+  for (const partition of kafka.partitions) {
+    const pending = draft.replicas[replicaName(broker, partition)]?.leadership?.pending
+    if (pending && !isBeingWritten(draft, broker, partition)) writeIsr(kafka, draft, broker, partition, pending.isr)
+  }
+}
+
+/** Whether the write of a new ISR was sent on the current connection, so that its response will still arrive. */
+const isBeingWritten = (draft: Draft<KafkaState>, broker: BrokerId, partition: PartitionName): boolean =>
+  draft.zkClients[brokerProcess(broker)]?.pending.some((sent) => {
+    const purpose = sent.purpose as ZooKeeperPurpose
+    return purpose.kind === "isrChange" && purpose.partition === partition
+  }) ?? false
+
+/** Reads the configuration of all topics, and watches for the next notification of a change. */
+export function readTopicConfigs(kafka: Kafka, draft: Draft<KafkaState>, broker: BrokerId): void {
+  sendRequest(draft, broker, { kind: "topicConfigs" }, [
+    { op: "getChildren", path: paths.configChanges, watch: true },
+    ...kafka.topics.map((topic) => ({ op: "getData", path: paths.topicConfig(topic) }) as const),
+  ])
+}
+
+/**
+ * Takes over the configuration of the topics. High watermarks may advance now; in Kafka they do so only at the next
+ * append.
+ */
+export function handleTopicConfigs(
+  kafka: Kafka,
+  draft: Draft<KafkaState>,
+  id: BrokerId,
+  results: readonly Result[],
+): void {
+  const broker = draft.brokers[id]
+  if (!broker) return
+  for (const topic of kafka.topics) {
+    const node = results.find((result) => result.ok && result.path === paths.topicConfig(topic))
+    if (node?.ok) broker.minInsyncReplicas[topic] = (node.data as TopicSettings).minInsyncReplicas
+  }
+  refreshLogSettings(kafka, draft, id)
+  for (const partition of kafka.partitions) advance(kafka, draft, id, partition)
+  const isUnclean = results.some((result) => result.ok && allowsUncleanElection(result))
+  if (isUnclean && kafka.behaviour.uncleanElectionEnabled === "elects") enqueue(kafka, draft, id, "uncleanElections")
+}

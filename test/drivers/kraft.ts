@@ -1,0 +1,38 @@
+import { runFairly } from "../../src/engine/healing.ts"
+import type { Model, Step } from "../../src/engine/index.ts"
+import { invariant } from "../../src/errors.ts"
+import { kraftClusterConfig, noKraftBudgets } from "../../src/model/kraft/config.ts"
+import { kraftCluster } from "../../src/model/kraft/model.ts"
+import type { KraftCluster } from "../../src/model/kraft/state.ts"
+
+type Given = Readonly<Record<string, unknown>>
+
+/** For tests: three brokers with a replica of one partition, whose preferred leader is broker 1, and only these faults. */
+export const threeReplicas = (budgets: Given = {}, { kraft = {}, kafka = {}, start = "settled" }: Given = {}) =>
+  kraftCluster(
+    kraftClusterConfig.parse({
+      kraft,
+      kafka: {
+        brokers: 3,
+        topics: { orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 2, startIndex: 0 } },
+        ...(kafka as object),
+      },
+      start,
+      inFlight: "kept",
+      budgets: { ...noKraftBudgets, ...budgets },
+    }),
+  )
+
+/** For tests: the cluster goes on by itself, without some steps, until something is so or nothing is left to do. */
+export function goOn(
+  model: Model<KraftCluster>,
+  from: KraftCluster,
+  hold: (step: Step) => boolean = () => false,
+  until?: (state: KraftCluster) => boolean,
+): KraftCluster {
+  const actions = model.actions.filter(({ kind }) => kind === "protocol")
+  const mayRun = (step: Step) => !hold(step)
+  const { state, settled } = runFairly(actions, from, 3_000, { mayRun, ...(until && { until }) })
+  invariant(until === undefined ? settled : until(state), "the cluster does not get there")
+  return state
+}

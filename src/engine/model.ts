@@ -18,6 +18,11 @@ export interface ActionDefinition<S, C> {
   readonly kind: ActionKind
   /** Ids of the rules that the action follows. In the models of this package, these are rules in `spec/rules`. */
   readonly cites?: readonly string[]
+  /**
+   * The entry of `state.budgets` that limits how often the action happens. The action is possible only while that entry is
+   * above 0, and each step takes 1 from it. No step may raise it.
+   */
+  readonly spends?: string
   /** The possible parameters, finitely many: an array, or a function of the state that lists them in any order. */
   readonly choices: readonly C[] | ((state: Visible<S>) => Iterable<C>)
   /** Whether the action can happen in this state with this choice. Returns true or false, and changes nothing. */
@@ -47,8 +52,24 @@ const noChoice: NoChoice = {}
 export function action<S, C>(name: string, definition: ActionDefinition<S, C>): Action<S>
 export function action<S>(name: string, definition: Omit<ActionDefinition<S, NoChoice>, "choices">): Action<S>
 export function action<S>(name: string, definition: Partial<ActionDefinition<S, unknown>>): Action<S> {
-  return { ...(definition as ActionDefinition<S, unknown>), choices: definition.choices ?? [noChoice], name }
+  const plain = { ...(definition as ActionDefinition<S, unknown>), choices: definition.choices ?? [noChoice], name }
+  return plain.spends === undefined ? plain : spending(plain, plain.spends)
 }
+
+type Budgeted = { readonly budgets?: Record<string, number> }
+
+/** How much is left of a budget in a state. */
+const budgetLeft = (state: unknown, budget: string): number => (state as Budgeted).budgets?.[budget] ?? 0
+
+const spending = <S>(plain: Action<S>, budget: string): Action<S> => ({
+  ...plain,
+  guard: (state, choice) => budgetLeft(state, budget) > 0 && plain.guard(state, choice),
+  effect(draft, choice) {
+    const { budgets = {} } = draft as Budgeted
+    budgets[budget] = (budgets[budget] ?? 0) - 1
+    return plain.effect(draft, choice)
+  },
+})
 
 /**
  * How the state splits into components, which are compared and remembered separately. For each key of the state: `one` keeps

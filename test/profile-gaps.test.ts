@@ -36,7 +36,7 @@ test("no default is a rule that every release lacks", () => {
 
 test("the default has every bug that nobody has fixed, except those of a certain tool or client", () => {
   const open = readBugs(join(packageRoot, "spec/bugs")).filter(
-    ({ id, fixed }) => fixed.startsWith("not yet") || id.startsWith("CANDIDATE-"),
+    ({ number, fixed }) => fixed.startsWith("not yet") || number !== undefined,
   )
   expect(open.filter(({ mended }) => mended === undefined).map(({ id }) => id)).toEqual([
     "KAFKA-14190",

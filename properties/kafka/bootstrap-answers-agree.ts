@@ -11,7 +11,7 @@ import { isCreatedUnnoticed, isKraft, type KafkaCluster, storedMetadata, upBroke
  */
 export const bootstrapAnswersAgree = afterHealing<KafkaCluster>({
   name: "bootstrap-answers-agree",
-  says: "Once faults stop, every broker gives a new client the same complete list of brokers and partition leaders. With ZooKeeper, a new partition is not judged if the controller has created its state without knowing it (CANDIDATE-13)",
+  says: "Once faults stop, every broker gives a new client the same complete list of brokers and partition leaders. With ZooKeeper, a new partition is not judged if the controller has created its state without knowing it (leaderless-partition)",
   cites: ["kafka.bootstrap", "kafka.update-metadata", "kafka.broker-startup", "kafka.controller-failover"],
   broken(state) {
     const stored = storedMetadata(state)

@@ -31,7 +31,7 @@ const partitionsAreLed = whileFaultsStay<KafkaCluster>({
 /**
  * Kafka breaks this promise if a reassignment is cancelled while the old replicas are down (KAFKA-14424). The ISR then has only
  * brokers that are no replicas any more, so nobody can be elected. With ZooKeeper it also breaks it if the controller loses
- * the answer to the creation of a partition's state (CANDIDATE-13). The stored leader then never learns that it leads.
+ * the answer to the creation of a partition's state (leaderless-partition). The stored leader then never learns that it leads.
  */
 export const partitionsComeBack = afterHealing<KafkaCluster>({
   name: "partitions-come-back",

@@ -8,7 +8,7 @@ config:
   kafka:
     brokers: 4
     spareBrokers: 1
-    # Corrects CANDIDATE-25, which would end the check early. Remove the line to get what Kafka does.
+    # Corrects undone-reassignment, which would end the check early. Remove the line to get what Kafka does.
     expansionWrite: conditional
     topics:
       orders: { partitions: 2, expandsTo: 3, replicationFactor: 3, minInsyncReplicas: 2 }

@@ -5,15 +5,15 @@ about: A KRaft controller, three brokers, two topics, one client, and a few of e
 
 config:
   # Current releases have defects that would end the check early, and hide any other. These settings correct them.
-  # Remove a line to get what Kafka does. `quorate bugs CANDIDATE-6` explains the first.
+  # Remove a line to get what Kafka does. `quorate bugs removed-replica` explains the first.
   kraft:
-    elrAfterReassignment: onlyReplicas # CANDIDATE-6
-    knownChange: keepsPending # CANDIDATE-7
-    isrAnswers: afterMetadata # CANDIDATE-8
-    secondReassignment: replaces # CANDIDATE-12
-    removedVoter: stands # CANDIDATE-9
-    soleVoterFlush: beforeCommit # CANDIDATE-10
-    lateRemoval: resigns # CANDIDATE-11
+    elrAfterReassignment: onlyReplicas # removed-replica
+    knownChange: keepsPending # forgotten-isr-request
+    isrAnswers: afterMetadata # early-answer
+    secondReassignment: replaces # endless-reassignment
+    removedVoter: stands # removed-controller
+    soleVoterFlush: beforeCommit # unflushed-commit
+    lateRemoval: resigns # lingering-leader
     preVoteAfterResignation: granted # KAFKA-20895
   kafka:
     brokers: 3

@@ -32,10 +32,9 @@ describe.each(bugs)("$id", (bug) => {
     if (comparable([bug], profiles).compared.length > 0) expect(affectedIn(bug)).toBeDefined()
   })
 
-  test("is brought back by what some version did that has it, where there is one; a candidate is in no profile", () => {
+  test("is brought back by what some version did that has it, where there is one; an unreported defect is in no profile", () => {
     const releases = affectedIn(bug)
-    if (bug.id.startsWith("CANDIDATE-") || comparable([bug], profiles).compared.length === 0 || releases === undefined)
-      return
+    if (bug.number !== undefined || comparable([bug], profiles).compared.length === 0 || releases === undefined) return
     const affected = profiles.filter(({ system, version }) => system === bug.model && hasBug(releases, version))
     const did = affected.filter(({ choices }) => Object.entries(bug.choice).every(([id, is]) => choices[id]?.is === is))
     const explained = (bug.matrix ?? []).flatMap((one) => one.profiles)

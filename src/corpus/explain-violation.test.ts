@@ -20,11 +20,11 @@ test("the trace of a bug is explained by that bug, and by the rule that corrects
 })
 
 test("a bug that the newest release still has is explained by the rule that would correct it", () => {
-  expect(explained("CANDIDATE-4")).toContainEqual(["CANDIDATE-4", ["zookeeper.newEpochZxid=hidden"]])
+  expect(explained("refused-client")).toContainEqual(["refused-client", ["zookeeper.newEpochZxid=hidden"]])
 })
 
 test("such a bug also explains another promise that it breaks", () => {
-  expect(explained("CANDIDATE-1", "no-split-brain-in-zookeeper")).toEqual([
-    ["CANDIDATE-1", ["zookeeper.earlierAcknowledgements=forgotten"]],
+  expect(explained("stale-acknowledgement", "no-split-brain-in-zookeeper")).toEqual([
+    ["stale-acknowledgement", ["zookeeper.earlierAcknowledgements=forgotten"]],
   ])
 })

@@ -6,6 +6,7 @@ import { QuorateError } from "../errors.ts"
 import { affectedSchema } from "./affected.ts"
 import { checkDocument, partAt } from "./check.ts"
 import { readDocument, type SpecDocument } from "./document.ts"
+import { nearest } from "./nearest.ts"
 import { refusal } from "./problem.ts"
 import { sourceSchema } from "./rules.ts"
 
@@ -18,7 +19,17 @@ const choices = (description: string) =>
 
 /** One published bug: the choice of a rule that brings it back, and the smallest scenario that shows it. */
 export const bugSchema = z.strictObject({
-  id: z.string().regex(/^[A-Z]+-\d+$/, "the id of an issue or a proposal, such as KAFKA-7128 or KIP-101"),
+  id: z
+    .string()
+    .regex(
+      /^([A-Z]+-\d+|[a-z]+(-[a-z]+)+)$/,
+      "the id of an issue or a proposal, such as KAFKA-7128 or KIP-101, or a name such as missed-epoch",
+    ),
+  number: z
+    .string()
+    .regex(/^CANDIDATE-\d+$/, "a number such as CANDIDATE-5")
+    .optional()
+    .meta({ description: "The number of a defect that nobody has reported. Commands accept it in place of the name." }),
   system: z
     .enum(["kafka", "kraft", "zookeeper"])
     .meta({ description: "Whose bug it is. `kraft`: of Kafka without ZooKeeper only." }),
@@ -99,27 +110,43 @@ export function readCorpus(folder: string): Corpus {
   if (!existsSync(folder)) throw new QuorateError("FILE", `${folder}: there is no such folder`)
   const entries = readdirSync(folder)
     .filter((file) => file.endsWith(".yaml"))
-    .toSorted((a, b) => a.localeCompare(b, "en", { numeric: true }))
     .map((file) => readEntry(join(folder, file), file.slice(0, -".yaml".length)))
+    .toSorted((a, b) => idJson(a).id.localeCompare(idJson(b).id, "en", { numeric: true }))
   return {
     bugs: entries.filter((entry) => "document" in entry),
     outOfScope: entries.filter((entry) => "outOfScope" in entry),
   }
 }
 
-/** An entry by its id, or by one of the others that it is known by. Fails with USAGE where there is none. */
+type Named = Pick<Bug, "id" | "number" | "also">
+
+const idsOf = ({ id, number }: Named): readonly string[] => (number === undefined ? [id] : [id, number])
+
+/** The entry with this id or number, in any case of letters. Failing that, an entry that lists it under `also`. */
+export function findEntry<Entry extends Named>(given: string, entries: readonly Entry[]): Entry | undefined {
+  const isWanted = (id: string): boolean => id.toLowerCase() === given.toLowerCase()
+  return entries.find((entry) => idsOf(entry).some(isWanted)) ?? entries.find(({ also = [] }) => also.some(isWanted))
+}
+
+/** As `findEntry`, but fails with USAGE where there is none. */
 export function entryOf(given: string, { bugs, outOfScope }: Corpus): Bug | OutOfScope {
   const entries = [...bugs, ...outOfScope]
-  const wanted = given.toUpperCase()
-  const found = entries.find(({ id }) => id === wanted) ?? entries.find(({ also = [] }) => also.includes(wanted))
+  const found = findEntry(given, entries)
   if (found !== undefined) return found
   // A similar number is another bug, so only the letters can be misspelt.
-  const numberOf = (id: string): string => id.replace(/\D/g, "")
-  const meant = entries.flatMap(({ id, also = [] }) => [id, ...also]).find((id) => numberOf(id) === numberOf(given))
+  const digitsOf = (id: string): string => id.replace(/\D/g, "")
+  const similar = entries
+    .flatMap((entry) => [...idsOf(entry), ...(entry.also ?? [])])
+    .filter((id) => digitsOf(id) === digitsOf(given))
+  const meant = nearest(given, similar) ?? (digitsOf(given) === "" ? undefined : similar[0])
   const advice =
     meant === undefined ? "it has no entry. `bugs` without an id lists all entries" : `did you mean ${meant}?`
   throw new QuorateError("USAGE", `bugs: expected the id of a bug, found ${given}; ${advice}`)
 }
+
+/** How JSON identifies a bug. Scripts select an unreported defect by its number, so that is the `id` there. */
+export const idJson = ({ id, number }: Named): { readonly id: string; readonly name?: string } =>
+  number === undefined ? { id } : { id: number, name: id }
 
 function readEntry(path: string, name: string): Bug | OutOfScope {
   const document = readDocument(path)

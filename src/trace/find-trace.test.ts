@@ -13,6 +13,16 @@ test.each(["bugs/KIP-101", "bugs/KIP-101.yaml", "KIP-101", "./traces/bugs/KIP-10
   },
 )
 
+test.each([
+  "missed-epoch",
+  "CANDIDATE-5",
+  "candidate-5",
+  "traces/bugs/CANDIDATE-5.yaml",
+  "node_modules/quorate/traces/bugs/CANDIDATE-5.yaml",
+])("%s is the trace of an unreported defect", (given) => {
+  expect(findTrace(given, packageRoot).shownAs).toBe("traces/bugs/missed-epoch.yaml")
+})
+
 test("a promise names the trace of its wrong model, and a name that several traces have names none", () => {
   const found = findTrace("one-leader-per-epoch", packageRoot)
   expect(found.shownAs).toBe("traces/cluster/one-leader-per-epoch.yaml")

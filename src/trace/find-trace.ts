@@ -1,22 +1,31 @@
 import { existsSync, readdirSync } from "node:fs"
 import { join } from "node:path"
+import { findEntry, readBugs } from "../spec/bugs.ts"
 import type { Found } from "../spec/find-scenario.ts"
 
 const folder = "traces"
 
 /**
  * A trace by its path, or one that comes with this package: by its path there (`traces/bugs/KIP-101.yaml`), or by the name
- * of its promise or published bug (`KIP-101`), if only one file is called like that.
+ * of its promise or published bug (`KIP-101`), if only one file is called like that. A bug's other ids work too.
  */
 export function findTrace(given: string, root: string): Found {
   if (existsSync(given)) return { path: given, shownAs: given }
   const name = given.replace(/^(\.\/)?traces\//, "").replace(/\.ya?ml$/, "")
   const files = shippedTraces(root)
   const called = files.filter((file) => file.endsWith(`/${name}.yaml`))
-  const file = files.find((one) => one === `${name}.yaml`) ?? (called.length === 1 ? called[0] : undefined)
+  const file = files.find((one) => one === `${name}.yaml`) ?? (called.length === 1 ? called[0] : traceOfBug(name, root))
   return file === undefined
     ? { path: given, shownAs: given }
     : { path: join(root, folder, file), shownAs: `${folder}/${file}` }
+}
+
+function traceOfBug(name: string, root: string): string | undefined {
+  const bugs = join(root, "spec/bugs")
+  const bug = existsSync(bugs)
+    ? findEntry(name.replace(/^(.*quorate\/traces\/)?bugs\//, ""), readBugs(bugs))
+    : undefined
+  return bug && `bugs/${bug.id}.yaml`
 }
 
 function shippedTraces(root: string): readonly string[] {

@@ -38,7 +38,7 @@ describe("the story of a trace", () => {
   })
 
   test("has what happened to an ensemble, server by server", () => {
-    expect(story("bugs/CANDIDATE-1.yaml", 80).join("\n")).toMatchInlineSnapshot(`
+    expect(story("bugs/stale-acknowledgement.yaml", 80).join("\n")).toMatchInlineSnapshot(`
       "                                           server 1     server 2     server 3
              at the start                        follows 1:2  follows 1:2  leads 1:2
         1    server 3 proposes 1:3               follows 1:2  follows 1:2  leads 1:2

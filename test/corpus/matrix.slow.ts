@@ -10,7 +10,7 @@ import { readProfiles } from "../../src/spec/profiles.ts"
 /** States of a bug's fixed side, beyond which its row takes too long for a test; `quorate bugs --matrix` has them all. */
 const statesMax = 2_000
 /** These have few states, but so many fair runs that their rows take minutes too. */
-const withManyFairRuns = ["CANDIDATE-20", "CANDIDATE-25"]
+const withManyFairRuns = ["lost-isr-answer", "undone-reassignment"]
 
 const profiles = readProfiles(packageRoot, systems)
 const bugs = readBugs(join(packageRoot, "spec/bugs"))

@@ -92,6 +92,18 @@ describe("bugs", () => {
     expect(JSON.parse(run(corpus, "LAMP-9", "--json").out)).toMatchObject({ bugs: [], outOfScope: [{ id: "LAMP-9" }] })
   })
 
+  test("shows the name of an unreported defect, accepts its number, and has both in JSON", () => {
+    const root = rootWith({ "dark-lamp": entry("dark-lamp", "number: CANDIDATE-7\n") })
+    fileIn(root, "spec/bugs/recorded.json", JSON.stringify([{ ...figures, id: "dark-lamp" }]))
+    for (const args of [[], ["Dark-Lamp"], ["candidate-7"], ["--matrix", "CANDIDATE-7"]]) {
+      expect(quorate(root, ["bugs", ...args]).out).toMatch(/^dark-lamp/m)
+      const { bugs } = JSON.parse(quorate(root, ["bugs", ...args, "--json"]).out)
+      expect(bugs).toMatchObject([{ id: "CANDIDATE-7", name: "dark-lamp" }])
+    }
+    expect(quorate(root, ["bugs", "dark-lamb"]).err).toContain("did you mean dark-lamp?")
+    expect(quorate(root, ["bugs", "something-else"]).err).toContain("it has no entry")
+  })
+
   test("knows what is of no use to it", () => {
     expect(run(corpus, "LAMP-2")).toMatchObject({ code: 64, err: expect.stringContaining("it has no entry") })
     expect(run(corpus, "LMAP-1")).toMatchObject({ code: 64, err: expect.stringContaining("did you mean LAMP-1?") })

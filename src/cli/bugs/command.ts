@@ -2,7 +2,7 @@ import { join } from "node:path"
 import { type Examined, examine, type Figures, isAsExpected } from "../../corpus/examine.ts"
 import { recordedFigures } from "../../corpus/recorded.ts"
 import { QuorateError } from "../../errors.ts"
-import { type Bug, entryOf, type OutOfScope, readCorpus } from "../../spec/bugs.ts"
+import { type Bug, entryOf, idJson, type OutOfScope, readCorpus } from "../../spec/bugs.ts"
 import { overridesOf } from "../../spec/overrides.ts"
 import { counted, wrapped } from "../../trace/text.ts"
 import { parse } from "../arguments.ts"
@@ -32,7 +32,8 @@ export function bugs(args: readonly string[], context: Context): number {
   if (odd !== undefined) throw new QuorateError("USAGE", `bugs: --${odd} is for --matrix`)
   if (positionals.length === 0) {
     const figures = recordedFigures(root, all)
-    if (values.json === true) io.out(JSON.stringify({ bugs: figures, outOfScope }, null, 2))
+    const listed = all.map((bug, index) => ({ ...figures[index], ...idJson(bug) }))
+    if (values.json === true) io.out(JSON.stringify({ bugs: listed, outOfScope }, null, 2))
     else for (const line of [...table(all, figures, io), ...outsideLines(outOfScope, io)]) io.out(line)
     return 0
   }
@@ -45,7 +46,7 @@ export function bugs(args: readonly string[], context: Context): number {
     examined.push(one)
     if (values.json !== true) for (const line of examinedLines(one, io)) io.out(line)
   }
-  const figures = examined.map((one) => one.figures)
+  const figures = examined.map((one) => ({ ...one.figures, ...idJson(one.bug) }))
   if (values.json === true) io.out(JSON.stringify({ bugs: figures, outOfScope: outside }, null, 2))
   else for (const line of outsideLines(outside, io)) io.out(line)
   if (io.isInterrupted()) return exitInterrupted

@@ -1,6 +1,6 @@
 import { type Agreement, agreement, type Cell, comparable, matrixRow, type Row } from "../../corpus/matrix.ts"
 import { affectedIn } from "../../spec/affected.ts"
-import { type Corpus, entryOf } from "../../spec/bugs.ts"
+import { type Corpus, entryOf, idJson } from "../../spec/bugs.ts"
 import { type Profile, readProfiles } from "../../spec/profiles.ts"
 import { counted, wrapped } from "../../trace/text.ts"
 import { duration, wholeNumber } from "../arguments.ts"
@@ -55,7 +55,7 @@ export function matrix(corpus: Corpus, ids: readonly string[], options: MatrixOp
     }
   }
   const marks = rows.flatMap(({ cells }) => cells.map(agreement))
-  if (options.json === true) io.out(JSON.stringify(matrixJson(rows, profiles, leftOut), null, 2))
+  if (options.json === true) io.out(JSON.stringify(matrixJson(rows, profiles, leftOut, corpus), null, 2))
   else
     for (const line of [...remarks(rows, io), ...leftOutLines(leftOut, io), ...summary(rows, profiles, marks)])
       io.out(line)
@@ -171,7 +171,12 @@ function outcome({ verdict, length, depth, states, affected }: Cell): string {
   }
 }
 
-const leftOutLines = (leftOut: readonly { readonly id: string; readonly why: string }[], io: Io): readonly string[] =>
+interface LeftOut {
+  readonly id: string
+  readonly why: string
+}
+
+const leftOutLines = (leftOut: readonly LeftOut[], io: Io): readonly string[] =>
   leftOut.length === 0
     ? []
     : ["", "Left out", ...leftOut.flatMap(({ id, why }) => wrapped(`${id}: ${why}`, io.width, "  "))]
@@ -195,16 +200,16 @@ const releases = (profiles: readonly Profile[]): readonly Pick<Profile, "name" |
   ...new Map(profiles.map(({ name, version }) => [name, { name, version }])).values(),
 ]
 
-function matrixJson(rows: readonly Row[], profiles: readonly Profile[], leftOut: readonly object[]) {
+function matrixJson(rows: readonly Row[], profiles: readonly Profile[], leftOut: readonly LeftOut[], corpus: Corpus) {
   return {
     profiles: releases(profiles),
     bugs: rows.map(({ bug, cells }) => ({
-      id: bug.id,
+      ...idJson(bug),
       property: bug.property,
       affected: bug.affected,
       fixed: bug.fixed,
       cells: cells.map((cell) => ({ ...cell, agreement: agreement(cell) })),
     })),
-    leftOut,
+    leftOut: leftOut.map(({ id, why }) => ({ ...idJson(entryOf(id, corpus)), why })),
   }
 }

@@ -1,5 +1,6 @@
 import type { Explanation } from "../../corpus/explain-violation.ts"
 import type { BoundHit, Report, Violation } from "../../engine/index.ts"
+import { idJson } from "../../spec/bugs.ts"
 import { profileIn } from "../../spec/configuration.ts"
 import type { Checked } from "./run.ts"
 
@@ -63,8 +64,11 @@ function bounds(found: readonly BoundHit[], stopped: Checked["stopped"]): readon
   return found.map((one) => (one.bound === "stopped" ? { ...one, bound: stopped ?? one.bound } : one))
 }
 
-const explanationJson = ({ bug: { id, says, affected, fixed }, without }: Explanation) => ({
-  ...{ id, says, affected, fixed },
+const explanationJson = ({ bug, without }: Explanation) => ({
+  ...idJson(bug),
+  says: bug.says,
+  affected: bug.affected,
+  fixed: bug.fixed,
   harmlessWith: without,
 })
 

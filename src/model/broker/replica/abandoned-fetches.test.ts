@@ -41,7 +41,7 @@ describe("a fetch response that outlives its topic", () => {
   })
 
   test.each([
-    ["the thread fetches another partition (CANDIDATE-26)", "whileThreadRuns", { payments: topic(0) }],
+    ["the thread fetches another partition (deleted-topic-record)", "whileThreadRuns", { payments: topic(0) }],
     ["threads never end", "applied", {}],
   ])("puts an old record into the new topic if %s", (_, rule, others) => {
     expect(deletedTopicsStayDeleted.broken(afterLateResponse(rule, others).state)).toMatchObject({ record: 1 })

@@ -1,0 +1,65 @@
+id: forgotten-isr-request
+number: CANDIDATE-7
+system: kraft
+says: >-
+  A leader that reads an ISR change that it already knows forgets its next ISR request, although the controller can still grant that request.
+also: [KAFKA-13790]
+choice: {}
+mended:
+  kraft.knownChange: keepsPending
+rules: [kraft.partition-change, kafka.high-watermark]
+model: kraft
+config:
+  kraft:
+    isrAnswers: afterMetadata
+  kafka:
+    brokers: 2
+    clients: 1
+    acks: [all]
+    consumer: idle
+    topics:
+      orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0 }
+  start: restarted
+  inFlight: kept
+  prompt: [clients, fetchResponses, checkpoints]
+  budgets:
+    controllerFailovers: 0
+    sessionExpiries: 0
+    cuts: 0
+    brokerCrashes: 0
+    slowFollowers: 1
+    records: 2
+    topicsCreated: 0
+    topicsDeleted: 0
+    configsAltered: 0
+    preferredElections: 1
+    reassignments: 0
+property: acknowledged-records-survive
+length: 12
+runs: 50000
+strategy: priorities
+affected: from 3.3.0
+fixed: not yet
+matrix:
+  - profiles: [kafka-3.3, kafka-3.4, kafka-3.5]
+    because: >-
+      There a smaller ISR means a new leader epoch, which prevents the steps of this scenario. With `kraft.isrShrinkEpoch=kept` the search finds the bug.
+fix: >-
+  None is known, because no issue reports it. In the model, the leader continues to wait for the members that it has requested to add.
+story:
+  - >-
+    The leader removes a slow follower from the ISR, and receives the controller's answer. The follower catches up, so the leader sends a request to add it again.
+  - >-
+    Then the leader reads the removal in the metadata log. It forgets its request, and no longer waits for the follower.
+  - >-
+    The controller adds the follower to the ISR. The leader acknowledges a record that only it has.
+  - >-
+    The follower is the preferred leader, and is elected. It leads without the record.
+source:
+  repo: apache/kafka
+  commit: d79bd502ec7fa49335afa422f442af80ed0ab8f6
+  path: core/src/main/scala/kafka/cluster/Partition.scala
+  lines: [599, 675]
+sure: high
+because: >-
+  Seen with the class Partition of Kafka 4.4.0 by itself, and not in a whole cluster.

@@ -1,0 +1,42 @@
+id: refused-client
+number: CANDIDATE-4
+system: zookeeper
+says: >-
+  After an election, a client that has read from the new leader is refused by every follower until the first transaction of the epoch.
+choice: {}
+mended:
+  zookeeper.newEpochZxid: hidden
+rules: [zookeeper.new-leader-zxid, zookeeper.monotonic-client]
+model: zookeeper
+config:
+  servers: 3
+  clients: 1
+  attachedTo: 3
+  zookeeper:
+    grain: zab
+    truncation: toCommitted
+    earlierAcknowledgements: forgotten
+    election: oracleWithEpoch
+    newLeaderSteps: atOnce
+  budgets: { serverCrashes: 1, writes: 0, watches: 1 }
+property: up-to-date-servers-take-every-client
+length: 15
+affected: all
+fixed: not yet
+fix: >-
+  None is known. In the model, a leader reports the zxid of its last transaction to clients until its epoch has a transaction of its own.
+story:
+  - >-
+    The leader dies, and another server is elected. The new leader reports the zxid (epoch, 0), and its follower still reports the last transaction. Both have the same history.
+  - >-
+    A client continues its session at the new leader and reads. The answer carries (epoch, 0), and the client remembers it.
+  - >-
+    The client loses that connection. The follower refuses it, because the client has seen a larger zxid than the follower has. Without a write this does not change, and the session may expire.
+source:
+  repo: apache/zookeeper
+  commit: 53a78e36f99602162643303ab330377fc383b41f
+  path: zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/Leader.java
+  lines: [1600, 1610]
+sure: medium
+because: >-
+  No issue reports it. It was measured with three servers of 3.8.0. A client read from a new leader. Then a follower refused the client 20 times in four seconds, until its session had expired.

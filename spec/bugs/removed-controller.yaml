@@ -1,0 +1,63 @@
+id: removed-controller
+number: CANDIDATE-9
+system: kraft
+says: >-
+  A controller whose removal from the voters is not yet committed does not stand for election, although the other voters
+  need it.
+also: [KIP-853]
+choice: {}
+mended:
+  kraft.removedVoter: stands
+rules: [kraft.removed-voter, kraft.vote]
+model: kraft
+config:
+  kraft: { grain: voters, spareControllers: 0, controllers: 2 }
+  kafka:
+    brokers: 1
+    clients: 1
+    consumer: idle
+    topics:
+      orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0 }
+  start: settled
+  inFlight: kept
+  prompt: [clients, control, checkpoints]
+  budgets:
+    controllerFailovers: 0
+    sessionExpiries: 0
+    cuts: 0
+    brokerCrashes: 0
+    slowFollowers: 0
+    records: 0
+    topicsCreated: 0
+    topicsDeleted: 0
+    configsAltered: 0
+    preferredElections: 0
+    reassignments: 0
+    controllerCrashes: 1
+    electionTimeouts: 0
+    controllerTailLosses: 0
+    voterChanges: 1
+property: cluster-heals
+length: 2
+affected: from 3.9.0
+fixed: not yet
+fix: >-
+  None is known, because no issue reports it. In the model, a removed controller can stand for election until its
+  removal is committed.
+story:
+  - >-
+    There are two voters. One of them is the leader. It appends a record that removes itself, and crashes.
+  - >-
+    The leader returns. The other voter needs its vote, and does not get it, because the other voter lacks that record.
+  - >-
+    The removed controller does not stand for election, because its log says that it is not a voter. So there is no
+    active controller any more.
+source:
+  repo: apache/kafka
+  commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+  path: raft/src/main/java/org/apache/kafka/raft/QuorumState.java
+  lines: [536, 550]
+sure: high
+because: >-
+  Seen with two controllers of Kafka 4.4.0 (docs/removed-controller.md). The removed controller refuses its vote each
+  time that the other one stands for election.

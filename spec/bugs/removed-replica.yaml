@@ -1,0 +1,60 @@
+id: removed-replica
+number: CANDIDATE-6
+system: kraft
+says: >-
+  A replica stays eligible after a reassignment has removed it, so it can lead with an empty log if its broker gets the partition back.
+also: [KIP-966]
+choice: {}
+mended:
+  kraft.elrAfterReassignment: onlyReplicas
+rules: [kraft.eligible-replicas-removed, kraft.eligible-replicas]
+model: kraft
+config:
+  kafka:
+    brokers: 2
+    clients: 1
+    acks: [all]
+    consumer: idle
+    topics:
+      orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 2, startIndex: 1 }
+  start: settled
+  inFlight: kept
+  prompt: [clients, control, fetches, checkpoints]
+  budgets:
+    controllerFailovers: 0
+    sessionExpiries: 0
+    cuts: 0
+    brokerCrashes: 1
+    slowFollowers: 0
+    records: 1
+    topicsCreated: 0
+    topicsDeleted: 0
+    configsAltered: 0
+    preferredElections: 0
+    reassignments: 2
+property: acknowledged-records-survive
+length: 5
+affected: from 4.0.0
+fixed: not yet
+matrix:
+  - profiles: [kafka-4.0]
+    because: >-
+      Eligible leader replicas are off by default in 4.0. With `kraft.eligibleLeaderReplicas=on` the search finds the bug.
+fix: >-
+  None is known, because no issue reports it. In the model, only replicas of the partition are eligible.
+story:
+  - >-
+    Broker 2 has the only replica, and a record is acknowledged. The partition is moved to broker 1, and broker 2 deletes its replica. It stays eligible, because the ISR is smaller than min.insync.replicas.
+  - >-
+    Broker 1 crashes, and its session ends. The ISR is empty now.
+  - >-
+    The partition is given back to broker 2. It is eligible, so the controller makes it the leader at once, with an empty log.
+source:
+  repo: apache/kafka
+  commit: d79bd502ec7fa49335afa422f442af80ed0ab8f6
+  path: metadata/src/main/java/org/apache/kafka/controller/PartitionChangeBuilder.java
+  lines: [533, 563]
+sure: high
+because: >-
+  Seen in a cluster of Kafka 4.4.0 (docs/removed-replica.md): records that were acknowledged with acks=all were lost in
+  this way.

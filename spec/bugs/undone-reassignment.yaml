@@ -1,0 +1,55 @@
+id: undone-reassignment
+number: CANDIDATE-25
+system: kafka
+says: >-
+  Partitions are added to a topic just when one of its replicas is moved. The old assignment is written back, and names a broker that has deleted its replica.
+choice: {}
+mended:
+  kafka.expansionWrite: conditional
+rules: [kafka.topic-expansion, kafka.reassignment]
+model: cluster
+config:
+  zookeeper: { servers: 1 }
+  kafka:
+    brokers: 2
+    clients: 0
+    topics:
+      orders: { partitions: 1, expandsTo: 2, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0 }
+  start: settled
+  inFlight: dropped
+  prompt: [control, fetches, checkpoints]
+  budgets:
+    cuts: 0
+    topicsExpanded: 1
+    reassignments: 1
+    controllerMoves: 1
+    serverCrashes: 0
+    brokerCrashes: 0
+    sessionExpiries: 0
+    slowFollowers: 0
+    records: 0
+    topicsCreated: 0
+    topicsDeleted: 0
+    configsAltered: 0
+    preferredElections: 0
+property: cluster-heals
+length: 3
+affected: every release with ZooKeeper
+fixed: 4.0.0
+fix: >-
+  Kafka 4.0 has no ZooKeeper. In the model the write succeeds only if nobody has changed the node since it was read.
+story:
+  - >-
+    An administrator adds a partition. The controller's broker reads the assignment of the topic.
+  - >-
+    Another administrator moves the only replica from broker 1 to broker 2. Then another controller takes over and completes the move, so broker 1 deletes its replica.
+  - >-
+    Only now the first broker writes back what it has read, with the new partition. ZooKeeper names broker 1 again, which has no data.
+source:
+  repo: apache/kafka
+  commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+  path: core/src/main/scala/kafka/server/ZkAdminManager.scala
+  lines: [319, 368]
+sure: medium
+because: >-
+  The code reads the assignment in one thread and writes the whole of it later, without a version, while the controller works in another. Nobody has shown this on a running cluster.

@@ -1,0 +1,228 @@
+# early-answer: A leader that has not yet read a larger min.insync.replicas acknowledges a record that an eligible leader replica lacks.
+# 1. The leader has a record that the follower lacks. It sends a request to remove the slow follower from the ISR.
+# 2. min.insync.replicas becomes 2. The controller removes the follower from the ISR, which is now too small. So the follower stays eligible as leader.
+# 3. The leader gets the answer before it reads the new setting. It still needs only one replica, so it acknowledges the record.
+# 4. The leader stops. The follower is eligible, and leads without the record.
+# Fixed: None is known, because no issue reports it. In the model, a leader first reads the metadata up to its ISR change, and only then uses the controller's answer.
+#
+# Broken: early-answer: A leader that has not yet read a larger min.insync.replicas acknowledges a record that an eligible leader replica lacks.
+# by 8 steps.
+# See it happen: quorate replay traces/bugs/early-answer.yaml
+
+property: acknowledged-records-survive
+says: "early-answer: A leader that has not yet read a larger min.insync.replicas acknowledges a record that an eligible leader replica lacks."
+model: kraft
+config:
+  kraft:
+    grain: log
+    controllers: 3
+    spareControllers: 1
+    preVote: "on"
+    preVoteAfterResignation: refused
+    votes: forGoodLogs
+    restartedLeader: resigned
+    electionState: onDisk
+    olderRecords: afterOwn
+    controllerClaim: whenCommitted
+    restartedController: inactive
+    checkQuorum: "on"
+    laterRecords: refused
+    voterChange: oneAtATime
+    newcomerFlush: always
+    soleVoterFlush: afterCommit
+    removedLeader: notCounted
+    removedVoter: waits
+    observerElection: waits
+    lateRemoval: leadsOn
+    addVoterAnswer: atAppend
+    eligibleLeaderReplicas: "on"
+    lastKnownLeader: ifActive
+    elrAfterReassignment: unchanged
+    elrOnMinIsrChange: cleared
+    uncleanStop: noticed
+    returnBeforeFencing: cleanedUp
+    registeredAgain: amended
+    isrEligibility: checked
+    isrMemberEpochs: compared
+    followerReadings: once
+    isrShrinkEpoch: kept
+    newIsr: active
+    failoverSessions: unfenced
+    expiredSessions: oneByOne
+    unfencing: atRegistration
+    shutdownOffset: kept
+    answers: whenCommitted
+    knownChange: keepsPending
+    olderChange: skipped
+    isrAnswers: atOnce
+    createdAndDeleted: ignored
+    snapshotLoad: replaces
+    clearedTopics: existing
+    strayReplicas: deletedFirst
+    secondReassignment: keepsAdding
+    reassignmentEnds: isrKept
+    removedReplicas: stopped
+  kafka:
+    brokers: 2
+    spareBrokers: 0
+    clients: 1
+    topics:
+      orders:
+        partitions: 1
+        replicationFactor: 2
+        minInsyncReplicas: 1
+        startIndex: 1
+        exists: true
+    producer: givesUp
+    acks:
+      - all
+    produceRequests: 1
+    consumer: idle
+    consumerReplica: leader
+    truncation: fetch
+    becomeFollower: eachEpoch
+    divergingFetch: ignored
+    divergingResponse: truncates
+    lateTruncation: dropped
+    fetchResponseEpoch: compared
+    epochStart: onElection
+    emptyEpochs: cut
+    highWatermark: maximalIsr
+    highWatermarkBelowMinIsr: waits
+    followerPositions: kept
+    isrExpansion: leaderEpochStart
+    minInsyncReplicasCheck: "on"
+    ineligibleReplicas: refused
+    highWatermarkOnIsrChange: tried
+    retention: belowHighWatermark
+    epochRecovery: allEpochs
+    outOfRange: goesOn
+    highWatermarkBelowLogStart: raised
+    uncleanElection: "off"
+    replicaAssignment: rackUnaware
+    removedReplicaFetch: refused
+    removedIsrMember: outOfSync
+    consumerReads: highWatermark
+    consumerValidation: endOffsetForEpoch
+    latestOffset: epochStart
+    metadataEpoch: compared
+    duplicateSequence: acknowledged
+  start: settled
+  inFlight: kept
+  cutLinks: heal
+  prompt:
+    - clients
+    - checkpoints
+  budgets:
+    sessionExpiries: 0
+    authenticationFailures: 0
+    failedLogCreations: 0
+    failedRenewals: 0
+    failedResignations: 0
+    failedEvents: 0
+    cuts: 0
+    brokerCrashes: 0
+    controlledShutdowns: 1
+    lostTails: 0
+    lostDisks: 0
+    diskFailures: 0
+    slowFollowers: 1
+    records: 1
+    retentions: 0
+    recordDeletions: 0
+    offsetLookups: 0
+    topicsCreated: 0
+    missingTopicsCreated: 0
+    topicsDeleted: 0
+    topicsExpanded: 0
+    configsAltered: 1
+    preferredElections: 0
+    uncleanElections: 0
+    reassignments: 0
+    brokersAdded: 0
+    brokersRemoved: 0
+    controllerFailovers: 0
+    controllerCrashes: 0
+    lateAnswers: 0
+    controllerTailLosses: 0
+    controllerDiskLosses: 0
+    failedReplays: 0
+    snapshotsDeleted: 0
+    controllerStops: 0
+    removalTimeouts: 0
+    voterChanges: 0
+    electionTimeouts: 0
+    replicasRemoved: 0
+    lateFencings: 0
+    registrationsRepeated: 0
+    snapshotsLoaded: 0
+found: { by: exhaustive, states: 1665, depth: 9, shortest: true }
+where:
+  partition: orders-0
+  offset: 0
+  record: 1
+  broker: 2
+  leaderEpoch: 2
+steps:
+  # 1
+  - action: ShutDownBroker
+    choice: { broker: 1 }
+    changes:
+      brokers.1.shutdown: "none → {attempts: 0, asked: none}"
+      budgets.controlledShutdowns: 1 → 0
+  # 2
+  - action: Produce
+    choice: { client: 1, partition: orders-0, acks: all }
+    changes:
+      replicas.1/orders-0.log: "[] → [{epoch: 1, value: 1}]"
+      replicas.1/orders-0.leadership.waiting: "+ {client: client1, offset: 0, value: 1}"
+      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 1, partition: orders-0, value: 1}"
+      counters.records: 0 → 1
+      budgets.records: 1 → 0
+      history.origins: "{} → {1: [1]}"
+  # 3
+  - action: ShrinkIsrOfSlowFollower
+    choice: { leader: 1, follower: 2, partition: orders-0 }
+    changes:
+      brokers.1.isrUpdates.orders-0: "absent → {unsent: none, inFlight: {change: {topicId: 1, leaderEpoch: 1, partit…"
+      replicas.1/orders-0.leadership.pending: "none → {isr: [1]}"
+      budgets.slowFollowers: 1 → 0
+      controllerChannels.broker1>controller: "+ {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
+  # 4
+  - action: AlterMinInsyncReplicas
+    choice: { topic: orders, minInsyncReplicas: 2 }
+    changes:
+      budgets.configsAltered: 1 → 0
+      metadataLog.versions: "+ {offset: 5, metadata: {brokers: {1: {epoch: 1, isFenced: false, isSto…"
+  # 5
+  - action: HandleAlterPartition
+    choice: { broker: 1 }
+    changes:
+      metadataLog.versions: "+ {offset: 6, metadata: {brokers: {1: {epoch: 1, isFenced: false, isSto…"
+      controllerChannels.broker1>controller: "− {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
+      controllerChannels.controller>broker1: "+ {kind: AlterPartitionResponse, brokerEpoch: 1, partition: orders-0, r…"
+  # 6
+  - action: SendHeartbeat
+    choice: { broker: 1 }
+    changes:
+      metadataLog.versions: "+ {offset: 7, metadata: {brokers: {1: {epoch: 1, isFenced: false, isSto…"
+      controller.stopping: "{} → {1: 7}"
+  # 7
+  - action: CommitMetadata
+    choice: {}
+    changes:
+      metadataLog.committed: 4 → 7
+  # 8
+  - action: HandleAlterPartitionResponse
+    choice: { broker: 1 }
+    changes:
+      brokers.1.isrUpdates.orders-0: "{unsent: none, inFlight: {change: {topicId: 1, leaderEpoch: 1, partit… → absent"
+      replicas.1/orders-0.highWatermark: 0 → 1
+      replicas.1/orders-0.partitionEpoch: 1 → 2
+      replicas.1/orders-0.leadership.isr: "[2, 1] → [1]"
+      replicas.1/orders-0.leadership.pending: "{isr: [1]} → none"
+      replicas.1/orders-0.leadership.waiting: "− {client: client1, offset: 0, value: 1}"
+      checkpoints.1.orders-0: 0 → 1
+      clients.client1.outstanding.producer: "{kind: Produce, broker: 1, partition: orders-0, value: 1} → none"
+      history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
+      controllerChannels.controller>broker1: "− {kind: AlterPartitionResponse, brokerEpoch: 1, partition: orders-0, r…"

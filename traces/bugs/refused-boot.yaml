@@ -1,0 +1,305 @@
+# refused-boot: A follower that crashes after logging transactions of a new epoch, but before writing the epoch, refuses to start, even with the fix for ZOOKEEPER-1653.
+# 1. A leader uses up the transaction counter of its epoch and steps down. It is elected again, and commits a write in its new epoch with one of its followers.
+# 2. The other follower joins and receives the transactions that it lacks. It writes them to its log, and crashes just before it writes the new epoch.
+# 3. The last zxid on its disk belongs to a later epoch than the current epoch on its disk, so the server refuses to start.
+# Fixed: None is known. If a server's last transaction belongs to a later epoch than its current epoch, the server could adopt that later epoch. It has everything from before it.
+#
+# Broken: refused-boot: A follower that crashes after logging transactions of a new epoch, but before writing the epoch, refuses to start, even with the fix for ZOOKEEPER-1653.
+# by 23 steps.
+# See it happen: quorate replay traces/bugs/refused-boot.yaml
+
+property: servers-start-from-their-disks
+says: "refused-boot: A follower that crashes after logging transactions of a new epoch, but before writing the epoch, refuses to start, even with the fix for ZOOKEEPER-1653."
+model: zookeeper
+config:
+  servers: 3
+  clients: 0
+  attachedTo: 0
+  newServers: 0
+  zookeeper:
+    grain: server
+    observers: 0
+    electionQuorum: majority
+    electors: all
+    writeQuorum: majority
+    flush: beforeAck
+    watches: eventFirst
+    reconnection: monotonic
+    sessionEnd: removesEphemerals
+    synchronisation: leadersHistory
+    zxidsPerEpoch: 2
+    election: oracleWithEpoch
+    voteOrder: epochFirst
+    electionEnd: quorum
+    leaderRound: checked
+    leaderHeard: inRound
+    sameVotes: leaderAndEpoch
+    voteRefresh: onceServing
+    lateAnswers: kept
+    leaderSupport: voters
+    epochChoice: aboveAll
+    epochAcknowledgements: quorum
+    epochs: durable
+    historyCheck: checked
+    newLeaderLog: committed
+    newLeaderEpoch: afterLog
+    newLeaderSteps: stepwise
+    newLeaderOrder: last
+    snapshotTransfer: atOnce
+    lookingDatabase: woundOn
+    lookingLogThread: stopped
+    incompleteSnapshot: cleared
+    divergence: truncated
+    truncation: toCommitted
+    earlierAcknowledgements: forgotten
+    syncedTransactions: remembered
+    differenceZxid: asApplied
+    closingSessions: refused
+    sessionOwner: checked
+    sync: leaderAlone
+    newEpochZxid: shown
+    commitLogCount: 500
+    snapCount: 100000
+    zxidRollover: stepsDown
+    lastZxid: database
+    missingSnapshot: refused
+    epochFiles: fileFirst
+    bootEpoch: fromSnapshot
+    snapshotAfterTruncation: loaded
+    multiProgress: whole
+    replay: idempotent
+    multiRollback: restoresParents
+  inFlight: dropped
+  budgets:
+    serverCrashes: 1
+    serverDiskLosses: 0
+    serverTailLosses: 0
+    cuts: 0
+    timeouts: 0
+    sessionExpiries: 0
+    clientCrashes: 0
+    transactions: 1
+    nodeChanges: 0
+    snapshots: 0
+    serverSnapshotLosses: 0
+    epochWriteFailures: 0
+    writes: 0
+    creates: 0
+    closes: 0
+    reads: 0
+    watches: 0
+found:
+  by: exhaustive
+  states: 30830
+  depth: 24
+  shortest: true
+where:
+  server: 2
+  what: its last transaction is of a later epoch than it is
+steps:
+  # 1
+  - action: LeaderStepsDown
+    choice: { leader: 3 }
+    changes:
+      servers.3.role: leading → looking
+      peers.{1,2}.connection: open → lost
+      peers.3.state: leading → looking
+      peers.3.phase: broadcast → election
+      peers.3.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
+      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
+      peers.3.proposedEpoch: 1 → none
+      peers.3.lastProposed: 1000002 → 0
+      peers.3.lastCommitted: 1000000 → 0
+  # 2
+  - action: LearnerLeaves
+    choice: { server: 1 }
+    changes:
+      servers.1.role: following → looking
+      servers.1.leader: 3 → none
+      peers.1.state: following → looking
+      peers.1.phase: broadcast → election
+      peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.1.leader: 3 → none
+      peers.1.connection: lost → none
+  # 3
+  - action: LearnerLeaves
+    choice: { server: 2 }
+    changes:
+      servers.2.role: following → looking
+      servers.2.leader: 3 → none
+      peers.2.state: following → looking
+      peers.2.phase: broadcast → election
+      peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.2.leader: 3 → none
+      peers.2.connection: lost → none
+  # 4
+  - action: ElectZooKeeperLeader
+    choice: { leader: 3, voters: [ 1, 2, 3 ] }
+    changes:
+      servers.{1,2,3}.acceptedEpoch: 1 → 2
+      servers.3.currentEpoch: 1 → 2
+      peers.{1,2}.state: looking → following
+      peers.{1,2,3}.phase: election → synchronisation
+      peers.{1,2}.leader: none → 3
+      peers.{1,2}.connection: none → open
+      peers.3.state: looking → leading
+      peers.3.learners.1: "absent → {phase: promised, acceptedEpoch: 1, lastZxid: 1000002, hasPromised: t…"
+      peers.3.learners.2: "absent → {phase: promised, acceptedEpoch: 1, lastZxid: 1000002, hasPromised: t…"
+      peers.3.proposedEpoch: none → 2
+  # 5
+  - action: SynchroniseLearner
+    choice: { leader: 3, learner: 1 }
+    changes:
+      peers.3.learners.1.phase: promised → synchronising
+      quorumChannels.zk3>zk1: "+ {kind: DIFF, zxid: 1000002}  + {kind: NEWLEADER, epoch: 2}"
+  # 6
+  - action: HandleSynchronisation
+    choice: { server: 1 }
+    changes:
+      peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
+      quorumChannels.zk3>zk1: "− {kind: DIFF, zxid: 1000002}"
+  # 7
+  - action: HandleNewLeader
+    choice: { server: 1 }
+    changes:
+      servers.1.currentEpoch: 1 → 2
+      peers.1.synchronisation.newLeader: none → [acknowledge]
+      quorumChannels.zk3>zk1: "[{kind: NEWLEADER, epoch: 2}] → []"
+  # 8
+  - action: PrepareForNewLeader
+    choice: { server: 1 }
+    changes:
+      peers.1.synchronisation.newLeader: "[acknowledge] → []"
+      quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 2000000}]"
+  # 9
+  - action: HandleAck
+    choice: { leader: 3, learner: 1 }
+    changes:
+      servers.3.role: looking → leading
+      servers.3.lastProcessed: 1000002 → 2000000
+      peers.3.phase: synchronisation → broadcast
+      peers.3.learners.1.phase: synchronising → upToDate
+      peers.3.learners.1.hasAcknowledged: false → true
+      peers.3.lastProposed: 0 → 2000000
+      peers.3.lastCommitted: 0 → 2000000
+      quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 2000000}] → []"
+      quorumChannels.zk3>zk1: "[] → [{kind: UPTODATE}]"
+      history.quorum.leaders: "{1: [3]} → {1: [3], 2: [3]}"
+      history.quorum.before: "{} → {2000000: 1000002}"
+  # 10
+  - action: HandleUpToDate
+    choice: { server: 1 }
+    changes:
+      servers.1.role: looking → following
+      servers.1.leader: none → 3
+      peers.1.phase: synchronisation → broadcast
+      peers.1.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [], toAcknowled… → none"
+      quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 2000000}]"
+      quorumChannels.zk3>zk1: "[{kind: UPTODATE}] → []"
+  # 11
+  - action: ProposeWrite
+    choice: { leader: 3 }
+    changes:
+      peers.3.outstanding: "+ {txn: {zxid: 2000001, changes: {/shared: {data: none, version: 1, czx…"
+      peers.3.lastProposed: 2000000 → 2000001
+      peers.3.logQueue: "+ {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk3>zk1: "+ {kind: PROPOSAL, txn: {zxid: 2000001, changes: {/shared: {data: none,…"
+      budgets.transactions: 1 → 0
+      history.quorum.before: "{2000000: 1000002} → {2000000: 1000002, 2000001: 2000000}"
+  # 12
+  - action: LogTransaction
+    choice: { server: 3 }
+    changes:
+      servers.3.log: "+ {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.3.outstanding.0.acks: "[] → [3]"
+      peers.3.logQueue: "− {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
+  # 13
+  - action: HandleProposal
+    choice: { server: 1 }
+    changes:
+      peers.1.logQueue: "+ {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.1.pending: "+ {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 2000001, changes: {/shared: {data: none,…"
+  # 14
+  - action: LogTransaction
+    choice: { server: 1 }
+    changes:
+      servers.1.log: "+ {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.1.logQueue: "− {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk1>zk3: "+ {kind: ACK, zxid: 2000001}"
+  # 15
+  - action: HandleAck
+    choice: { leader: 3, learner: 1 }
+    changes:
+      quorumChannels.zk1>zk3: "− {kind: ACK, zxid: 2000000}"
+  # 16
+  - action: HandleAck
+    choice: { leader: 3, learner: 1 }
+    changes:
+      peers.3.outstanding: "− {txn: {zxid: 2000001, changes: {/shared: {data: none, version: 1, czx…"
+      peers.3.lastCommitted: 2000000 → 2000001
+      peers.3.commitQueue: "+ {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 2000001}] → []"
+      quorumChannels.zk3>zk1: "[] → [{kind: COMMIT, zxid: 2000001}]"
+      history.zkCommitted: "[] → [2000001]"
+  # 17
+  - action: SynchroniseLearner
+    choice: { leader: 3, learner: 2 }
+    changes:
+      peers.3.learners.2.phase: promised → synchronising
+      quorumChannels.zk3>zk2: "+ {kind: DIFF, zxid: 2000001}  + {kind: PROPOSAL, txn: {zxid: 2000001, changes: {/shared: {data: none,…  + {kind: COMMIT, zxid: 2000001}  +…"
+  # 18
+  - action: HandleSynchronisation
+    choice: { server: 2 }
+    changes:
+      peers.2.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
+      quorumChannels.zk3>zk2: "− {kind: DIFF, zxid: 2000001}"
+  # 19
+  - action: HandleProposal
+    choice: { server: 2 }
+    changes:
+      peers.2.synchronisation.notLogged: "+ {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 2000001, changes: {/shared: {data: none,…"
+  # 20
+  - action: HandleCommit
+    choice: { server: 2 }
+    changes:
+      peers.2.synchronisation.committed: "[] → [2000001]"
+      quorumChannels.zk3>zk2: "− {kind: COMMIT, zxid: 2000001}"
+  # 21
+  - action: HandleNewLeader
+    choice: { server: 2 }
+    changes:
+      servers.2.log: "+ {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      servers.2.tree.nodes./shared.version: 0 → 1
+      servers.2.tree.nodes./shared.mzxid: 1000001 → 2000001
+      servers.2.lastProcessed: 1000002 → 2000001
+      peers.2.synchronisation.notLogged: "− {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.2.synchronisation.committed: "[2000001] → []"
+      peers.2.synchronisation.newLeader: none → [epoch, acknowledge]
+      peers.2.committedLog: "+ {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk3>zk2: "[{kind: NEWLEADER, epoch: 2}] → []"
+  # 22
+  - action: CrashServer
+    choice: { server: 2 }
+    changes:
+      servers.2.up: true → false
+      servers.2.tree.nodes./.pzxid: 1000002 → 0
+      servers.2.tree.nodes./.creates: 2 → 0
+      servers.2.tree.nodes./shared: "{data: none, version: 1, czxid: 1000001, mzxid: 2000001, pzxid: 10000… → absent"
+      servers.2.tree.nodes./nodes: "{data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000… → absent"
+      servers.2.lastProcessed: 2000001 → 0
+      peers.2.state: following → looking
+      peers.2.phase: synchronisation → election
+      peers.2.election.round: 1 → 0
+      peers.2.leader: 3 → none
+      peers.2.connection: open → none
+      peers.2.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [epoch, acknowl… → none"
+      peers.2.committedLog: "− {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      budgets.serverCrashes: 1 → 0
+  # 23
+  - action: RestartServer
+    choice: { server: 2 }
+    changes:
+      history.quorum.refusals: "+ {server: 2, what: its last transaction is of a later epoch than it is}"

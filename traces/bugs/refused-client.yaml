@@ -1,0 +1,242 @@
+# refused-client: After an election, a client that has read from the new leader is refused by every follower until the first transaction of the epoch.
+# 1. The leader dies, and another server is elected. The new leader reports the zxid (epoch, 0), and its follower still reports the last transaction. Both have the same history.
+# 2. A client continues its session at the new leader and reads. The answer carries (epoch, 0), and the client remembers it.
+# 3. The client loses that connection. The follower refuses it, because the client has seen a larger zxid than the follower has. Without a write this does not change, and the session may expire.
+# Fixed: None is known. In the model, a leader reports the zxid of its last transaction to clients until its epoch has a transaction of its own.
+#
+# Broken: refused-client: After an election, a client that has read from the new leader is refused by every follower until the first transaction of the epoch.
+# by 15 steps.
+# See it happen: quorate replay traces/bugs/refused-client.yaml
+
+property: up-to-date-servers-take-every-client
+says: "refused-client: After an election, a client that has read from the new leader is refused by every follower until the first transaction of the epoch."
+model: zookeeper
+config:
+  servers: 3
+  clients: 1
+  attachedTo: 3
+  newServers: 0
+  zookeeper:
+    grain: zab
+    observers: 0
+    electionQuorum: majority
+    electors: all
+    writeQuorum: majority
+    flush: beforeAck
+    watches: eventFirst
+    reconnection: monotonic
+    sessionEnd: removesEphemerals
+    synchronisation: leadersHistory
+    zxidsPerEpoch: 999999
+    election: oracleWithEpoch
+    voteOrder: epochFirst
+    electionEnd: quorum
+    leaderRound: checked
+    leaderHeard: inRound
+    sameVotes: leaderAndEpoch
+    voteRefresh: onceServing
+    lateAnswers: kept
+    leaderSupport: voters
+    epochChoice: aboveAll
+    epochAcknowledgements: quorum
+    epochs: durable
+    historyCheck: checked
+    newLeaderLog: committed
+    newLeaderEpoch: afterLog
+    newLeaderSteps: atOnce
+    newLeaderOrder: last
+    snapshotTransfer: fuzzy
+    lookingDatabase: woundOn
+    lookingLogThread: stopped
+    incompleteSnapshot: cleared
+    divergence: truncated
+    truncation: toCommitted
+    earlierAcknowledgements: forgotten
+    syncedTransactions: remembered
+    differenceZxid: asApplied
+    closingSessions: refused
+    sessionOwner: checked
+    sync: leaderAlone
+    newEpochZxid: shown
+    commitLogCount: 500
+    snapCount: 100000
+    zxidRollover: stepsDown
+    lastZxid: database
+    missingSnapshot: refused
+    epochFiles: fileFirst
+    bootEpoch: refused
+    snapshotAfterTruncation: loaded
+    multiProgress: whole
+    replay: idempotent
+    multiRollback: restoresParents
+  inFlight: dropped
+  budgets:
+    serverCrashes: 1
+    serverDiskLosses: 0
+    serverTailLosses: 0
+    cuts: 0
+    timeouts: 0
+    sessionExpiries: 0
+    clientCrashes: 0
+    transactions: 0
+    nodeChanges: 0
+    snapshots: 0
+    serverSnapshotLosses: 0
+    epochWriteFailures: 0
+    writes: 0
+    creates: 0
+    closes: 0
+    reads: 0
+    watches: 1
+found: { by: exhaustive, states: 2052, depth: 16, shortest: true }
+where:
+  client: client1
+  seen: 2000000
+  server: 2
+  lastProcessed: 1000002
+steps:
+  # 1
+  - action: CrashServer
+    choice: { server: 3 }
+    changes:
+      servers.3.up: true → false
+      servers.3.role: leading → looking
+      servers.3.tree.nodes./.pzxid: 1000002 → 0
+      servers.3.tree.nodes./.creates: 2 → 0
+      servers.3.tree.nodes./shared: "{data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000… → absent"
+      servers.3.tree.nodes./nodes: "{data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000… → absent"
+      servers.3.tree.sessions: "{1: {client: client1}} → {}"
+      servers.3.lastProcessed: 1000002 → 0
+      servers.3.connections.client1: "{session: 1, dataWatches: [], childWatches: []} → absent"
+      peers.{1,2}.connection: open → lost
+      peers.3.state: leading → looking
+      peers.3.phase: broadcast → election
+      peers.3.election.round: 1 → 0
+      peers.3.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
+      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
+      peers.3.proposedEpoch: 1 → none
+      peers.3.lastProposed: 1000002 → 0
+      peers.3.lastCommitted: 1000000 → 0
+      budgets.serverCrashes: 1 → 0
+  # 2
+  - action: LearnerLeaves
+    choice: { server: 1 }
+    changes:
+      servers.1.role: following → looking
+      servers.1.leader: 3 → none
+      peers.1.state: following → looking
+      peers.1.phase: broadcast → election
+      peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.1.leader: 3 → none
+      peers.1.connection: lost → none
+  # 3
+  - action: RestartServer
+    choice: { server: 3 }
+    changes:
+      servers.3.up: false → true
+      servers.3.tree.nodes./.pzxid: 0 → 1000002
+      servers.3.tree.nodes./.creates: 0 → 2
+      servers.3.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
+      servers.3.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
+      servers.3.tree.sessions: "{} → {1: {client: client1}}"
+      servers.3.lastProcessed: 0 → 1000002
+  # 4
+  - action: ElectZooKeeperLeader
+    choice: { leader: 3, voters: [ 1, 3 ] }
+    changes:
+      servers.{1,3}.acceptedEpoch: 1 → 2
+      servers.3.currentEpoch: 1 → 2
+      peers.1.state: looking → following
+      peers.{1,3}.phase: election → synchronisation
+      peers.1.leader: none → 3
+      peers.1.connection: none → open
+      peers.3.state: looking → leading
+      peers.3.learners.1: "absent → {phase: promised, acceptedEpoch: 1, lastZxid: 1000002, hasPromised: t…"
+      peers.3.proposedEpoch: none → 2
+  # 5
+  - action: SynchroniseLearner
+    choice: { leader: 3, learner: 1 }
+    changes:
+      peers.3.learners.1.phase: promised → synchronising
+      quorumChannels.zk3>zk1: "+ {kind: HISTORY, snapshot: {nodes: {/: {data: none, version: 0, czxid:…  + {kind: NEWLEADER, epoch: 2}"
+  # 6
+  - action: HandleHistory
+    choice: { server: 1 }
+    changes:
+      peers.1.synchronisation: "none → {mode: HISTORY, notLogged: [], committed: [], newLeader: none, toAckn…"
+      quorumChannels.zk3>zk1: "− {kind: HISTORY, snapshot: {nodes: {/: {data: none, version: 0, czxid:…"
+  # 7
+  - action: HandleNewLeader
+    choice: { server: 1 }
+    changes:
+      servers.1.currentEpoch: 1 → 2
+      peers.1.synchronisation.newLeader: none → []
+      quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 2000000}]"
+      quorumChannels.zk3>zk1: "[{kind: NEWLEADER, epoch: 2}] → []"
+  # 8
+  - action: HandleAck
+    choice: { leader: 3, learner: 1 }
+    changes:
+      servers.3.role: looking → leading
+      servers.3.lastProcessed: 1000002 → 2000000
+      peers.3.phase: synchronisation → broadcast
+      peers.3.learners.1.phase: synchronising → upToDate
+      peers.3.learners.1.hasAcknowledged: false → true
+      peers.3.lastProposed: 0 → 2000000
+      peers.3.lastCommitted: 0 → 2000000
+      quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 2000000}] → []"
+      quorumChannels.zk3>zk1: "[] → [{kind: UPTODATE}]"
+      history.quorum.leaders: "{1: [3]} → {1: [3], 2: [3]}"
+      history.quorum.before: "{} → {2000000: 1000002}"
+  # 9
+  - action: ClientDisconnects
+    choice: { client: client1 }
+    changes:
+      zkClients.client1.phase: connected → disconnected
+      zkClients.client1.server: 3 → none
+  # 10
+  - action: ClientConnects
+    choice: { client: client1, server: 3 }
+    changes:
+      zkClients.client1.phase: disconnected → connecting
+      zkClients.client1.server: none → 3
+      zkChannels.client1>zk3: "+ {kind: ConnectRequest, session: 1, lastZxidSeen: 0, watches: []}"
+  # 11
+  - action: ServeRequest
+    choice: { server: 3, client: client1 }
+    changes:
+      servers.3.connections.client1: "absent → {session: 1, dataWatches: [], childWatches: []}"
+      zkChannels.client1>zk3: "− {kind: ConnectRequest, session: 1, lastZxidSeen: 0, watches: []}"
+      zkChannels.zk3>client1: "+ {kind: ConnectResponse, session: 1}"
+      peers.3.owners: "{} → {1: 3}"
+  # 12
+  - action: ClientReceives
+    choice: { client: client1 }
+    changes:
+      zkClients.client1.phase: connecting → connected
+      zkChannels.zk3>client1: "− {kind: ConnectResponse, session: 1}"
+  # 13
+  - action: ClientWatches
+    choice: { client: client1 }
+    changes:
+      zkClients.client1.pending: "[] → [{purpose: ClientWatches}]"
+      zkChannels.client1>zk3: "+ {kind: Request, operations: [{op: getData, path: /shared, watch: true…"
+      budgets.watches: 1 → 0
+  # 14
+  - action: ServeRequest
+    choice: { server: 3, client: client1 }
+    changes:
+      servers.3.connections.client1.dataWatches: "[] → [/shared]"
+      servers.3.connections.client1.childWatches: "[] → [/nodes]"
+      zkChannels.client1>zk3: "− {kind: Request, operations: [{op: getData, path: /shared, watch: true…"
+      zkChannels.zk3>client1: "+ {kind: Response, results: [{ok: true, path: /shared, data: none, vers…"
+  # 15
+  - action: ClientReceives
+    choice: { client: client1 }
+    changes:
+      zkClients.client1.lastZxidSeen: 0 → 2000000
+      zkClients.client1.pending: "[{purpose: ClientWatches}] → []"
+      zkClients.client1.watches.data:/shared: absent → 1000001
+      zkClients.client1.watches.child:/nodes: absent → 1000002
+      zkChannels.zk3>client1: "− {kind: Response, results: [{ok: true, path: /shared, data: none, vers…"

@@ -1,0 +1,196 @@
+# stale-acknowledgement: A leader still counts a follower's acknowledgement of a proposal that the follower has truncated, so it can commit a write that only it has.
+# 1. A follower logs and acknowledges a proposal that the leader has not written to its own log yet.
+# 2. The follower restarts and finds the leader again. Its log goes beyond the last committed transaction, so it truncates the proposal. The leader sends the proposal again, but it has not arrived yet.
+# 3. The leader's log thread writes the proposal. Together with the follower's earlier acknowledgement, that makes a quorum. The proposal is committed, but only the leader has it on disk.
+# Fixed: None is known, because no issue reports it. In the model, the leader forgets a learner's acknowledgements when it synchronises that learner again.
+#
+# Broken: stale-acknowledgement: A leader still counts a follower's acknowledgement of a proposal that the follower has truncated, so it can commit a write that only it has.
+# by 10 steps.
+# See it happen: quorate replay traces/bugs/stale-acknowledgement.yaml
+
+property: acknowledged-writes-survive
+says: "stale-acknowledgement: A leader still counts a follower's acknowledgement of a proposal that the follower has truncated, so it can commit a write that only it has."
+model: zookeeper
+config:
+  servers: 3
+  clients: 0
+  attachedTo: 0
+  newServers: 0
+  zookeeper:
+    grain: server
+    observers: 0
+    electionQuorum: majority
+    electors: all
+    writeQuorum: majority
+    flush: beforeAck
+    watches: eventFirst
+    reconnection: monotonic
+    sessionEnd: removesEphemerals
+    synchronisation: leadersHistory
+    zxidsPerEpoch: 999999
+    election: oracleWithEpoch
+    voteOrder: epochFirst
+    electionEnd: quorum
+    leaderRound: checked
+    leaderHeard: inRound
+    sameVotes: leaderAndEpoch
+    voteRefresh: onceServing
+    lateAnswers: kept
+    leaderSupport: voters
+    epochChoice: aboveAll
+    epochAcknowledgements: quorum
+    epochs: durable
+    historyCheck: checked
+    newLeaderLog: committed
+    newLeaderEpoch: afterLog
+    newLeaderSteps: atOnce
+    newLeaderOrder: last
+    snapshotTransfer: atOnce
+    lookingDatabase: woundOn
+    lookingLogThread: stopped
+    incompleteSnapshot: cleared
+    divergence: truncated
+    truncation: toCommitted
+    earlierAcknowledgements: counted
+    logGap: noticed
+    syncedTransactions: remembered
+    differenceZxid: asApplied
+    closingSessions: refused
+    sessionOwner: checked
+    sync: leaderAlone
+    newEpochZxid: shown
+    commitLogCount: 500
+    snapCount: 100000
+    zxidRollover: stepsDown
+    lastZxid: database
+    missingSnapshot: refused
+    learnerSnapshot: synced
+    epochFiles: fileFirst
+    bootEpoch: refused
+    snapshotAfterTruncation: loaded
+    multiProgress: whole
+    replay: idempotent
+    multiRollback: restoresParents
+  inFlight: dropped
+  budgets:
+    serverCrashes: 1
+    serverDiskLosses: 0
+    serverTailLosses: 0
+    cuts: 0
+    timeouts: 0
+    sessionExpiries: 0
+    clientCrashes: 0
+    transactions: 1
+    nodeChanges: 0
+    snapshots: 0
+    serverSnapshotLosses: 0
+    epochWriteFailures: 0
+    writes: 0
+    creates: 0
+    closes: 0
+    reads: 0
+    watches: 0
+found: { by: exhaustive, states: 1110, depth: 11, shortest: true }
+where: { what: not on a majority, zxid: 1000003, holders: 1 }
+steps:
+  # 1
+  - action: ProposeWrite
+    choice: { leader: 3 }
+    changes:
+      peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
+      peers.3.lastProposed: 1000002 → 1000003
+      peers.3.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
+      budgets.transactions: 1 → 0
+      history.quorum.before: "{} → {1000003: 1000002}"
+  # 2
+  - action: HandleProposal
+    choice: { server: 1 }
+    changes:
+      peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
+  # 3
+  - action: LogTransaction
+    choice: { server: 1 }
+    changes:
+      servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.1.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
+  # 4
+  - action: HandleAck
+    choice: { leader: 3, learner: 1 }
+    changes:
+      peers.3.outstanding.0.acks: "[] → [1]"
+      quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 1000003}] → []"
+  # 5
+  - action: CrashServer
+    choice: { server: 1 }
+    changes:
+      servers.1.up: true → false
+      servers.1.role: following → looking
+      servers.1.leader: 3 → none
+      servers.1.tree.nodes./.pzxid: 1000002 → 0
+      servers.1.tree.nodes./.creates: 2 → 0
+      servers.1.tree.nodes./shared: "{data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000… → absent"
+      servers.1.tree.nodes./nodes: "{data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000… → absent"
+      servers.1.lastProcessed: 1000002 → 0
+      peers.1.state: following → looking
+      peers.1.phase: broadcast → election
+      peers.1.election.round: 1 → 0
+      peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.1.leader: 3 → none
+      peers.1.connection: open → none
+      peers.1.pending: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      budgets.serverCrashes: 1 → 0
+  # 6
+  - action: RestartServer
+    choice: { server: 1 }
+    changes:
+      servers.1.up: false → true
+      servers.1.tree.nodes./.pzxid: 0 → 1000002
+      servers.1.tree.nodes./.creates: 0 → 2
+      servers.1.tree.nodes./shared: "absent → {data: none, version: 1, czxid: 1000001, mzxid: 1000003, pzxid: 10000…"
+      servers.1.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
+      servers.1.lastProcessed: 0 → 1000003
+      peers.1.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+  # 7
+  - action: FindLeader
+    choice: { leader: 3, learner: 1 }
+    changes:
+      peers.1.state: looking → following
+      peers.1.phase: election → synchronisation
+      peers.1.leader: none → 3
+      peers.1.connection: none → open
+      peers.3.learners.1.phase: upToDate → promised
+      peers.3.learners.1.acceptedEpoch: 0 → 1
+      peers.3.learners.1.lastZxid: 1000002 → 1000003
+      peers.3.learners.1.hasAcknowledged: true → false
+  # 8
+  - action: SynchroniseLearner
+    choice: { leader: 3, learner: 1 }
+    changes:
+      peers.3.learners.1.phase: promised → synchronising
+      quorumChannels.zk3>zk1: "+ {kind: TRUNC, zxid: 1000002}  + {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  + {kind: NEWLEADER, epoch: 1}"
+  # 9
+  - action: HandleSynchronisation
+    choice: { server: 1 }
+    changes:
+      servers.1.log: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      servers.1.tree.nodes./shared.version: 1 → 0
+      servers.1.tree.nodes./shared.mzxid: 1000003 → 1000001
+      servers.1.lastProcessed: 1000003 → 1000002
+      peers.1.synchronisation: "none → {mode: TRUNC, notLogged: [], committed: [], newLeader: none, toAcknow…"
+      peers.1.committedLog: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk3>zk1: "− {kind: TRUNC, zxid: 1000002}"
+  # 10
+  - action: LogTransaction
+    choice: { server: 3 }
+    changes:
+      servers.3.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
+      peers.3.lastCommitted: 1000000 → 1000003
+      peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.3.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: COMMIT, zxid: 1000003}"
+      history.zkCommitted: "[] → [1000003]"

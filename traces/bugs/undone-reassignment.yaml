@@ -1,0 +1,736 @@
+# undone-reassignment: Partitions are added to a topic just when one of its replicas is moved. The old assignment is written back, and names a broker that has deleted its replica.
+# 1. An administrator adds a partition. The controller's broker reads the assignment of the topic.
+# 2. Another administrator moves the only replica from broker 1 to broker 2. Then another controller takes over and completes the move, so broker 1 deletes its replica.
+# 3. Only now the first broker writes back what it has read, with the new partition. ZooKeeper names broker 1 again, which has no data.
+# Fixed: Kafka 4.0 has no ZooKeeper. In the model the write succeeds only if nobody has changed the node since it was read.
+#
+# Broken: undone-reassignment: Partitions are added to a topic just when one of its replicas is moved. The old assignment is written back, and names a broker that has deleted its replica.
+# by 3 steps, and 38 of healing.
+# See it happen: quorate replay traces/bugs/undone-reassignment.yaml
+
+property: cluster-heals
+says: "undone-reassignment: Partitions are added to a topic just when one of its replicas is moved. The old assignment is written back, and names a broker that has deleted its replica."
+model: cluster
+config:
+  zookeeper:
+    servers: 1
+    grain: atomic
+    observers: 0
+    electionQuorum: majority
+    electors: all
+    writeQuorum: majority
+    flush: beforeAck
+    watches: eventFirst
+    reconnection: monotonic
+    sessionEnd: removesEphemerals
+    synchronisation: leadersHistory
+    zxidsPerEpoch: 999999
+    election: fast
+    voteOrder: epochFirst
+    electionEnd: quorum
+    leaderRound: checked
+    leaderHeard: inRound
+    sameVotes: leaderAndEpoch
+    voteRefresh: onceServing
+    lateAnswers: kept
+    electionConnections: separate
+    electionKeepAlive: "off"
+    leaderSupport: voters
+    epochChoice: aboveAll
+    epochAcknowledgements: quorum
+    epochs: durable
+    historyCheck: checked
+    newLeaderLog: committed
+    newLeaderEpoch: afterLog
+    newLeaderSteps: stepwise
+    newLeaderOrder: last
+    snapshotTransfer: fuzzy
+    lookingDatabase: woundOn
+    lookingLogThread: stopped
+    incompleteSnapshot: cleared
+    divergence: truncated
+    truncation: toApplied
+    earlierAcknowledgements: counted
+    logGap: noticed
+    syncedTransactions: remembered
+    differenceZxid: asApplied
+    closingSessions: refused
+    sessionOwner: checked
+    sync: leaderAlone
+    newEpochZxid: shown
+    commitLogCount: 500
+    snapCount: 100000
+    lockOwner: session
+    zxidRollover: stepsDown
+    lastZxid: database
+    missingSnapshot: refused
+    learnerSnapshot: synced
+    epochFiles: fileFirst
+    bootEpoch: refused
+    snapshotAfterTruncation: loaded
+    multiProgress: whole
+    replay: idempotent
+    multiRollback: restoresParents
+  kafka:
+    brokers: 2
+    spareBrokers: 0
+    clients: 0
+    topics:
+      orders:
+        partitions: 1
+        expandsTo: 2
+        replicationFactor: 1
+        minInsyncReplicas: 1
+        startIndex: 0
+        exists: true
+    producer: givesUp
+    acks:
+      - all
+      - "1"
+      - "0"
+    produceRequests: 1
+    consumer: reads
+    consumerReplica: leader
+    truncation: fetch
+    becomeFollower: eachEpoch
+    divergingFetch: ignored
+    divergingResponse: truncates
+    lateTruncation: dropped
+    fetchResponseEpoch: compared
+    fetcherFailure: onePartition
+    epochEndResponse: compared
+    epochStart: onElection
+    emptyEpochs: cut
+    highWatermark: maximalIsr
+    highWatermarkBelowMinIsr: waits
+    followerPositions: kept
+    isrExpansion: leaderEpochStart
+    minInsyncReplicasCheck: "on"
+    isrChange: alterPartition
+    alterPartitionAhead: notController
+    alterPartitionBehind: recognized
+    alterPartitionConflict: refused
+    ineligibleReplicas: refused
+    brokerEpochInAlterPartition: notSent
+    pendingIsrOnLeaderAndIsr: answeredFirst
+    highWatermarkOnIsrChange: tried
+    isrWriteConflict: compared
+    isrWriteLock: released
+    isrWrite: conditional
+    diskFailure: stopsReplica
+    movedReplica: created
+    retention: belowHighWatermark
+    deadLeader: createsLog
+    epochRecovery: allEpochs
+    outOfRange: goesOn
+    highWatermarkBelowLogStart: raised
+    controllerResignation: replaced
+    laterReigns: listen
+    controllerEpoch: elected
+    controllerWriteFencing: "on"
+    bounceDetection: "on"
+    failoverRequests: metadataFirst
+    failoverReplicas: removed
+    repeatedCreation: refused
+    shrunkIsr: toReplicas
+    uncleanElection: "off"
+    electionEpoch: raised
+    offlineLeader: cleared
+    brokerNews: always
+    emptyMetadata: sent
+    pendingDeletions: takenUp
+    offlineIsr: lastMember
+    startupMetadata: full
+    controllerEpochCheck: "on"
+    brokerEpochInControlRequests: "on"
+    controlRetry: untilAnswered
+    stopReplica: deletesLog
+    stopReplicaEpoch: notBelow
+    brokerRegistration: exclusive
+    formerRegistration: replaced
+    clusterId: compared
+    authenticationFailure: newSession
+    sessionRenewal: mayFail
+    autoCreateTopics: "on"
+    replicaAssignment: rackUnaware
+    topicDeletion: allReplicas
+    topicExpansion: asked
+    expansionWrite: unconditional
+    expansionInDeletion: undone
+    statelessReplicas: deletable
+    topicIds: "on"
+    removedReplicaFetch: refused
+    removedIsrMember: outOfSync
+    runningReassignment: replaceable
+    reassignmentEpoch: remembered
+    resignation: forgetsReassignments
+    consumerReads: highWatermark
+    consumerValidation: endOffsetForEpoch
+    offsetReset: latest
+    latestOffset: epochStart
+    metadataEpoch: compared
+    metadataRecovery: rebootstrap
+    epochBump: onePartition
+    duplicateSequence: acknowledged
+  start: settled
+  inFlight: dropped
+  prompt:
+    - control
+    - fetches
+    - checkpoints
+  budgets:
+    serverCrashes: 0
+    serverDiskLosses: 0
+    serverTailLosses: 0
+    timeouts: 0
+    sessionExpiries: 0
+    authenticationFailures: 0
+    failedLogCreations: 0
+    failedRenewals: 0
+    failedResignations: 0
+    failedEvents: 0
+    cuts: 0
+    brokerCrashes: 0
+    controlledShutdowns: 0
+    lostTails: 0
+    interruptedLoads: 0
+    lostDisks: 0
+    diskFailures: 0
+    slowFollowers: 0
+    controllerMoves: 1
+    secondBrokers: 0
+    records: 0
+    retentions: 0
+    recordDeletions: 0
+    offsetLookups: 0
+    topicsCreated: 0
+    missingTopicsCreated: 0
+    topicsDeleted: 0
+    topicsExpanded: 1
+    configsAltered: 0
+    preferredElections: 0
+    uncleanElections: 0
+    reassignments: 1
+    stopReplicasResent: 0
+    brokersAdded: 0
+    brokersRemoved: 0
+found: { by: exhaustive, states: 245, depth: 7, shortest: true }
+where:
+  what: a stray replica
+  partition: orders-0
+  broker: 2
+  replicas:
+    - 1
+steps:
+  # 1
+  - action: ExpandTopic
+    choice: { broker: 1, topic: orders }
+    changes:
+      zkClients.broker1.pending: "+ {purpose: {kind: expansion, topic: orders}}"
+      zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: getData, path: /brokers/topics/orde…"
+      budgets.topicsExpanded: 1 → 0
+  # 2
+  - action: ReassignReplica
+    choice: { broker: 1, partition: orders-0, from: 1, to: 2 }
+    changes:
+      zkClients.broker1.pending: "+ {purpose: {kind: controllerTask, epoch: 1}}"
+      zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
+      budgets.reassignments: 1 → 0
+      controllers.1.task: "none → {kind: assigning, partition: orders-0, assignment: {replicas: [2, 1],…"
+      controllers.1.reassignments.orders-0: "absent → {kind: asked, target: [2]}"
+      history.reassigned.orders-0: "absent → {topicId: 1, asked: [[1], [2]], added: [2]}"
+  # 3
+  - action: DeleteControllerNode
+    choice: {}
+    changes:
+      servers.1.snapshot.nodes./.pzxid: 1000018 → 1000020
+      servers.1.snapshot.nodes./controller: "{data: {broker: 1}, version: 0, czxid: 1000018, mzxid: 1000018, pzxid… → absent"
+      servers.1.snapshotZxid: 1000019 → 1000020
+      servers.1.tree.nodes./.pzxid: 1000018 → 1000020
+      servers.1.tree.nodes./controller: "{data: {broker: 1}, version: 0, czxid: 1000018, mzxid: 1000018, pzxid… → absent"
+      servers.1.lastProcessed: 1000019 → 1000020
+      servers.1.connections.broker1.dataWatches: "[/brokers/topics/orders, /controller] → [/brokers/topics/orders]"
+      servers.1.connections.broker2.dataWatches: "[/controller] → []"
+      zkChannels.{zk1>broker1,zk1>broker2}: "+ {kind: WatchEvent, event: {type: NodeDeleted, path: /controller}}"
+      budgets.controllerMoves: 1 → 0
+      history.zkCompacted: 1000019 → 1000020
+healing:
+  # 1
+  - action: ServeRequest
+    choice: { server: 1, client: broker1 }
+    changes:
+      zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: getData, path: /brokers/topics/orde…"
+      zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /brokers/topics/orders, d…"
+  # 2
+  - action: ServeRequest
+    choice: { server: 1, client: broker1 }
+    changes:
+      servers.1.snapshot.nodes./brokers/topics/orders.data.assignment: "[[1]] → [[2, 1]]"
+      servers.1.snapshot.nodes./brokers/topics/orders.data.reassignments: "absent → {0: {adding: [2], removing: [1]}}"
+      servers.1.snapshot.nodes./brokers/topics/orders.version: 0 → 1
+      servers.1.snapshot.nodes./brokers/topics/orders.mzxid: 1000012 → 1000021
+      servers.1.snapshotZxid: 1000020 → 1000021
+      servers.1.tree.nodes./brokers/topics/orders.data.assignment: "[[1]] → [[2, 1]]"
+      servers.1.tree.nodes./brokers/topics/orders.data.reassignments: "absent → {0: {adding: [2], removing: [1]}}"
+      servers.1.tree.nodes./brokers/topics/orders.version: 0 → 1
+      servers.1.tree.nodes./brokers/topics/orders.mzxid: 1000012 → 1000021
+      servers.1.lastProcessed: 1000020 → 1000021
+      servers.1.connections.broker1.dataWatches: "[/brokers/topics/orders] → []"
+      zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
+      zkChannels.zk1>broker1: "+ {kind: WatchEvent, event: {type: NodeDataChanged, path: /brokers/topi…  + {kind: Response, results: [{ok: true, results: [{ok: true, path…"
+      history.zkCompacted: 1000020 → 1000021
+  # 3
+  - action: HandleZooKeeper
+    choice: { broker: 1 }
+    changes:
+      zkClients.broker1.pending: "+ {purpose: {kind: controllerLookup}}"
+      zkClients.broker1.watches.data:/controller: 1000018 → absent
+      zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
+      zkChannels.zk1>broker1: "− {kind: WatchEvent, event: {type: NodeDeleted, path: /controller}}"
+  # 4
+  - action: HandleZooKeeper
+    choice: { broker: 1 }
+    changes:
+      zkClients.broker1.lastZxidSeen: 1000019 → 1000020
+      zkClients.broker1.pending: "− {purpose: {kind: expansion, topic: orders}}  + {purpose: {kind: administration}}"
+      zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: setData, path: /brokers/topics/orde…"
+      zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: true, path: /brokers/topics/orders, d…"
+  # 5
+  - action: HandleZooKeeper
+    choice: { broker: 1 }
+    changes:
+      zkClients.broker1.watches.data:/brokers/topics/orders: 1000012 → absent
+      zkChannels.zk1>broker1: "− {kind: WatchEvent, event: {type: NodeDataChanged, path: /brokers/topi…"
+      controllers.1.queue: "[] → [topics]"
+  # 6
+  - action: HandleZooKeeper
+    choice: { broker: 1 }
+    changes:
+      zkClients.broker1.lastZxidSeen: 1000020 → 1000021
+      zkClients.broker1.pending: "− {purpose: {kind: controllerTask, epoch: 1}}  + {purpose: {kind: controllerTask, epoch: 1}}"
+      zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
+      zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
+      controllers.1.task.kind: assigning → reassigning
+      controllers.1.task.partition: orders-0 → absent
+      controllers.1.task.assignment: "{replicas: [2, 1], adding: [2], removing: [1]} → absent"
+      controllers.1.task.to.kind: deciding → waiting
+      controllers.1.task.transition: "absent → {partition: orders-0, next: {leader: 1, isr: [1], leaderEpoch: 1, con…"
+      controllers.1.topics.orders.assignment: "[[1]] → [[2, 1]]"
+      controllers.1.topics.orders.version: 0 → 1
+      controllers.1.topics.orders.reassignments: "absent → {0: {adding: [2], removing: [1]}}"
+      controllers.1.reassignments.orders-0: "{kind: asked, target: [2]} → {kind: deciding}"
+      history.reassigned.orders-0.asked: "[[1], [2]] → [[2]]"
+  # 7
+  - action: HandleZooKeeper
+    choice: { broker: 2 }
+    changes:
+      zkClients.broker2.pending: "+ {purpose: {kind: controllerLookup}}"
+      zkClients.broker2.watches.data:/controller: 1000018 → absent
+      zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
+      zkChannels.zk1>broker2: "− {kind: WatchEvent, event: {type: NodeDeleted, path: /controller}}"
+  # 8
+  - action: ServeRequest
+    choice: { server: 1, client: broker2 }
+    changes:
+      servers.1.connections.broker2.dataWatches: "[] → [/controller]"
+      zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
+      zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: false, error: NoNode, path: /controll…"
+  # 9
+  - action: HandleZooKeeper
+    choice: { broker: 2 }
+    changes:
+      zkClients.broker2.lastZxidSeen: 1000018 → 1000021
+      zkClients.broker2.pending.0.purpose: "{kind: controllerLookup} → {kind: controllerElection, epoch: 2}"
+      zkClients.broker2.watches.exist:/controller: absent → 0
+      zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: create, pa…"
+      zkChannels.zk1>broker2: "− {kind: Response, results: [{ok: false, error: NoNode, path: /controll…"
+  # 10
+  - action: ServeRequest
+    choice: { server: 1, client: broker2 }
+    changes:
+      servers.1.snapshot.nodes./.pzxid: 1000020 → 1000022
+      servers.1.snapshot.nodes./.creates: 6 → 7
+      servers.1.snapshot.nodes./controller_epoch.data: 1 → 2
+      servers.1.snapshot.nodes./controller_epoch.version: 1 → 2
+      servers.1.snapshot.nodes./controller_epoch.mzxid: 1000018 → 1000022
+      servers.1.snapshot.nodes./controller: "absent → {data: {broker: 2}, version: 0, czxid: 1000022, mzxid: 1000022, pzxid…"
+      servers.1.snapshotZxid: 1000021 → 1000022
+      servers.1.tree.nodes./.pzxid: 1000020 → 1000022
+      servers.1.tree.nodes./.creates: 6 → 7
+      servers.1.tree.nodes./controller_epoch.data: 1 → 2
+      servers.1.tree.nodes./controller_epoch.version: 1 → 2
+      servers.1.tree.nodes./controller_epoch.mzxid: 1000018 → 1000022
+      servers.1.tree.nodes./controller: "absent → {data: {broker: 2}, version: 0, czxid: 1000022, mzxid: 1000022, pzxid…"
+      servers.1.lastProcessed: 1000021 → 1000022
+      servers.1.connections.broker2.dataWatches: "[/controller] → []"
+      zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: create, pa…"
+      zkChannels.zk1>broker2: "+ {kind: WatchEvent, event: {type: NodeCreated, path: /controller}}  + {kind: Response, results: [{ok: true, results: [{ok: true, path: /co…"
+      history.zkCompacted: 1000021 → 1000022
+  # 11
+  - action: ServeRequest
+    choice: { server: 1, client: broker1 }
+    changes:
+      servers.1.connections.broker1.dataWatches: "[] → [/controller]"
+      zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
+      zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /controller, data: {broke…"
+  # 12
+  - action: HandleZooKeeper
+    choice: { broker: 1 }
+    changes:
+      zkClients.broker1.lastZxidSeen: 1000021 → 1000022
+      zkClients.broker1.pending: "− {purpose: {kind: controllerLookup}}"
+      zkClients.broker1.watches.data:/controller: absent → 1000022
+      zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: true, path: /controller, data: {broke…"
+      controllers.1: "{epoch: 1, epochVersion: 1, queue: [topics], task: {kind: reassigning… → none"
+  # 13
+  - action: HandleZooKeeper
+    choice: { broker: 2 }
+    changes:
+      zkClients.broker2.pending: "+ {purpose: {kind: controllerLookup}}"
+      zkClients.broker2.watches.exist:/controller: 0 → absent
+      zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
+      zkChannels.zk1>broker2: "− {kind: WatchEvent, event: {type: NodeCreated, path: /controller}}"
+  # 14
+  - action: ServeRequest
+    choice: { server: 1, client: broker2 }
+    changes:
+      servers.1.connections.broker2.dataWatches: "[] → [/controller]"
+      zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
+      zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, path: /controller, data: {broke…"
+  # 15
+  - action: HandleZooKeeper
+    choice: { broker: 2 }
+    changes:
+      zkClients.broker2.lastZxidSeen: 1000021 → 1000022
+      zkClients.broker2.pending: "− {purpose: {kind: controllerElection, epoch: 2}}  + {purpose: {kind: controllerTask, epoch: 2}}"
+      zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: getChildren, path: /brokers/ids, wa…"
+      zkChannels.zk1>broker2: "− {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
+      controllers.2: "none → {epoch: 2, epochVersion: 2, queue: [], task: {kind: reading, event: f…"
+  # 16
+  - action: ServeRequest
+    choice: { server: 1, client: broker2 }
+    changes:
+      servers.1.connections.broker2.dataWatches: "[/controller] → [/brokers/topics/orders, /controller]"
+      servers.1.connections.broker2.childWatches: "[/config/changes] → [/admin/delete_topics, /brokers/ids, /brokers/topics, /config/changes…"
+      zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: getChildren, path: /brokers/ids, wa…"
+      zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, path: /brokers/ids, children: […"
+  # 17
+  - action: HandleZooKeeper
+    choice: { broker: 2 }
+    changes:
+      zkClients.broker2.pending: "− {purpose: {kind: controllerLookup}}"
+      zkClients.broker2.watches.data:/controller: absent → 1000022
+      zkChannels.zk1>broker2: "− {kind: Response, results: [{ok: true, path: /controller, data: {broke…"
+  # 18
+  - action: HandleZooKeeper
+    choice: { broker: 2 }
+    changes:
+      zkClients.broker2.watches.child:/brokers/ids: absent → 1000017
+      zkClients.broker2.watches.child:/brokers/topics: absent → 1000012
+      zkClients.broker2.watches.data:/brokers/topics/orders: absent → 1000021
+      zkClients.broker2.watches.child:/isr_change_notification: absent → 1000009
+      zkClients.broker2.watches.child:/admin/delete_topics: absent → 1000005
+      zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
+      zkChannels.zk1>broker2: "− {kind: Response, results: [{ok: true, path: /brokers/ids, children: […"
+      brokers.{1,2}.controllerEpoch: 1 → 2
+      brokers.2.checkpoints: false → true
+      metadata.{1,2}.controller: 1 → 2
+      replicas.2/orders-0: "none → {topicId: 1, log: [], logStart: 0, epochs: [], inUse: true, highWater…"
+      checkpoints.2: "{} → {orders-0: 0}"
+      controllers.2.task.kind: reading → reassigning
+      controllers.2.task.event: failover → absent
+      controllers.2.task.partitions: "[orders-0, orders-1] → absent"
+      controllers.2.task.transition: "absent → {partition: orders-0, next: {leader: 1, isr: [1], leaderEpoch: 1, con…"
+      controllers.2.task.to: "absent → {kind: waiting}"
+      controllers.2.live: "{} → {1: 1000016, 2: 1000017}"
+      controllers.2.topics.orders: "absent → {topicId: 1, assignment: [[2, 1]], reassignments: {0: {adding: [2], r…"
+      controllers.2.states.orders-0: "absent → {leader: 1, isr: [1], leaderEpoch: 0, controllerEpoch: 1, version: 0}"
+      controllers.2.reassignments: "{} → {orders-0: {kind: deciding}}"
+  # 19
+  - action: ServeRequest
+    choice: { server: 1, client: broker2 }
+    changes:
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leaderEpoch: 0 → 1
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.controllerEpoch: 1 → 2
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.version: 0 → 1
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.mzxid: 1000019 → 1000023
+      servers.1.snapshotZxid: 1000022 → 1000023
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.data.leaderEpoch: 0 → 1
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.data.controllerEpoch: 1 → 2
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.version: 0 → 1
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.mzxid: 1000019 → 1000023
+      servers.1.lastProcessed: 1000022 → 1000023
+      zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
+      zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
+      history.zkCompacted: 1000022 → 1000023
+  # 20
+  - action: HandleZooKeeper
+    choice: { broker: 2 }
+    changes:
+      zkClients.broker2.lastZxidSeen: 1000022 → 1000023
+      zkClients.broker2.pending: "− {purpose: {kind: controllerTask, epoch: 2}}"
+      zkChannels.zk1>broker2: "− {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
+      brokers.1.activeController: 1 → 2
+      brokers.1.isrUpdates.orders-0: "absent → {unsent: {topicId: 1, leaderEpoch: 1, partitionEpoch: 1, isr: [1, 2]}…"
+      metadata.{1,2}.partitions.orders-0.leaderEpoch: 0 → 1
+      replicas.1/orders-0.epochs: "[{epoch: 0, startOffset: 0}] → [{epoch: 1, startOffset: 0}]"
+      replicas.{1/orders-0,2/orders-0}.leaderEpoch: 0 → 1
+      replicas.{1/orders-0,2/orders-0}.partitionEpoch: 0 → 1
+      replicas.1/orders-0.replicas: "[1] → [2, 1]"
+      replicas.1/orders-0.leadership.controllerEpoch: 1 → 2
+      replicas.1/orders-0.leadership.pending: "none → {isr: [1, 2]}"
+      replicas.1/orders-0.leadership.followers: "{} → {2: 0}"
+      replicas.2/orders-0.fetcher.awaiting: false → true
+      fetchChannels.broker2>broker1: "+ {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 1, lastFet…"
+      controllers.2.task: "{kind: reassigning, transition: {partition: orders-0, next: {leader: … → none"
+      controllers.2.states.orders-0.leaderEpoch: 0 → 1
+      controllers.2.states.orders-0.controllerEpoch: 1 → 2
+      controllers.2.states.orders-0.version: 0 → 1
+      controllers.2.reassignments.orders-0.kind: deciding → waiting
+  # 21
+  - action: RetryAlterPartition
+    choice: { broker: 1, partition: orders-0 }
+    changes:
+      zkClients.broker2.pending: "+ {purpose: {kind: controllerTask, epoch: 2}}"
+      zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
+      brokers.1.isrUpdates.orders-0.inFlight: "none → {change: {topicId: 1, leaderEpoch: 1, partitionEpoch: 1, isr: [1, 2]}…"
+      controllers.2.task: "none → {kind: altering, asked: {broker: 1, brokerEpoch: 1000016, partition: …"
+  # 22
+  - action: ServeRequest
+    choice: { server: 1, client: broker2 }
+    changes:
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.isr: "[1] → [1, 2]"
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.version: 1 → 2
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.mzxid: 1000023 → 1000024
+      servers.1.snapshotZxid: 1000023 → 1000024
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.data.isr: "[1] → [1, 2]"
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.version: 1 → 2
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.mzxid: 1000023 → 1000024
+      servers.1.lastProcessed: 1000023 → 1000024
+      zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
+      zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
+      history.zkCompacted: 1000023 → 1000024
+  # 23
+  - action: HandleZooKeeper
+    choice: { broker: 2 }
+    changes:
+      zkClients.broker2.lastZxidSeen: 1000023 → 1000024
+      zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
+      zkChannels.zk1>broker2: "− {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
+      brokers.1.isrUpdates.orders-0: "{unsent: {topicId: 1, leaderEpoch: 1, partitionEpoch: 1, isr: [1, 2]}… → absent"
+      replicas.1/orders-0.partitionEpoch: 1 → 2
+      replicas.1/orders-0.leadership.isr: "[1] → [1, 2]"
+      replicas.1/orders-0.leadership.pending: "{isr: [1, 2]} → none"
+      controllers.2.task.kind: altering → reassigning
+      controllers.2.task.asked: "{broker: 1, brokerEpoch: 1000016, partition: orders-0, change: {topic… → absent"
+      controllers.2.task.transition: "absent → {partition: orders-0, next: {leader: 2, isr: [1, 2], leaderEpoch: 2, …"
+      controllers.2.task.to: "absent → {kind: removing, replicas: [1]}"
+      controllers.2.states.orders-0.isr: "[1] → [1, 2]"
+      controllers.2.states.orders-0.version: 1 → 2
+  # 24
+  - action: ServeRequest
+    choice: { server: 1, client: broker2 }
+    changes:
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leader: 1 → 2
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leaderEpoch: 1 → 2
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.version: 2 → 3
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.mzxid: 1000024 → 1000025
+      servers.1.snapshotZxid: 1000024 → 1000025
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.data.leader: 1 → 2
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.data.leaderEpoch: 1 → 2
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.version: 2 → 3
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.mzxid: 1000024 → 1000025
+      servers.1.lastProcessed: 1000024 → 1000025
+      zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
+      zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
+      history.zkCompacted: 1000024 → 1000025
+  # 25
+  - action: HandleZooKeeper
+    choice: { broker: 2 }
+    changes:
+      zkClients.broker2.lastZxidSeen: 1000024 → 1000025
+      zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
+      zkChannels.zk1>broker2: "− {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
+      metadata.{1,2}.partitions.orders-0.leader: 1 → 2
+      metadata.{1,2}.partitions.orders-0.leaderEpoch: 1 → 2
+      replicas.2/orders-0.epochs: "[] → [{epoch: 2, startOffset: 0}]"
+      replicas.2/orders-0.leader: 1 → 2
+      replicas.2/orders-0.leaderEpoch: 1 → 2
+      replicas.2/orders-0.partitionEpoch: 1 → 3
+      replicas.2/orders-0.replicas: "[2, 1] → [2]"
+      replicas.2/orders-0.leadership: "none → {controllerEpoch: 2, isr: [1, 2], pending: none, startOffset: 0, foll…"
+      replicas.2/orders-0.fetcher: "{state: fetching, awaiting: true} → none"
+      controllers.2.task.transition.next.isr: "[1, 2] → [2]"
+      controllers.2.task.transition.next.leaderEpoch: 2 → 3
+      controllers.2.task.transition.expected: 2 → 3
+      controllers.2.topics.orders.assignment: "[[2, 1]] → [[2]]"
+      controllers.2.topics.orders.reassignments: "{0: {adding: [2], removing: [1]}} → absent"
+      controllers.2.states.orders-0.leader: 1 → 2
+      controllers.2.states.orders-0.leaderEpoch: 1 → 2
+      controllers.2.states.orders-0.version: 2 → 3
+      controllers.2.reassignments.orders-0: "{kind: waiting} → {kind: removing, replicas: [1]}"
+  # 26
+  - action: ServeRequest
+    choice: { server: 1, client: broker2 }
+    changes:
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.isr: "[1, 2] → [2]"
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leaderEpoch: 2 → 3
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.version: 3 → 4
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.mzxid: 1000025 → 1000026
+      servers.1.snapshotZxid: 1000025 → 1000026
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.data.isr: "[1, 2] → [2]"
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.data.leaderEpoch: 2 → 3
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.version: 3 → 4
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.mzxid: 1000025 → 1000026
+      servers.1.lastProcessed: 1000025 → 1000026
+      zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
+      zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
+      history.zkCompacted: 1000025 → 1000026
+  # 27
+  - action: HandleZooKeeper
+    choice: { broker: 2 }
+    changes:
+      zkClients.broker2.lastZxidSeen: 1000025 → 1000026
+      zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
+      zkChannels.zk1>broker2: "− {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
+      metadata.{1,2}.partitions.orders-0.leaderEpoch: 2 → 3
+      replicas.1/orders-0: "{topicId: 1, log: [], logStart: 0, epochs: [{epoch: 1, startOffset: 0… → none"
+      replicas.2/orders-0.epochs: "[{epoch: 2, startOffset: 0}] → [{epoch: 3, startOffset: 0}]"
+      replicas.2/orders-0.leaderEpoch: 2 → 3
+      replicas.2/orders-0.partitionEpoch: 3 → 4
+      replicas.2/orders-0.leadership.isr: "[1, 2] → [2]"
+      fetchChannels.broker2>broker1: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 1, lastFet…"
+      controllers.2.task.kind: reassigning → assigning
+      controllers.2.task.transition: "{partition: orders-0, next: {leader: 2, isr: [2], leaderEpoch: 3, con… → absent"
+      controllers.2.task.to: "{kind: removing, replicas: [1]} → none"
+      controllers.2.task.partition: absent → orders-0
+      controllers.2.task.assignment: "absent → {replicas: [2], adding: [], removing: []}"
+      controllers.2.states.orders-0.isr: "[1, 2] → [2]"
+      controllers.2.states.orders-0.leaderEpoch: 2 → 3
+      controllers.2.states.orders-0.version: 3 → 4
+      controllers.2.reassignments.orders-0: "{kind: removing, replicas: [1]} → {kind: storing}"
+  # 28
+  - action: ServeRequest
+    choice: { server: 1, client: broker2 }
+    changes:
+      servers.1.snapshot.nodes./brokers/topics/orders.data.assignment: "[[2, 1]] → [[2]]"
+      servers.1.snapshot.nodes./brokers/topics/orders.data.reassignments: "{0: {adding: [2], removing: [1]}} → absent"
+      servers.1.snapshot.nodes./brokers/topics/orders.version: 1 → 2
+      servers.1.snapshot.nodes./brokers/topics/orders.mzxid: 1000021 → 1000027
+      servers.1.snapshotZxid: 1000026 → 1000027
+      servers.1.tree.nodes./brokers/topics/orders.data.assignment: "[[2, 1]] → [[2]]"
+      servers.1.tree.nodes./brokers/topics/orders.data.reassignments: "{0: {adding: [2], removing: [1]}} → absent"
+      servers.1.tree.nodes./brokers/topics/orders.version: 1 → 2
+      servers.1.tree.nodes./brokers/topics/orders.mzxid: 1000021 → 1000027
+      servers.1.lastProcessed: 1000026 → 1000027
+      servers.1.connections.broker2.dataWatches: − /brokers/topics/orders
+      zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
+      zkChannels.zk1>broker2: "+ {kind: WatchEvent, event: {type: NodeDataChanged, path: /brokers/topi…  + {kind: Response, results: [{ok: true, results: [{ok: true, path…"
+      history.zkCompacted: 1000026 → 1000027
+  # 29
+  - action: ServeRequest
+    choice: { server: 1, client: broker1 }
+    changes:
+      servers.1.snapshot.nodes./brokers/topics/orders.data.assignment: "[[2]] → [[1], [2]]"
+      servers.1.snapshot.nodes./brokers/topics/orders.version: 2 → 3
+      servers.1.snapshot.nodes./brokers/topics/orders.mzxid: 1000027 → 1000028
+      servers.1.snapshotZxid: 1000027 → 1000028
+      servers.1.tree.nodes./brokers/topics/orders.data.assignment: "[[2]] → [[1], [2]]"
+      servers.1.tree.nodes./brokers/topics/orders.version: 2 → 3
+      servers.1.tree.nodes./brokers/topics/orders.mzxid: 1000027 → 1000028
+      servers.1.lastProcessed: 1000027 → 1000028
+      zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: setData, path: /brokers/topics/orde…"
+      zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /brokers/topics/orders, d…"
+      history.zkCompacted: 1000027 → 1000028
+  # 30
+  - action: ServeRequest
+    choice: { server: 1, client: broker1 }
+    changes:
+      zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
+      zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: false, error: BadVersion, path: /cont…"
+  # 31
+  - action: HandleZooKeeper
+    choice: { broker: 1 }
+    changes:
+      zkClients.broker1.lastZxidSeen: 1000022 → 1000028
+      zkClients.broker1.pending: "− {purpose: {kind: administration}}"
+      zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: true, path: /brokers/topics/orders, d…"
+  # 32
+  - action: HandleZooKeeper
+    choice: { broker: 1 }
+    changes:
+      zkClients.broker1.pending: "− {purpose: {kind: controllerTask, epoch: 1}}"
+      zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: false, error: BadVersion, path: /cont…"
+  # 33
+  - action: HandleZooKeeper
+    choice: { broker: 2 }
+    changes:
+      zkClients.broker2.watches.data:/brokers/topics/orders: 1000021 → absent
+      zkChannels.zk1>broker2: "− {kind: WatchEvent, event: {type: NodeDataChanged, path: /brokers/topi…"
+      controllers.2.queue: "[] → [topics]"
+  # 34
+  - action: HandleZooKeeper
+    choice: { broker: 2 }
+    changes:
+      zkClients.broker2.lastZxidSeen: 1000026 → 1000027
+      zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: getChildren, path: /brokers/topics,…"
+      zkChannels.zk1>broker2: "− {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
+      controllers.2.queue: "[topics] → []"
+      controllers.2.task.kind: assigning → reading
+      controllers.2.task.partition: orders-0 → absent
+      controllers.2.task.assignment: "{replicas: [2], adding: [], removing: []} → absent"
+      controllers.2.task.to: none → absent
+      controllers.2.task.event: absent → topics
+      controllers.2.task.partitions: absent → [orders-0, orders-1]
+      controllers.2.topics.orders.version: 1 → 2
+      controllers.2.reassignments: "{orders-0: {kind: storing}} → {}"
+  # 35
+  - action: ServeRequest
+    choice: { server: 1, client: broker2 }
+    changes:
+      servers.1.connections.broker2.dataWatches: "[/controller] → [/brokers/topics/orders, /controller]"
+      zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: getChildren, path: /brokers/topics,…"
+      zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, path: /brokers/topics, children…"
+  # 36
+  - action: HandleZooKeeper
+    choice: { broker: 2 }
+    changes:
+      zkClients.broker2.lastZxidSeen: 1000027 → 1000028
+      zkClients.broker2.watches.data:/brokers/topics/orders: absent → 1000028
+      zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
+      zkChannels.zk1>broker2: "− {kind: Response, results: [{ok: true, path: /brokers/topics, children…"
+      controllers.2.task.kind: reading → writing
+      controllers.2.task.event: topics → absent
+      controllers.2.task.partitions: "[orders-0, orders-1] → absent"
+      controllers.2.task.transitions: "absent → [{partition: orders-1, next: {leader: 2, isr: [2], leaderEpoch: 0, co…"
+      controllers.2.topics.orders.assignment: "[[2]] → [[2], [2]]"
+      controllers.2.topics.orders.version: 2 → 3
+  # 37
+  - action: ServeRequest
+    choice: { server: 1, client: broker2 }
+    changes:
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions.pzxid: 1000019 → 1000029
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions.creates: 1 → 2
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/1: "absent → {data: none, version: 0, czxid: 1000029, mzxid: 1000029, pzxid: 10000…"
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/1/state: "absent → {data: {leader: 2, isr: [2], leaderEpoch: 0, controllerEpoch: 2}, ver…"
+      servers.1.snapshotZxid: 1000028 → 1000029
+      servers.1.tree.nodes./brokers/topics/orders/partitions.pzxid: 1000019 → 1000029
+      servers.1.tree.nodes./brokers/topics/orders/partitions.creates: 1 → 2
+      servers.1.tree.nodes./brokers/topics/orders/partitions/1: "absent → {data: none, version: 0, czxid: 1000029, mzxid: 1000029, pzxid: 10000…"
+      servers.1.tree.nodes./brokers/topics/orders/partitions/1/state: "absent → {data: {leader: 2, isr: [2], leaderEpoch: 0, controllerEpoch: 2}, ver…"
+      servers.1.lastProcessed: 1000028 → 1000029
+      zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
+      zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
+      history.zkCompacted: 1000028 → 1000029
+  # 38
+  - action: HandleZooKeeper
+    choice: { broker: 2 }
+    changes:
+      zkClients.broker2.lastZxidSeen: 1000028 → 1000029
+      zkClients.broker2.pending: "− {purpose: {kind: controllerTask, epoch: 2}}"
+      zkChannels.zk1>broker2: "− {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
+      metadata.{1,2}.partitions.orders-1: "absent → {topicId: 1, leader: 2, leaderEpoch: 0}"
+      replicas.2/orders-1: "none → {topicId: 1, log: [], logStart: 0, epochs: [{epoch: 0, startOffset: 0…"
+      checkpoints.2: "{orders-0: 0} → {orders-0: 0, orders-1: 0}"
+      controllers.2.task: "{kind: writing, transitions: [{partition: orders-1, next: {leader: 2,… → none"
+      controllers.2.states.orders-1: "absent → {leader: 2, isr: [2], leaderEpoch: 0, controllerEpoch: 2, version: 0}"

@@ -42,6 +42,11 @@ const imports: readonly (readonly [file: string, from: string, says: string])[] 
   ["src/model/network/planted.ts", "../zookeeper/index.ts", "The network knows no system"],
   ["src/model/zookeeper/planted.ts", "../broker/index.ts", "ZooKeeper knows no Kafka"],
   ["src/model/zookeeper/atomic/planted.ts", "node:fs", "Models are pure"],
+  ["src/model/broker/planted.ts", "../zookeeper/index.ts", "The shared broker knows neither"],
+  ["src/model/broker/replica/planted.ts", "../../zk-mode/state.ts", "The shared broker knows neither"],
+  ["src/model/broker/actions/clients/planted.ts", "../../../kraft/index.ts", "The shared broker knows neither"],
+  ["src/model/kraft/planted.ts", "../zk-mode/config.ts", "KRaft knows no ZooKeeper"],
+  ["src/model/zk-mode/planted.ts", "../kraft/index.ts", "The ZooKeeper mode knows no KRaft"],
   ["src/model/zk-mode/planted.ts", "../zookeeper/tree.ts", "Kafka sees ZooKeeper through its index"],
   ["src/model/zk-mode/actions/planted.ts", "../../zookeeper/tree.ts", "Kafka sees ZooKeeper through its index"],
 

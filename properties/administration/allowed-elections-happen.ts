@@ -1,7 +1,8 @@
 import { whileFaultsStay } from "../../src/engine/index.ts"
-import { paths, topicOf } from "../../src/model/broker/index.ts"
-import { allowsUncleanElection } from "../../src/model/broker/topic-settings.ts"
+import { topicOf } from "../../src/model/broker/index.ts"
 import type { ClusterState } from "../../src/model/zk-mode/index.ts"
+import { paths } from "../../src/model/zk-mode/index.ts"
+import { allowsUncleanElection } from "../../src/model/zk-mode/topic-settings.ts"
 import { authoritativeTree } from "../../src/model/zookeeper/index.ts"
 import { brokersWithDisk, storedPartitions } from "../kafka/stored-partitions.ts"
 

@@ -1,6 +1,6 @@
 import { afterHealing } from "../../src/engine/index.ts"
-import { paths } from "../../src/model/broker/index.ts"
 import type { ClusterState } from "../../src/model/zk-mode/index.ts"
+import { paths } from "../../src/model/zk-mode/index.ts"
 import { authoritativeTree } from "../../src/model/zookeeper/index.ts"
 import { storedPartitions } from "../kafka/stored-partitions.ts"
 

@@ -1,6 +1,6 @@
 import { alwaysNext, type Where } from "../../src/engine/index.ts"
-import { metadataIn, paths } from "../../src/model/broker/index.ts"
 import type { ClusterState } from "../../src/model/zk-mode/index.ts"
+import { metadataIn, paths } from "../../src/model/zk-mode/index.ts"
 import { authoritativeTree } from "../../src/model/zookeeper/index.ts"
 
 /**

@@ -1,7 +1,6 @@
 import { derived } from "../../src/engine/derived.ts"
 import {
   type BrokerId,
-  metadataInZooKeeper,
   type Replica,
   replicaName,
   type Stored,
@@ -9,6 +8,7 @@ import {
 } from "../../src/model/broker/index.ts"
 import { type KraftCluster, metadataInLog } from "../../src/model/kraft/index.ts"
 import type { ClusterState } from "../../src/model/zk-mode/index.ts"
+import { metadataInZooKeeper } from "../../src/model/zk-mode/index.ts"
 
 export type { Stored } from "../../src/model/broker/index.ts"
 

@@ -1,7 +1,11 @@
+import { z } from "zod"
 import { invariant } from "../errors.ts"
 
 /** How much is left of each kind of fault and request. A kind that is not listed has nothing left. */
 export type Budgets = Readonly<Record<string, number>>
+
+/** A budget in a configuration, with its default. */
+export const most = (standard: number, about: string) => z.int().min(0).max(100).default(standard).describe(about)
 
 /**
  * The budgets of an initial state. A kind without a default is listed only where a scenario names it, so that searches that were

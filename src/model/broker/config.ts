@@ -1,13 +1,14 @@
 import { z } from "zod"
 import { upTo } from "../up-to.ts"
-import { behaviourChoices } from "./behaviour/index.ts"
+import { fixedInKraft } from "./behaviour/fixed-in-kraft.ts"
+import { sharedChoices } from "./behaviour/index.ts"
 import { partitionName } from "./names.ts"
 import type { StoredIsr } from "./replica/stored-isr.ts"
 import type { BrokerId, PartitionName, TopicName } from "./state.ts"
 import { count, partitionsAtMost, type TopicConfig, topicsConfig } from "./topics-config.ts"
 
-/** The sizes and the behaviour of the Kafka part of a cluster. */
-export const kafkaConfig = z.strictObject({
+/** The keys under `kafka` that both modes have: sizes, settings of clients, and choices. */
+export const brokersAndClients = z.strictObject({
   brokers: count(1, 7, 3, "The number of brokers at the start. Their ids are 1, 2, …"),
   spareBrokers: count(0, 6, 0, "The number of brokers that can be added during a run. They have the ids that follow."),
   clients: count(0, 3, 1, "The number of clients. Each is a producer and a consumer."),
@@ -68,22 +69,28 @@ export const kafkaConfig = z.strictObject({
     .describe(
       "The version of Kafka whose behaviour the scenario uses, such as kafka-2.0. Choices that are set here override it.",
     ),
-  ...behaviourChoices,
+  ...sharedChoices,
 })
 
-export type KafkaConfig = z.output<typeof kafkaConfig>
+const fixed = z.object(fixedInKraft)
 
-/** How Kafka and its clients behave: the part of the configuration that is not about sizes. */
-export type Behaviour = Omit<KafkaConfig, "brokers" | "spareBrokers" | "clients" | "topics" | "profile">
+/** All that the shared broker and clients read of a configuration. */
+export type Behaviour = z.output<typeof brokersAndClients> & z.output<typeof fixed>
+
+/** Adds the current behaviour for the choices that KRaft does not offer. */
+export const withFixedChoices = (config: z.output<typeof brokersAndClients>): Behaviour => ({
+  ...fixed.parse({}),
+  ...config,
+})
 
 /** The Kafka part of a cluster, as its actions use it. */
-export interface Kafka {
+export interface Kafka<B extends Behaviour = Behaviour> {
   readonly storedIsr: StoredIsr
   /** Whether followers name the topic by its id. With ZooKeeper, a name is free only when all brokers have deleted the topic. */
   readonly sendsTopicIds: boolean
   /** Whether a leader can send consumers to a fenced follower. Only KRaft keeps the address of such a broker. */
   readonly namesFencedFollowers: () => boolean
-  readonly behaviour: Behaviour
+  readonly behaviour: B
   /** The ids of all brokers, including spare ones. */
   readonly brokers: readonly BrokerId[]
   /** The brokers that exist at the start. */
@@ -102,14 +109,14 @@ export function topicConfig({ topicConfigs }: Kafka, topicName: TopicName): Topi
   return found
 }
 
-export function kafkaFrom(
-  config: KafkaConfig,
+export function kafkaFrom<B extends Behaviour>(
+  config: B,
   storedIsr: StoredIsr,
   {
     sendsTopicIds = false,
     namesFencedFollowers = () => false,
   }: Partial<Pick<Kafka, "sendsTopicIds" | "namesFencedFollowers">> = {},
-): Kafka {
+): Kafka<B> {
   const topics = Object.keys(config.topics).sort()
   return {
     storedIsr,

@@ -1,13 +1,11 @@
 import { emptyChannels } from "../network/channels.ts"
 import { allLinks, linkName } from "../network/state.ts"
-import { firstControllerEpoch, topLevelNodes } from "../zk-mode/top-level-nodes.ts"
-import type { Planted } from "../zookeeper/index.ts"
 import { freshBroker } from "./actions/brokers/lifecycle.ts"
 import { type Kafka, topicConfig } from "./config.ts"
 import { assignReplicas, assignWithRepetition } from "./decisions/replica-assignment.ts"
 import type { KafkaHistory } from "./history.ts"
-import { brokerProcess, clientProcess, partitionName, paths, replicaName } from "./names.ts"
-import type { BrokerId, Client, DataPlane, KafkaState, TopicName } from "./state.ts"
+import { brokerProcess, clientProcess, partitionName, replicaName } from "./names.ts"
+import type { BrokerId, Client, DataPlane, TopicName } from "./state.ts"
 
 /** How the data plane splits into components. */
 export const dataPlaneComponents = {
@@ -22,20 +20,7 @@ export const dataPlaneComponents = {
 } as const
 
 /** The data plane without the network, the budgets and the history. */
-type ColdDataPlane = Pick<DataPlane, keyof typeof dataPlaneComponents>
-
-/** The Kafka part of a cluster with ZooKeeper, without the history. */
-type KafkaPart = ColdDataPlane &
-  Pick<KafkaState, "controllers" | "controlChannels" | "lateRequests" | "controllerRequestChannels">
-
-/** How that part splits into components. */
-export const kafkaComponents = {
-  ...dataPlaneComponents,
-  controllers: "eachField",
-  controlChannels: "each",
-  lateRequests: "each",
-  controllerRequestChannels: "each",
-} as const
+export type ColdDataPlane = Pick<DataPlane, keyof typeof dataPlaneComponents>
 
 /** The function that assigns the partitions of a topic to brokers. */
 export const assignmentFunction = ({ behaviour }: Kafka): typeof assignReplicas =>
@@ -60,16 +45,6 @@ export function initialTopics(kafka: Kafka): readonly InitialTopic[] {
     const assignment = assignmentFunction(kafka)(brokers, partitions, replicationFactor, start)
     return { topic, topicId: index + 1, minInsyncReplicas, assignment }
   })
-}
-
-/** The ZooKeeper nodes of a cluster that has its topics and has never had a controller. */
-export function kafkaNodes(kafka: Kafka): Planted[] {
-  const topics = initialTopics(kafka).flatMap(({ topic, topicId, minInsyncReplicas, assignment }): Planted[] => [
-    { path: paths.topicConfig(topic), data: { minInsyncReplicas } },
-    { path: paths.topic(topic), data: { topicId, assignment } },
-    { path: paths.partitions(topic), data: null },
-  ])
-  return [...topLevelNodes, firstControllerEpoch, ...topics]
 }
 
 /** A client that has just been started. */
@@ -119,19 +94,6 @@ export function coldDataPlane(kafka: Kafka): ColdDataPlane {
     fetchChannels: emptyChannels(allLinks(processes)),
     clientChannels: emptyChannels(toClients),
     counters: { topicIds: existing(kafka).length, records: 0 },
-  }
-}
-
-/** The state in which every process has just been started. */
-export function coldKafka(kafka: Kafka): KafkaPart {
-  const processes = kafka.brokers.map(brokerProcess)
-  const toAll = [...allLinks(processes), ...processes.map((process) => linkName(process, process))]
-  return {
-    ...coldDataPlane(kafka),
-    controllers: Object.fromEntries(kafka.brokers.map((broker) => [broker, null])),
-    controlChannels: emptyChannels(toAll),
-    lateRequests: Object.fromEntries(kafka.brokers.map((broker) => [broker, []])),
-    controllerRequestChannels: emptyChannels(toAll),
   }
 }
 

@@ -1,17 +1,9 @@
-import type { Channels, ProcessName } from "../network/state.ts"
-import type { Controller } from "../zk-mode/controller/state.ts"
-import type { ZooKeeperState } from "../zookeeper/index.ts"
+import type { Budgets } from "../budgets.ts"
+import type { Channels, Links, ProcessName } from "../network/state.ts"
 import type { Client } from "./client/state.ts"
 import type { KafkaHistory } from "./history.ts"
 import type { BrokerId, PartitionName, ReplicaName, TopicName } from "./ids.ts"
-import type {
-  ClientMessage,
-  ControllerMessage,
-  ControlMessage,
-  FetchMessage,
-  IsrChange,
-  StopReplica,
-} from "./messages.ts"
+import type { ClientMessage, FetchMessage, IsrChange } from "./messages.ts"
 import type { Replica } from "./replica/state.ts"
 
 export type { Batch, Client, Outstanding } from "./client/state.ts"
@@ -66,20 +58,8 @@ export interface Broker {
   readonly brokerEpoch: number | null
   /** Whether it is registered and accepts no requests yet, as with KRaft until it may lead. */
   readonly isStarting?: true
-  /** On disk: it has closed its logs in an orderly way. Only set while `budgets.interruptedLoads` has anything left. */
-  readonly hasCleanShutdownFile?: true
   /** The session in which this process has registered last. It may replace that registration. */
   readonly registeredSession: number | null
-  /**
-   * Set after it resigned as controller, under the old behaviour by which a former controller ignores later changes.
-   */
-  readonly hasResigned?: true
-  /** The session in which it has resigned as controller although its node stays. It takes that node for an election that is over. */
-  readonly resignedIn?: number
-  /** Whether its process cannot become the controller any more, because a connection of its last election is still open. */
-  readonly isBarred?: true
-  /** Set after it was replaced as controller with requests about replicas prepared, under the behaviour by which they stay. */
-  readonly hasUnsentRequests?: true
   /** The largest controller epoch in a request that it has accepted. */
   readonly controllerEpoch: number
   /**
@@ -97,15 +77,15 @@ export interface Broker {
   readonly minInsyncReplicas: Readonly<Record<TopicName, number>>
   /** `min.insync.replicas` as it was read for a new log. The log uses it until a notification of a change reaches the log. */
   readonly logSettings?: Readonly<Record<PartitionName, number>>
-  /** Reassignment targets kept after resigning as controller. Absent under the current behaviour, which clears them. */
-  readonly remembered?: Readonly<Record<PartitionName, readonly BrokerId[]>>
 }
 
 /**
  * Brokers with their replicas, and clients. What leaders, followers and clients do needs no more than this, whoever keeps the
  * cluster's metadata. Every entry of the records is a component of its own.
  */
-export interface DataPlane extends Pick<ZooKeeperState, "links" | "budgets"> {
+export interface DataPlane {
+  readonly links: Links
+  readonly budgets: Budgets
   readonly brokers: Readonly<Record<BrokerId, Broker>>
   readonly metadata: Readonly<Record<BrokerId, BrokerMetadata>>
   readonly replicas: Readonly<Record<ReplicaName, Replica | null>>
@@ -117,14 +97,4 @@ export interface DataPlane extends Pick<ZooKeeperState, "links" | "budgets"> {
   /** The last topic id, and the number of the last record. */
   readonly counters: { readonly topicIds: number; readonly records: number }
   readonly history: KafkaHistory
-}
-
-/** A Kafka cluster with ZooKeeper, where one of the brokers is the controller. */
-export interface KafkaState extends Omit<ZooKeeperState, "history">, Omit<DataPlane, "history"> {
-  readonly controllers: Readonly<Record<BrokerId, Controller | null>>
-  readonly controlChannels: Channels<ControlMessage>
-  /** First copies of requests that have been sent twice. They wait at the broker and are handled later. */
-  readonly lateRequests: Readonly<Record<BrokerId, readonly StopReplica[]>>
-  readonly controllerRequestChannels: Channels<ControllerMessage>
-  readonly history: ZooKeeperState["history"] & KafkaHistory
 }

@@ -1,120 +1,59 @@
 import { z } from "zod"
-import { kafkaConfig, mistakesInTopics, shutdownOrder } from "../broker/index.ts"
+import { inFlight, processesOf, sharedBudgets, start } from "../broker/cluster-config.ts"
+import { brokersAndClients, mistakesInTopics, shutdownOrder } from "../broker/index.ts"
+import { most } from "../budgets.ts"
 import { mistakesInSites, sitesConfig } from "../network/sites.ts"
 import { lateConfig } from "../network/timing.ts"
 import { upTo } from "../up-to.ts"
-import { clusterBudgets, inFlight, most, processesOf, start } from "../zk-mode/config.ts"
 import { kraftBehaviour } from "./behaviour.ts"
 import { controllerName } from "./quorum/voters.ts"
 
-const rare = (about: string) => z.int().min(0).max(100).default(0).describe(about)
+const ofZooKeeperMode = most(0, "No effect: only the model `cluster` has this fault")
 
-/** How often each fault and change can happen in one run. Healing has no budget. */
-const budgets = clusterBudgets
-  .omit({
-    serverCrashes: true,
-    serverDiskLosses: true,
-    serverTailLosses: true,
-    timeouts: true,
-    controllerMoves: true,
-    secondBrokers: true,
-    interruptedLoads: true,
-    stopReplicasResent: true,
-  })
-  .extend({
-    controllerFailovers: z
-      .int()
-      .min(0)
-      .max(100)
-      .default(1)
-      .describe(
-        "Another controller takes over, and some records that were not committed may be lost. Only with `grain: log`.",
-      ),
-    controllerCrashes: most(1, "A controller crashes. Not with `grain: log`."),
-    lateAnswers: most(
-      0,
-      "The answer to a fetch between controllers has records that are newer than it. Not with `grain: log`.",
-    ),
-    controllerTailLosses: most(
-      1,
-      "A controller restarts without what it had not written to disk. Only with `grain: voters`.",
-    ),
-    controllerDiskLosses: rare("A controller restarts with a new, empty disk. Only with `grain: voters`."),
-    failedReplays: rare("A standby controller fails to apply a committed record. Only with `grain: voters`."),
-    snapshotsDeleted: rare(
-      "Something deletes the snapshot of a stopped controller. An operator restores it later. Only with `grain: voters`.",
-    ),
-    controllerStops: most(0, "A leader of the quorum resigns in an orderly way. Not with `grain: log`."),
-    removalTimeouts: most(
-      0,
-      "The request to remove a voter times out before that is committed. Only with `grain: voters`.",
-    ),
-    voterChanges: most(1, "A controller joins or leaves the voters. Only with `grain: voters`."),
-    electionTimeouts: most(
-      1,
-      "A controller gives up waiting for its leader, which is only slow. Not with `grain: log`.",
-    ),
-    replicasRemoved: rare("An administrator gives a partition one replica less"),
-    lateFencings: rare("A broker registers again after its session has ended, and before the controller has fenced it"),
-    registrationsRepeated: rare(
-      "A running broker registers again, as after an upgrade of the cluster's metadata version",
-    ),
-    snapshotsLoaded: rare("A broker that is far behind loads a snapshot of the metadata instead of the records"),
-  })
-
-/** The settings of brokers and clients that mean the same with ZooKeeper and with KRaft. */
-const brokersAndClients = kafkaConfig.pick({
-  brokers: true,
-  spareBrokers: true,
-  clients: true,
-  topics: true,
-  producer: true,
-  acks: true,
-  produceRequests: true,
-  pipelining: true,
-  consumer: true,
-  consumerReplica: true,
-  remembersAcks1: true,
-  profile: true,
-  truncation: true,
-  becomeFollower: true,
-  divergingFetch: true,
-  divergingResponse: true,
-  lateTruncation: true,
-  fetchResponseEpoch: true,
-  epochStart: true,
-  emptyEpochs: true,
-  highWatermark: true,
-  highWatermarkBelowMinIsr: true,
-  followerPositions: true,
-  isrExpansion: true,
-  minInsyncReplicasCheck: true,
-  minInsyncReplicasLimit: true,
-  ineligibleReplicas: true,
-  highWatermarkOnIsrChange: true,
-  retention: true,
-  flushesEveryRecord: true,
-  segmentFlush: true,
-  epochRecovery: true,
-  outOfRange: true,
-  highWatermarkBelowLogStart: true,
-  uncleanElection: true,
-  replicaAssignment: true,
-  autoCreateTopics: true,
-  removedReplicaFetch: true,
-  removedIsrMember: true,
-  consumerReads: true,
-  consumerValidation: true,
-  unknownFollower: true,
-  preferredFollowers: true,
-  offsetReset: true,
-  latestOffset: true,
-  metadataEpoch: true,
-  metadataRecovery: true,
-  unavailableLeader: true,
-  epochBump: true,
-  producerState: true,
-  duplicateSequence: true,
+/** The shared budgets, and those of the controllers and their metadata log. */
+const budgets = sharedBudgets.extend({
+  controllerFailovers: most(
+    1,
+    "Another controller takes over, and some records that were not committed may be lost. Only with `grain: log`.",
+  ),
+  controllerCrashes: most(1, "A controller crashes. Not with `grain: log`."),
+  lateAnswers: most(
+    0,
+    "The answer to a fetch between controllers has records that are newer than it. Not with `grain: log`.",
+  ),
+  controllerTailLosses: most(
+    1,
+    "A controller restarts without what it had not written to disk. Only with `grain: voters`.",
+  ),
+  controllerDiskLosses: most(0, "A controller restarts with a new, empty disk. Only with `grain: voters`."),
+  failedReplays: most(0, "A standby controller fails to apply a committed record. Only with `grain: voters`."),
+  snapshotsDeleted: most(
+    0,
+    "Something deletes the snapshot of a stopped controller. An operator restores it later. Only with `grain: voters`.",
+  ),
+  controllerStops: most(0, "A leader of the quorum resigns in an orderly way. Not with `grain: log`."),
+  removalTimeouts: most(
+    0,
+    "The request to remove a voter times out before that is committed. Only with `grain: voters`.",
+  ),
+  voterChanges: most(1, "A controller joins or leaves the voters. Only with `grain: voters`."),
+  electionTimeouts: most(1, "A controller gives up waiting for its leader, which is only slow. Not with `grain: log`."),
+  replicasRemoved: most(0, "An administrator gives a partition one replica less"),
+  lateFencings: most(
+    0,
+    "A broker registers again after its session has ended, and before the controller has fenced it",
+  ),
+  registrationsRepeated: most(
+    0,
+    "A running broker registers again, as after an upgrade of the cluster's metadata version",
+  ),
+  snapshotsLoaded: most(0, "A broker that is far behind loads a snapshot of the metadata instead of the records"),
+  // Stored scenarios and traces have these keys, so they are still accepted.
+  authenticationFailures: ofZooKeeperMode,
+  failedLogCreations: ofZooKeeperMode,
+  failedRenewals: ofZooKeeperMode,
+  failedResignations: ofZooKeeperMode,
+  failedEvents: ofZooKeeperMode,
 })
 
 /** Configuration of the model `kraft`. */

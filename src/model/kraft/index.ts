@@ -1,10 +1,10 @@
 /**
  * Brokers and their clients in a cluster without ZooKeeper. The controllers keep the metadata in a log, which brokers follow.
  *
- * - `actions/`: everything that can happen, beside what brokers and clients do in any cluster (`kafka/actions`).
+ * - `actions/`: everything that can happen, beside what brokers and clients do in any cluster (`broker/actions`).
  * - `brokers/`: how a broker follows the metadata log, and asks for another ISR.
  * - `controller/`: pure functions that make the next metadata of the last.
- * - `published/`: the published specifications, as models of their own.
+ * - `quorum/`: how the controllers elect a leader and replicate the metadata log.
  */
 
 export { type KraftClusterConfig, kraftClusterConfig, noKraftBudgets } from "./config.ts"

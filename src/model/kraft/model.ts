@@ -6,13 +6,13 @@ import {
   dataPlaneComponents,
   initialTopics,
   type Kafka,
-  kafkaConfig,
   kafkaFrom,
   kafkaStory,
   noKafkaHistory,
   partitionName,
   promptBetweenBrokersAndClients,
   startState,
+  withFixedChoices,
   withShutdownOrder,
 } from "../broker/index.ts"
 import { cutLink, healLink, type NetworkFaults } from "../network/faults.ts"
@@ -67,9 +67,8 @@ const story = withQuorum(kafkaStory<KraftCluster>(metadataInLog))
 
 /** The model `kraft`: brokers, their clients, and the controllers that keep the metadata in a log of their own. */
 export function kraftCluster(config: KraftClusterConfig): Model<KraftCluster> {
-  // What only matters with ZooKeeper keeps its defaults, and nothing reads it.
   const brokerEpochInAlterPartition = config.kraft.isrMemberEpochs === "compared" ? "compared" : "notSent"
-  const behaviour = { ...kafkaConfig.parse({}), ...config.kafka, brokerEpochInAlterPartition } as const
+  const behaviour = { ...withFixedChoices(config.kafka), brokerEpochInAlterPartition } as const
   const kafka = kafkaFrom(behaviour, isrInMetadataLog, {
     sendsTopicIds: true,
     namesFencedFollowers: () => config.kraft.fencedFollower === "named",

@@ -4,15 +4,8 @@ import {
   type BrokerId,
   brokerProcess,
   clientProcess,
-  coldKafka,
-  isrInZooKeeper,
-  type Kafka,
-  kafkaActions,
-  kafkaComponents,
   kafkaFrom,
-  kafkaNodes,
   noKafkaHistory,
-  startBroker,
   startState,
   withShutdownOrder,
 } from "../broker/index.ts"
@@ -35,8 +28,13 @@ import {
   zooKeeperChannels,
   zooKeeperComponents,
 } from "../zookeeper/index.ts"
+import { startBroker } from "./actions/brokers/lifecycle.ts"
+import { kafkaActions } from "./actions/index.ts"
 import type { ClusterConfig } from "./config.ts"
+import { coldKafka, kafkaComponents, kafkaNodes } from "./initial.ts"
+import type { ZkKafka } from "./kafka.ts"
 import { promptOf } from "./prompt.ts"
+import { isrInZooKeeper } from "./replica/change-isr.ts"
 import type { ClusterState } from "./state.ts"
 import { clusterStory } from "./story.ts"
 
@@ -68,7 +66,7 @@ function forgetClient(draft: Draft<ClusterState>, broker: BrokerId): void {
 
 function actionsOf(
   { zookeeper, inFlight, sites, shutdowns, budgets }: ClusterConfig,
-  kafka: Kafka,
+  kafka: ZkKafka,
 ): Model<ClusterState>["actions"] {
   const { servers, ...behaviour } = zookeeper
   const ensemble = { servers, clients: kafka.brokers.map(brokerProcess), behaviour }
@@ -91,10 +89,10 @@ function actionsOf(
 }
 
 /** The controller's requests are lost with a link only if controllers do not send them again (before KAFKA-1187). */
-const controlLosses = ({ behaviour }: Kafka): readonly "controlChannels"[] =>
+const controlLosses = ({ behaviour }: ZkKafka): readonly "controlChannels"[] =>
   behaviour.controlRetry === "never" ? ["controlChannels"] : []
 
-function coldStart({ zookeeper, budgets, sites }: ClusterConfig, kafka: Kafka): ClusterState {
+function coldStart({ zookeeper, budgets, sites }: ClusterConfig, kafka: ZkKafka): ClusterState {
   const tree = treeWith(kafkaNodes(kafka))
   const zkClients = kafka.brokers.map(brokerProcess)
   const running = kafka.initialBrokers.map(brokerProcess)
@@ -116,7 +114,7 @@ function coldStart({ zookeeper, budgets, sites }: ClusterConfig, kafka: Kafka): 
 }
 
 /** The links that are used. Clients are linked only to brokers. */
-function linksOf(servers: number, kafka: Kafka): string[] {
+function linksOf(servers: number, kafka: ZkKafka): string[] {
   const ensemble = Array.from({ length: servers }, (_, index) => serverProcess(index + 1))
   const brokers = kafka.brokers.map(brokerProcess)
   const clients = kafka.clients.map(clientProcess)

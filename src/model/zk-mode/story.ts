@@ -1,6 +1,7 @@
 import type { Happening, Step, Story, Summary, Where } from "../../engine/index.ts"
-import { brokerProcess, kafkaStory, metadataInZooKeeper } from "../broker/index.ts"
+import { brokerProcess, kafkaStory } from "../broker/index.ts"
 import { ensembleStory } from "../zookeeper/index.ts"
+import { metadataInZooKeeper } from "./metadata-in-zookeeper.ts"
 import type { ClusterState } from "./state.ts"
 
 const brokers = kafkaStory<ClusterState>(metadataInZooKeeper)

@@ -1,5 +1,5 @@
-import { paths } from "../broker/names.ts"
 import type { Planted } from "../zookeeper/index.ts"
+import { paths } from "./paths.ts"
 
 /** The ZooKeeper nodes that the first broker of a cluster creates when it starts, parents first. */
 export const topLevelNodes: readonly Planted[] = [

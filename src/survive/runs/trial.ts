@@ -1,9 +1,9 @@
 import { cached } from "../../collections.ts"
 import { type EnabledStep, initialState, type Model } from "../../engine/index.ts"
-import { type BrokerId, type DataPlane, metadataInZooKeeper, type StoredMetadata } from "../../model/broker/index.ts"
+import type { BrokerId, DataPlane, StoredMetadata } from "../../model/broker/index.ts"
 import { kraftCluster, kraftClusterConfig, metadataInLog, noKraftBudgets } from "../../model/kraft/index.ts"
 import { upTo } from "../../model/up-to.ts"
-import { clusterConfig, cluster as clusterModel, noBudgets } from "../../model/zk-mode/index.ts"
+import { clusterConfig, cluster as clusterModel, metadataInZooKeeper, noBudgets } from "../../model/zk-mode/index.ts"
 import { type Cluster, modelledMost } from "../cluster.ts"
 import { withRulesOf } from "../release.ts"
 

@@ -23,11 +23,6 @@ export const clientsBehaviour = {
     ["compared", "ignored"],
     "Which metadata a client accepts for a partition. `compared`: none from an earlier leader epoch than it knows. `ignored`: every response.",
   ),
-  lastSeenEpoch: choice(
-    ["unlessNewId", "always", "forgotten"],
-    "Whether a client compares an answer about a partition with the last leader epoch that it has seen, if the answer before did not mention the partition. `unlessNewId`: only if topics have no ids. `always`: with ids too, so it can ignore a new topic for ever. `forgotten`: never, which no release did.",
-    { before: "forgotten" },
-  ),
   unavailableLeader: choice(
     ["hidden", "named"],
     "What a broker tells clients of a leader that it knows to be dead. `hidden`: the partition has no leader (LEADER_NOT_AVAILABLE). `named`: the dead leader, which no release did.",
@@ -52,16 +47,6 @@ export const clientsBehaviour = {
     ["acknowledged", "outOfOrder"],
     "How a leader answers a batch of an idempotent producer that it has already. `acknowledged`: with the offset of the first copy. `outOfOrder`: with OUT_OF_ORDER_SEQUENCE_NUMBER, which is wrong (Redpanda did so, issue 3039).",
   ),
-  clientTopicIds: choice(
-    ["compared", "ignored"],
-    "Whether a client compares the topic ids in metadata. `compared`: another id means another topic. `ignored`: it compares only leader epochs, so it can ignore a new topic of the same name for ever (2.8, KAFKA-12257).",
-    { before: "compared" },
-  ),
-  fencedLookup: choice(
-    ["refreshes", "repeats"],
-    "What a consumer does if it looks up an offset with a leader epoch that is too old. `refreshes`: it requests new metadata. `repeats`: it keeps its metadata, so the next attempt fails too (2.3 and 2.4, KAFKA-9535).",
-    { before: "refreshes" },
-  ),
   unknownFollower: choice(
     ["refreshes", "waits"],
     "What a consumer does if the leader sends it to a follower that its metadata lacks. `refreshes`: it requests new metadata. `waits`: it reads nothing until something else refreshes its metadata (before 3.4, KAFKA-14379).",
@@ -71,20 +56,5 @@ export const clientsBehaviour = {
     ["inSync", "any"],
     "The followers to which a leader can send a consumer. `inSync`: members of the ISR. `any`: also a follower that has stopped copying (before 3.4, KAFKA-14372).",
     { before: "inSync" },
-  ),
-  undefinedEpochEnd: choice(
-    ["resets", "seeks"],
-    "What a consumer does if the leader does not know where the epoch of its last record ends. `resets`: it follows auto.offset.reset. `seeks`: it takes the -1 in the response as its position (2.3 to 2.5, KAFKA-9840).",
-    { before: "resets" },
-  ),
-  unlistedLeader: choice(
-    ["tolerated", "throws"],
-    "What a client does if outdated metadata lacks the broker that the client knows as a later leader. `tolerated`: it continues. `throws`: it fails with a NullPointerException (2.3.1, KAFKA-9261).",
-    { before: "tolerated" },
-  ),
-  unknownProducer: choice(
-    ["newEpoch", "fails"],
-    "What an idempotent producer does after UNKNOWN_PRODUCER_ID. `newEpoch`: it numbers the record from 0 and sends it again. `fails`: it gives up the record and keeps counting, so later records fail too (aiokafka, issue 510).",
-    { before: "newEpoch" },
   ),
 }

@@ -15,60 +15,20 @@ export const isrBehaviour = {
     "How many replicas acks=all requires if min.insync.replicas is larger than the number of replicas. `atMostReplicas`: all of them. `asConfigured`: more than exist, so every write is refused (before 3.7, KAFKA-15583).",
     { before: "atMostReplicas" },
   ),
-  isrChange: choice(
-    ["alterPartition", "zooKeeper"],
-    "How a leader changes the ISR. `alterPartition`: it sends an AlterPartition request to the controller. `zooKeeper`: it writes the partition's state to ZooKeeper itself, and leaves a notification for the controller.",
-  ),
-  alterPartitionAhead: choice(
-    ["notController", "authoritative", "written"],
-    "How a controller answers an AlterPartition request with newer epochs than it knows. `notController`: with NOT_CONTROLLER, since a later controller must exist. `authoritative`: as if its own state were the newest (only before the release of 3.3). `written`: it writes to ZooKeeper, which may refuse.",
-  ),
-  alterPartitionBehind: choice(
-    ["recognized", "refused"],
-    "How a controller answers an AlterPartition request for the ISR that is stored already, if the leader does not know its version. `recognized`: with success. `refused`: with INVALID_UPDATE_VERSION (only before the release of 3.3, KAFKA-14144).",
-  ),
-  alterPartitionConflict: choice(
-    ["refused", "comparedAgain"],
-    "What a controller does if ZooKeeper refuses its write because the state has another version, as after a write whose response was lost. `refused`: it answers with INVALID_UPDATE_VERSION. The leader then waits for a new leader epoch, which may never come. `comparedAgain`: it reads the state and handles the request again, as no release does.",
-    { before: "comparedAgain", unreleased: "comparedAgain" },
-  ),
   ineligibleReplicas: choice(
     ["refused", "accepted"],
     "Whether the controller accepts an ISR with a broker that it believes to be dead, or that is shutting down. `refused`: it does not. `accepted`: it does.",
-  ),
-  brokerEpochInAlterPartition: choice(
-    ["notSent", "compared"],
-    "Whether AlterPartition requests carry the broker epochs of the ISR's members. `notSent`: they do not, as in every version with ZooKeeper. `compared`: they do, and the controller refuses a follower that has restarted since its last fetch (KIP-903).",
-  ),
-  pendingIsrOnLeaderAndIsr: choice(
-    ["answeredFirst", "forgotten"],
-    "What happens to a pending change of the ISR when a LeaderAndIsr request arrives. `answeredFirst`: the leader requests no other change before the first is answered. `forgotten`: the leader can request another one, and takes the first response for it.",
   ),
   highWatermarkOnIsrChange: choice(
     ["tried", "left"],
     "When a leader tries to advance the high watermark after a change of the ISR. `tried`: as soon as the change is confirmed. `left`: only when a follower fetches.",
   ),
-  alterPartitionError: choice(
-    ["retried", "reverted", "stuck"],
-    "What a leader does after an unexpected error for its change of an ISR. `retried`: it sends the request again. `reverted`: it returns to the committed ISR (3.1 and 3.2.0). `stuck`: the change stays pending until the next leader epoch (2.7 to 3.0, KAFKA-14010).",
-    { before: "retried" },
+  removedReplicaFetch: choice(
+    ["refused", "counted"],
+    "How a leader answers a fetch from a broker that is no replica of the partition. `refused`: with an error. `counted`: like one from a replica, so the broker can join the ISR (before KAFKA-1097).",
   ),
-  isrWriteConflict: choice(
-    ["compared", "skipped"],
-    "What a leader that writes the ISR itself does if ZooKeeper refuses the write for its version. `compared`: it reads the state, which may be its own earlier write. `skipped`: it keeps the version that it knows, so all later writes fail too (before KAFKA-1382).",
-  ),
-  isrWriteInNewSession: choice(
-    ["repeated", "forgotten"],
-    "What a leader that writes the ISR itself does with a write whose answer it has not got when its session ends. `repeated`: it writes again. `forgotten`: it gives up, so if ZooKeeper has made that write, later ones can be refused for ever (1.1 to 2.6).",
-    { before: "repeated" },
-  ),
-  isrWriteLock: choice(
-    ["released", "held"],
-    "What a leader that writes the ISR itself does for clients of the partition until ZooKeeper answers. `released`: it serves them. `held`: it does not, so without ZooKeeper the partition stops (before 2.7, KAFKA-8836).",
-    { before: "released" },
-  ),
-  isrWrite: choice(
-    ["conditional", "unconditional"],
-    "How a leader that writes the ISR itself does so. `conditional`: only if the state has the version that it knows. `unconditional`: it overwrites any state (before KAFKA-428).",
+  removedIsrMember: choice(
+    ["outOfSync", "unknown"],
+    "What a leader does with a member of the ISR that is no replica of the partition. `outOfSync`: it removes the member from the ISR at once. `unknown`: it fails, and removes nobody.",
   ),
 }

@@ -18,11 +18,6 @@ export const replicationBehaviour = {
     ["truncates", "highWatermarkFirst"],
     "What a follower does with a response that tells it to truncate. `truncates`: it truncates, and ignores the leader's high watermark. `highWatermarkFirst`: it takes the leader's high watermark, and truncates a little later.",
   ),
-  divergingBelowLogStart: choice(
-    ["outOfRange", "diverging"],
-    "How a leader answers a fetch below its log start from a follower whose log has also diverged. `outOfRange`: with OFFSET_OUT_OF_RANGE. `diverging`: with the diverging epoch and its log start, which the follower cannot apply (2.8.0, KAFKA-12996).",
-    { before: "outOfRange" },
-  ),
   lateTruncation: choice(
     ["dropped", "made"],
     "What happens if a replica must truncate by the response of a leader that it no longer follows. `dropped`: nothing. `made`: it truncates, even if it is the leader by then (2.8.0, KAFKA-13207).",
@@ -30,20 +25,6 @@ export const replicationBehaviour = {
   fetchResponseEpoch: choice(
     ["compared", "ignored"],
     "What a follower does with the response to a fetch from an earlier leader epoch. `compared`: it ignores the response. `ignored`: it applies the response if the offset fits.",
-  ),
-  fetcherFailure: choice(
-    ["onePartition", "allOfLeader"],
-    "Which partitions a follower stops fetching if it cannot apply a response. `onePartition`: that partition, until its next leader epoch. `allOfLeader`: every partition that it fetches from the same leader, and those that it should fetch from there later, until it is restarted (before KIP-461).",
-    { before: "onePartition" },
-  ),
-  followerSequence: choice(
-    ["trusted", "checked"],
-    "What a follower does with the sequence numbers of the records that it fetches. `trusted`: it accepts any. `checked`: it checks them like a leader, so its fetcher fails if it has forgotten the producer (0.11, KAFKA-6003).",
-    { before: "trusted" },
-  ),
-  epochEndResponse: choice(
-    ["compared", "taken"],
-    "What a follower does if it has asked where an epoch ends, and the response is from an earlier leader epoch. `compared`: it ignores the response. `taken`: it truncates by it. This matters only with `truncation: kip320`, since other requests name no leader epoch.",
   ),
   epochStart: choice(
     ["onElection", "onFirstAppend"],
@@ -60,11 +41,6 @@ export const replicationBehaviour = {
   highWatermarkBelowMinIsr: choice(
     ["waits", "moves"],
     "What the high watermark does while the ISR is smaller than min.insync.replicas. `waits`: it stays. `moves`: it advances.",
-  ),
-  isrShrink: choice(
-    ["behind", "silent"],
-    "Which followers a leader removes from the ISR after replica.lag.time.max.ms. `behind`: those that lack records. `silent`: also those that have every record and do not fetch (before 2.1, KAFKA-7152).",
-    { before: "behind" },
   ),
   followerPositions: choice(
     ["kept", "forgotten"],

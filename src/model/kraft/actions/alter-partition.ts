@@ -4,7 +4,7 @@ import { type BrokerAndPartition, brokersAndPartitions } from "../../broker/acti
 import { type BrokerId, brokerProcess, type PartitionName, replicaName } from "../../broker/index.ts"
 import { isServing, isUp } from "../../broker/liveness.ts"
 import type { IsrChange } from "../../broker/messages.ts"
-import { type AlterPartitionResult, isRetried, settleIsrChange } from "../../broker/replica/alter-partition-manager.ts"
+import { type AlterPartitionResult, isRetried, settleIsrChange } from "../../broker/replica/isr-change.ts"
 import type { Leadership } from "../../broker/state.ts"
 import { arriving, connected, receive, send } from "../../network/channels.ts"
 import { linkName } from "../../network/state.ts"

@@ -1,19 +1,20 @@
 import type { Action } from "../../../engine/model.ts"
 import { checkpointActions } from "../../broker/actions/brokers/checkpoints.ts"
-import { diskFailureActions } from "../../broker/actions/brokers/disk-failure.ts"
-import { lifecycleActions, processesWithZooKeeper } from "../../broker/actions/brokers/lifecycle.ts"
+import { lifecycleActions } from "../../broker/actions/brokers/lifecycle.ts"
 import { retentionActions } from "../../broker/actions/brokers/retention.ts"
 import { clientActions } from "../../broker/actions/clients/index.ts"
 import { replicationActions } from "../../broker/actions/replication/index.ts"
-import type { Kafka } from "../../broker/config.ts"
-import type { KafkaState } from "../../broker/state.ts"
 import { allowedBy, type Budgets } from "../../budgets.ts"
 import type { Ensemble } from "../../zookeeper/index.ts"
+import type { ZkKafka } from "../kafka.ts"
+import type { ClusterState } from "../state.ts"
 import { zooKeeperClientActions } from "../zookeeper-client/actions.ts"
 import { lostSessionActions } from "../zookeeper-client/lost-sessions.ts"
 import { administrationActions } from "./administration/index.ts"
 import { controlledShutdownActions } from "./brokers/controlled-shutdown.ts"
+import { diskFailureActions } from "./brokers/disk-failure.ts"
 import { interruptedLoadActions } from "./brokers/interrupted-load.ts"
+import { processesWithZooKeeper } from "./brokers/lifecycle.ts"
 import { alterPartitionActions, failIsrWrite } from "./controller/alter-partition.ts"
 import { controlRequestActions } from "./controller/control-requests.ts"
 import { duplicateStopReplicaActions } from "./controller/duplicate-stop-replica.ts"
@@ -25,7 +26,7 @@ import { operatorActions } from "./operator.ts"
 /**
  * Everything that can happen to brokers and clients. A seed finds the same runs only while this order stays the same.
  */
-export const kafkaActions = (kafka: Kafka, ensemble: Ensemble, budgets: Budgets): Action<KafkaState>[] => [
+export const kafkaActions = (kafka: ZkKafka, ensemble: Ensemble, budgets: Budgets): Action<ClusterState>[] => [
   ...checkpointActions(kafka),
   ...zooKeeperClientActions(kafka, ensemble),
   ...controlRequestActions(kafka),

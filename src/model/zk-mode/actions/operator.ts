@@ -1,13 +1,14 @@
 import { type Action, action } from "../../../engine/model.ts"
-import type { Kafka } from "../../broker/config.ts"
-import { paths } from "../../broker/names.ts"
-import type { BrokerId, KafkaState } from "../../broker/state.ts"
+import type { BrokerId } from "../../broker/state.ts"
 import { affords, spend } from "../../budgets.ts"
 import { type Ensemble, leaderServer, writeThroughLeader } from "../../zookeeper/index.ts"
+import type { ZkKafka } from "../kafka.ts"
+import { paths } from "../paths.ts"
+import type { ClusterState } from "../state.ts"
 
 /** What an operator does directly in ZooKeeper, on purpose or by mistake. */
-export function operatorActions(kafka: Kafka, ensemble: Ensemble): Action<KafkaState>[] {
-  const deleteControllerNode = action<KafkaState, Record<string, never>>("DeleteControllerNode", {
+export function operatorActions(kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState>[] {
+  const deleteControllerNode = action<ClusterState, Record<string, never>>("DeleteControllerNode", {
     kind: "fault",
     cites: ["kafka.controller-election"],
     choices: [{}],
@@ -25,7 +26,7 @@ export function operatorActions(kafka: Kafka, ensemble: Ensemble): Action<KafkaS
   /**
    * The second process itself is not modelled. If it is refused, it stops. If it takes over the id, it answers nobody.
    */
-  const startSecondBroker = action<KafkaState, { broker: BrokerId }>("StartSecondBroker", {
+  const startSecondBroker = action<ClusterState, { broker: BrokerId }>("StartSecondBroker", {
     kind: "fault",
     cites: ["kafka.broker-registration"],
     choices: kafka.brokers.map((broker) => ({ broker })),

@@ -1,6 +1,6 @@
 import { choice } from "../../choice.ts"
 
-/** How brokers register in ZooKeeper. */
+/** How brokers register in ZooKeeper, stop and start. */
 export const brokersBehaviour = {
   brokerRegistration: choice(
     ["exclusive", "removed", "overwrite"],
@@ -29,5 +29,15 @@ export const brokersBehaviour = {
     ["restarted", "final"],
     "What happens to a broker that starts while the session of its earlier process still holds its id. Kafka exits. `restarted`: a supervisor starts it again until it can register. `final`: nobody does.",
     { before: "restarted" },
+  ),
+  diskFailure: choice(
+    ["stopsReplica", "stopsBroker"],
+    "What a broker does if a disk with one of its replicas fails. `stopsReplica`: it stops using that replica, and goes on with the others. `stopsBroker`: it stops (before 1.0, KIP-112).",
+    { before: "stopsReplica" },
+  ),
+  interruptedLoad: choice(
+    ["rebuildsIndexes", "trustsIndexes"],
+    "What a broker does at its next start if it crashed while it loaded cleanly closed logs. `rebuildsIndexes`: it recovers the logs. `trustsIndexes`: it reads a timestamp of 0 from a time index, so retention deletes new records (2.3 to 2.7, KAFKA-10471).",
+    { before: "rebuildsIndexes" },
   ),
 }

@@ -54,10 +54,6 @@ export const controllerBehaviour = {
     ["toReplicas", "toLeader"],
     "Who receives the new leader epoch when the controller removes dead brokers from an ISR. `toReplicas`: all live replicas. `toLeader`: only the leader (before KAFKA-1188).",
   ),
-  uncleanElection: choice(
-    ["off", "on"],
-    "unclean.leader.election.enable, for all topics. `off`: only a member of the ISR can become the leader. `on`: if no member is alive, any live replica can, and the records that it lacks are lost.",
-  ),
   uncleanElectionEnabled: choice(
     ["elects", "waits"],
     "What the controller does when an administrator allows unclean elections for a topic. `elects`: it elects the missing leaders. `waits`: nothing, until a broker starts or fails or another controller is elected (before KAFKA-6835).",

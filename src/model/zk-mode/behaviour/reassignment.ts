@@ -2,14 +2,6 @@ import { choice } from "../../choice.ts"
 
 /** How the replicas of a partition are changed. */
 export const reassignmentBehaviour = {
-  removedReplicaFetch: choice(
-    ["refused", "counted"],
-    "How a leader answers a fetch from a broker that is no replica of the partition. `refused`: with an error. `counted`: like one from a replica, so the broker can join the ISR (before KAFKA-1097).",
-  ),
-  removedIsrMember: choice(
-    ["outOfSync", "unknown"],
-    "What a leader does with a member of the ISR that is no replica of the partition. `outOfSync`: it removes the member from the ISR at once. `unknown`: it fails, and removes nobody.",
-  ),
   runningReassignment: choice(
     ["replaceable", "final"],
     "What an administrator can do while a reassignment is running. `replaceable`: cancel it, replace it, and start others. `final`: nothing, so all wait until it is complete (before KIP-455).",

@@ -1,11 +1,12 @@
 import type { Draft } from "immer"
-import type { Kafka } from "../../broker/config.ts"
 import type { ControllerMessage, IsrChange } from "../../broker/messages.ts"
 import { brokerProcess, topicOf } from "../../broker/names.ts"
-import { isSameIsr } from "../../broker/replica/alter-partition-manager.ts"
-import type { BrokerId, KafkaState, PartitionName } from "../../broker/state.ts"
+import { isSameIsr } from "../../broker/replica/isr-change.ts"
+import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import { send } from "../../network/channels.ts"
 import type { Result } from "../../zookeeper/index.ts"
+import type { ZkKafka } from "../kafka.ts"
+import type { ClusterState } from "../state.ts"
 import { isEligible } from "./context.ts"
 import { startTask } from "./event-queue.ts"
 import { keepDeadMembers, readResults, updateStates } from "./read-results.ts"
@@ -18,8 +19,8 @@ type AlterPartitionResult = Extract<ControllerMessage, { kind: "AlterPartitionRe
  * (KafkaController.processAlterPartition).
  */
 export function alterPartition(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   request: AlterPartitionRequest,
 ): void {
@@ -30,8 +31,8 @@ export function alterPartition(
 
 /** The same, but ZooKeeper refuses the write with an error that the controller does not expect. */
 export function failAlterPartition(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   request: AlterPartitionRequest,
 ): void {
@@ -41,7 +42,7 @@ export function failAlterPartition(
 
 /** The result that needs no write, or null if the controller has to write. */
 function resultWithoutWrite(
-  kafka: Kafka,
+  kafka: ZkKafka,
   controller: Controller | null,
   request: AlterPartitionRequest,
 ): AlterPartitionResult | null {
@@ -64,7 +65,7 @@ function resultWithoutWrite(
  * is stored already. Null if the change can be written.
  */
 function resultOfEpochs(
-  { behaviour }: Kafka,
+  { behaviour }: ZkKafka,
   stored: StoredPartition,
   leader: BrokerId,
   change: IsrChange,
@@ -116,7 +117,7 @@ const success = ({ leaderEpoch, version, isr }: StoredPartition): AlterPartition
  * Whether all members of a new ISR are alive and not shutting down (KIP-841). If the leader sends their broker epochs,
  * they must also be the current ones (KIP-903).
  */
-function hasEligibleMembers(kafka: Kafka, controller: Controller, { isr, brokerEpochs = {} }: IsrChange): boolean {
+function hasEligibleMembers(kafka: ZkKafka, controller: Controller, { isr, brokerEpochs = {} }: IsrChange): boolean {
   if (isr.some((member) => brokerEpochs[member] !== undefined && brokerEpochs[member] !== controller.live[member]))
     return false
   return kafka.behaviour.ineligibleReplicas === "accepted" || isr.every((member) => isEligible(controller, member))
@@ -127,8 +128,8 @@ function hasEligibleMembers(kafka: Kafka, controller: Controller, { isr, brokerE
  * very write, whose response was lost with the connection. Kafka refuses the request all the same.
  */
 export function handleAlterPartitionWrite(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   request: AlterPartitionRequest,
   [result]: readonly Result[],
@@ -158,7 +159,7 @@ export function handleAlterPartitionWrite(
  * checked that there is no other controller.
  */
 const isOwnWrite = (
-  { behaviour }: Kafka,
+  { behaviour }: ZkKafka,
   { states }: Draft<Controller>,
   { partition, change }: AlterPartitionRequest,
 ): boolean => behaviour.controllerWriteFencing === "on" && states[partition]?.version === change.partitionEpoch
@@ -168,7 +169,7 @@ const isOwnWrite = (
  * reads ZooKeeper before it changes the state itself. So `states` has what is stored.
  */
 function missOwnWrite(
-  draft: Draft<KafkaState>,
+  draft: Draft<ClusterState>,
   controller: Draft<Controller>,
   partition: PartitionName,
   stored: Draft<StoredPartition>,
@@ -186,8 +187,8 @@ function missOwnWrite(
  * handled again.
  */
 export function handleAlterPartitionRead(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   request: AlterPartitionRequest,
   results: readonly Result[],
@@ -203,7 +204,7 @@ export function handleAlterPartitionRead(
 }
 
 function answer(
-  draft: Draft<KafkaState>,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   { broker, brokerEpoch, partition }: AlterPartitionRequest,
   result: AlterPartitionResult,

@@ -1,6 +1,7 @@
 import type { Draft } from "immer"
-import type { Kafka } from "../../broker/config.ts"
-import type { BrokerId, KafkaState, PartitionName } from "../../broker/state.ts"
+import type { BrokerId, PartitionName } from "../../broker/state.ts"
+import type { ZkKafka } from "../kafka.ts"
+import type { ClusterState } from "../state.ts"
 import { activePartitions, liveBrokers } from "./context.ts"
 import { sendLeaderAndIsr, sendUpdateMetadata } from "./control-requests.ts"
 import type { Controller } from "./state.ts"
@@ -10,8 +11,8 @@ import type { Controller } from "./state.ts"
  * partitions got nothing.
  */
 export function sendMetadata(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   brokers: readonly BrokerId[],
   partitions: readonly PartitionName[] = [],
@@ -22,7 +23,7 @@ export function sendMetadata(
 }
 
 /** Sends all live brokers the new list after brokers have left. */
-export function sendMetadataAfterFailure(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId): void {
+export function sendMetadataAfterFailure(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): void {
   const controller = draft.controllers[me]
   if (controller && isSentAfterFailure(kafka, controller)) sendMetadata(kafka, draft, me, liveBrokers(controller))
 }
@@ -32,7 +33,7 @@ export function sendMetadataAfterFailure(kafka: Kafka, draft: Draft<KafkaState>,
  * partition's new state. There is no new state if nobody can lead. Before KAFKA-972 the list always waited for the next
  * change of a partition.
  */
-function isSentAfterFailure({ behaviour }: Kafka, controller: Controller): boolean {
+function isSentAfterFailure({ behaviour }: ZkKafka, controller: Controller): boolean {
   if (behaviour.brokerNews === "withStates") return false
   const isLed = (partition: PartitionName) => controller.live[controller.states[partition]?.leader ?? 0] !== undefined
   return behaviour.brokerNews === "always" || activePartitions(controller).every(isLed)
@@ -43,7 +44,7 @@ function isSentAfterFailure({ behaviour }: Kafka, controller: Controller): boole
  * to all live brokers.
  */
 export function sendPartitionStates(
-  draft: Draft<KafkaState>,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   partitions: readonly PartitionName[],
   isRecipient: (broker: BrokerId, partition: PartitionName) => boolean = () => true,

@@ -1,8 +1,8 @@
 import type { Draft } from "immer"
-import type { Kafka } from "../../broker/config.ts"
 import { isBeingReassigned, type PartitionAssignment, targetReplicas } from "../../broker/decisions/reassignment.ts"
 import { indexOf, topicOf } from "../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
+import type { ZkKafka } from "../kafka.ts"
 import type { Controller, KnownTopic, ReassignmentStep, StoredTopic } from "./state.ts"
 
 /** The assignment of one partition of a topic. */
@@ -66,7 +66,7 @@ export function setReassignmentStep(
 
 /** Notes that a request is complete or has failed, so that the controller removes it from /admin/reassign_partitions. */
 export function markFinished(
-  { behaviour }: Kafka,
+  { behaviour }: ZkKafka,
   controller: Draft<Controller>,
   partition: PartitionName,
   target: readonly BrokerId[],

@@ -1,6 +1,7 @@
 import type { Draft } from "immer"
-import type { Kafka } from "../../broker/config.ts"
-import type { BrokerId, KafkaState } from "../../broker/state.ts"
+import type { BrokerId } from "../../broker/state.ts"
+import type { ZkKafka } from "../kafka.ts"
+import type { ClusterState } from "../state.ts"
 import { sendMetadata, sendMetadataAfterFailure } from "./announcements.ts"
 import { activePartitions, liveBrokers, startedPartitions } from "./context.ts"
 import { dropRequests, sendLeaderAndIsr } from "./control-requests.ts"
@@ -12,7 +13,7 @@ import { resumeDeletions } from "./topic-deletion.ts"
 type Registered = Readonly<Record<BrokerId, number>>
 
 /** Compares the registered brokers with the known ones, and closes the connections to the brokers that have left. */
-export function updateBrokers(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId, registered: Registered): void {
+export function updateBrokers(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, registered: Registered): void {
   const controller = draft.controllers[me]
   if (!controller) return
   const { bounced, dead } = brokerChanges(kafka, controller, registered)
@@ -26,7 +27,7 @@ export function updateBrokers(kafka: Kafka, draft: Draft<KafkaState>, me: Broker
  * then a dead broker counts as live, and can be elected (KafkaController.processBrokerChange). Before KIP-380 a
  * controller removed the dead brokers first.
  */
-export function continueBrokerChanges(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId): void {
+export function continueBrokerChanges(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): void {
   const controller = draft.controllers[me]
   if (!controller?.registered) return
   const { registered } = controller
@@ -53,7 +54,7 @@ export function continueBrokerChanges(kafka: Kafka, draft: Draft<KafkaState>, me
  * The brokers that have started, restarted, and left since the controller last read them. A broker whose broker epoch
  * (the czxid of its registration) is larger than before has left and returned between two reads (KIP-380).
  */
-function brokerChanges({ behaviour }: Kafka, controller: Draft<Controller>, registered: Registered) {
+function brokerChanges({ behaviour }: ZkKafka, controller: Draft<Controller>, registered: Registered) {
   const { live } = controller
   const before = liveBrokers(controller)
   const hasNewEpoch = (broker: BrokerId) => (registered[broker] ?? 0) > (live[broker] ?? 0)
@@ -71,7 +72,7 @@ function brokerChanges({ behaviour }: Kafka, controller: Draft<Controller>, regi
  * metadata, and then the state of every partition that they host in one request. Then deletions and reassignments that
  * waited for them continue (KafkaController.onBrokerStartup).
  */
-export function bringOnline(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId): void {
+export function bringOnline(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): void {
   const controller = draft.controllers[me]
   if (!controller) return
   const others = liveBrokers(controller)

@@ -1,10 +1,12 @@
 import type { Draft } from "immer"
-import { type ControlMessage, epochDuringDelete, type PartitionState } from "../../broker/messages.ts"
-import { partitionsToDelete, recordMissedDeletions } from "../../broker/missed-deletions.ts"
+import type { PartitionState } from "../../broker/messages.ts"
 import { brokerProcess, topicOf } from "../../broker/names.ts"
-import type { BrokerId, KafkaState, PartitionMetadata, PartitionName } from "../../broker/state.ts"
+import type { BrokerId, PartitionMetadata, PartitionName } from "../../broker/state.ts"
 import { send } from "../../network/channels.ts"
 import { linkName } from "../../network/state.ts"
+import { type ControlMessage, epochDuringDelete } from "../messages.ts"
+import { partitionsToDelete, recordMissedDeletions } from "../missed-deletions.ts"
+import type { ClusterState } from "../state.ts"
 import { isConnected, liveBrokers, replicasOf } from "./context.ts"
 import type { Controller } from "./state.ts"
 
@@ -15,7 +17,7 @@ type WithoutEpochs<R> = R extends Request ? Omit<R, "controllerEpoch" | "brokerE
  * Sends a request if there is a connection to the broker. The request carries the controller epoch, and the broker epoch
  * of the registration that it is meant for.
  */
-function toBroker(draft: Draft<KafkaState>, me: BrokerId, broker: BrokerId, request: WithoutEpochs<Request>): void {
+function toBroker(draft: Draft<ClusterState>, me: BrokerId, broker: BrokerId, request: WithoutEpochs<Request>): void {
   const controller = draft.controllers[me]
   const brokerEpoch = controller?.live[broker]
   if (!controller || brokerEpoch === undefined || !isConnected(controller, broker)) return
@@ -26,7 +28,7 @@ function toBroker(draft: Draft<KafkaState>, me: BrokerId, broker: BrokerId, requ
 
 /** Sends brokers the state of the partitions that they host. `isRecipient` can leave out single ones. */
 export function sendLeaderAndIsr(
-  draft: Draft<KafkaState>,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   brokers: readonly BrokerId[],
   partitions: readonly PartitionName[],
@@ -66,7 +68,7 @@ function partitionState(controller: Draft<Controller>, partition: PartitionName)
  * Sends the list of live brokers, and the leaders of some partitions. A partition without a state is sent as removed.
  */
 export function sendUpdateMetadata(
-  draft: Draft<KafkaState>,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   brokers: readonly BrokerId[],
   partitions: readonly PartitionName[],
@@ -94,7 +96,7 @@ function partitionMetadata(controller: Draft<Controller>, partition: PartitionNa
  * overrides any (KIP-570).
  */
 export function sendStopReplica(
-  draft: Draft<KafkaState>,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   brokers: readonly BrokerId[],
   partitions: readonly PartitionName[],
@@ -120,7 +122,7 @@ export function sendStopReplica(
  * Drops the queue of requests to a broker, when the controller resigns or the broker has left. The oldest request is
  * already on its way and stays. So do the responses that this broker sends to the other's controller.
  */
-export function dropRequests(draft: Draft<KafkaState>, me: BrokerId, broker: BrokerId): void {
+export function dropRequests(draft: Draft<ClusterState>, me: BrokerId, broker: BrokerId): void {
   const link = linkName(brokerProcess(me), brokerProcess(broker))
   const channel = draft.controlChannels[link]
   if (!channel || channel.length === 0) return
@@ -135,7 +137,7 @@ export function dropRequests(draft: Draft<KafkaState>, me: BrokerId, broker: Bro
 }
 
 /** Drops the responses of a broker to a controller whose process has stopped. */
-export function dropAnswers(draft: Draft<KafkaState>, broker: BrokerId, controller: BrokerId): void {
+export function dropAnswers(draft: Draft<ClusterState>, broker: BrokerId, controller: BrokerId): void {
   const link = linkName(brokerProcess(broker), brokerProcess(controller))
   const channel = draft.controlChannels[link]
   if (channel && channel.length > 0)

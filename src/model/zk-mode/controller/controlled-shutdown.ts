@@ -1,8 +1,9 @@
 import type { Draft } from "immer"
 import type { ControllerMessage } from "../../broker/messages.ts"
 import { brokerProcess, topicOf } from "../../broker/names.ts"
-import type { BrokerId, KafkaState, PartitionName } from "../../broker/state.ts"
+import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import { send } from "../../network/channels.ts"
+import type { ClusterState } from "../state.ts"
 import { activePartitions, replicasOf } from "./context.ts"
 import { sendStopReplica } from "./control-requests.ts"
 import type { Controller, ShutdownRequest } from "./state.ts"
@@ -12,7 +13,7 @@ import type { Controller, ShutdownRequest } from "./state.ts"
  * broker gets its answer once its leaderships are moved and it has left the other ISRs
  * (KafkaController.doControlledShutdown). Returns false if the request is refused at once.
  */
-export function beginShutdown(draft: Draft<KafkaState>, me: BrokerId, request: ShutdownRequest): boolean {
+export function beginShutdown(draft: Draft<ClusterState>, me: BrokerId, request: ShutdownRequest): boolean {
   const controller = draft.controllers[me]
   const { broker, brokerEpoch } = request
   const knownEpoch = controller?.live[broker]
@@ -34,7 +35,7 @@ export function beginShutdown(draft: Draft<KafkaState>, me: BrokerId, request: S
 }
 
 /** Answers the broker that is shutting down with the partitions that it still leads. */
-export function endShutdown(draft: Draft<KafkaState>, me: BrokerId): void {
+export function endShutdown(draft: Draft<ClusterState>, me: BrokerId): void {
   const controller = draft.controllers[me]
   if (!controller?.leaving) return
   const request = controller.leaving
@@ -48,7 +49,7 @@ const stillLed = (controller: Controller, broker: BrokerId): PartitionName[] =>
   )
 
 function answer(
-  draft: Draft<KafkaState>,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   { broker, brokerEpoch }: ShutdownRequest,
   remaining: readonly PartitionName[] | null,

@@ -1,8 +1,10 @@
 import type { Draft } from "immer"
-import type { Kafka } from "../../broker/config.ts"
-import { brokerProcess, paths } from "../../broker/names.ts"
-import type { BrokerId, KafkaState } from "../../broker/state.ts"
+import { brokerProcess } from "../../broker/names.ts"
+import type { BrokerId } from "../../broker/state.ts"
 import { canRequest, type Operation, type Result, request } from "../../zookeeper/index.ts"
+import type { ZkKafka } from "../kafka.ts"
+import { paths } from "../paths.ts"
+import type { ClusterState } from "../state.ts"
 import type { ZooKeeperPurpose } from "../zookeeper-client/purpose.ts"
 import { alterPartition } from "./alter-partition.ts"
 import { dropRequests } from "./control-requests.ts"
@@ -12,7 +14,7 @@ import { recordAbandonedReplicas, targetsOf } from "./reassignment-start.ts"
 import type { AlterPartitionRequest } from "./state.ts"
 
 /** Reads who the controller is, with a watch for changes, and the last controller epoch. */
-export function lookUpController(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId): void {
+export function lookUpController(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): void {
   sendRequest(draft, me, { kind: "controllerLookup" }, [
     { op: "exists", path: paths.controller, watch: true },
     { op: "getData", path: paths.controller },
@@ -21,7 +23,7 @@ export function lookUpController(kafka: Kafka, draft: Draft<KafkaState>, me: Bro
 }
 
 /** Before KAFKA-1096 every broker watched the controller epoch. Reads it again, with a watch for the next change. */
-export function lookUpEpoch(draft: Draft<KafkaState>, me: BrokerId): void {
+export function lookUpEpoch(draft: Draft<ClusterState>, me: BrokerId): void {
   sendRequest(draft, me, { kind: "controllerEpoch" }, [{ op: "getData", path: paths.controllerEpoch, watch: true }])
 }
 
@@ -30,8 +32,8 @@ export function lookUpEpoch(draft: Draft<KafkaState>, me: BrokerId): void {
  * new epoch.
  */
 export function handleControllerEpoch(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   [epoch]: readonly Result[],
 ): void {
@@ -47,8 +49,8 @@ export function handleControllerEpoch(
  * election if there is no controller. If the node belongs to its own session, it was elected and the response was lost.
  */
 export function handleControllerLookup(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   results: readonly Result[],
 ): void {
@@ -69,7 +71,7 @@ export function handleControllerLookup(
  * Another broker is the controller. Before KAFKA-2437 a replaced controller continued, and stood for election once the
  * other was gone.
  */
-function handleOtherController(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId): void {
+function handleOtherController(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): void {
   const controller = draft.controllers[me]
   if (controller && kafka.behaviour.controllerResignation === "deleted") controller.isReplaced = true
   else resign(kafka, draft, me)
@@ -79,7 +81,7 @@ function handleOtherController(kafka: Kafka, draft: Draft<KafkaState>, me: Broke
  * Creates `/controller` and raises the controller epoch in one transaction
  * (KafkaZkClient.registerControllerAndIncrementControllerEpoch).
  */
-function standForElection(draft: Draft<KafkaState>, me: BrokerId, epoch: number, version: number): void {
+function standForElection(draft: Draft<ClusterState>, me: BrokerId, epoch: number, version: number): void {
   delete draft.brokers[me]?.resignedIn
   const operations: Operation[] = [
     {
@@ -94,8 +96,8 @@ function standForElection(draft: Draft<KafkaState>, me: BrokerId, epoch: number,
 }
 
 export function handleElectionResult(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   epoch: number,
   [result]: readonly Result[],
@@ -109,8 +111,8 @@ export function handleElectionResult(
  * A new controller knows nothing. It reads everything before it does anything (KafkaController.onControllerFailover).
  */
 function becomeController(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   epoch: number,
   epochVersion: number,
@@ -137,7 +139,7 @@ function becomeController(
  * Resigns as controller: forgets everything cached, drops requests that are not sent yet, and answers brokers that wait
  * for it.
  */
-export function resign(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId): void {
+export function resign(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): void {
   const controller = draft.controllers[me]
   const broker = draft.brokers[me]
   if (!controller || !broker) return
@@ -152,7 +154,7 @@ export function resign(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId): vo
 }
 
 function sendRequest(
-  draft: Draft<KafkaState>,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   purpose: ZooKeeperPurpose,
   operations: readonly Operation[],

@@ -4,8 +4,8 @@ import { oneControllerActs } from "../../../../properties/kafka/one-controller-a
 import { clusterOf, controllerOf, goOn, isOf, storedState, threeReplicas } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import type { Step } from "../../../engine/index.ts"
-import { paths } from "../../broker/index.ts"
 import { authoritativeTree } from "../../zookeeper/index.ts"
+import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"
 
 const epochs = ({ controllers }: ClusterState) =>

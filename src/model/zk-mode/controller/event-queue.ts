@@ -1,8 +1,9 @@
 import type { Draft } from "immer"
-import type { Kafka } from "../../broker/config.ts"
 import { brokerProcess } from "../../broker/names.ts"
-import type { BrokerId, KafkaState } from "../../broker/state.ts"
+import type { BrokerId } from "../../broker/state.ts"
 import { canRequest, request } from "../../zookeeper/index.ts"
+import type { ZkKafka } from "../kafka.ts"
+import type { ClusterState } from "../state.ts"
 import type { ZooKeeperPurpose } from "../zookeeper-client/purpose.ts"
 import type { ControllerEvent, ControllerTask, FailingPoint } from "./state.ts"
 import { operationsOf } from "./zookeeper-operations.ts"
@@ -11,7 +12,7 @@ import { operationsOf } from "./zookeeper-operations.ts"
  * Adds an event to the queue of an active controller, unless it is there already, and handles it at once if the
  * controller is idle.
  */
-export function enqueue(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId, event: ControllerEvent): void {
+export function enqueue(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, event: ControllerEvent): void {
   const controller = draft.controllers[me]
   if (!controller) return
   if (!controller.queue.includes(event)) controller.queue.push(event)
@@ -22,7 +23,7 @@ export function enqueue(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId, ev
  * Starts the next event of the queue. The controller handles one event at a time, and reads ZooKeeper only now
  * (KAFKA-5879).
  */
-export function startNextEvent(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId): void {
+export function startNextEvent(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): void {
   const controller = draft.controllers[me]
   const event = controller?.queue.shift()
   if (!controller || event === undefined) return
@@ -36,7 +37,7 @@ export function startNextEvent(kafka: Kafka, draft: Draft<KafkaState>, me: Broke
 }
 
 /** Starts a task: a batch of requests to ZooKeeper. */
-export function startTask(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId, task: ControllerTask): void {
+export function startTask(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, task: ControllerTask): void {
   const controller = draft.controllers[me]
   if (!controller) return
   controller.task = task as Draft<ControllerTask>
@@ -47,7 +48,7 @@ export function startTask(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId, 
  * Sends the requests of the current task, for the first time or again after a lost connection (KafkaZkClient retries
  * until connected).
  */
-export function sendTask(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId): void {
+export function sendTask(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): void {
   const controller = draft.controllers[me]
   if (!controller?.task || !canRequest(draft, brokerProcess(me))) return
   const purpose: ZooKeeperPurpose = { kind: "controllerTask", epoch: controller.epoch }
@@ -55,7 +56,7 @@ export function sendTask(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId): 
 }
 
 /** Whether an unexpected error ends the event here. It happens once, and drops the changes of brokers that are not handled yet. */
-export function failsAt(draft: Draft<KafkaState>, me: BrokerId, point: ControllerEvent | FailingPoint): boolean {
+export function failsAt(draft: Draft<ClusterState>, me: BrokerId, point: ControllerEvent | FailingPoint): boolean {
   const controller = draft.controllers[me]
   if (controller?.failsAt !== point) return false
   delete controller.failsAt

@@ -1,7 +1,8 @@
 import type { Draft } from "immer"
-import type { Kafka } from "../../broker/config.ts"
-import { paths } from "../../broker/names.ts"
-import type { BrokerId, KafkaState, PartitionName, TopicName } from "../../broker/state.ts"
+import type { BrokerId, PartitionName, TopicName } from "../../broker/state.ts"
+import type { ZkKafka } from "../kafka.ts"
+import { paths } from "../paths.ts"
+import type { ClusterState } from "../state.ts"
 import { sendMetadata, sendPartitionStates } from "./announcements.ts"
 import { updateBrokers } from "./broker-changes.ts"
 import { liveBrokers, startedPartitions } from "./context.ts"
@@ -25,8 +26,8 @@ import { neededTransitions } from "./transitions.ts"
 
 /** Handles an event, once everything that it needs has been read from ZooKeeper. */
 export function handleReadResult(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   event: ControllerEvent,
   partitions: readonly PartitionName[],
@@ -74,8 +75,8 @@ export function handleReadResult(
  * (KafkaController.onControllerFailover). Returns the topics whose nodes it has to write.
  */
 function takeOffice(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   controller: Draft<Controller>,
   found: ReadResults,
@@ -97,7 +98,7 @@ function takeOffice(
  * A topic whose node has no id gets a new one, although its replicas may know another (KafkaController.processTopicIds). Returns
  * these topics.
  */
-function giveMissingIds(draft: Draft<KafkaState>, { topics }: Draft<Controller>): TopicName[] {
+function giveMissingIds(draft: Draft<ClusterState>, { topics }: Draft<Controller>): TopicName[] {
   const without = Object.keys(topics).filter((topic) => topics[topic]?.hasNoId)
   for (const topic of without) {
     const known = topics[topic]
@@ -110,7 +111,7 @@ function giveMissingIds(draft: Draft<KafkaState>, { topics }: Draft<Controller>)
 }
 
 /** Before KAFKA-3143 a new controller left replicas alone whose brokers were dead at its election. */
-function keepDeadReplicas(kafka: Kafka, controller: Draft<Controller>): void {
+function keepDeadReplicas(kafka: ZkKafka, controller: Draft<Controller>): void {
   controller.leftAlone = kafka.brokers.filter((broker) => controller.live[broker] === undefined)
 }
 
@@ -119,7 +120,12 @@ function keepDeadReplicas(kafka: Kafka, controller: Draft<Controller>): void {
  * replicas. The order matters, because a broker follows only leaders that it knows to be alive. Before KAFKA-4443 the
  * list came last, at the latest with the results of elections.
  */
-function sendFirstRequests(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId, controller: Draft<Controller>): void {
+function sendFirstRequests(
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
+  me: BrokerId,
+  controller: Draft<Controller>,
+): void {
   const isListFirst = kafka.behaviour.failoverRequests === "metadataFirst"
   if (isListFirst) sendMetadata(kafka, draft, me, liveBrokers(controller))
   if (!controller.failsReplicaChanges) sendPartitionStates(draft, me, startedPartitions(controller))

@@ -1,6 +1,7 @@
 import type { Draft } from "immer"
-import type { Kafka } from "../../broker/config.ts"
-import type { BrokerId, KafkaState } from "../../broker/state.ts"
+import type { BrokerId } from "../../broker/state.ts"
+import type { ZkKafka } from "../kafka.ts"
+import type { ClusterState } from "../state.ts"
 import { bringOnline, continueBrokerChanges } from "./broker-changes.ts"
 import { endShutdown } from "./controlled-shutdown.ts"
 import { startNextEvent, startTask } from "./event-queue.ts"
@@ -8,7 +9,7 @@ import { continueReassignments } from "./reassignment.ts"
 import { neededTransitions } from "./transitions.ts"
 
 /** Starts the next task that the current event needs. If there is none, the event is done and the next one starts. */
-export function continueWork(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId): void {
+export function continueWork(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): void {
   const controller = draft.controllers[me]
   if (!controller) return
   const transitions = neededTransitions(kafka, controller)

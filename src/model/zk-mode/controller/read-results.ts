@@ -1,9 +1,10 @@
 import type { Draft } from "immer"
-import type { Kafka } from "../../broker/config.ts"
-import { indexOf, paths, topicOf } from "../../broker/names.ts"
+import { indexOf, topicOf } from "../../broker/names.ts"
 import type { BrokerId, PartitionName, TopicName } from "../../broker/state.ts"
-import { allowsUncleanElection } from "../../broker/topic-settings.ts"
 import type { Result, Success } from "../../zookeeper/index.ts"
+import type { ZkKafka } from "../kafka.ts"
+import { paths } from "../paths.ts"
+import { allowsUncleanElection } from "../topic-settings.ts"
 import type { Controller, KnownTopic, StoredPartition, StoredTopic } from "./state.ts"
 
 /** The nodes that a batch of reads has found, by path. Lists of children are under the path with a slash at the end. */
@@ -18,7 +19,7 @@ const key = (result: Success): string => (result.children === undefined ? `${res
 export const childrenIn = (found: ReadResults, path: string): readonly string[] => found.get(`${path}/`)?.children ?? []
 
 /** The registered brokers, each with its broker epoch: the czxid of its node. */
-export function registeredBrokers(kafka: Kafka, found: ReadResults): Record<BrokerId, number> {
+export function registeredBrokers(kafka: ZkKafka, found: ReadResults): Record<BrokerId, number> {
   const live = kafka.brokers.flatMap((broker) => {
     const czxid = found.get(paths.brokerId(broker))?.czxid
     return czxid === undefined ? [] : [[broker, czxid] as const]
@@ -26,7 +27,7 @@ export function registeredBrokers(kafka: Kafka, found: ReadResults): Record<Brok
   return Object.fromEntries(live)
 }
 
-export function storedTopics(kafka: Kafka, found: ReadResults): Record<TopicName, Draft<KnownTopic>> {
+export function storedTopics(kafka: ZkKafka, found: ReadResults): Record<TopicName, Draft<KnownTopic>> {
   const topics = kafka.topics.flatMap((topic) => {
     const node = found.get(paths.topic(topic))
     if (node?.version === undefined) return []
@@ -40,7 +41,7 @@ export function storedTopics(kafka: Kafka, found: ReadResults): Record<TopicName
  * are ignored. Returns the topics with such partitions (KafkaController.processPartitionModifications).
  */
 export function updateTopics(
-  kafka: Kafka,
+  kafka: ZkKafka,
   controller: Draft<Controller>,
   stored: Record<TopicName, Draft<KnownTopic>>,
 ): TopicName[] {
@@ -98,7 +99,7 @@ export function keepDeadMembers(controller: Draft<Controller>, partitions: reado
 }
 
 /** Takes over which topics allow unclean elections, if the event has read their settings. */
-export function updateUncleanTopics({ topics }: Kafka, controller: Draft<Controller>, found: ReadResults): void {
+export function updateUncleanTopics({ topics }: ZkKafka, controller: Draft<Controller>, found: ReadResults): void {
   if (topics.some((topic) => found.has(paths.topicConfig(topic))))
     controller.uncleanTopics = topics.filter((topic) => allowsUncleanElection(found.get(paths.topicConfig(topic))))
 }

@@ -1,8 +1,9 @@
 import { expect, test } from "vitest"
 import { clusterOf, goOn, isOf, threeReplicas } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
-import { metadataInZooKeeper, paths } from "../../broker/index.ts"
 import { authoritativeTree } from "../../zookeeper/index.ts"
+import { metadataInZooKeeper } from "../metadata-in-zookeeper.ts"
+import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"
 
 const topics = { orders: { partitions: 2, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0 } }

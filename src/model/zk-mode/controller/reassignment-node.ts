@@ -1,8 +1,10 @@
 import type { Draft } from "immer"
-import type { Kafka } from "../../broker/config.ts"
-import { paths, topicOf } from "../../broker/names.ts"
-import type { BrokerId, KafkaState } from "../../broker/state.ts"
+import { topicOf } from "../../broker/names.ts"
+import type { BrokerId } from "../../broker/state.ts"
 import type { WatchEvent } from "../../zookeeper/index.ts"
+import type { ZkKafka } from "../kafka.ts"
+import { paths } from "../paths.ts"
+import type { ClusterState } from "../state.ts"
 import { markFinished } from "./assignments.ts"
 import { replicasOf } from "./context.ts"
 import { enqueue, startTask } from "./event-queue.ts"
@@ -14,8 +16,8 @@ const requestsIn = (found: ReadResults) => Object.entries((found.get(paths.reass
 
 /** Since 1.1 the controller notices only that /admin/reassign_partitions is created (PartitionReassignmentHandler). */
 export function handleRequestsEvent(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   type: WatchEvent["type"],
 ): void {
@@ -28,8 +30,8 @@ export function handleRequestsEvent(
  * (KafkaController.processZkPartitionReassignment).
  */
 export function startRequested(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   controller: Draft<Controller>,
   found: ReadResults,
 ): void {
@@ -48,7 +50,7 @@ export function startRequested(
  * Writes the node without the finished requests (KafkaController.maybeRemoveFromZkReassignment). From 1.1 to 2.3 the
  * controller kept only the requests that it had started. Returns whether a task was started.
  */
-export function removeFinished(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId, found: ReadResults): boolean {
+export function removeFinished(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, found: ReadResults): boolean {
   const controller = draft.controllers[me]
   if (!controller) return false
   const remaining = requestsIn(found)

@@ -1,9 +1,10 @@
 import type { Draft } from "immer"
-import type { Kafka } from "../../broker/config.ts"
 import { targetReplicas } from "../../broker/decisions/reassignment.ts"
 import { topicOf } from "../../broker/names.ts"
-import type { BrokerId, KafkaState, PartitionName } from "../../broker/state.ts"
+import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import type { Result } from "../../zookeeper/index.ts"
+import type { ZkKafka } from "../kafka.ts"
+import type { ClusterState } from "../state.ts"
 import { sendPartitionStates } from "./announcements.ts"
 import { markFinished, setAssignment, setReassignmentStep } from "./assignments.ts"
 import { liveBrokers } from "./context.ts"
@@ -16,8 +17,8 @@ import { resumeDeletions } from "./topic-deletion.ts"
  * topic can be deleted.
  */
 export function handleAssignmentWrite(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   { partition, assignment, to }: Extract<ControllerTask, { kind: "assigning" }>,
   [result]: readonly Result[],
@@ -44,7 +45,7 @@ export function handleAssignmentWrite(
 
 /** For the properties: from now on the partition must have this target, or one that was requested after it. */
 function recordAcceptedTarget(
-  draft: Draft<KafkaState>,
+  draft: Draft<ClusterState>,
   partition: PartitionName,
   topicId: number,
   target: readonly BrokerId[],
@@ -59,8 +60,8 @@ function recordAcceptedTarget(
  * Handles the write of a partition state that belongs to a reassignment. Returns false if the node had another version.
  */
 export function handleReassignmentWrite(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   { transition, to }: Extract<ControllerTask, { kind: "reassigning" }>,
   [result]: readonly Result[],
@@ -82,7 +83,7 @@ export function handleReassignmentWrite(
  * had the old one.
  */
 function sendAndForgetEpoch(
-  draft: Draft<KafkaState>,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   partition: PartitionName,
   before: Draft<StoredPartition>,

@@ -1,9 +1,10 @@
 import type { Draft } from "immer"
-import type { Kafka } from "../../broker/config.ts"
 import { isBeingReassigned, reassignTo, targetReplicas } from "../../broker/decisions/reassignment.ts"
-import { recordMissedDeletions } from "../../broker/missed-deletions.ts"
 import { topicOf } from "../../broker/names.ts"
-import type { BrokerId, KafkaState, PartitionName } from "../../broker/state.ts"
+import type { BrokerId, PartitionName } from "../../broker/state.ts"
+import type { ZkKafka } from "../kafka.ts"
+import { recordMissedDeletions } from "../missed-deletions.ts"
+import type { ClusterState } from "../state.ts"
 import { assignmentOf } from "./assignments.ts"
 import { continueReassignments } from "./reassignment.ts"
 import type { Controller, ReassignmentStep } from "./state.ts"
@@ -13,8 +14,8 @@ import type { Controller, ReassignmentStep } from "./state.ts"
  * (KafkaController.processApiPartitionReassignment).
  */
 export function startReassignment(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   partition: PartitionName,
   target: readonly BrokerId[],
@@ -40,7 +41,7 @@ export const targetsOf = (controller: Controller): Record<PartitionName, BrokerI
  * from the last time it was the controller.
  */
 export function reassignmentsToResume(
-  kafka: Kafka,
+  kafka: ZkKafka,
   controller: Pick<Controller, "topics">,
   remembered: Readonly<Record<PartitionName, readonly BrokerId[]>> = {},
 ): Record<PartitionName, Draft<ReassignmentStep>> {
@@ -69,7 +70,7 @@ export function resumeReassignments(controller: Draft<Controller>, started: read
  * For the properties: records the replicas that a controller was about to delete when it resigned. ZooKeeper no longer
  * lists them as replicas, so no other controller deletes them.
  */
-export function recordAbandonedReplicas(draft: Draft<KafkaState>, me: BrokerId): void {
+export function recordAbandonedReplicas(draft: Draft<ClusterState>, me: BrokerId): void {
   const controller = draft.controllers[me]
   if (!controller) return
   const { task, reassignments } = controller
@@ -80,7 +81,7 @@ export function recordAbandonedReplicas(draft: Draft<KafkaState>, me: BrokerId):
 
 /** For the properties: records the requested target. */
 export function recordRequest(
-  draft: Draft<KafkaState>,
+  draft: Draft<ClusterState>,
   controller: Draft<Controller>,
   partition: PartitionName,
   target: readonly BrokerId[],

@@ -2,9 +2,11 @@ import { describe, expect, test } from "vitest"
 import { clusterHeals } from "../../../../properties/kafka/cluster-heals.ts"
 import { clusterOf, controllerOf, goOn, isOf, recordsAt, storedState } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
-import { paths, replicaName, type StoredTopic } from "../../broker/index.ts"
+import { replicaName } from "../../broker/index.ts"
 import { authoritativeTree } from "../../zookeeper/index.ts"
+import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"
+import type { StoredTopic } from "./state.ts"
 
 /** Of four brokers, 1 and 2 have the topic `orders`, and 1 is the leader. */
 const given = {

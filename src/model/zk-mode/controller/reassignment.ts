@@ -1,9 +1,10 @@
 import type { Draft } from "immer"
-import type { Kafka } from "../../broker/config.ts"
 import { reassignElection } from "../../broker/decisions/leader-election.ts"
 import { isBeingReassigned, reassignTo, targetReplicas } from "../../broker/decisions/reassignment.ts"
 import { topicOf } from "../../broker/names.ts"
-import type { BrokerId, KafkaState, PartitionName } from "../../broker/state.ts"
+import type { BrokerId, PartitionName } from "../../broker/state.ts"
+import type { ZkKafka } from "../kafka.ts"
+import type { ClusterState } from "../state.ts"
 import { assignmentOf, markFinished, setReassignmentStep } from "./assignments.ts"
 import { knownFor } from "./context.ts"
 import { sendStopReplica } from "./control-requests.ts"
@@ -15,7 +16,7 @@ import { stateInNewEpoch } from "./transitions.ts"
  * Continues reassignments until one of them needs ZooKeeper. Returns whether a task was started. Call this whenever the
  * controller has learned of a new ISR, because the target replicas of a reassignment may be in sync now.
  */
-export function continueReassignments(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId): boolean {
+export function continueReassignments(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): boolean {
   const partitions = Object.keys(draft.controllers[me]?.reassignments ?? {}).sort()
   return partitions.some((partition) => runStep(kafka, draft, me, partition))
 }
@@ -23,7 +24,7 @@ export function continueReassignments(kafka: Kafka, draft: Draft<KafkaState>, me
 /**
  * Runs the current step of a reassignment, and those after it that need no task. Returns whether a task was started.
  */
-function runStep(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId, partition: PartitionName): boolean {
+function runStep(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, partition: PartitionName): boolean {
   const controller = draft.controllers[me]
   const step = controller?.reassignments[partition]
   const stored = controller?.states[partition]
@@ -66,7 +67,7 @@ const isInSync = (target: readonly BrokerId[], { isr }: StoredPartition): boolea
  * each other (phase A). Once all are in sync, one of them leads in a new epoch, and the removed brokers are no replicas
  * any more (phase B).
  */
-function decide(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId, partition: PartitionName): boolean {
+function decide(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, partition: PartitionName): boolean {
   const controller = draft.controllers[me]
   const stored = controller?.states[partition]
   if (!controller || !stored) return false
@@ -108,7 +109,7 @@ function withoutReplicas(
  * them any more.
  */
 function deleteReplicas(
-  draft: Draft<KafkaState>,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   partition: PartitionName,
   replicas: readonly BrokerId[],
@@ -124,8 +125,8 @@ function deleteReplicas(
 }
 
 function writeState(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   partition: PartitionName,
   after: Pick<StoredPartition, "leader" | "isr">,

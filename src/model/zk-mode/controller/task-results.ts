@@ -1,8 +1,9 @@
 import type { Draft } from "immer"
-import type { Kafka } from "../../broker/config.ts"
 import { topicOf } from "../../broker/names.ts"
-import type { BrokerId, KafkaState, PartitionName, TopicName } from "../../broker/state.ts"
+import type { BrokerId, PartitionName, TopicName } from "../../broker/state.ts"
 import type { Result } from "../../zookeeper/index.ts"
+import type { ZkKafka } from "../kafka.ts"
+import type { ClusterState } from "../state.ts"
 import { handleAlterPartitionRead, handleAlterPartitionWrite } from "./alter-partition.ts"
 import { sendPartitionStates } from "./announcements.ts"
 import { enqueue, failsAt, startTask } from "./event-queue.ts"
@@ -17,8 +18,8 @@ import { isElection } from "./transitions.ts"
  * Handles ZooKeeper's response to the current task. Returns false if it shows that another controller has been elected.
  */
 export function handleTaskResult(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   results: readonly Result[],
 ): boolean {
@@ -56,7 +57,7 @@ export function handleTaskResult(
  * been replaced, it leaves them there (ZkReplicaStateMachine.handleStateChanges, KAFKA-12315). Elections come first, and
  * leave nothing.
  */
-function keepUnsentRequests({ behaviour }: Kafka, draft: Draft<KafkaState>, me: BrokerId): void {
+function keepUnsentRequests({ behaviour }: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): void {
   const [controller, broker] = [draft.controllers[me], draft.brokers[me]]
   if (behaviour.unsentRequests === "cleared" || !broker || controller?.task?.kind !== "writing") return
   if (!controller.task.transitions.some((transition) => isElection(controller, transition)))
@@ -71,8 +72,8 @@ const isFenced = (result: Result): boolean => !result.ok && result.index === 0 &
  * reads it again.
  */
 function handleReassignmentResult(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   task: Extract<ControllerTask, { kind: "assigning" | "reassigning" }>,
   results: readonly Result[],
@@ -91,8 +92,8 @@ function handleReassignmentResult(
  * (ReplicaStateMachine.doHandleStateChanges). Before KAFKA-7482 it did not learn either who leads in its place.
  */
 function handleStateWrites(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   transitions: readonly Draft<Transition>[],
   results: readonly Result[],
@@ -128,7 +129,7 @@ function handleStateWrites(
  * takes the refusal for a failure (PartitionStateMachine.initializeLeaderAndIsrForPartitions).
  */
 function withoutRepeated(
-  { behaviour }: Kafka,
+  { behaviour }: ZkKafka,
   controller: Draft<Controller>,
   refused: readonly Draft<Transition>[],
 ): PartitionName[] {
@@ -153,7 +154,7 @@ const partitionsLeftBy = (
 
 /** Before KAFKA-1188 only the leader received the new state, if it stayed the leader. */
 const partitionsForLeaderOnly = (
-  { behaviour }: Kafka,
+  { behaviour }: ZkKafka,
   { states }: Draft<Controller>,
   transitions: readonly Draft<Transition>[],
 ): PartitionName[] =>
@@ -164,7 +165,7 @@ const partitionsForLeaderOnly = (
     : []
 
 /** The topic is gone from ZooKeeper, removed by this write or by an earlier one whose response was lost. */
-function handleTopicRemoval(kafka: Kafka, draft: Draft<KafkaState>, me: BrokerId, topic: TopicName): void {
+function handleTopicRemoval(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, topic: TopicName): void {
   const controller = draft.controllers[me]
   if (!controller) return
   const topicId = controller.topics[topic]?.topicId

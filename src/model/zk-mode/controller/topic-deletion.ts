@@ -1,8 +1,9 @@
 import type { Draft } from "immer"
-import type { Kafka } from "../../broker/config.ts"
-import type { ControlMessage } from "../../broker/messages.ts"
 import { partitionName, topicOf } from "../../broker/names.ts"
-import type { BrokerId, KafkaState, TopicName } from "../../broker/state.ts"
+import type { BrokerId, TopicName } from "../../broker/state.ts"
+import type { ZkKafka } from "../kafka.ts"
+import type { ControlMessage } from "../messages.ts"
+import type { ClusterState } from "../state.ts"
 import { liveBrokers, replicasOf } from "./context.ts"
 import { sendStopReplica, sendUpdateMetadata } from "./control-requests.ts"
 import { enqueue } from "./event-queue.ts"
@@ -21,8 +22,8 @@ const hasReassignment = ({ reassignments }: Draft<Controller>, topic: TopicName)
  * any of its brokers is dead (TopicDeletionManager, KafkaController.fetchTopicDeletionsInProgress).
  */
 export function resumeDeletions(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   start: "always" | "ifAllLive" = "always",
 ): void {
@@ -48,8 +49,8 @@ export function resumeDeletions(
 
 /** A broker has deleted its replicas of a topic. Once all have, the topic can be removed from ZooKeeper. */
 export function handleReplicaDeletion(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   me: BrokerId,
   broker: BrokerId,
   response: Extract<ControlMessage, { kind: "StopReplicaResponse" }>,

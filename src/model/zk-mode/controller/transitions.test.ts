@@ -1,11 +1,12 @@
 import { expect, test } from "vitest"
-import { type Kafka, kafkaConfig, kafkaFrom } from "../../broker/config.ts"
+import { kafkaFrom } from "../../broker/config.ts"
+import { kafkaConfig, type ZkKafka } from "../kafka.ts"
 import { isrInZooKeeper } from "../replica/change-isr.ts"
 import type { Controller, StoredPartition } from "./state.ts"
 import { neededTransitions } from "./transitions.ts"
 
 const orders = { orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 2 } }
-const kafkaWith = (behaviour: Record<string, unknown> = {}): Kafka =>
+const kafkaWith = (behaviour: Record<string, unknown> = {}): ZkKafka =>
   kafkaFrom(kafkaConfig.parse({ topics: orders, ...behaviour }), isrInZooKeeper)
 const kafka = kafkaWith()
 
@@ -27,7 +28,7 @@ const controller = (live: readonly number[], state: StoredPartition | null): Con
   reassignments: {},
 })
 
-const next = (live: readonly number[], state: StoredPartition | null, behaviour: Kafka = kafka) =>
+const next = (live: readonly number[], state: StoredPartition | null, behaviour: ZkKafka = kafka) =>
   neededTransitions(behaviour, controller(live, state)).map((transition) => transition.next)
 
 test("a partition whose replicas are all alive needs no change", () => {

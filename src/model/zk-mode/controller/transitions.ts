@@ -1,7 +1,7 @@
-import type { Kafka } from "../../broker/config.ts"
 import { controlledShutdownElection, firstElection, offlineElection } from "../../broker/decisions/leader-election.ts"
 import { indexOf, topicOf } from "../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
+import type { ZkKafka } from "../kafka.ts"
 import { isEligible, knownFor } from "./context.ts"
 import type { Controller, StoredPartition, Transition } from "./state.ts"
 
@@ -13,7 +13,7 @@ type LeaderAndIsr = Pick<StoredPartition, "leader" | "isr">
  * Partitions that a later controller has written are left alone (PartitionStateMachine,
  * ReplicaStateMachine.removeReplicasFromIsr).
  */
-export function neededTransitions(kafka: Kafka, controller: Controller): Transition[] {
+export function neededTransitions(kafka: ZkKafka, controller: Controller): Transition[] {
   return kafka.partitions.flatMap((partition) => {
     const topic = controller.topics[topicOf(partition)]
     const assignment = topic?.assignment[indexOf(partition)]
@@ -23,7 +23,7 @@ export function neededTransitions(kafka: Kafka, controller: Controller): Transit
 }
 
 function transition(
-  kafka: Kafka,
+  kafka: ZkKafka,
   controller: Controller,
   partition: PartitionName,
   assignment: readonly BrokerId[],
@@ -50,7 +50,7 @@ export const isElection = (
 
 /** The state to store for a new leader and ISR. Every change by a controller raises the leader epoch. */
 export function stateInNewEpoch(
-  kafka: Kafka,
+  kafka: ZkKafka,
   controller: Pick<Controller, "epoch">,
   stored: StoredPartition,
   after: LeaderAndIsr,
@@ -61,7 +61,7 @@ export function stateInNewEpoch(
 
 /** The leader and ISR of a partition without the brokers that are dead or shutting down. */
 function nextLeaderAndIsr(
-  kafka: Kafka,
+  kafka: ZkKafka,
   controller: Controller,
   partition: PartitionName,
   stored: StoredPartition,
@@ -82,7 +82,7 @@ function nextLeaderAndIsr(
  * keeps at least one member.
  */
 function withoutDeadLeader(
-  { behaviour }: Kafka,
+  { behaviour }: ZkKafka,
   controller: Controller,
   partition: PartitionName,
   { leader, isr }: StoredPartition,

@@ -1,7 +1,8 @@
-import type { Kafka } from "../../broker/config.ts"
-import { indexOf, partitionName, paths, topicOf } from "../../broker/names.ts"
+import { indexOf, partitionName, topicOf } from "../../broker/names.ts"
 import type { PartitionName, TopicName } from "../../broker/state.ts"
 import type { Operation, Write } from "../../zookeeper/index.ts"
+import type { ZkKafka } from "../kafka.ts"
+import { paths } from "../paths.ts"
 import { withAssignment } from "./assignments.ts"
 import type {
   AlterPartitionRequest,
@@ -13,7 +14,7 @@ import type {
 } from "./state.ts"
 
 /** The operations that a task sends to ZooKeeper. */
-export function operationsOf(kafka: Kafka, controller: Controller, task: ControllerTask): readonly Operation[] {
+export function operationsOf(kafka: ZkKafka, controller: Controller, task: ControllerTask): readonly Operation[] {
   if (task.kind === "reading") return reads(kafka, task.event, task.partitions)
   if (task.kind === "writing")
     return task.transitions.map((transition) => fenced(kafka, controller, stateWrites(transition)))
@@ -31,7 +32,7 @@ export function operationsOf(kafka: Kafka, controller: Controller, task: Control
  * Writes of the controller succeed together or not at all, and only if no other controller has been elected since
  * (KAFKA-6082).
  */
-function fenced(kafka: Kafka, controller: Controller, writes: readonly Write[]): Operation {
+function fenced(kafka: ZkKafka, controller: Controller, writes: readonly Write[]): Operation {
   const fence: Write = { op: "check", path: paths.controllerEpoch, version: controller.epochVersion }
   return { op: "multi", operations: kafka.behaviour.controllerWriteFencing === "on" ? [fence, ...writes] : writes }
 }
@@ -98,7 +99,7 @@ function topicRemoval(controller: Controller, topic: TopicName): Write[] {
 }
 
 /** What the controller reads for an event. Each read also sets a watch, so that no later change is missed. */
-function reads(kafka: Kafka, event: ControllerEvent, partitions: readonly PartitionName[]): Operation[] {
+function reads(kafka: ZkKafka, event: ControllerEvent, partitions: readonly PartitionName[]): Operation[] {
   const brokers: Operation[] = [
     { op: "getChildren", path: paths.brokerIds, watch: true },
     ...kafka.brokers.map((broker): Operation => ({ op: "getData", path: paths.brokerId(broker) })),

@@ -1,12 +1,13 @@
 import type { Draft } from "immer"
-import type { Kafka } from "../../broker/config.ts"
 import { brokerProcess, replicaName } from "../../broker/names.ts"
-import { submitIsrChange } from "../../broker/replica/alter-partition-manager.ts"
 import { isrChange } from "../../broker/replica/isr-change.ts"
 import type { StoredIsr } from "../../broker/replica/stored-isr.ts"
-import type { BrokerId, KafkaState, Leadership, PartitionName } from "../../broker/state.ts"
+import type { BrokerId, Leadership, PartitionName } from "../../broker/state.ts"
 import { canRequest } from "../../zookeeper/index.ts"
+import type { ZkKafka } from "../kafka.ts"
+import type { ClusterState } from "../state.ts"
 import type { ZooKeeperPurpose } from "../zookeeper-client/purpose.ts"
+import { submitIsrChange } from "./alter-partition-manager.ts"
 import { writeIsr } from "./isr-in-zookeeper.ts"
 
 /** ZooKeeper has the ISR. Leaders write it there, or ask the controller to. */
@@ -23,8 +24,8 @@ export const isrInZooKeeper: StoredIsr = {
  * no longer matters.
  */
 function canChangeIsr(
-  kafka: Kafka,
-  state: Pick<KafkaState, "zkClients" | "brokers">,
+  kafka: ZkKafka,
+  state: Pick<ClusterState, "zkClients" | "brokers">,
   broker: BrokerId,
   partition: PartitionName,
   { pending }: Leadership,
@@ -39,8 +40,8 @@ function canChangeIsr(
  * (Partition.maybeShrinkIsr).
  */
 function isWaitingForZooKeeper(
-  { behaviour }: Kafka,
-  { zkClients, replicas }: Pick<KafkaState, "zkClients" | "replicas">,
+  { behaviour }: ZkKafka,
+  { zkClients, replicas }: Pick<ClusterState, "zkClients" | "replicas">,
   broker: BrokerId,
   partition: PartitionName,
 ): boolean {
@@ -53,8 +54,8 @@ function isWaitingForZooKeeper(
 
 /** Requests a new ISR, which is pending until the answer arrives (Partition.prepareIsrExpand, prepareIsrShrink). */
 function changeIsr(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   broker: BrokerId,
   partition: PartitionName,
   isr: readonly BrokerId[],

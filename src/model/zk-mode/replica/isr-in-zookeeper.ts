@@ -1,10 +1,12 @@
 import type { Draft } from "immer"
-import type { Kafka } from "../../broker/config.ts"
-import { brokerProcess, paths, replicaName } from "../../broker/names.ts"
-import { isSameIsr } from "../../broker/replica/alter-partition-manager.ts"
+import { brokerProcess, replicaName } from "../../broker/names.ts"
+import { isSameIsr } from "../../broker/replica/isr-change.ts"
 import { advance } from "../../broker/replica/leader.ts"
-import type { BrokerId, KafkaState, PartitionName } from "../../broker/state.ts"
+import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import { type Result, request } from "../../zookeeper/index.ts"
+import type { ZkKafka } from "../kafka.ts"
+import { paths } from "../paths.ts"
+import type { ClusterState } from "../state.ts"
 import type { ZooKeeperPurpose } from "../zookeeper-client/purpose.ts"
 
 /**
@@ -12,8 +14,8 @@ import type { ZooKeeperPurpose } from "../zookeeper-client/purpose.ts"
  * knows. In the same batch the leader reads what is stored, and notifies the controller.
  */
 export function writeIsr(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   broker: BrokerId,
   partition: PartitionName,
   isr: readonly BrokerId[],
@@ -43,8 +45,8 @@ export function writeIsr(
  * the change stays pending until the controller's LeaderAndIsr arrives (ReplicationUtils.checkLeaderAndIsrZkData).
  */
 export function handleIsrWrite(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   broker: BrokerId,
   { partition, leaderEpoch }: Extract<ZooKeeperPurpose, { kind: "isrChange" }>,
   [written, stored]: readonly Result[],

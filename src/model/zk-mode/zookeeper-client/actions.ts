@@ -1,8 +1,7 @@
 import type { Draft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
-import type { Kafka } from "../../broker/config.ts"
-import { brokerProcess, paths } from "../../broker/names.ts"
-import type { BrokerId, KafkaState } from "../../broker/state.ts"
+import { brokerProcess } from "../../broker/names.ts"
+import type { BrokerId } from "../../broker/state.ts"
 import {
   canConnect,
   connect,
@@ -27,7 +26,10 @@ import {
 import { enqueue } from "../controller/event-queue.ts"
 import { handleRequestsEvent } from "../controller/reassignment-node.ts"
 import { handleTaskResult } from "../controller/task-results.ts"
+import type { ZkKafka } from "../kafka.ts"
+import { paths } from "../paths.ts"
 import { handleIsrWrite } from "../replica/isr-in-zookeeper.ts"
+import type { ClusterState } from "../state.ts"
 import type { ZooKeeperPurpose } from "./purpose.ts"
 import {
   handleConnection,
@@ -39,11 +41,11 @@ import {
 } from "./registration.ts"
 
 /** How brokers use ZooKeeper: they connect to any server, and handle its responses and watch events one at a time. */
-export function zooKeeperClientActions(kafka: Kafka, ensemble: Ensemble): Action<KafkaState>[] {
+export function zooKeeperClientActions(kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState>[] {
   const { brokers } = kafka
   const ids = servingIds(ensemble)
 
-  const connectToZooKeeper = action<KafkaState, { broker: BrokerId; server: number }>("ConnectToZooKeeper", {
+  const connectToZooKeeper = action<ClusterState, { broker: BrokerId; server: number }>("ConnectToZooKeeper", {
     kind: "protocol",
     cites: [
       "zookeeper.reconnection",
@@ -59,7 +61,7 @@ export function zooKeeperClientActions(kafka: Kafka, ensemble: Ensemble): Action
     effect: (draft, { broker, server }) => connect(draft, brokerProcess(broker), server),
   })
 
-  const disconnectFromZooKeeper = action<KafkaState, { broker: BrokerId }>("DisconnectFromZooKeeper", {
+  const disconnectFromZooKeeper = action<ClusterState, { broker: BrokerId }>("DisconnectFromZooKeeper", {
     kind: "protocol",
     cites: ["zookeeper.connection-loss"],
     choices: brokers.map((broker) => ({ broker })),
@@ -67,7 +69,7 @@ export function zooKeeperClientActions(kafka: Kafka, ensemble: Ensemble): Action
     effect: (draft, { broker }) => void disconnect(draft, brokerProcess(broker)),
   })
 
-  const handleZooKeeper = action<KafkaState, { broker: BrokerId }>("HandleZooKeeper", {
+  const handleZooKeeper = action<ClusterState, { broker: BrokerId }>("HandleZooKeeper", {
     kind: "protocol",
     cites: [
       "kafka.broker-registration",
@@ -134,7 +136,12 @@ const rotated = (servers: readonly number[], by: number): number[] =>
  * An event says only that something has changed, and the broker reads what. Before KAFKA-928 a broker that had resigned
  * as controller ignored changes of brokers and topics from then on.
  */
-function handleWatchEvent(kafka: Kafka, draft: Draft<KafkaState>, broker: BrokerId, { path, type }: WatchEvent): void {
+function handleWatchEvent(
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
+  broker: BrokerId,
+  { path, type }: WatchEvent,
+): void {
   const ignoresChanges = draft.brokers[broker]?.hasResigned === true
   if (path === paths.controller) lookUpController(kafka, draft, broker)
   else if (path === paths.controllerEpoch) lookUpEpoch(draft, broker)
@@ -152,8 +159,8 @@ function handleWatchEvent(kafka: Kafka, draft: Draft<KafkaState>, broker: Broker
  * Handles a response by the purpose of its request. Responses for an earlier election of the controller are ignored.
  */
 function handleResponse(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   broker: BrokerId,
   purpose: ZooKeeperPurpose,
   results: readonly Result[],
@@ -193,8 +200,8 @@ function handleResponse(
 
 /** A controller whose write was refused because another one has been elected resigns, and looks up the new one. */
 function handleTaskResponse(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   broker: BrokerId,
   results: readonly Result[],
 ): void {

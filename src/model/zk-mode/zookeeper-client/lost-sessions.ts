@@ -1,12 +1,13 @@
 import type { Draft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
-import type { Kafka } from "../../broker/config.ts"
 import { brokerProcess } from "../../broker/names.ts"
-import type { BrokerId, KafkaState } from "../../broker/state.ts"
+import type { BrokerId } from "../../broker/state.ts"
 import { affords, allowedBy, type Budgets, spend } from "../../budgets.ts"
 import { linkName } from "../../network/state.ts"
 import { canRequest, type Ensemble, forgetSession, leaderServer, writeThroughLeader } from "../../zookeeper/index.ts"
 import { resign } from "../controller/controller-election.ts"
+import type { ZkKafka } from "../kafka.ts"
+import type { ClusterState } from "../state.ts"
 
 type Refusal = { readonly broker: BrokerId; readonly connection: "lost" | "kept" }
 
@@ -14,8 +15,8 @@ type Refusal = { readonly broker: BrokerId; readonly connection: "lost" | "kept"
  * ZooKeeper refuses the authentication of a broker. If that ends the connection, the broker gives up its session, and ZooKeeper
  * keeps it. An ensemble that also takes clients without authentication may keep the connection.
  */
-const failAuthentication = (kafka: Kafka): Action<KafkaState> =>
-  action<KafkaState, Refusal>("FailAuthentication", {
+const failAuthentication = (kafka: ZkKafka): Action<ClusterState> =>
+  action<ClusterState, Refusal>("FailAuthentication", {
     kind: "fault",
     cites: ["kafka.authentication-failure", "zookeeper.session-expiry"],
     choices: kafka.brokers.flatMap((broker) => [
@@ -39,7 +40,7 @@ const failAuthentication = (kafka: Kafka): Action<KafkaState> =>
   })
 
 /** The controller resigns and keeps its session, so that its node stays. It finds the node and does not stand for election. */
-function resignInSession(kafka: Kafka, draft: Draft<KafkaState>, id: BrokerId): void {
+function resignInSession(kafka: ZkKafka, draft: Draft<ClusterState>, id: BrokerId): void {
   const [broker, session] = [draft.brokers[id], draft.zkClients[brokerProcess(id)]?.session]
   if (broker && session) broker.resignedIn = session
   resign(kafka, draft, id)
@@ -49,8 +50,8 @@ function resignInSession(kafka: Kafka, draft: Draft<KafkaState>, id: BrokerId): 
  * The session of a broker expires while its controller thread waits for an answer that never comes. The broker opens a new session
  * only when that thread has let go of the old one, and so never does. A controller goes on as if it still were one.
  */
-const failToRenewSession = (kafka: Kafka, ensemble: Ensemble): Action<KafkaState> =>
-  action<KafkaState, { readonly broker: BrokerId }>("FailToRenewSession", {
+const failToRenewSession = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState> =>
+  action<ClusterState, { readonly broker: BrokerId }>("FailToRenewSession", {
     kind: "fault",
     cites: ["kafka.session-renewal", "zookeeper.session-expiry"],
     choices: kafka.brokers.map((broker) => ({ broker })),
@@ -65,8 +66,8 @@ const failToRenewSession = (kafka: Kafka, ensemble: Ensemble): Action<KafkaState
   })
 
 /** The session of the controller expires while it sends requests, and it fails to close one of its connections. */
-const failToResign = (kafka: Kafka, ensemble: Ensemble): Action<KafkaState> =>
-  action<KafkaState, { readonly broker: BrokerId }>("FailToResign", {
+const failToResign = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState> =>
+  action<ClusterState, { readonly broker: BrokerId }>("FailToResign", {
     kind: "fault",
     cites: ["kafka.interrupted-resignation", "zookeeper.session-expiry"],
     choices: kafka.behaviour.interruptedResignation === "barsBroker" ? kafka.brokers.map((broker) => ({ broker })) : [],
@@ -85,13 +86,13 @@ const failToResign = (kafka: Kafka, ensemble: Ensemble): Action<KafkaState> =>
     },
   })
 
-const isSending = ({ controlChannels }: Pick<KafkaState, "controlChannels">, from: BrokerId, to: BrokerId): boolean =>
+const isSending = ({ controlChannels }: Pick<ClusterState, "controlChannels">, from: BrokerId, to: BrokerId): boolean =>
   controlChannels[linkName(brokerProcess(from), brokerProcess(to))]?.some(
     ({ kind }) => kind !== "StopReplicaResponse",
   ) === true
 
 /** Ends the session of a broker in ZooKeeper and in the broker's client library, which is `closed` if it opens no other. */
-function expire(draft: Draft<KafkaState>, ensemble: Ensemble, broker: BrokerId, phase: "expired" | "closed"): void {
+function expire(draft: Draft<ClusterState>, ensemble: Ensemble, broker: BrokerId, phase: "expired" | "closed"): void {
   const process = brokerProcess(broker)
   writeThroughLeader(draft, ensemble, draft.zkClients[process]?.session ?? null, { op: "closeSession" })
   forgetSession(draft, process, phase)
@@ -104,5 +105,5 @@ const rare = [
 ] as const
 
 /** Running brokers lose their sessions by a fault that is not ZooKeeper's. */
-export const lostSessionActions = (kafka: Kafka, ensemble: Ensemble, budgets: Budgets): Action<KafkaState>[] =>
+export const lostSessionActions = (kafka: ZkKafka, ensemble: Ensemble, budgets: Budgets): Action<ClusterState>[] =>
   allowedBy(budgets, rare).map((make) => make(kafka, ensemble))

@@ -1,26 +1,28 @@
 import type { Draft } from "immer"
-import type { Kafka } from "../../broker/config.ts"
-import { brokerProcess, paths, replicaName } from "../../broker/names.ts"
+import { brokerProcess, replicaName } from "../../broker/names.ts"
 import { advance } from "../../broker/replica/leader.ts"
-import { refreshLogSettings } from "../../broker/replica/log-settings.ts"
-import type { BrokerId, KafkaState, PartitionName } from "../../broker/state.ts"
-import { allowsUncleanElection, type TopicSettings } from "../../broker/topic-settings.ts"
+import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import { type Result, request } from "../../zookeeper/index.ts"
 import { lookUpController } from "../controller/controller-election.ts"
 import { enqueue, sendTask, startNextEvent } from "../controller/event-queue.ts"
+import type { ZkKafka } from "../kafka.ts"
+import { paths } from "../paths.ts"
 import { writeIsr } from "../replica/isr-in-zookeeper.ts"
+import { refreshLogSettings } from "../replica/log-settings.ts"
+import type { ClusterState } from "../state.ts"
 import { firstControllerEpoch, topLevelNodes } from "../top-level-nodes.ts"
+import { allowsUncleanElection, type TopicSettings } from "../topic-settings.ts"
 import type { ZooKeeperPurpose } from "./purpose.ts"
 
 const sendRequest = (
-  draft: Draft<KafkaState>,
+  draft: Draft<ClusterState>,
   broker: BrokerId,
   purpose: ZooKeeperPurpose,
   operations: Parameters<typeof request>[2],
 ) => request(draft, brokerProcess(broker), operations, purpose)
 
 /** A broker has connected to ZooKeeper. It registers, or continues if it is registered in this session already. */
-export function handleConnection(kafka: Kafka, draft: Draft<KafkaState>, broker: BrokerId): void {
+export function handleConnection(kafka: ZkKafka, draft: Draft<ClusterState>, broker: BrokerId): void {
   const session = draft.zkClients[brokerProcess(broker)]?.session
   const registeredSession = draft.brokers[broker]?.registeredSession ?? null
   if (registeredSession === session) resume(kafka, draft, broker)
@@ -29,7 +31,7 @@ export function handleConnection(kafka: Kafka, draft: Draft<KafkaState>, broker:
 }
 
 /** The id of the cluster in ZooKeeper. The cluster of the start has none. */
-function storedClusterId(draft: Draft<KafkaState>, broker: BrokerId): number | undefined {
+function storedClusterId(draft: Draft<ClusterState>, broker: BrokerId): number | undefined {
   const server = draft.zkClients[brokerProcess(broker)]?.server ?? null
   return server === null ? undefined : (draft.servers[server]?.tree.nodes[paths.clusterId]?.data as number | undefined)
 }
@@ -39,8 +41,8 @@ function storedClusterId(draft: Draft<KafkaState>, broker: BrokerId): number | u
  * a cluster is the last topic id that was given before. So its own topics have larger ids, and all others are of earlier clusters.
  */
 const isOfOtherCluster = (
-  { behaviour, partitions }: Kafka,
-  { replicas }: Draft<KafkaState>,
+  { behaviour, partitions }: ZkKafka,
+  { replicas }: Draft<ClusterState>,
   broker: BrokerId,
   clusterId = 0,
 ): boolean =>
@@ -50,7 +52,7 @@ const isOfOtherCluster = (
 /**
  * Creates the ephemeral node of the broker's id. With `replacing`, it deletes the existing node in the same request.
  */
-function register(draft: Draft<KafkaState>, broker: BrokerId, mode: "new" | "replacing" = "new"): void {
+function register(draft: Draft<ClusterState>, broker: BrokerId, mode: "new" | "replacing" = "new"): void {
   const path = paths.brokerId(broker)
   const create = { op: "create", path, data: { broker }, ephemeral: true } as const
   const removal = mode === "new" ? [] : [{ op: "delete", path, version: -1 } as const]
@@ -61,8 +63,8 @@ function register(draft: Draft<KafkaState>, broker: BrokerId, mode: "new" | "rep
  * The zxid of the creation becomes the broker epoch, which distinguishes this registration from earlier ones (KIP-380).
  */
 export function handleRegistration(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   broker: BrokerId,
   results: readonly Result[],
 ): void {
@@ -80,7 +82,7 @@ export function handleRegistration(
  * ZooKeeper is empty, so a broker that starts begins a new cluster. It creates the nodes that every cluster needs, and registers
  * (KafkaZkClient.createTopLevelPaths). A broker with data refuses that too.
  */
-function beginCluster(kafka: Kafka, draft: Draft<KafkaState>, broker: BrokerId): void {
+function beginCluster(kafka: ZkKafka, draft: Draft<ClusterState>, broker: BrokerId): void {
   const clusterId = draft.counters.topicIds
   if (isOfOtherCluster(kafka, draft, broker, clusterId)) return
   const cluster = { path: paths.cluster, data: null }
@@ -97,8 +99,8 @@ function beginCluster(kafka: Kafka, draft: Draft<KafkaState>, broker: BrokerId):
  * is gone.
  */
 export function handleRegistrationOwner(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   broker: BrokerId,
   [owner]: readonly Result[],
 ): void {
@@ -111,7 +113,7 @@ export function handleRegistrationOwner(
 }
 
 /** The node that prevented the registration is gone. A broker that a supervisor restarts tries again, and so does one that waits. */
-export function handleOwnerGone(kafka: Kafka, draft: Draft<KafkaState>, broker: BrokerId): void {
+export function handleOwnerGone(kafka: ZkKafka, draft: Draft<ClusterState>, broker: BrokerId): void {
   const { registeredSession = null } = draft.brokers[broker] ?? {}
   const isRegistered = registeredSession === draft.zkClients[brokerProcess(broker)]?.session
   const triesAgain = registeredSession === null ? kafka.behaviour.refusedStart === "restarted" : !givesUp(kafka)
@@ -119,10 +121,10 @@ export function handleOwnerGone(kafka: Kafka, draft: Draft<KafkaState>, broker: 
 }
 
 /** Whether a running broker gives up when it cannot register because of a node that it does not replace. */
-const givesUp = ({ behaviour: { formerRegistration, unknownRegistration } }: Kafka): boolean =>
+const givesUp = ({ behaviour: { formerRegistration, unknownRegistration } }: ZkKafka): boolean =>
   formerRegistration === "refused" || (formerRegistration === "replaced" && unknownRegistration === "refused")
 
-function completeRegistration(kafka: Kafka, draft: Draft<KafkaState>, id: BrokerId, brokerEpoch: number): void {
+function completeRegistration(kafka: ZkKafka, draft: Draft<ClusterState>, id: BrokerId, brokerEpoch: number): void {
   const broker = draft.brokers[id]
   if (!broker) return
   broker.brokerEpoch = brokerEpoch
@@ -132,7 +134,7 @@ function completeRegistration(kafka: Kafka, draft: Draft<KafkaState>, id: Broker
 }
 
 /** Sends all requests again whose response may have been lost with a connection. */
-function resume(kafka: Kafka, draft: Draft<KafkaState>, broker: BrokerId): void {
+function resume(kafka: ZkKafka, draft: Draft<ClusterState>, broker: BrokerId): void {
   readTopicConfigs(kafka, draft, broker)
   lookUpController(kafka, draft, broker)
   const controller = draft.controllers[broker]
@@ -145,7 +147,7 @@ function resume(kafka: Kafka, draft: Draft<KafkaState>, broker: BrokerId): void 
  * The write of an ISR fails with the session in which it was sent. The leader keeps the ISR and the version that it knew
  * (KafkaZkClient.conditionalUpdatePath).
  */
-function forgetIsrWrites({ behaviour, partitions }: Kafka, draft: Draft<KafkaState>, broker: BrokerId): void {
+function forgetIsrWrites({ behaviour, partitions }: ZkKafka, draft: Draft<ClusterState>, broker: BrokerId): void {
   if (behaviour.isrChange !== "zooKeeper") return
   for (const partition of partitions) {
     const leadership = draft.replicas[replicaName(broker, partition)]?.leadership
@@ -154,7 +156,7 @@ function forgetIsrWrites({ behaviour, partitions }: Kafka, draft: Draft<KafkaSta
 }
 
 /** Before KIP-497 leaders wrote ISRs to ZooKeeper themselves. */
-function resumeIsrWrites(kafka: Kafka, draft: Draft<KafkaState>, broker: BrokerId): void {
+function resumeIsrWrites(kafka: ZkKafka, draft: Draft<ClusterState>, broker: BrokerId): void {
   for (const partition of kafka.partitions) {
     const pending = draft.replicas[replicaName(broker, partition)]?.leadership?.pending
     if (pending && !isBeingWritten(draft, broker, partition)) writeIsr(kafka, draft, broker, partition, pending.isr)
@@ -162,14 +164,14 @@ function resumeIsrWrites(kafka: Kafka, draft: Draft<KafkaState>, broker: BrokerI
 }
 
 /** Whether the write of a new ISR was sent on the current connection, so that its response will still arrive. */
-const isBeingWritten = (draft: Draft<KafkaState>, broker: BrokerId, partition: PartitionName): boolean =>
+const isBeingWritten = (draft: Draft<ClusterState>, broker: BrokerId, partition: PartitionName): boolean =>
   draft.zkClients[brokerProcess(broker)]?.pending.some((sent) => {
     const purpose = sent.purpose as ZooKeeperPurpose
     return purpose.kind === "isrChange" && purpose.partition === partition
   }) ?? false
 
 /** Reads the configuration of all topics, and watches for the next notification of a change. */
-export function readTopicConfigs(kafka: Kafka, draft: Draft<KafkaState>, broker: BrokerId): void {
+export function readTopicConfigs(kafka: ZkKafka, draft: Draft<ClusterState>, broker: BrokerId): void {
   sendRequest(draft, broker, { kind: "topicConfigs" }, [
     { op: "getChildren", path: paths.configChanges, watch: true },
     ...kafka.topics.map((topic) => ({ op: "getData", path: paths.topicConfig(topic) }) as const),
@@ -181,8 +183,8 @@ export function readTopicConfigs(kafka: Kafka, draft: Draft<KafkaState>, broker:
  * append.
  */
 export function handleTopicConfigs(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   id: BrokerId,
   results: readonly Result[],
 ): void {

@@ -2,15 +2,11 @@ import type { Draft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
 import { affords, spend } from "../../../budgets.ts"
 import { drop } from "../../../network/channels.ts"
-import { dropAnswers, dropRequests } from "../../../zk-mode/controller/control-requests.ts"
-import { recordAbandonedReplicas } from "../../../zk-mode/controller/reassignment-start.ts"
-import { metadataInZooKeeper } from "../../../zk-mode/metadata-in-zookeeper.ts"
-import { startClient, stopClient } from "../../../zookeeper/index.ts"
 import type { Kafka } from "../../config.ts"
 import { isUp } from "../../liveness.ts"
 import { brokerProcess, clientProcess, replicaName } from "../../names.ts"
 import { recoverWithoutTail, restarted } from "../../replica/log.ts"
-import type { Broker, BrokerId, DataPlane, KafkaState, Replica } from "../../state.ts"
+import type { Broker, BrokerId, DataPlane, Replica } from "../../state.ts"
 import type { StoredMetadata } from "../../stored-metadata.ts"
 import { canLoseTail, loseData, loseFlushedSegments } from "./data-loss.ts"
 
@@ -121,45 +117,6 @@ export function lifecycleActions<S extends DataPlane>(kafka: Kafka, processes: P
   })
 
   return [crashBroker, restartBroker, restartBrokerWithoutTail, restartBrokerWithoutDisk, addBroker, removeBroker]
-}
-
-/** The processes of a cluster with ZooKeeper. */
-export const processesWithZooKeeper = (kafka: Kafka): Processes<KafkaState> => ({
-  start: startBroker,
-  stop: (draft, broker, status) => stopBroker(kafka, draft, broker, status),
-  metadata: metadataInZooKeeper,
-})
-
-/** Starts a broker's process with what is on its disks. */
-export function startBroker(draft: Draft<KafkaState>, broker: BrokerId): void {
-  draft.brokers[broker] = freshBroker()
-  startClient(draft, brokerProcess(broker))
-}
-
-/**
- * Stops a broker's process; only what is on disk survives. Messages that it has sent may still arrive, except responses
- * on connections that the other side has closed. Controllers keep the requests that they have for it until they learn
- * that it is gone (`kafka.control-channel`).
- */
-export function stopBroker(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
-  broker: BrokerId,
-  status: "crashed" | "removed",
-): void {
-  const process = brokerProcess(broker)
-  stopServing(kafka, draft, broker, status)
-  recordAbandonedReplicas(draft, broker)
-  draft.controllers[broker] = null
-  stopClient(draft, process)
-  drop(draft.controlChannels, process, process)
-  draft.lateRequests[broker] = []
-  drop(draft.controllerRequestChannels, process, process)
-  for (const other of kafka.brokers) {
-    dropRequests(draft, broker, other)
-    dropAnswers(draft, other, broker)
-    drop(draft.controllerRequestChannels, brokerProcess(other), process)
-  }
 }
 
 /** What becomes of a broker's replicas, metadata and connections when its process stops. */

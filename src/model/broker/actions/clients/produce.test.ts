@@ -3,9 +3,9 @@ import { acknowledgedRecordsSurvive } from "../../../../../properties/kafka/ackn
 import { clusterHeals } from "../../../../../properties/kafka/cluster-heals.ts"
 import { clusterOf, controllerOf, goOn, recordsAt, threeReplicas } from "../../../../../test/drivers/cluster.ts"
 import { run } from "../../../../../test/drivers/zookeeper.ts"
+import { paths } from "../../../zk-mode/paths.ts"
 import type { ClusterState } from "../../../zk-mode/state.ts"
 import { authoritativeTree } from "../../../zookeeper/index.ts"
-import { paths } from "../../index.ts"
 
 const produce = (acks: "0" | "1" | "all", client = 1) => ["Produce", { client, partition: "orders-0", acks }] as const
 const leaderOf = ({ replicas }: ClusterState) =>

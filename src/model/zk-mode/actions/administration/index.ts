@@ -1,8 +1,8 @@
 import type { Action } from "../../../../engine/model.ts"
-import type { Kafka } from "../../../broker/config.ts"
-import type { KafkaState } from "../../../broker/state.ts"
 import { allowedBy, type Budgets } from "../../../budgets.ts"
 import type { Ensemble } from "../../../zookeeper/index.ts"
+import type { ZkKafka } from "../../kafka.ts"
+import type { ClusterState } from "../../state.ts"
 import { preferredElectionActions } from "./preferred-election.ts"
 import { reassignmentActions } from "./reassignment.ts"
 import { writeReassignment } from "./reassignment-node.ts"
@@ -18,7 +18,7 @@ const rare = [
 ] as const
 
 /** What administrators request. Only a broker that believes to be the controller serves them. */
-export const administrationActions = (kafka: Kafka, ensemble: Ensemble, budgets: Budgets): Action<KafkaState>[] => [
+export const administrationActions = (kafka: ZkKafka, ensemble: Ensemble, budgets: Budgets): Action<ClusterState>[] => [
   ...topicActions(kafka, ensemble),
   ...preferredElectionActions(kafka),
   ...(kafka.behaviour.reassignsThroughZooKeeper ? [writeReassignment(kafka, ensemble)] : reassignmentActions(kafka)),

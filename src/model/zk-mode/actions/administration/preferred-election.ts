@@ -1,19 +1,19 @@
 import type { Draft } from "immer"
 import { type Action, action, type Visible } from "../../../../engine/model.ts"
 import { type BrokerAndPartition, brokersAndPartitions } from "../../../broker/actions/participants.ts"
-import type { Kafka } from "../../../broker/config.ts"
 import { preferredElection } from "../../../broker/decisions/leader-election.ts"
 import { topicOf } from "../../../broker/names.ts"
-import type { KafkaState } from "../../../broker/state.ts"
 import { affords, spend } from "../../../budgets.ts"
 import { isEligible, knownFor, replicasOf } from "../../controller/context.ts"
 import { startTask } from "../../controller/event-queue.ts"
 import { stateInNewEpoch } from "../../controller/transitions.ts"
+import type { ZkKafka } from "../../kafka.ts"
+import type { ClusterState } from "../../state.ts"
 import { servingController } from "./serving-controller.ts"
 
 /** An administrator, or the periodic check of the controller, gives a partition back to its preferred leader. */
-export function preferredElectionActions(kafka: Kafka): Action<KafkaState>[] {
-  const electPreferredLeader = action<KafkaState, BrokerAndPartition>("ElectPreferredLeader", {
+export function preferredElectionActions(kafka: ZkKafka): Action<ClusterState>[] {
+  const electPreferredLeader = action<ClusterState, BrokerAndPartition>("ElectPreferredLeader", {
     kind: "workload",
     cites: ["kafka.preferred-election", "kafka.leader-rebalance"],
     choices: brokersAndPartitions(kafka),
@@ -24,7 +24,7 @@ export function preferredElectionActions(kafka: Kafka): Action<KafkaState>[] {
     },
   })
 
-  const rebalanceLeader = action<KafkaState, BrokerAndPartition>("RebalanceLeader", {
+  const rebalanceLeader = action<ClusterState, BrokerAndPartition>("RebalanceLeader", {
     kind: "protocol",
     cites: ["kafka.preferred-election", "kafka.leader-rebalance"],
     choices: brokersAndPartitions(kafka),
@@ -36,11 +36,11 @@ export function preferredElectionActions(kafka: Kafka): Action<KafkaState>[] {
 }
 
 /** Before KAFKA-10149 the periodic check moved no leader while any partition was being reassigned. */
-const isPaused = ({ behaviour }: Kafka, state: Visible<KafkaState>, { broker }: BrokerAndPartition): boolean =>
+const isPaused = ({ behaviour }: ZkKafka, state: Visible<ClusterState>, { broker }: BrokerAndPartition): boolean =>
   Object.keys(state.controllers[broker]?.reassignments ?? {}).length > 0 &&
   behaviour.rebalanceInReassignment === "pauses"
 
-function canElect(state: Visible<KafkaState>, { broker, partition }: BrokerAndPartition): boolean {
+function canElect(state: Visible<ClusterState>, { broker, partition }: BrokerAndPartition): boolean {
   const controller = servingController(state, broker)
   const stored = controller?.states[partition]
   if (!controller || !stored || controller.task !== null) return false
@@ -54,7 +54,7 @@ function canElect(state: Visible<KafkaState>, { broker, partition }: BrokerAndPa
   )
 }
 
-function elect(kafka: Kafka, draft: Draft<KafkaState>, { broker, partition }: BrokerAndPartition): void {
+function elect(kafka: ZkKafka, draft: Draft<ClusterState>, { broker, partition }: BrokerAndPartition): void {
   const controller = draft.controllers[broker]
   const stored = controller?.states[partition]
   if (!controller || !stored) return

@@ -1,20 +1,22 @@
 import { type Action, action, type Visible } from "../../../../engine/model.ts"
-import type { Kafka } from "../../../broker/config.ts"
 import { targetReplicas } from "../../../broker/decisions/reassignment.ts"
-import { indexOf, paths, topicOf } from "../../../broker/names.ts"
-import type { KafkaState, PartitionName } from "../../../broker/state.ts"
+import { indexOf, topicOf } from "../../../broker/names.ts"
+import type { PartitionName } from "../../../broker/state.ts"
 import { affords, spend } from "../../../budgets.ts"
 import { type Ensemble, writeThroughLeader } from "../../../zookeeper/index.ts"
 import { assignmentIn } from "../../controller/assignments.ts"
 import type { StoredTopic, Targets } from "../../controller/state.ts"
+import type { ZkKafka } from "../../kafka.ts"
+import { paths } from "../../paths.ts"
+import type { ClusterState } from "../../state.ts"
 import { leaderTree } from "../leader-tree.ts"
 import { type Replacement, replaced, replacements } from "./reassignment.ts"
 
 type Request = Replacement & { readonly partition: PartitionName }
 
 /** A tool creates /admin/reassign_partitions with a request. If the node exists, it adds the request, as Cruise Control did. */
-export const writeReassignment = ({ partitions, brokers }: Kafka, ensemble: Ensemble): Action<KafkaState> =>
-  action<KafkaState, Request>("WriteReassignment", {
+export const writeReassignment = ({ partitions, brokers }: ZkKafka, ensemble: Ensemble): Action<ClusterState> =>
+  action<ClusterState, Request>("WriteReassignment", {
     kind: "workload",
     cites: ["kafka.reassignment-node"],
     choices: replacements(
@@ -36,7 +38,7 @@ export const writeReassignment = ({ partitions, brokers }: Kafka, ensemble: Ense
   })
 
 /** The next data of the node. Null if the partition is listed already or has no state, or the new broker is not registered. */
-function withRequest(state: Visible<KafkaState>, request: Request): Targets | null {
+function withRequest(state: Visible<ClusterState>, request: Request): Targets | null {
   const { partition, to } = request
   const nodes = leaderTree(state)?.nodes ?? {}
   const listed = nodes[paths.reassignments]?.data as Targets | undefined

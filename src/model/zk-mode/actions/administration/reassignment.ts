@@ -1,6 +1,5 @@
 import { type Action, action, type Visible } from "../../../../engine/model.ts"
 import { type BrokerAndPartition, brokersAndPartitions } from "../../../broker/actions/participants.ts"
-import type { Kafka } from "../../../broker/config.ts"
 import {
   isBeingReassigned,
   originReplicas,
@@ -8,26 +7,28 @@ import {
   targetReplicas,
 } from "../../../broker/decisions/reassignment.ts"
 import { topicOf } from "../../../broker/names.ts"
-import type { BrokerId, KafkaState, PartitionName } from "../../../broker/state.ts"
+import type { BrokerId, PartitionName } from "../../../broker/state.ts"
 import { affords, spend } from "../../../budgets.ts"
 import { assignmentOf } from "../../controller/assignments.ts"
 import { recordRequest, startReassignment } from "../../controller/reassignment-start.ts"
 import type { Controller } from "../../controller/state.ts"
+import type { ZkKafka } from "../../kafka.ts"
+import type { ClusterState } from "../../state.ts"
 import { servingController } from "./serving-controller.ts"
 
 /**
  * An administrator gives a partition another replica, or the same replicas in another order. This replaces a
  * reassignment that is under way. One that is under way can also be cancelled (KIP-455).
  */
-export function reassignmentActions(kafka: Kafka): Action<KafkaState>[] {
+export function reassignmentActions(kafka: ZkKafka): Action<ClusterState>[] {
   const choices = brokersAndPartitions(kafka)
 
   const reassignmentAction = <C extends BrokerAndPartition>(
     name: string,
     choices: readonly C[],
     targetOf: (controller: Pick<Controller, "topics">, choice: C) => readonly BrokerId[] | null,
-  ): Action<KafkaState> =>
-    action<KafkaState, C>(name, {
+  ): Action<ClusterState> =>
+    action<ClusterState, C>(name, {
       kind: "workload",
       cites: ["kafka.reassignment", "kafka.reassignment-replacement"],
       choices,
@@ -80,7 +81,7 @@ export const replacements = <C>(choices: readonly C[], brokers: readonly BrokerI
 /**
  * The controller that serves a request about a partition, if it is idle and does not know of a deletion of the topic.
  */
-function readyController(state: Visible<KafkaState>, { broker, partition }: BrokerAndPartition): Controller | null {
+function readyController(state: Visible<ClusterState>, { broker, partition }: BrokerAndPartition): Controller | null {
   if (state.controllers[broker] === null) return null
   const controller = servingController(state, broker)
   if (!controller?.states[partition] || controller.task !== null) return null
@@ -91,7 +92,7 @@ function readyController(state: Visible<KafkaState>, { broker, partition }: Brok
  * Before KIP-455 a request was a node in ZooKeeper with all its partitions. Nobody could write another one before the controller had
  * removed it.
  */
-const isBlocked = ({ behaviour }: Kafka, { reassignments }: Pick<Controller, "reassignments">): boolean =>
+const isBlocked = ({ behaviour }: ZkKafka, { reassignments }: Pick<Controller, "reassignments">): boolean =>
   behaviour.runningReassignment === "final" && Object.keys(reassignments).length > 0
 
 /** Whether all added replicas are on live brokers (KafkaController.validateReplicas). */

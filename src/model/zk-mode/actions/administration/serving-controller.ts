@@ -2,16 +2,17 @@ import type { Draft } from "immer"
 import type { Visible } from "../../../../engine/model.ts"
 import { isUp } from "../../../broker/liveness.ts"
 import { brokerProcess } from "../../../broker/names.ts"
-import type { BrokerId, KafkaState } from "../../../broker/state.ts"
+import type { BrokerId } from "../../../broker/state.ts"
 import { canRequest, type Operation, request } from "../../../zookeeper/index.ts"
+import type { ClusterState } from "../../state.ts"
 import type { ZooKeeperPurpose } from "../../zookeeper-client/purpose.ts"
 
 /** The controller of a broker, if that broker believes to be the controller and can send requests to ZooKeeper. */
-export const servingController = (state: Visible<KafkaState>, broker: BrokerId) =>
+export const servingController = (state: Visible<ClusterState>, broker: BrokerId) =>
   isUp(state, broker) && canRequest(state, brokerProcess(broker)) ? state.controllers[broker] : null
 
 /** Writes an administrator's change to ZooKeeper. Nobody waits for the response. */
-export function writeToZooKeeper(draft: Draft<KafkaState>, broker: BrokerId, operations: readonly Operation[]): void {
+export function writeToZooKeeper(draft: Draft<ClusterState>, broker: BrokerId, operations: readonly Operation[]): void {
   const purpose: ZooKeeperPurpose = { kind: "administration" }
   request(draft, brokerProcess(broker), operations, purpose)
 }

@@ -1,13 +1,15 @@
 import type { Draft } from "immer"
 import { type Action, action, type Visible } from "../../../../engine/model.ts"
 import type { BrokerAndClient } from "../../../broker/actions/participants.ts"
-import { type Kafka, topicConfig } from "../../../broker/config.ts"
+import { topicConfig } from "../../../broker/config.ts"
 import { assignmentFunction } from "../../../broker/initial.ts"
 import { asksForMissing, recordReturn } from "../../../broker/missing-topics.ts"
-import { paths } from "../../../broker/names.ts"
-import type { BrokerId, KafkaState, TopicName } from "../../../broker/state.ts"
+import type { BrokerId, TopicName } from "../../../broker/state.ts"
 import { affords, spend } from "../../../budgets.ts"
 import { liveBrokers } from "../../controller/context.ts"
+import type { ZkKafka } from "../../kafka.ts"
+import { paths } from "../../paths.ts"
+import type { ClusterState } from "../../state.ts"
 import { servingController, writeToZooKeeper } from "./serving-controller.ts"
 
 interface NewTopic {
@@ -18,8 +20,8 @@ interface NewTopic {
 }
 
 /** An administrator creates a topic. */
-export const createTopic = (kafka: Kafka): Action<KafkaState> =>
-  action<KafkaState, NewTopic>("CreateTopic", {
+export const createTopic = (kafka: ZkKafka): Action<ClusterState> =>
+  action<ClusterState, NewTopic>("CreateTopic", {
     kind: "workload",
     cites: ["kafka.topic-creation", "kafka.replica-assignment"],
     choices: newTopics(kafka),
@@ -31,8 +33,8 @@ export const createTopic = (kafka: Kafka): Action<KafkaState> =>
   })
 
 /** A client asks a broker for a topic that the broker does not know, and so the topic is created. */
-export const createMissingTopic = (kafka: Kafka): Action<KafkaState> =>
-  action<KafkaState, NewTopic & BrokerAndClient>("CreateMissingTopic", {
+export const createMissingTopic = (kafka: ZkKafka): Action<ClusterState> =>
+  action<ClusterState, NewTopic & BrokerAndClient>("CreateMissingTopic", {
     kind: "workload",
     cites: ["kafka.auto-creation", "kafka.topic-creation"],
     choices:
@@ -48,20 +50,20 @@ export const createMissingTopic = (kafka: Kafka): Action<KafkaState> =>
     },
   })
 
-const newTopics = ({ brokers, topics }: Kafka): readonly NewTopic[] =>
+const newTopics = ({ brokers, topics }: ZkKafka): readonly NewTopic[] =>
   brokers.flatMap((broker) =>
     topics.flatMap((topic) => brokers.map((_, startIndex) => ({ broker, topic, startIndex }))),
   )
 
 /** Whether a broker believes to be the controller, and can create a topic of that name. */
-function canCreate(kafka: Kafka, state: Visible<KafkaState>, { broker, topic, startIndex }: NewTopic): boolean {
+function canCreate(kafka: ZkKafka, state: Visible<ClusterState>, { broker, topic, startIndex }: NewTopic): boolean {
   const controller = servingController(state, broker)
   if (!controller || controller.topics[topic] || controller.deletions[topic] !== undefined) return false
   const live = liveBrokers(controller)
   return startIndex < live.length && live.length >= topicConfig(kafka, topic).replicationFactor
 }
 
-function create(kafka: Kafka, draft: Draft<KafkaState>, { broker, topic, startIndex }: NewTopic): void {
+function create(kafka: ZkKafka, draft: Draft<ClusterState>, { broker, topic, startIndex }: NewTopic): void {
   const controller = draft.controllers[broker]
   if (!controller) return
   draft.counters.topicIds += 1

@@ -1,9 +1,9 @@
 import type { Draft } from "immer"
 import { type Action, action, type Visible } from "../../../../engine/model.ts"
-import { type Kafka, topicConfig } from "../../../broker/config.ts"
+import { topicConfig } from "../../../broker/config.ts"
 import { assignmentFunction } from "../../../broker/initial.ts"
-import { brokerProcess, paths } from "../../../broker/names.ts"
-import type { BrokerId, KafkaState, TopicName } from "../../../broker/state.ts"
+import { brokerProcess } from "../../../broker/names.ts"
+import type { BrokerId, TopicName } from "../../../broker/state.ts"
 import { partitionsAtMost } from "../../../broker/topics-config.ts"
 import { affords, spend } from "../../../budgets.ts"
 import {
@@ -18,16 +18,19 @@ import {
 } from "../../../zookeeper/index.ts"
 import { liveBrokers } from "../../controller/context.ts"
 import type { StoredTopic } from "../../controller/state.ts"
+import type { ZkKafka } from "../../kafka.ts"
+import { paths } from "../../paths.ts"
+import type { ClusterState } from "../../state.ts"
 import { servingController, writeToZooKeeper } from "./serving-controller.ts"
 
 /**
  * Adds partitions to a topic: through the controller (KIP-195), or with the old tool that wrote to ZooKeeper itself.
  */
-export const expandTopic = (kafka: Kafka, ensemble: Ensemble): Action<KafkaState> =>
+export const expandTopic = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState> =>
   kafka.behaviour.topicExpansion === "asked" ? expandByController(kafka) : expandByTool(kafka, ensemble)
 
-const expandByController = (kafka: Kafka): Action<KafkaState> =>
-  action<KafkaState, { broker: BrokerId; topic: TopicName }>("ExpandTopic", {
+const expandByController = (kafka: ZkKafka): Action<ClusterState> =>
+  action<ClusterState, { broker: BrokerId; topic: TopicName }>("ExpandTopic", {
     kind: "workload",
     cites: ["kafka.topic-expansion", "kafka.expansion-write", "kafka.replica-assignment"],
     choices: kafka.brokers.flatMap((broker) => kafka.topics.map((topic) => ({ broker, topic }))),
@@ -61,8 +64,8 @@ const expandByController = (kafka: Kafka): Action<KafkaState> =>
  * the whole assignment is written, whatever the node has by then (ZkAdminManager.createPartitions).
  */
 export function expandStoredTopic(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   broker: BrokerId,
   topic: TopicName,
   [found]: readonly Result[],
@@ -76,8 +79,8 @@ export function expandStoredTopic(
   writeToZooKeeper(draft, broker, [{ op: "setData", path: paths.topic(topic), data, version: -1 }])
 }
 
-const expandByTool = (kafka: Kafka, ensemble: Ensemble): Action<KafkaState> =>
-  action<KafkaState, { topic: TopicName }>("ExpandTopic", {
+const expandByTool = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState> =>
+  action<ClusterState, { topic: TopicName }>("ExpandTopic", {
     kind: "workload",
     cites: ["kafka.topic-expansion", "kafka.replica-assignment"],
     choices: kafka.topics.map((topic) => ({ topic })),
@@ -100,7 +103,7 @@ const expandByTool = (kafka: Kafka, ensemble: Ensemble): Action<KafkaState> =>
   })
 
 /** The tree of ZooKeeper's leader, which the tool reads and writes. */
-function leaderTree(state: Visible<KafkaState>): Tree | undefined {
+function leaderTree(state: Visible<ClusterState>): Tree | undefined {
   const leader = leaderServer(state)
   return leader === null ? undefined : state.servers[leader]?.tree
 }
@@ -110,7 +113,7 @@ const registeredBrokers = (tree: Tree): BrokerId[] =>
     .map(Number)
     .sort((a, b) => a - b)
 
-function canExpand(kafka: Kafka, topic: TopicName, { assignment }: StoredTopic, live: readonly BrokerId[]): boolean {
+function canExpand(kafka: ZkKafka, topic: TopicName, { assignment }: StoredTopic, live: readonly BrokerId[]): boolean {
   const config = topicConfig(kafka, topic)
   return assignment.length < partitionsAtMost(config) && live.length >= config.replicationFactor
 }
@@ -119,7 +122,7 @@ function canExpand(kafka: Kafka, topic: TopicName, { assignment }: StoredTopic, 
  * The topic with all partitions that it can have. The assignment of the new ones starts at the first replica of
  * partition 0.
  */
-function expandedTopic(kafka: Kafka, topic: TopicName, stored: StoredTopic, live: readonly BrokerId[]) {
+function expandedTopic(kafka: ZkKafka, topic: TopicName, stored: StoredTopic, live: readonly BrokerId[]) {
   const { assignment } = stored
   const config = topicConfig(kafka, topic)
   const firstPartition = assignment.length

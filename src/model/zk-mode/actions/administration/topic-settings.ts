@@ -1,16 +1,17 @@
 import type { Draft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
-import type { Kafka } from "../../../broker/config.ts"
-import { paths } from "../../../broker/names.ts"
-import type { BrokerId, KafkaState, TopicName } from "../../../broker/state.ts"
-import { allowsUncleanElection, type TopicSettings } from "../../../broker/topic-settings.ts"
+import type { BrokerId, TopicName } from "../../../broker/state.ts"
 import { affords, spend } from "../../../budgets.ts"
+import type { ZkKafka } from "../../kafka.ts"
+import { paths } from "../../paths.ts"
+import type { ClusterState } from "../../state.ts"
+import { allowsUncleanElection, type TopicSettings } from "../../topic-settings.ts"
 import { leaderTree } from "../leader-tree.ts"
 import { servingController, writeToZooKeeper } from "./serving-controller.ts"
 
 /** Replaces all settings of a topic, as AlterConfigs does, and notifies the brokers. */
 export function alterSettings(
-  draft: Draft<KafkaState>,
+  draft: Draft<ClusterState>,
   broker: BrokerId,
   topic: TopicName,
   settings: TopicSettings,
@@ -23,8 +24,8 @@ export function alterSettings(
 }
 
 /** An administrator sets unclean.leader.election.enable for a topic. */
-export const allowUncleanElection = ({ brokers, topics }: Kafka): Action<KafkaState> =>
-  action<KafkaState, { broker: BrokerId; topic: TopicName }>("AllowUncleanElection", {
+export const allowUncleanElection = ({ brokers, topics }: ZkKafka): Action<ClusterState> =>
+  action<ClusterState, { broker: BrokerId; topic: TopicName }>("AllowUncleanElection", {
     kind: "workload",
     cites: ["kafka.unclean-election-enabled", "kafka.topic-config"],
     choices: brokers.flatMap((broker) => topics.map((topic) => ({ broker, topic }))),

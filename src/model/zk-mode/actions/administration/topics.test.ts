@@ -3,8 +3,9 @@ import { clusterHeals } from "../../../../../properties/kafka/cluster-heals.ts"
 import { deletedTopicsStayDeleted } from "../../../../../properties/kafka/deleted-topics-stay-deleted.ts"
 import { clusterOf, controllerOf, goOn, recordsAt, storedState } from "../../../../../test/drivers/cluster.ts"
 import { run } from "../../../../../test/drivers/zookeeper.ts"
-import { metadataInZooKeeper, paths } from "../../../broker/index.ts"
 import { authoritativeTree } from "../../../zookeeper/index.ts"
+import { metadataInZooKeeper } from "../../metadata-in-zookeeper.ts"
+import { paths } from "../../paths.ts"
 import type { ClusterState } from "../../state.ts"
 
 /**

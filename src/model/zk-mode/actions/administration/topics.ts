@@ -1,19 +1,21 @@
 import { type Action, action } from "../../../../engine/model.ts"
-import { type Kafka, topicConfig } from "../../../broker/config.ts"
-import { paths } from "../../../broker/names.ts"
-import type { BrokerId, KafkaState, TopicName } from "../../../broker/state.ts"
+import { topicConfig } from "../../../broker/config.ts"
+import type { BrokerId, TopicName } from "../../../broker/state.ts"
 import { affords, spend } from "../../../budgets.ts"
 import type { Ensemble } from "../../../zookeeper/index.ts"
+import type { ZkKafka } from "../../kafka.ts"
+import { paths } from "../../paths.ts"
+import type { ClusterState } from "../../state.ts"
 import { servingController, writeToZooKeeper } from "./serving-controller.ts"
 import { createTopic } from "./topic-creation.ts"
 import { expandTopic } from "./topic-expansion.ts"
 import { alterSettings } from "./topic-settings.ts"
 
 /** An administrator creates, deletes, expands and configures topics. */
-export function topicActions(kafka: Kafka, ensemble: Ensemble): Action<KafkaState>[] {
+export function topicActions(kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState>[] {
   const { brokers, topics } = kafka
 
-  const deleteTopic = action<KafkaState, { broker: BrokerId; topic: TopicName }>("DeleteTopic", {
+  const deleteTopic = action<ClusterState, { broker: BrokerId; topic: TopicName }>("DeleteTopic", {
     kind: "workload",
     cites: ["kafka.topic-deletion"],
     choices: brokers.flatMap((broker) => topics.map((topic) => ({ broker, topic }))),
@@ -28,32 +30,32 @@ export function topicActions(kafka: Kafka, ensemble: Ensemble): Action<KafkaStat
     },
   })
 
-  const alterMinInsyncReplicas = action<KafkaState, { broker: BrokerId; topic: TopicName; minInsyncReplicas: number }>(
-    "AlterMinInsyncReplicas",
-    {
-      kind: "workload",
-      cites: ["kafka.topic-config", "kafka.min-insync-replicas"],
-      choices: brokers.flatMap((broker) =>
-        topics.flatMap((topic) =>
-          Array.from({ length: topicConfig(kafka, topic).replicationFactor }, (_, index) => ({
-            broker,
-            topic,
-            minInsyncReplicas: index + 1,
-          })),
-        ),
+  const alterMinInsyncReplicas = action<
+    ClusterState,
+    { broker: BrokerId; topic: TopicName; minInsyncReplicas: number }
+  >("AlterMinInsyncReplicas", {
+    kind: "workload",
+    cites: ["kafka.topic-config", "kafka.min-insync-replicas"],
+    choices: brokers.flatMap((broker) =>
+      topics.flatMap((topic) =>
+        Array.from({ length: topicConfig(kafka, topic).replicationFactor }, (_, index) => ({
+          broker,
+          topic,
+          minInsyncReplicas: index + 1,
+        })),
       ),
-      guard(state, { broker, topic, minInsyncReplicas }) {
-        if (!affords(state, "configsAltered")) return false
-        return (
-          servingController(state, broker)?.topics[topic] !== undefined &&
-          state.brokers[broker]?.minInsyncReplicas[topic] !== minInsyncReplicas
-        )
-      },
-      effect(draft, { broker, topic, minInsyncReplicas }) {
-        alterSettings(draft, broker, topic, { minInsyncReplicas })
-      },
+    ),
+    guard(state, { broker, topic, minInsyncReplicas }) {
+      if (!affords(state, "configsAltered")) return false
+      return (
+        servingController(state, broker)?.topics[topic] !== undefined &&
+        state.brokers[broker]?.minInsyncReplicas[topic] !== minInsyncReplicas
+      )
     },
-  )
+    effect(draft, { broker, topic, minInsyncReplicas }) {
+      alterSettings(draft, broker, topic, { minInsyncReplicas })
+    },
+  })
 
   return [createTopic(kafka), deleteTopic, expandTopic(kafka, ensemble), alterMinInsyncReplicas]
 }

@@ -1,19 +1,19 @@
 import { type Action, action, type Visible } from "../../../../engine/model.ts"
 import { type BrokerAndPartition, brokersAndPartitions } from "../../../broker/actions/participants.ts"
-import type { Kafka } from "../../../broker/config.ts"
 import { offlineElection } from "../../../broker/decisions/leader-election.ts"
 import { topicOf } from "../../../broker/names.ts"
-import type { KafkaState } from "../../../broker/state.ts"
 import { affords, spend } from "../../../budgets.ts"
 import { isEligible, knownFor, replicasOf } from "../../controller/context.ts"
 import { startTask } from "../../controller/event-queue.ts"
 import type { Transition } from "../../controller/state.ts"
 import { stateInNewEpoch } from "../../controller/transitions.ts"
+import type { ZkKafka } from "../../kafka.ts"
+import type { ClusterState } from "../../state.ts"
 import { servingController } from "./serving-controller.ts"
 
 /** An administrator gives a partition without a leader any live replica as its leader (KIP-460). */
-export const electUncleanLeader = (kafka: Kafka): Action<KafkaState> =>
-  action<KafkaState, BrokerAndPartition>("ElectUncleanLeader", {
+export const electUncleanLeader = (kafka: ZkKafka): Action<ClusterState> =>
+  action<ClusterState, BrokerAndPartition>("ElectUncleanLeader", {
     kind: "workload",
     cites: ["kafka.unclean-election"],
     choices: brokersAndPartitions(kafka),
@@ -28,8 +28,8 @@ export const electUncleanLeader = (kafka: Kafka): Action<KafkaState> =>
 
 /** What the controller writes, or null if the partition has a live leader, or nobody can lead. */
 function election(
-  kafka: Kafka,
-  state: Visible<KafkaState>,
+  kafka: ZkKafka,
+  state: Visible<ClusterState>,
   { broker, partition }: BrokerAndPartition,
 ): Transition | null {
   const controller = servingController(state, broker)

@@ -7,8 +7,8 @@ import {
 } from "../../../../../properties/kafka/one-registration-per-broker.ts"
 import { clusterOf, controllerOf, goOn, isOf, storedState, threeReplicas } from "../../../../../test/drivers/cluster.ts"
 import { run } from "../../../../../test/drivers/zookeeper.ts"
-import { paths } from "../../../broker/index.ts"
 import { authoritativeTree } from "../../../zookeeper/index.ts"
+import { paths } from "../../paths.ts"
 import type { ClusterState } from "../../state.ts"
 
 const registration = (state: ClusterState, broker: number) => authoritativeTree(state).nodes[paths.brokerId(broker)]

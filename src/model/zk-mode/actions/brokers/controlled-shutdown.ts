@@ -1,16 +1,17 @@
 import type { Draft } from "immer"
 import { type Action, action, type Visible } from "../../../../engine/model.ts"
 import { type BrokerAndController, brokersAndControllers } from "../../../broker/actions/participants.ts"
-import type { Kafka } from "../../../broker/config.ts"
 import { isServing, isUp } from "../../../broker/liveness.ts"
 import { brokerProcess } from "../../../broker/names.ts"
-import { hasConnection } from "../../../broker/replica/alter-partition-manager.ts"
-import type { BrokerId, KafkaState } from "../../../broker/state.ts"
+import type { BrokerId } from "../../../broker/state.ts"
 import { affords, spend } from "../../../budgets.ts"
 import { send } from "../../../network/channels.ts"
 import { canRequest } from "../../../zookeeper/index.ts"
 import { beginShutdown } from "../../controller/controlled-shutdown.ts"
 import { continueWork } from "../../controller/next-work.ts"
+import type { ZkKafka } from "../../kafka.ts"
+import { hasConnection } from "../../replica/alter-partition-manager.ts"
+import type { ClusterState } from "../../state.ts"
 import { channelOf, isArriving, takeMessage } from "../controller/channels.ts"
 import { stopCleanly } from "./interrupted-load.ts"
 
@@ -23,12 +24,12 @@ type Choice = { readonly broker: BrokerId }
  * A broker that stops on purpose first asks the controller to move its leaderships away. It stops once that is done, or
  * cannot be done.
  */
-export function controlledShutdownActions(kafka: Kafka): Action<KafkaState>[] {
+export function controlledShutdownActions(kafka: ZkKafka): Action<ClusterState>[] {
   const choices: Choice[] = kafka.brokers.map((broker) => ({ broker }))
   const pairs = brokersAndControllers(kafka)
   const cites = ["kafka.controlled-shutdown", "kafka.stopping-leader", "kafka.shutdown-lookup"]
 
-  const shutDownBroker = action<KafkaState, Choice>("ShutDownBroker", {
+  const shutDownBroker = action<ClusterState, Choice>("ShutDownBroker", {
     kind: "workload",
     cites,
     choices,
@@ -42,7 +43,7 @@ export function controlledShutdownActions(kafka: Kafka): Action<KafkaState>[] {
     },
   })
 
-  const handleControlledShutdown = action<KafkaState, BrokerAndController>("HandleControlledShutdown", {
+  const handleControlledShutdown = action<ClusterState, BrokerAndController>("HandleControlledShutdown", {
     kind: "protocol",
     cites: [...cites, "kafka.controller-event-loop"],
     choices: pairs,
@@ -56,22 +57,26 @@ export function controlledShutdownActions(kafka: Kafka): Action<KafkaState>[] {
     },
   })
 
-  const handleControlledShutdownResponse = action<KafkaState, BrokerAndController>("HandleControlledShutdownResponse", {
-    kind: "protocol",
-    cites,
-    choices: pairs,
-    guard: (state, { broker, controller }) =>
-      isArriving(state, controller, broker, "ControlledShutdownResponse") && isUp(state, broker),
-    effect(draft, { broker, controller }) {
-      const { brokerEpoch, remaining } = takeMessage(draft, controller, broker, "ControlledShutdownResponse")
-      const stopping = draft.brokers[broker]
-      if (!stopping?.shutdown || stopping.shutdown.asked !== controller || stopping.brokerEpoch !== brokerEpoch) return
-      if (remaining?.length === 0) stopCleanly(kafka, draft, broker)
-      else stopping.shutdown.asked = null
+  const handleControlledShutdownResponse = action<ClusterState, BrokerAndController>(
+    "HandleControlledShutdownResponse",
+    {
+      kind: "protocol",
+      cites,
+      choices: pairs,
+      guard: (state, { broker, controller }) =>
+        isArriving(state, controller, broker, "ControlledShutdownResponse") && isUp(state, broker),
+      effect(draft, { broker, controller }) {
+        const { brokerEpoch, remaining } = takeMessage(draft, controller, broker, "ControlledShutdownResponse")
+        const stopping = draft.brokers[broker]
+        if (!stopping?.shutdown || stopping.shutdown.asked !== controller || stopping.brokerEpoch !== brokerEpoch)
+          return
+        if (remaining?.length === 0) stopCleanly(kafka, draft, broker)
+        else stopping.shutdown.asked = null
+      },
     },
-  })
+  )
 
-  const retryControlledShutdown = action<KafkaState, Choice>("RetryControlledShutdown", {
+  const retryControlledShutdown = action<ClusterState, Choice>("RetryControlledShutdown", {
     kind: "protocol",
     cites,
     choices,
@@ -80,7 +85,7 @@ export function controlledShutdownActions(kafka: Kafka): Action<KafkaState>[] {
     effect: (draft, { broker }) => sendControlledShutdown(draft, broker),
   })
 
-  const stopWithoutController = action<KafkaState, Choice>("StopWithoutController", {
+  const stopWithoutController = action<ClusterState, Choice>("StopWithoutController", {
     kind: "protocol",
     cites,
     choices,
@@ -99,7 +104,7 @@ export function controlledShutdownActions(kafka: Kafka): Action<KafkaState>[] {
 }
 
 /** Sends the request to the controller that the broker's metadata names, on a new connection. */
-function sendControlledShutdown(draft: Draft<KafkaState>, broker: BrokerId): void {
+function sendControlledShutdown(draft: Draft<ClusterState>, broker: BrokerId): void {
   const stopping = draft.brokers[broker]
   const controller = draft.metadata[broker]?.controller ?? null
   if (!stopping?.shutdown || stopping.brokerEpoch === null) return
@@ -113,7 +118,7 @@ function sendControlledShutdown(draft: Draft<KafkaState>, broker: BrokerId): voi
 }
 
 /** Whether a broker that is shutting down has no request whose response can still arrive. */
-function hasNoRequest(state: Visible<KafkaState>, broker: BrokerId): boolean {
+function hasNoRequest(state: Visible<ClusterState>, broker: BrokerId): boolean {
   const shutdown = state.brokers[broker]?.shutdown ?? null
   if (shutdown === null || !isUp(state, broker)) return false
   const { asked: controller } = shutdown
@@ -124,14 +129,14 @@ function hasNoRequest(state: Visible<KafkaState>, broker: BrokerId): boolean {
   return !hasMessage(broker, controller) && !hasMessage(controller, broker)
 }
 
-function canRetry(state: Visible<KafkaState>, broker: BrokerId): boolean {
+function canRetry(state: Visible<ClusterState>, broker: BrokerId): boolean {
   const controller = state.metadata[broker]?.controller ?? null
   const left = state.brokers[broker]?.shutdown?.attempts ?? 0
   return left > 0 && controller !== null && isServing(state, broker) && hasConnection(state, broker, controller)
 }
 
 /** Before KAFKA-9189 each attempt began with a read of /controller, which waited for a connection without a time limit. */
-const waitsForZooKeeper = ({ behaviour }: Kafka, state: Visible<KafkaState>, broker: BrokerId): boolean =>
+const waitsForZooKeeper = ({ behaviour }: ZkKafka, state: Visible<ClusterState>, broker: BrokerId): boolean =>
   behaviour.shutdownLookup === "zooKeeper" &&
   (state.brokers[broker]?.shutdown?.attempts ?? 0) > 0 &&
   !canRequest(state, brokerProcess(broker))

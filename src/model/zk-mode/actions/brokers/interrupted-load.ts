@@ -1,25 +1,26 @@
 import type { Draft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
-import { stopBroker } from "../../../broker/actions/brokers/lifecycle.ts"
 import { type BrokerAndPartition, brokersAndPartitions } from "../../../broker/actions/participants.ts"
-import type { Kafka } from "../../../broker/config.ts"
 import { replicaName } from "../../../broker/names.ts"
 import { startLogAt } from "../../../broker/replica/log.ts"
-import type { BrokerId, KafkaState } from "../../../broker/state.ts"
+import type { BrokerId } from "../../../broker/state.ts"
 import { affords, spend } from "../../../budgets.ts"
+import type { ZkKafka } from "../../kafka.ts"
+import type { ClusterState } from "../../state.ts"
+import { stopBroker } from "./lifecycle.ts"
 
 /** A broker closes its logs, and leaves a file that says so. */
-export function stopCleanly(kafka: Kafka, draft: Draft<KafkaState>, broker: BrokerId): void {
+export function stopCleanly(kafka: ZkKafka, draft: Draft<ClusterState>, broker: BrokerId): void {
   stopBroker(kafka, draft, broker, "crashed")
   const stopped = draft.brokers[broker]
   if (stopped && affords(draft, "interruptedLoads")) stopped.hasCleanShutdownFile = true
 }
 
 /** A broker crashes during its start, after it has filled the indexes of its newest segments up with zeros. */
-export function interruptedLoadActions(kafka: Kafka): Action<KafkaState>[] {
+export function interruptedLoadActions(kafka: ZkKafka): Action<ClusterState>[] {
   const cites = ["kafka.interrupted-load"]
 
-  const crash = action<KafkaState, { readonly broker: BrokerId }>("CrashWhileLoadingLogs", {
+  const crash = action<ClusterState, { readonly broker: BrokerId }>("CrashWhileLoadingLogs", {
     kind: "fault",
     cites,
     choices: kafka.brokers.map((broker) => ({ broker })),
@@ -33,7 +34,7 @@ export function interruptedLoadActions(kafka: Kafka): Action<KafkaState>[] {
   })
 
   /** Retention takes the segment for one of 1970. Nobody wanted it deleted, so its record counts as lost. */
-  const deleteSegment = action<KafkaState, BrokerAndPartition>("DeleteUndatedSegment", {
+  const deleteSegment = action<ClusterState, BrokerAndPartition>("DeleteUndatedSegment", {
     kind: "protocol",
     cites,
     choices: brokersAndPartitions(kafka),
@@ -53,7 +54,7 @@ export function interruptedLoadActions(kafka: Kafka): Action<KafkaState>[] {
   return [crash, deleteSegment]
 }
 
-function loseTimestamps({ partitions }: Kafka, draft: Draft<KafkaState>, broker: BrokerId): void {
+function loseTimestamps({ partitions }: ZkKafka, draft: Draft<ClusterState>, broker: BrokerId): void {
   for (const partition of partitions) {
     const replica = draft.replicas[replicaName(broker, partition)]
     const newest = replica?.log.at(-1)

@@ -5,25 +5,26 @@ import {
   brokersAndControllers,
   brokersAndPartitions,
 } from "../../../broker/actions/participants.ts"
-import type { Kafka } from "../../../broker/config.ts"
 import { isServing, isUp } from "../../../broker/liveness.ts"
 import type { ControllerMessage } from "../../../broker/messages.ts"
+import type { BrokerId, IsrUpdate, PartitionName } from "../../../broker/state.ts"
+import { affords, spend } from "../../../budgets.ts"
+import { alterPartition, failAlterPartition } from "../../controller/alter-partition.ts"
+import type { ZkKafka } from "../../kafka.ts"
 import {
   applyAlterPartitionResponse,
   controllerFor,
   hasConnection,
   sendIsrChange,
-} from "../../../broker/replica/alter-partition-manager.ts"
-import type { BrokerId, IsrUpdate, KafkaState, PartitionName } from "../../../broker/state.ts"
-import { affords, spend } from "../../../budgets.ts"
-import { alterPartition, failAlterPartition } from "../../controller/alter-partition.ts"
+} from "../../replica/alter-partition-manager.ts"
+import type { ClusterState } from "../../state.ts"
 import { channelOf, isArriving, takeMessage } from "./channels.ts"
 
 /** A leader asks the controller for a new ISR, on a connection of its own. */
-export function alterPartitionActions(kafka: Kafka): Action<KafkaState>[] {
+export function alterPartitionActions(kafka: ZkKafka): Action<ClusterState>[] {
   const pairs = brokersAndControllers(kafka)
 
-  const handleAlterPartition = action<KafkaState, BrokerAndController>("HandleAlterPartition", {
+  const handleAlterPartition = action<ClusterState, BrokerAndController>("HandleAlterPartition", {
     kind: "protocol",
     cites: [
       "kafka.alter-partition",
@@ -41,7 +42,7 @@ export function alterPartitionActions(kafka: Kafka): Action<KafkaState>[] {
     },
   })
 
-  const handleAlterPartitionResponse = action<KafkaState, BrokerAndController>("HandleAlterPartitionResponse", {
+  const handleAlterPartitionResponse = action<ClusterState, BrokerAndController>("HandleAlterPartitionResponse", {
     kind: "protocol",
     cites: ["kafka.isr-change-response", "kafka.alter-partition-one-at-a-time", "kafka.alter-partition-error"],
     choices: pairs,
@@ -53,7 +54,7 @@ export function alterPartitionActions(kafka: Kafka): Action<KafkaState>[] {
     },
   })
 
-  const retryAlterPartition = action<KafkaState, BrokerAndPartition>("RetryAlterPartition", {
+  const retryAlterPartition = action<ClusterState, BrokerAndPartition>("RetryAlterPartition", {
     kind: "protocol",
     cites: ["kafka.alter-partition"],
     choices: brokersAndPartitions(kafka),
@@ -69,8 +70,8 @@ export function alterPartitionActions(kafka: Kafka): Action<KafkaState>[] {
 }
 
 /** The controller handles a request for a new ISR, and cannot store it. */
-export const failIsrWrite = (kafka: Kafka): Action<KafkaState> =>
-  action<KafkaState, BrokerAndController>("FailIsrWrite", {
+export const failIsrWrite = (kafka: ZkKafka): Action<ClusterState> =>
+  action<ClusterState, BrokerAndController>("FailIsrWrite", {
     kind: "fault",
     cites: ["kafka.alter-partition-error"],
     choices: brokersAndControllers(kafka),
@@ -82,7 +83,7 @@ export const failIsrWrite = (kafka: Kafka): Action<KafkaState> =>
     },
   })
 
-const canHandleRequest = (state: Visible<KafkaState>, { broker, controller }: BrokerAndController): boolean =>
+const canHandleRequest = (state: Visible<ClusterState>, { broker, controller }: BrokerAndController): boolean =>
   isArriving(state, broker, controller, "AlterPartition") &&
   isServing(state, controller) &&
   (state.controllers[controller]?.task ?? null) === null
@@ -92,7 +93,7 @@ const canHandleRequest = (state: Visible<KafkaState>, { broker, controller }: Br
  * handled.
  */
 function mayBeAnswered(
-  state: Visible<KafkaState>,
+  state: Visible<ClusterState>,
   broker: BrokerId,
   partition: PartitionName,
   { inFlight }: IsrUpdate,
@@ -111,7 +112,7 @@ function mayBeAnswered(
  * Whether a retry can make progress: the receiver is a controller that knows the broker's current registration, or its
  * refusal makes the broker turn to another controller. Real brokers retry again and again until then.
  */
-function wouldHelp(state: Visible<KafkaState>, broker: BrokerId): boolean {
+function wouldHelp(state: Visible<ClusterState>, broker: BrokerId): boolean {
   const to = controllerFor(state, broker)
   if (to === null) return false
   const controller = state.controllers[to] ?? null

@@ -2,12 +2,13 @@ import type { Draft } from "immer"
 import type { Visible } from "../../../../engine/model.ts"
 import type { ControllerMessage } from "../../../broker/messages.ts"
 import { brokerProcess } from "../../../broker/names.ts"
-import type { BrokerId, KafkaState } from "../../../broker/state.ts"
+import type { BrokerId } from "../../../broker/state.ts"
 import { carries, findInChannel, takeFromChannel } from "../../../network/channels.ts"
 import { linkName } from "../../../network/state.ts"
+import type { ClusterState } from "../../state.ts"
 
 /** The brokers' requests to a controller, and its responses, that are on their way from one broker to another. */
-export const channelOf = (state: Pick<KafkaState, "controllerRequestChannels">, from: BrokerId, to: BrokerId) =>
+export const channelOf = (state: Pick<ClusterState, "controllerRequestChannels">, from: BrokerId, to: BrokerId) =>
   state.controllerRequestChannels[linkName(brokerProcess(from), brokerProcess(to))]
 
 /**
@@ -15,7 +16,7 @@ export const channelOf = (state: Pick<KafkaState, "controllerRequestChannels">, 
  * requests and responses share a channel and can overtake each other.
  */
 export function isArriving(
-  state: Visible<KafkaState>,
+  state: Visible<ClusterState>,
   from: BrokerId,
   to: BrokerId,
   kind: ControllerMessage["kind"],
@@ -27,7 +28,7 @@ export function isArriving(
 
 /** Removes the oldest message of a kind from its channel and returns it. */
 export const takeMessage = <K extends ControllerMessage["kind"]>(
-  draft: Draft<KafkaState>,
+  draft: Draft<ClusterState>,
   from: BrokerId,
   to: BrokerId,
   kind: K,

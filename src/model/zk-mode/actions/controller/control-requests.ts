@@ -1,20 +1,21 @@
 import type { Draft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
 import { type BrokerAndController, brokersAndControllers } from "../../../broker/actions/participants.ts"
-import type { Kafka } from "../../../broker/config.ts"
 import { isServing } from "../../../broker/liveness.ts"
-import { type ControlMessage, epochDuringDelete } from "../../../broker/messages.ts"
 import { brokerProcess, replicaName } from "../../../broker/names.ts"
-import { acceptsRequest, type ControlRequest } from "../../../broker/replica/accept-request.ts"
-import { dropUnusedLogSettings } from "../../../broker/replica/log-settings.ts"
 import { applyPartitionState } from "../../../broker/replica/partition-state.ts"
-import { stopReplicas } from "../../../broker/replica/stop.ts"
-import type { BrokerId, KafkaState } from "../../../broker/state.ts"
+import type { BrokerId } from "../../../broker/state.ts"
 import { arriving, receive, send } from "../../../network/channels.ts"
 import { handleReplicaDeletion } from "../../controller/topic-deletion.ts"
+import type { ZkKafka } from "../../kafka.ts"
+import { type ControlMessage, epochDuringDelete } from "../../messages.ts"
+import { acceptsRequest, type ControlRequest } from "../../replica/accept-request.ts"
+import { dropUnusedLogSettings } from "../../replica/log-settings.ts"
+import { stopReplicas } from "../../replica/stop.ts"
+import type { ClusterState } from "../../state.ts"
 
 /** How brokers handle the controller's requests, and how the controller handles the one response that it waits for. */
-export function controlRequestActions(kafka: Kafka): Action<KafkaState>[] {
+export function controlRequestActions(kafka: ZkKafka): Action<ClusterState>[] {
   const pairs = brokersAndControllers(kafka)
 
   const handle = <K extends ControlRequest["kind"]>(
@@ -22,13 +23,13 @@ export function controlRequestActions(kafka: Kafka): Action<KafkaState>[] {
     kind: K,
     cites: readonly string[],
     apply: (
-      draft: Draft<KafkaState>,
+      draft: Draft<ClusterState>,
       broker: BrokerId,
       request: Extract<ControlMessage, { kind: K }>,
       controller: BrokerId,
     ) => void,
-  ): Action<KafkaState> =>
-    action<KafkaState, BrokerAndController>(name, {
+  ): Action<ClusterState> =>
+    action<ClusterState, BrokerAndController>(name, {
       kind: "protocol",
       cites: [...cites, "kafka.broker-epoch-check", "kafka.controller-epoch-check", "kafka.control-channel"],
       choices: pairs,
@@ -107,7 +108,7 @@ export function controlRequestActions(kafka: Kafka): Action<KafkaState>[] {
     },
   )
 
-  const handleStopReplicaResponse = action<KafkaState, BrokerAndController>("HandleStopReplicaResponse", {
+  const handleStopReplicaResponse = action<ClusterState, BrokerAndController>("HandleStopReplicaResponse", {
     kind: "protocol",
     cites: ["kafka.topic-deletion", "kafka.stateless-replicas"],
     choices: pairs,

@@ -1,15 +1,16 @@
 import type { Draft } from "immer"
 import { type Action, action, type Visible } from "../../../../engine/model.ts"
 import { type BrokerAndController, brokersAndControllers } from "../../../broker/actions/participants.ts"
-import type { Kafka } from "../../../broker/config.ts"
 import { isServing } from "../../../broker/liveness.ts"
-import { epochDuringDelete, type StopReplica } from "../../../broker/messages.ts"
 import { brokerProcess } from "../../../broker/names.ts"
-import { acceptsRequest } from "../../../broker/replica/accept-request.ts"
-import { stopReplicas } from "../../../broker/replica/stop.ts"
-import type { BrokerId, KafkaState } from "../../../broker/state.ts"
+import type { BrokerId } from "../../../broker/state.ts"
 import { affords, spend } from "../../../budgets.ts"
 import { arriving } from "../../../network/channels.ts"
+import type { ZkKafka } from "../../kafka.ts"
+import { epochDuringDelete, type StopReplica } from "../../messages.ts"
+import { acceptsRequest } from "../../replica/accept-request.ts"
+import { stopReplicas } from "../../replica/stop.ts"
+import type { ClusterState } from "../../state.ts"
 
 /**
  * A controller whose connection breaks before the response arrives sends the request again. The first copy may still
@@ -17,10 +18,10 @@ import { arriving } from "../../../network/channels.ts"
  * (ControllerChannelManager.RequestSendThread). Only StopReplica of reassignments is modelled this way. Nothing would
  * refuse an outdated copy of UpdateMetadata, or of StopReplica for a topic that is being deleted.
  */
-export function duplicateStopReplicaActions(kafka: Kafka): Action<KafkaState>[] {
+export function duplicateStopReplicaActions(kafka: ZkKafka): Action<ClusterState>[] {
   const cites = ["kafka.control-channel", "kafka.stop-replica"]
 
-  const resendStopReplica = action<KafkaState, BrokerAndController>("ResendStopReplica", {
+  const resendStopReplica = action<ClusterState, BrokerAndController>("ResendStopReplica", {
     kind: "fault",
     cites,
     choices: brokersAndControllers(kafka),
@@ -34,7 +35,7 @@ export function duplicateStopReplicaActions(kafka: Kafka): Action<KafkaState>[] 
     },
   })
 
-  const handleLateStopReplica = action<KafkaState, { broker: BrokerId }>("HandleLateStopReplica", {
+  const handleLateStopReplica = action<ClusterState, { broker: BrokerId }>("HandleLateStopReplica", {
     kind: "protocol",
     cites,
     choices: kafka.brokers.map((broker) => ({ broker })),
@@ -50,7 +51,7 @@ export function duplicateStopReplicaActions(kafka: Kafka): Action<KafkaState>[] 
 
 /** The next request that a broker handles, if it is a StopReplica for replicas that a reassignment has removed. */
 function nextStopReplica(
-  state: Pick<Visible<KafkaState>, "controlChannels" | "links">,
+  state: Pick<Visible<ClusterState>, "controlChannels" | "links">,
   { broker, controller }: BrokerAndController,
 ): StopReplica | null {
   const next = arriving(state.controlChannels, state.links, brokerProcess(controller), brokerProcess(broker))

@@ -1,14 +1,15 @@
 import { type Action, action } from "../../../../engine/model.ts"
-import type { Kafka } from "../../../broker/config.ts"
-import type { BrokerId, KafkaState } from "../../../broker/state.ts"
+import type { BrokerId } from "../../../broker/state.ts"
 import { affords, spend } from "../../../budgets.ts"
 import type { FailingPoint } from "../../controller/state.ts"
+import type { ZkKafka } from "../../kafka.ts"
+import type { ClusterState } from "../../state.ts"
 
 /** The next event that reaches a point fails there. The controller only logs the error (KafkaController.process). */
 const failure =
   (name: string, budget: string, rule: string, points: readonly FailingPoint[]) =>
-  (kafka: Kafka): Action<KafkaState> =>
-    action<KafkaState, { readonly broker: BrokerId; readonly at: FailingPoint }>(name, {
+  (kafka: ZkKafka): Action<ClusterState> =>
+    action<ClusterState, { readonly broker: BrokerId; readonly at: FailingPoint }>(name, {
       kind: "fault",
       cites: [rule],
       choices: kafka.brokers.flatMap((broker) => points.map((at) => ({ broker, at }))),

@@ -5,19 +5,20 @@ import {
   type BrokerAndPartition,
   brokersAndControllers,
 } from "../../../broker/actions/participants.ts"
-import type { Kafka } from "../../../broker/config.ts"
 import { isServing } from "../../../broker/liveness.ts"
 import type { PartitionState } from "../../../broker/messages.ts"
 import { brokerProcess, replicaName } from "../../../broker/names.ts"
-import { acceptsRequest } from "../../../broker/replica/accept-request.ts"
 import { applyPartitionState } from "../../../broker/replica/partition-state.ts"
-import type { BrokerId, DataPlane, KafkaState } from "../../../broker/state.ts"
+import type { BrokerId, DataPlane } from "../../../broker/state.ts"
 import { affords, spend } from "../../../budgets.ts"
 import { arriving, receive } from "../../../network/channels.ts"
+import type { ZkKafka } from "../../kafka.ts"
+import { acceptsRequest } from "../../replica/accept-request.ts"
+import type { ClusterState } from "../../state.ts"
 
 /** A broker handles LeaderAndIsr while its session expires, and cannot read the settings for the new log of a follower. */
-export const failToCreateLog = (kafka: Kafka): Action<KafkaState> =>
-  action<KafkaState, BrokerAndController & BrokerAndPartition>("FailToCreateLog", {
+export const failToCreateLog = (kafka: ZkKafka): Action<ClusterState> =>
+  action<ClusterState, BrokerAndController & BrokerAndPartition>("FailToCreateLog", {
     kind: "fault",
     cites: ["kafka.failed-log-creation", "kafka.leader-and-isr"],
     choices: brokersAndControllers(kafka).flatMap((pair) =>
@@ -45,7 +46,7 @@ export const failToCreateLog = (kafka: Kafka): Action<KafkaState> =>
   })
 
 function skipPartition(
-  kafka: Kafka,
+  kafka: ZkKafka,
   draft: Draft<DataPlane>,
   id: BrokerId,
   partitions: readonly PartitionState[],
@@ -58,7 +59,7 @@ function skipPartition(
 
 /** Before KAFKA-9769 the error ended the request after all leaders and some followers (ReplicaManager.makeFollowers). */
 function abortRequest(
-  kafka: Kafka,
+  kafka: ZkKafka,
   draft: Draft<DataPlane>,
   broker: BrokerId,
   partitions: readonly PartitionState[],
@@ -69,7 +70,7 @@ function abortRequest(
 }
 
 function followWithoutFetcher(
-  _kafka: Kafka,
+  _kafka: unknown,
   draft: Draft<DataPlane>,
   broker: BrokerId,
   { partition }: PartitionState,

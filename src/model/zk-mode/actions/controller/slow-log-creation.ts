@@ -1,18 +1,19 @@
 import { type Action, action } from "../../../../engine/model.ts"
 import { type BrokerAndPartition, brokersAndPartitions } from "../../../broker/actions/participants.ts"
-import type { Kafka } from "../../../broker/config.ts"
 import { isServing } from "../../../broker/liveness.ts"
-import { brokerProcess, paths, replicaName, topicOf } from "../../../broker/names.ts"
-import type { KafkaState } from "../../../broker/state.ts"
-import type { TopicSettings } from "../../../broker/topic-settings.ts"
+import { brokerProcess, replicaName, topicOf } from "../../../broker/names.ts"
 import { affords, spend } from "../../../budgets.ts"
 import { arriving } from "../../../network/channels.ts"
 import { canRequest } from "../../../zookeeper/index.ts"
+import type { ZkKafka } from "../../kafka.ts"
+import { paths } from "../../paths.ts"
+import type { ClusterState } from "../../state.ts"
+import type { TopicSettings } from "../../topic-settings.ts"
 import { leaderTree } from "../leader-tree.ts"
 
 /** A broker reads the settings for a new log. The log exists only once it has handled the rest of LeaderAndIsr (Partition.createLog). */
-export const beginLogCreation = (kafka: Kafka): Action<KafkaState> =>
-  action<KafkaState, BrokerAndPartition>("BeginLogCreation", {
+export const beginLogCreation = (kafka: ZkKafka): Action<ClusterState> =>
+  action<ClusterState, BrokerAndPartition>("BeginLogCreation", {
     kind: "fault",
     cites: ["kafka.config-in-log-creation"],
     choices: brokersAndPartitions(kafka),

@@ -1,18 +1,18 @@
 import type { Draft } from "immer"
-import type { Behaviour, Kafka } from "../config.ts"
+import { replicaName } from "../../broker/names.ts"
+import { abandonFetches } from "../../broker/replica/abandoned-fetches.ts"
+import { refuseWaiting } from "../../broker/replica/leader.ts"
+import { restarted } from "../../broker/replica/log.ts"
+import type { BrokerId, DataPlane, PartitionName, Replica } from "../../broker/state.ts"
+import type { ZkBehaviour, ZkKafka } from "../kafka.ts"
 import { epochDuringDelete, type StopReplica } from "../messages.ts"
-import { replicaName } from "../names.ts"
-import type { BrokerId, DataPlane, PartitionName, Replica } from "../state.ts"
-import { abandonFetches } from "./abandoned-fetches.ts"
-import { refuseWaiting } from "./leader.ts"
-import { restarted } from "./log.ts"
 
 /**
  * Stops replicas, except those that are in a later leader epoch than the request. A replica that is not deleted only
  * stops fetching. If it is the leader, it remains the leader (ReplicaManager.stopReplicas, stopPartitions).
  */
 export function stopReplicas(
-  kafka: Kafka,
+  kafka: ZkKafka,
   draft: Draft<DataPlane>,
   broker: BrokerId,
   { partitions }: StopReplica,
@@ -38,7 +38,7 @@ export function stopReplicas(
  * Whether a replica accepts a request in this leader epoch (KIP-570). A request without an epoch, or to delete a topic,
  * is always accepted.
  */
-function isAccepted({ stopReplicaEpoch }: Behaviour, replica: Draft<Replica>, leaderEpoch: number): boolean {
+function isAccepted({ stopReplicaEpoch }: ZkBehaviour, replica: Draft<Replica>, leaderEpoch: number): boolean {
   if (stopReplicaEpoch === "none" || leaderEpoch === epochDuringDelete || leaderEpoch === -1) return true
   return stopReplicaEpoch === "above" ? leaderEpoch > replica.leaderEpoch : leaderEpoch >= replica.leaderEpoch
 }

@@ -1,7 +1,7 @@
 import type { Draft } from "immer"
+import { replicaName } from "../broker/names.ts"
+import type { BrokerId, DataPlane, PartitionName } from "../broker/state.ts"
 import type { StopReplica } from "./messages.ts"
-import { replicaName } from "./names.ts"
-import type { BrokerId, DataPlane, PartitionName } from "./state.ts"
 
 /** The partitions that a request deletes. */
 export const partitionsToDelete = ({ partitions }: Pick<StopReplica, "partitions">): PartitionName[] =>

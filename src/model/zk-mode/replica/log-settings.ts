@@ -1,10 +1,10 @@
 import type { Draft } from "immer"
-import type { Kafka } from "../config.ts"
-import { replicaName } from "../names.ts"
-import type { BrokerId, DataPlane } from "../state.ts"
+import { replicaName } from "../../broker/names.ts"
+import type { BrokerId, DataPlane } from "../../broker/state.ts"
+import type { ZkKafka } from "../kafka.ts"
 
 /** Logs take over changed settings. Before KAFKA-8813 a log that did not exist yet kept the settings that were read for it. */
-export const refreshLogSettings = ({ behaviour }: Kafka, draft: Draft<DataPlane>, id: BrokerId): void =>
+export const refreshLogSettings = ({ behaviour }: ZkKafka, draft: Draft<DataPlane>, id: BrokerId): void =>
   dropSettings(draft, id, (hasLog) => hasLog || behaviour.configInLogCreation === "refreshed")
 
 /** Drops the settings of logs that a request has deleted, or has not created after all. */

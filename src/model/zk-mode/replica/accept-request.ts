@@ -1,8 +1,8 @@
 import type { Draft } from "immer"
-import type { Behaviour, Kafka } from "../config.ts"
+import type { Broker, BrokerId, DataPlane } from "../../broker/state.ts"
+import type { ZkBehaviour, ZkKafka } from "../kafka.ts"
 import type { ControlMessage } from "../messages.ts"
 import { partitionsToDelete, recordMissedDeletions } from "../missed-deletions.ts"
-import type { Broker, BrokerId, DataPlane } from "../state.ts"
 
 /** A request of the controller to a broker. */
 export type ControlRequest = Extract<ControlMessage, { brokerEpoch: number }>
@@ -11,7 +11,12 @@ export type ControlRequest = Extract<ControlMessage, { brokerEpoch: number }>
  * Whether a broker carries out a controller's request. It refuses one that was meant for an earlier registration of
  * itself (KIP-380), and one of an earlier controller than the last that it accepted.
  */
-export function acceptsRequest(kafka: Kafka, draft: Draft<DataPlane>, id: BrokerId, request: ControlRequest): boolean {
+export function acceptsRequest(
+  kafka: ZkKafka,
+  draft: Draft<DataPlane>,
+  id: BrokerId,
+  request: ControlRequest,
+): boolean {
   const broker = draft.brokers[id]
   if (!broker || broker.brokerEpoch === null) return false
   if (isRefused(kafka.behaviour, broker, broker.brokerEpoch, request)) {
@@ -29,7 +34,7 @@ export function acceptsRequest(kafka: Kafka, draft: Draft<DataPlane>, id: Broker
  * request was refused before KAFKA-9839 (`exact`).
  */
 function isRefused(
-  behaviour: Behaviour,
+  behaviour: ZkBehaviour,
   { controllerEpoch }: Pick<Broker, "controllerEpoch">,
   brokerEpoch: number,
   request: ControlRequest,

@@ -1,17 +1,17 @@
 import type { Draft } from "immer"
+import { isServing } from "../../broker/liveness.ts"
+import type { ControllerMessage, IsrChange } from "../../broker/messages.ts"
+import { brokerProcess, replicaName } from "../../broker/names.ts"
+import { isPending, isRetried, settleIsrChange } from "../../broker/replica/isr-change.ts"
+import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import { connected, send } from "../../network/channels.ts"
-import type { Kafka } from "../config.ts"
-import { isServing } from "../liveness.ts"
-import type { AlterPartitionError, ControllerMessage, IsrChange } from "../messages.ts"
-import { brokerProcess, replicaName } from "../names.ts"
-import type { BrokerId, DataPlane, KafkaState, PartitionName, Replica } from "../state.ts"
-import { advance } from "./leader.ts"
+import type { ZkKafka } from "../kafka.ts"
+import type { ClusterState } from "../state.ts"
 
 type Response = Extract<ControllerMessage, { kind: "AlterPartitionResponse" }>
-export type AlterPartitionResult = Response["result"]
 
 /** Whether a broker can exchange messages with another one, or with itself. */
-export const hasConnection = (state: Pick<KafkaState, "links" | "brokers">, from: BrokerId, to: BrokerId): boolean =>
+export const hasConnection = (state: Pick<ClusterState, "links" | "brokers">, from: BrokerId, to: BrokerId): boolean =>
   isServing(state, to) && (from === to || connected(state.links, brokerProcess(from), brokerProcess(to)))
 
 /**
@@ -20,7 +20,7 @@ export const hasConnection = (state: Pick<KafkaState, "links" | "brokers">, from
  * (NodeToControllerRequestThread).
  */
 export function controllerFor(
-  state: Pick<KafkaState, "links" | "brokers" | "metadata">,
+  state: Pick<ClusterState, "links" | "brokers" | "metadata">,
   broker: BrokerId,
 ): BrokerId | null {
   const active = state.brokers[broker]?.activeController ?? null
@@ -34,7 +34,7 @@ export function controllerFor(
  * (AlterPartitionManager.submit).
  */
 export function submitIsrChange(
-  draft: Draft<KafkaState>,
+  draft: Draft<ClusterState>,
   id: BrokerId,
   partition: PartitionName,
   change: IsrChange,
@@ -47,7 +47,7 @@ export function submitIsrChange(
 }
 
 /** Sends the queued change of a partition's ISR to the controller, for the first time or again. */
-export function sendIsrChange(draft: Draft<KafkaState>, id: BrokerId, partition: PartitionName): void {
+export function sendIsrChange(draft: Draft<ClusterState>, id: BrokerId, partition: PartitionName): void {
   const broker = draft.brokers[id]
   const update = broker?.isrUpdates[partition]
   const change = update?.inFlight?.change ?? update?.unsent
@@ -61,22 +61,13 @@ export function sendIsrChange(draft: Draft<KafkaState>, id: BrokerId, partition:
 }
 
 /**
- * Before KAFKA-12686 a new LeaderAndIsr removed the queued change of a partition. The request that was under way
- * stayed, so its response could be taken for that of the next change.
- */
-export function cancelIsrChange(kafka: Kafka, draft: Draft<DataPlane>, id: BrokerId, partition: PartitionName): void {
-  const update = draft.brokers[id]?.isrUpdates[partition]
-  if (update && kafka.behaviour.pendingIsrOnLeaderAndIsr === "forgotten") update.unsent = null
-}
-
-/**
  * Handles the controller's response. The request is sent again if the receiver was not the controller, or did not know
  * the broker's registration yet. Any other response ends the request. It takes effect if the change is still the
  * pending one (AlterPartitionManager.handleAlterPartitionResponse, Partition.submitAlterPartition).
  */
 export function applyAlterPartitionResponse(
-  kafka: Kafka,
-  draft: Draft<KafkaState>,
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
   id: BrokerId,
   from: BrokerId,
   { partition, brokerEpoch, result }: Response,
@@ -103,8 +94,8 @@ export function applyAlterPartitionResponse(
  * refused the new one. Since 3.1 that refusal at least ended the pending change.
  */
 function handleUnexpectedError(
-  { behaviour }: Kafka,
-  draft: Draft<KafkaState>,
+  { behaviour }: ZkKafka,
+  draft: Draft<ClusterState>,
   id: BrokerId,
   partition: PartitionName,
   change: IsrChange,
@@ -114,42 +105,3 @@ function handleUnexpectedError(
   if (behaviour.alterPartitionError === "retried") submitIsrChange(draft, id, partition, change)
   else if (behaviour.alterPartitionError === "reverted") replica.leadership.pending = null
 }
-
-const isPending = ({ leadership, leaderEpoch, partitionEpoch }: Replica, change: IsrChange): boolean =>
-  leadership?.pending != null &&
-  leaderEpoch === change.leaderEpoch &&
-  partitionEpoch === change.partitionEpoch &&
-  isSameIsr(leadership.pending.isr, change.isr)
-
-/** The controller's answer to a change of the ISR takes effect if the change is still the pending one. */
-export function settleIsrChange(
-  kafka: Kafka,
-  draft: Draft<DataPlane>,
-  id: BrokerId,
-  partition: PartitionName,
-  change: IsrChange,
-  result: AlterPartitionResult,
-): void {
-  const replica = draft.replicas[replicaName(id, partition)]
-  const leadership = replica?.leadership
-  if (!replica || !leadership || !isPending(replica, change)) return
-  if ("error" in result) {
-    if (result.error === "INELIGIBLE_REPLICA") leadership.pending = null
-    return
-  }
-  if (result.leaderEpoch !== replica.leaderEpoch || result.partitionEpoch < replica.partitionEpoch) return
-  leadership.isr = [...result.isr]
-  leadership.pending = null
-  replica.partitionEpoch = result.partitionEpoch
-  if (kafka.behaviour.highWatermarkOnIsrChange === "tried") advance(kafka, draft, id, partition)
-}
-
-export const isRetried = (error: AlterPartitionError): boolean =>
-  error === "NOT_CONTROLLER" || error === "STALE_BROKER_EPOCH"
-
-/**
- * Whether two ISRs have the same members in the same order, as Kafka compares them
- * (LeaderAndIsr.equalsAllowStalePartitionEpoch).
- */
-export const isSameIsr = (a: readonly BrokerId[], b: readonly BrokerId[]): boolean =>
-  a.length === b.length && a.every((broker, index) => broker === b[index])

@@ -1,0 +1,65 @@
+import { z } from "zod"
+import { most } from "../budgets.ts"
+import { upTo } from "../up-to.ts"
+import { brokerProcess, clientProcess } from "./names.ts"
+
+/** The budgets that both modes have: how often each fault and change can happen in one run. Healing has no budget. */
+export const sharedBudgets = z.strictObject({
+  sessionExpiries: most(1, "The session of a running broker expires"),
+  cuts: most(2, "The link between two processes breaks in one direction"),
+  brokerCrashes: most(2, "A broker crashes"),
+  controlledShutdowns: most(0, "A broker shuts down in an orderly way, after it has given up its leaderships"),
+  lostTails: most(0, "A broker restarts without the last record of each log"),
+  lostDisks: most(0, "A broker restarts with empty disks"),
+  diskFailures: most(
+    0,
+    "A disk with one replica of a running broker fails. It works again after a restart of the broker.",
+  ),
+  slowFollowers: most(1, "A leader removes a follower from the ISR that is only slow"),
+  records: most(4, "A client produces a record"),
+  retentions: most(0, "A replica deletes its oldest record by retention"),
+  recordDeletions: most(0, "An administrator deletes the records of a partition up to its high watermark"),
+  offsetLookups: most(0, "A consumer looks up the latest offset of a partition"),
+  topicsCreated: most(1, "A topic is created"),
+  missingTopicsCreated: most(
+    0,
+    "A client asks for a topic that does not exist, such as one that was deleted, which creates it. Only with `kafka.autoCreateTopics: on`.",
+  ),
+  topicsDeleted: most(1, "A topic is deleted"),
+  topicsExpanded: most(0, "Partitions are added to a topic"),
+  configsAltered: most(1, "min.insync.replicas of a topic is changed"),
+  preferredElections: most(1, "A partition is given back to its preferred leader"),
+  uncleanElections: most(
+    0,
+    "An administrator makes any live replica the leader of a partition that has none. The records that it lacks are lost.",
+  ),
+  reassignments: most(0, "A reassignment of one partition is started or cancelled"),
+  brokersAdded: most(0, "A spare broker is added"),
+  brokersRemoved: most(0, "A broker is removed for good"),
+})
+
+/** Where runs begin. */
+export const start = z
+  .enum(["restarted", "settled", "returning", "cold"])
+  .default("restarted")
+  .describe(
+    "The state at the start of a run. `restarted`: a cluster at rest in which broker 1 has started last, so it leads no partition before a preferred election. `settled`: a cluster at rest whose brokers have started together. `returning`: a cluster at rest without broker 1, which has just been started. `cold`: all processes have just been started.",
+  )
+
+/** What a cut link does to the messages on it. */
+export const inFlight = z
+  .enum(["kept", "dropped", "either"])
+  .default("either")
+  .describe(
+    "What happens to the messages on a link that breaks. `kept`: they arrive once the link works again. `dropped`: they are lost. `either`: both can happen.",
+  )
+
+/** The brokers and clients of a configuration, by name. */
+export const processesOf = ({
+  brokers,
+  spareBrokers,
+  clients,
+}: Readonly<Record<"brokers" | "spareBrokers" | "clients", number>>): readonly string[] => [
+  ...upTo(brokers + spareBrokers).map(brokerProcess),
+  ...upTo(clients).map(clientProcess),
+]

@@ -1,0 +1,58 @@
+import { type Action, action, type Visible } from "../../../../engine/model.ts"
+import { failDiskAction, stopReplica } from "../../../broker/actions/brokers/disk-failure.ts"
+import { type BrokerAndController, brokersAndControllers } from "../../../broker/actions/participants.ts"
+import { brokerProcess, replicaName } from "../../../broker/names.ts"
+import type { BrokerId, ReplicaName } from "../../../broker/state.ts"
+import { connected } from "../../../network/channels.ts"
+import { servingController } from "../../actions/administration/serving-controller.ts"
+import { continueWork } from "../../controller/next-work.ts"
+import type { ZkKafka } from "../../kafka.ts"
+import type { ClusterState } from "../../state.ts"
+import { stopBroker } from "./lifecycle.ts"
+
+/** One of a broker's disks fails, and the controller learns of it (KIP-112). */
+export function diskFailureActions(kafka: ZkKafka): Action<ClusterState>[] {
+  const rule = "kafka.disk-errors"
+
+  const failDisk = failDiskAction<ClusterState>(kafka, rule, (draft, broker, partition) => {
+    if (kafka.behaviour.diskFailure === "stopsBroker") stopBroker(kafka, draft, broker, "crashed")
+    else stopReplica(draft, broker, partition)
+  })
+
+  /**
+   * The broker leaves a notification in ZooKeeper. The controller then sends LeaderAndIsr, which the broker answers with
+   * KAFKA_STORAGE_ERROR for these replicas. A new controller sends that request anyway.
+   */
+  const reportDiskFailure = action<ClusterState, BrokerAndController>("ReportDiskFailure", {
+    kind: "protocol",
+    cites: [rule],
+    choices: brokersAndControllers(kafka),
+    guard(state, { broker, controller }) {
+      const known = servingController(state, controller)
+      const { brokerEpoch = null } = state.brokers[broker] ?? {}
+      return (
+        known != null &&
+        brokerEpoch !== null &&
+        known.live[broker] === brokerEpoch &&
+        failedReplicas(kafka, state, broker).some((replica) => !known.offlineReplicas?.includes(replica)) &&
+        (broker === controller || connected(state.links, brokerProcess(broker), brokerProcess(controller)))
+      )
+    },
+    effect(draft, { broker, controller }) {
+      const known = draft.controllers[controller]
+      if (!known) return
+      const before = known.offlineReplicas ?? []
+      known.offlineReplicas = [...new Set([...before, ...failedReplicas(kafka, draft, broker)])].sort()
+      if (known.task === null) continueWork(kafka, draft, controller)
+    },
+  })
+
+  return [failDisk, reportDiskFailure]
+}
+
+const failedReplicas = (
+  { partitions }: ZkKafka,
+  { replicas }: Visible<Pick<ClusterState, "replicas">>,
+  broker: BrokerId,
+): ReplicaName[] =>
+  partitions.map((partition) => replicaName(broker, partition)).filter((name) => replicas[name]?.isOffline === true)

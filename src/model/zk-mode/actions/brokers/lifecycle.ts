@@ -1,0 +1,50 @@
+import type { Draft } from "immer"
+import { freshBroker, type Processes, stopServing } from "../../../broker/actions/brokers/lifecycle.ts"
+import { brokerProcess } from "../../../broker/names.ts"
+import type { BrokerId } from "../../../broker/state.ts"
+import { drop } from "../../../network/channels.ts"
+import { startClient, stopClient } from "../../../zookeeper/index.ts"
+import { dropAnswers, dropRequests } from "../../controller/control-requests.ts"
+import { recordAbandonedReplicas } from "../../controller/reassignment-start.ts"
+import type { ZkKafka } from "../../kafka.ts"
+import { metadataInZooKeeper } from "../../metadata-in-zookeeper.ts"
+import type { ClusterState } from "../../state.ts"
+
+/** The processes of a cluster with ZooKeeper. */
+export const processesWithZooKeeper = (kafka: ZkKafka): Processes<ClusterState> => ({
+  start: startBroker,
+  stop: (draft, broker, status) => stopBroker(kafka, draft, broker, status),
+  metadata: metadataInZooKeeper,
+})
+
+/** Starts a broker's process with what is on its disks. */
+export function startBroker(draft: Draft<ClusterState>, broker: BrokerId): void {
+  draft.brokers[broker] = freshBroker()
+  startClient(draft, brokerProcess(broker))
+}
+
+/**
+ * Stops a broker's process; only what is on disk survives. Messages that it has sent may still arrive, except responses
+ * on connections that the other side has closed. Controllers keep the requests that they have for it until they learn
+ * that it is gone (`kafka.control-channel`).
+ */
+export function stopBroker(
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
+  broker: BrokerId,
+  status: "crashed" | "removed",
+): void {
+  const process = brokerProcess(broker)
+  stopServing(kafka, draft, broker, status)
+  recordAbandonedReplicas(draft, broker)
+  draft.controllers[broker] = null
+  stopClient(draft, process)
+  drop(draft.controlChannels, process, process)
+  draft.lateRequests[broker] = []
+  drop(draft.controllerRequestChannels, process, process)
+  for (const other of kafka.brokers) {
+    dropRequests(draft, broker, other)
+    dropAnswers(draft, other, broker)
+    drop(draft.controllerRequestChannels, brokerProcess(other), process)
+  }
+}

@@ -75,7 +75,13 @@ test("a new choice changes its definition, the model, the rule, a test and one s
 
   run("tsc")
   run("biome", "check", "--error-on-warnings", "src", "spec", "test")
-  const tests = ["src/model/zk-mode/delete-records", "src/cli/schemas", "src/cli/traces", "src/corpus", "src/knockout"]
+  const tests = [
+    "src/model/zk-mode/delete-records",
+    "src/spec/json-schemas",
+    "test/traces",
+    "src/corpus",
+    "src/knockout",
+  ]
   run(
     "vitest",
     "run",

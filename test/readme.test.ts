@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest"
 import { systems } from "../properties/systems.ts"
 import { blockIn, quickBlocks } from "../scripts/readme-blocks.ts"
 import { exitCodes } from "../src/cli/exit.ts"
-import { helpOf } from "../src/cli/help.ts"
+import { commands as byName } from "../src/cli/main.ts"
 import { strategies } from "../src/engine/index.ts"
 import { packageRoot } from "../src/spec/package-root.ts"
 import { readScenario } from "../src/spec/scenario.ts"
@@ -15,7 +15,7 @@ import { fileIn, toyRoot } from "./toy-io.ts"
 const read = (path: string): string => readFileSync(join(packageRoot, path), "utf8")
 const pages = projectFiles().filter(({ path }) => path.endsWith(".md"))
 const readme = read("README.md")
-const commands = [...Object.keys(helpOf), "help"]
+const commands = [...byName.keys(), "help"]
 const { scripts, files: shipped } = JSON.parse(read("package.json"))
 
 const quoted = (cell = ""): readonly string[] => [...cell.matchAll(/`([^`]+)`/g)].map(([, name = ""]) => name)

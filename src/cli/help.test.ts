@@ -3,16 +3,18 @@ import { quorate, toyRoot } from "../../test/toy-io.ts"
 import { findScenario } from "../spec/find-scenario.ts"
 import { packageRoot } from "../spec/package-root.ts"
 import { findTrace } from "../trace/find-trace.ts"
-import { helpOf, mainHelp } from "./help.ts"
+import { mainHelp } from "./help.ts"
+import { commands } from "./main.ts"
 
 const root = toyRoot()
-const examples = [mainHelp, ...Object.values(helpOf)].flatMap((text) =>
+const texts = [mainHelp, ...[...commands.values()].map(({ help }) => help)]
+const examples = texts.flatMap((text) =>
   [...text.matchAll(/^\$ quorate (.*)$/gm)].map(([, words = ""]) => words.split(" ")),
 )
 
 test("every command has an example, which is printed as this installation is called", () => {
-  const commands = examples.map(([command]) => command)
-  expect(Object.keys(helpOf).filter((command) => !commands.includes(command))).toEqual([])
+  const shown = examples.map(([command]) => command)
+  expect([...commands.keys()].filter((command) => !shown.includes(command))).toEqual([])
   const { out } = quorate(root, ["help", "replay"], { program: "npx quorate" })
   expect(out).toContain("\n  npx quorate replay ")
 })
@@ -25,6 +27,5 @@ test.each(examples)("quorate %s …: its options exist, and so does what it name
 })
 
 test("lines of help fit a terminal of 120 characters", () => {
-  for (const text of [mainHelp, ...Object.values(helpOf)])
-    expect(text.split("\n").filter((line) => line.length > 120)).toEqual([])
+  for (const text of texts) expect(text.split("\n").filter((line) => line.length > 120)).toEqual([])
 })

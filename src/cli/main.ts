@@ -3,42 +3,57 @@ import { suggestion } from "../spec/nearest.ts"
 import { packageRoot } from "../spec/package-root.ts"
 import type { System } from "../spec/system.ts"
 import { bugs } from "./bugs/command.ts"
+import { bugsHelp } from "./bugs/help.ts"
 import { check } from "./check/command.ts"
-import { demo, kip101 } from "./commands/demo.ts"
-import { explain } from "./commands/explain.ts"
-import { list } from "./commands/list.ts"
-import { profiles } from "./commands/profiles.ts"
-import { rules } from "./commands/rules.ts"
-import { vectors } from "./commands/vectors.ts"
+import { checkHelp } from "./check/help.ts"
+import { explain, explainHelp } from "./commands/explain.ts"
+import { profiles, profilesHelp } from "./commands/profiles.ts"
+import { rules, rulesHelp } from "./commands/rules.ts"
+import { vectors, vectorsHelp } from "./commands/vectors.ts"
 import type { Context, Demonstration } from "./context.ts"
-import { helpOf, mainHelp } from "./help.ts"
+import { demo, kip101 } from "./demo/command.ts"
+import { demoHelp } from "./demo/help.ts"
+import { mainHelp } from "./help.ts"
 import type { Io } from "./io.ts"
 import { judge } from "./judge/command.ts"
+import { judgeHelp } from "./judge/help.ts"
 import { knockout } from "./knockout/command.ts"
+import { knockoutHelp } from "./knockout/help.ts"
+import { list } from "./list/command.ts"
+import { listHelp } from "./list/help.ts"
 import { merge } from "./merge/command.ts"
+import { mergeHelp } from "./merge/help.ts"
 import { quorum } from "./quorum/command.ts"
+import { quorumHelp } from "./quorum/help.ts"
 import { replay } from "./replay/command.ts"
+import { replayHelp } from "./replay/help.ts"
 import { runCommand } from "./run-command.ts"
 import { survive } from "./survive/command.ts"
+import { surviveHelp } from "./survive/help.ts"
 import { version } from "./version.ts"
 
-const commands: Readonly<Record<string, (args: readonly string[], context: Context) => number>> = {
-  check,
-  merge,
-  replay,
-  judge,
-  vectors,
-  quorum,
-  survive,
-  explain,
-  rules,
-  bugs,
-  knockout,
-  profiles,
-  list,
-  demo,
-  help,
+interface Command {
+  readonly run: (args: readonly string[], context: Context) => number
+  readonly help: string
 }
+
+/** Every command except `help`. */
+export const commands: ReadonlyMap<string, Command> = new Map([
+  ["check", { run: check, help: checkHelp }],
+  ["merge", { run: merge, help: mergeHelp }],
+  ["replay", { run: replay, help: replayHelp }],
+  ["judge", { run: judge, help: judgeHelp }],
+  ["vectors", { run: vectors, help: vectorsHelp }],
+  ["quorum", { run: quorum, help: quorumHelp }],
+  ["survive", { run: survive, help: surviveHelp }],
+  ["explain", { run: explain, help: explainHelp }],
+  ["rules", { run: rules, help: rulesHelp }],
+  ["bugs", { run: bugs, help: bugsHelp }],
+  ["knockout", { run: knockout, help: knockoutHelp }],
+  ["profiles", { run: profiles, help: profilesHelp }],
+  ["list", { run: list, help: listHelp }],
+  ["demo", { run: demo, help: demoHelp }],
+])
 
 /** The models, files and demo that the program works with; tests use their own. */
 export interface Parts {
@@ -53,7 +68,10 @@ export function main(
   io: Io,
   { systems, root = packageRoot, demonstration = kip101 }: Parts,
 ): number {
-  return runCommand(argv, io, (help) => dispatch(argv, { io, systems, root, demonstration, help }))
+  const [name = ""] = argv
+  return runCommand(argv, io, commands.has(name) ? name : undefined, (help) =>
+    dispatch(argv, { io, systems, root, demonstration, help }),
+  )
 }
 
 function dispatch(argv: readonly string[], context: Context): number {
@@ -63,16 +81,16 @@ function dispatch(argv: readonly string[], context: Context): number {
     context.io.out(version(context.root))
     return 0
   }
-  const command = Object.hasOwn(commands, first) ? commands[first] : undefined
-  if (command !== undefined) return command(rest, context)
-  const valid = suggestion(first, Object.keys(commands))
+  const run = first === "help" ? help : commands.get(first)?.run
+  if (run !== undefined) return run(rest, context)
+  const valid = suggestion(first, [...commands.keys(), "help"])
   throw new QuorateError("USAGE", `expected a command, found ${first}${valid}`)
 }
 
 function help([command]: readonly string[], context: Context): number {
   if (command === undefined) return context.help(mainHelp)
-  const text = Object.hasOwn(helpOf, command) ? helpOf[command] : undefined
+  const text = commands.get(command)?.help
   if (text !== undefined) return context.help(text)
-  const valid = suggestion(command, Object.keys(helpOf))
+  const valid = suggestion(command, commands.keys())
   throw new QuorateError("USAGE", `help: expected a command, found ${command}${valid}`)
 }

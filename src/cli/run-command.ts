@@ -1,13 +1,17 @@
 import { isOutOfMemory, QuorateError } from "../errors.ts"
 import type { Context } from "./context.ts"
 import { errorExitCodes, exitBug } from "./exit.ts"
-import { helpOf } from "./help.ts"
 import type { Io } from "./io.ts"
 import { commandLine } from "./print/command-line.ts"
 import { memoryRanOut } from "./process/machine-memory.ts"
 
-/** Runs a command, prints its error if it has one, and gives the exit code. Never throws. */
-export function runCommand(argv: readonly string[], io: Io, command: (help: Context["help"]) => number): number {
+/** Runs a command, prints its error if it has one, and gives the exit code. Never throws. `name` says whose help to point to. */
+export function runCommand(
+  argv: readonly string[],
+  io: Io,
+  name: string | undefined,
+  command: (help: Context["help"]) => number,
+): number {
   const printHelp = (text: string): number => {
     for (const line of text.replaceAll(/^\$ quorate/gm, `  ${io.program}`).split("\n")) io.out(line)
     return 0
@@ -16,7 +20,7 @@ export function runCommand(argv: readonly string[], io: Io, command: (help: Cont
     return command(printHelp)
   } catch (error) {
     io.status("")
-    const { exitCode, json, lines } = mistakeOrBug(error, argv, io)
+    const { exitCode, json, lines } = mistakeOrBug(error, argv, name, io)
     if (argv.includes("--json")) io.out(JSON.stringify({ error: json }, null, 2))
     for (const line of lines) io.err(line)
     return exitCode
@@ -30,7 +34,7 @@ interface ErrorReport {
   readonly lines: readonly string[]
 }
 
-function mistakeOrBug(error: unknown, argv: readonly string[], io: Io): ErrorReport {
+function mistakeOrBug(error: unknown, argv: readonly string[], name: string | undefined, io: Io): ErrorReport {
   const message = error instanceof Error ? error.message : String(error)
   const stack =
     io.isVerbose || argv.includes("--verbose") ? [String((error instanceof Error && error.stack) || error)] : []
@@ -47,7 +51,7 @@ function mistakeOrBug(error: unknown, argv: readonly string[], io: Io): ErrorRep
     }
   }
   if (error instanceof QuorateError) {
-    const next = nextStep(error, argv, io.program)
+    const next = nextStep(error, name, io.program)
     return {
       exitCode: errorExitCodes[error.code],
       json: { code: error.code, message },
@@ -65,16 +69,12 @@ function mistakeOrBug(error: unknown, argv: readonly string[], io: Io): ErrorRep
 }
 
 /** What to do after a mistake; nothing more where the message names a command. */
-function nextStep(
-  { code, message }: QuorateError,
-  [command = ""]: readonly string[],
-  program: string,
-): readonly string[] {
+function nextStep({ code, message }: QuorateError, command: string | undefined, program: string): readonly string[] {
   if (message.includes(`\n  ${program} `)) return []
-  if (["merge", "survive", "judge"].includes(command)) return [`See ${program} help ${command}`]
+  if (command === "merge" || command === "survive" || command === "judge") return [`See ${program} help ${command}`]
   switch (code) {
     case "USAGE":
-      return [`See ${program} help${Object.hasOwn(helpOf, command) ? ` ${command}` : ""}`]
+      return [`See ${program} help${command === undefined ? "" : ` ${command}`}`]
     case "UNKNOWN_MODEL":
     case "UNKNOWN_PROPERTY":
     case "UNKNOWN_SCENARIO":

@@ -5,12 +5,13 @@ import { QuorateError } from "../../errors.ts"
 import { type Bug, entryOf, idJson, type OutOfScope, readCorpus } from "../../spec/bugs.ts"
 import { overridesOf } from "../../spec/overrides.ts"
 import { counted, wrapped } from "../../trace/text.ts"
-import { parse } from "../arguments.ts"
 import type { Context } from "../context.ts"
 import { exitCodes, exitInterrupted } from "../exit.ts"
-import { bugsHelp } from "../help.ts"
+import { parse } from "../input/arguments.ts"
 import { type Io, paintFor } from "../io.ts"
+import { columns, widest } from "../print/columns.ts"
 import { storyOnly, traceLines } from "../print/violation-lines.ts"
+import { bugsHelp } from "./help.ts"
 import { matrix } from "./matrix.ts"
 
 const bugsOptions = {
@@ -70,7 +71,7 @@ function outsideLines(all: readonly OutOfScope[], io: Io): readonly string[] {
 
 function table(all: readonly Bug[], figures: readonly Figures[], io: Io): readonly string[] {
   const { strong, faint } = paintFor(io)
-  const width = Math.max(...all.map(({ id }) => id.length))
+  const widths = [widest(all.map(({ id }) => id))]
   return [
     ...all.flatMap((bug, index) => {
       const { id, says, property, fixed } = bug
@@ -79,7 +80,7 @@ function table(all: readonly Bug[], figures: readonly Figures[], io: Io): readon
         random.medianRuns === null ? "seldom found by random runs" : `found in ${runsText(random.medianRuns)}`
       const gone = `${after.verdict === "holds" ? "holds" : `holds to depth ${after.depth}`} with ${currentText(bug)}`
       return [
-        `${strong(id.padEnd(width))}  ${counted(before.length ?? 0, "step")}, ${runs}`,
+        ...columns([[strong(id), `${counted(before.length ?? 0, "step")}, ${runs}`]], { widths }),
         ...wrapped(says, io.width, "  "),
         ...wrapped(`Breaks ${property}. Fixed: ${fixed}. It ${gone}.`, io.width, "  ").map(faint),
       ]

@@ -3,10 +3,11 @@ import { affectedIn } from "../../spec/affected.ts"
 import { type Corpus, entryOf, idJson } from "../../spec/bugs.ts"
 import { type Profile, readProfiles } from "../../spec/profiles.ts"
 import { counted, wrapped } from "../../trace/text.ts"
-import { duration, wholeNumber } from "../arguments.ts"
 import type { Context } from "../context.ts"
 import { exitCodes, exitInterrupted } from "../exit.ts"
+import { duration, wholeNumber } from "../input/arguments.ts"
 import { type Io, paintFor } from "../io.ts"
+import { columns, widest } from "../print/columns.ts"
 
 /** Distinct states of a search at most, by default. */
 const statesMax = 2_000_000
@@ -36,7 +37,7 @@ export function matrix(corpus: Corpus, ids: readonly string[], options: MatrixOp
   for (const { name } of versioned) {
     const mine = profiles.filter(({ system }) => system === name)
     const those = compared.filter(({ model }) => model === name)
-    const width = Math.max(...those.map(({ id }) => id.length))
+    const width = widest(those.map(({ id }) => id))
     for (const line of [...(rows.length === 0 ? [] : [""]), header(mine, width)]) say(line)
     for (const bug of those) {
       const row = matrixRow(bug, mine, systems, {
@@ -81,9 +82,17 @@ const flags = {
   undecided: "",
 } as const satisfies Record<Agreement, string>
 
+/** Each row is printed as soon as it is searched, so the widths are fixed before. */
+const matrixLine = (label: string, width: number, cells: readonly string[]): string =>
+  columns([[label, ...cells]], { widths: [width + 2, ...cells.map(() => columnWidth)], gap: "" }).join("")
+
 /** The versions of a system, as the heads of the columns. */
 const header = (profiles: readonly Profile[], width: number): string =>
-  `${" ".repeat(width)}  ${profiles.map((profile) => column(profile, profiles).padEnd(columnWidth)).join("")}`.trimEnd()
+  matrixLine(
+    "",
+    width,
+    profiles.map((profile) => column(profile, profiles)),
+  )
 
 /** The name of a version without the prefix that all names share: `2.0` for `kafka-2.0`. */
 function column({ name }: Profile, all: readonly Profile[]): string {
@@ -97,7 +106,7 @@ function rowLine({ bug, cells }: Row, profiles: readonly Profile[], width: numbe
     const cell = cells.find(({ profile }) => profile === name)
     return cell === undefined ? "" : `${signs[cell.verdict]}${flags[agreement(cell)]}`
   }
-  return `${strong(bug.id.padEnd(width))}  ${profiles.map((profile) => signOf(profile).padEnd(columnWidth)).join("")}`.trimEnd()
+  return matrixLine(strong(bug.id), width, profiles.map(signOf))
 }
 
 function progressOf(id: string, io: Io) {

@@ -2,24 +2,12 @@ import { type Shard, strategies } from "../../engine/index.ts"
 import { QuorateError } from "../../errors.ts"
 import type { Override } from "../../spec/overrides.ts"
 import type { RunSettings } from "../../spec/scenario.ts"
-import { duration, memorySize, oneOf, parse, seedNumber, wholeNumber } from "../arguments.ts"
+import { duration, memorySize, oneOf, parse, seedNumber, wholeNumber } from "../input/arguments.ts"
+import { setOptions } from "../input/set-options.ts"
 import { pageFile } from "../print/page-file.ts"
 import { type PrintedForm, pictureOptions, printedForm } from "../print/picture-options.ts"
-import type { Shown } from "../print/violation-lines.ts"
+import { type Shown, shownBy, traceOptions } from "../print/violation-lines.ts"
 import { workersMax } from "../process/search-threads.ts"
-import { setOptions } from "../set-options.ts"
-
-/** Options of every command that prints a trace. */
-export const traceOptions = { steps: { type: "boolean" }, changes: { type: "boolean" } } as const
-
-/** The values of these options. */
-export const shownBy = ({
-  steps = false,
-  changes = false,
-}: {
-  readonly steps?: boolean | undefined
-  readonly changes?: boolean | undefined
-}): Shown => ({ steps, changes })
 
 /** The options that `merge` shares with `check`. They do not change a result. */
 export const mergeOptions = {

@@ -6,12 +6,20 @@ import { readTerms, type Term } from "../../spec/terms.ts"
 import { storyOf } from "../../trace/story.ts"
 import { runOf } from "../../trace/term-run.ts"
 import { wrapped } from "../../trace/text.ts"
-import { parse } from "../arguments.ts"
 import type { Context } from "../context.ts"
+import { parse } from "../input/arguments.ts"
 import { paintFor } from "../io.ts"
 import { storyOnly, traceLines } from "../print/violation-lines.ts"
-import { explainHelp } from "./explain-help.ts"
 import { sourceText } from "./rules.ts"
+
+export const explainHelp = `quorate explain [TERM]
+
+Explains a word of Kafka or ZooKeeper in two sentences, shows it in a tiny run of the model, and names the rule behind
+it. Without TERM, lists all words.
+
+Examples
+$ quorate explain ISR
+$ quorate explain min.insync.replicas`
 
 /** `quorate explain [TERM]`: what a word of Kafka or ZooKeeper means, with a tiny run that shows it. */
 export function explain(args: readonly string[], context: Context): number {

@@ -4,11 +4,26 @@ import { type LeftOut, leftOutOf } from "../../spec/left-out.ts"
 import { type Profile, readProfiles, unknownProfile } from "../../spec/profiles.ts"
 import type { System } from "../../spec/system.ts"
 import { wrapped } from "../../trace/text.ts"
-import { parse } from "../arguments.ts"
 import type { Context } from "../context.ts"
-import { profilesHelp } from "../help.ts"
+import { parse } from "../input/arguments.ts"
 import { type Io, paintFor } from "../io.ts"
+import { columns } from "../print/columns.ts"
 import { hiddenText } from "./rules.ts"
+
+export const profilesHelp = `quorate profiles [NAME…]
+
+Lists the versions of Kafka and ZooKeeper whose rules a scenario can use: each rule, and what it was in which versions.
+With a NAME: all rules of that version, and what ended each. Then the known bugs and differences of that release that
+the profile does not have.
+
+Any command with --set can use a version. Rules that the scenario or another --set gives stay as they are.
+
+  --json   one JSON document on stdout
+
+Examples
+$ quorate profiles kafka-2.0
+$ quorate check --set kafka.profile=kafka-2.0
+$ quorate check ensemble --set zookeeper.profile=zookeeper-3.8.0`
 
 /** `quorate profiles [NAME…]`: what each rule was in which versions, or all rules of some versions. */
 export function profiles(args: readonly string[], { io, root, systems, help }: Context): number {
@@ -95,8 +110,7 @@ function overview(all: readonly Profile[], systems: readonly System[], io: Io): 
         ...(value === current ? ["current"] : []),
       ]
       const history = values.toReversed().filter((value) => having(value).length > 0)
-      const width = Math.max(...history.map((value) => value.length))
-      return [strong(id), ...history.map((value) => `  ${value.padEnd(width)}  ${having(value).join(", ")}`)]
+      return [strong(id), ...columns(history.map((value) => [`  ${value}`, having(value).join(", ")]))]
     }),
     "",
     `${new Set(all.map(({ name }) => name)).size} versions. To see all rules of one, and what ended each: ${io.program} profiles NAME`,

@@ -5,10 +5,20 @@ import { suggestion } from "../../spec/nearest.ts"
 import { type Hidden, hiddenBy, type Rule, type RuleSource, readRules } from "../../spec/rules.ts"
 import type { System } from "../../spec/system.ts"
 import { wrapped } from "../../trace/text.ts"
-import { parse } from "../arguments.ts"
 import type { Context } from "../context.ts"
-import { rulesHelp } from "../help.ts"
+import { parse } from "../input/arguments.ts"
 import { type Io, paintFor } from "../io.ts"
+
+export const rulesHelp = `quorate rules [ID]
+
+Lists the rules that the models follow. With an ID, shows that rule with its source, what the model simplifies, and the
+published bugs that this hides. With the beginning of an ID, lists all rules that begin so.
+
+  --json   one JSON document on stdout
+
+Examples
+$ quorate rules kafka
+$ quorate rules kafka.truncation`
 
 /** `quorate rules [ID]`: all rules, or those whose id is ID or begins with it. */
 export function rules(args: readonly string[], { io, root, systems, help }: Context): number {

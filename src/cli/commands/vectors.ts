@@ -1,8 +1,19 @@
 import { QuorateError } from "../../errors.ts"
 import { testVectors, vectorSystems } from "../../judge/vectors/index.ts"
-import { oneOf, parse, wholeNumber } from "../arguments.ts"
 import type { Context } from "../context.ts"
-import { vectorsHelp } from "../help.ts"
+import { oneOf, parse, wholeNumber } from "../input/arguments.ts"
+
+export const vectorsHelp = `quorate vectors --system kafka|zookeeper
+
+Prints requests in their order, each with every answer that a correct system can give, as one JSON object a line. Send
+them to your implementation one after another, and compare. docs/judge-your-own.md says how.
+
+  --system kafka|zookeeper
+  --seed N       the same seed gives the same requests; 1 by default
+  --steps N      how many requests and restarts; 100 by default
+
+Example
+$ quorate vectors --system zookeeper --steps 10`
 
 /** `quorate vectors`: requests with all their right answers, to test another implementation. */
 export function vectors(args: readonly string[], { io, help }: Context): number {

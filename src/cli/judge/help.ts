@@ -1,4 +1,4 @@
-import { wrapped } from "../../trace/text.ts"
+import { beside, widest } from "../print/columns.ts"
 import { type Setting, settings } from "./settings.ts"
 
 function usageOf({ option, shape }: Setting): string {
@@ -7,11 +7,11 @@ function usageOf({ option, shape }: Setting): string {
   return `--${option} ${shape.enum?.join("|") ?? value}`
 }
 
-const column = Math.max(...settings.map((one) => usageOf(one).length)) + 4
+const column = widest(settings.map(usageOf)) + 4
 
 const settingLines = settings.flatMap((one, at) => [
   ...(one.system === settings[at - 1]?.system ? [] : ["", `Settings for ${one.system}`]),
-  ...wrapped(one.shape.description ?? "", 120, `  ${usageOf(one)}`.padEnd(column), " ".repeat(column)),
+  ...beside(`  ${usageOf(one)}`, column, one.shape.description ?? "", 120),
 ])
 
 export const judgeHelp = `quorate judge HISTORY…

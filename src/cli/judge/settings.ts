@@ -4,7 +4,7 @@ import { type History, headerOf } from "../../judge/read/history.ts"
 import { unlessStopped } from "../../judge/read/limits.ts"
 import type { Shape } from "../../spec/shape.ts"
 import { listed } from "../../trace/text.ts"
-import { type Options, oneOf } from "../arguments.ts"
+import { type Options, oneOf } from "../input/arguments.ts"
 
 /** A key of a system's `config`, as an option. */
 export interface Setting {

@@ -5,12 +5,13 @@ import { changeText } from "../../knockout/rule-change.ts"
 import type { RunSettings, Scenario } from "../../spec/scenario.ts"
 import { counted, wrapped } from "../../trace/text.ts"
 import { type Io, paintFor } from "../io.ts"
+import { columns } from "../print/columns.ts"
 
 /** The matrix, the meaning of its columns, which rule protects which promise, and the gaps. */
 export function knockoutLines(scenario: Scenario, found: Knockout, io: Io): readonly string[] {
   const { strong } = paintFor(io)
   const { rows, promises, unchanged } = found
-  const columns = promises
+  const names = promises
     .map(({ name }) => name)
     .filter((name) => rows.some(({ broken }) => broken.some(({ property }) => property === name)))
   const files = [
@@ -27,7 +28,7 @@ export function knockoutLines(scenario: Scenario, found: Knockout, io: Io): read
       "Broken without any change, and left out below",
       unchanged.breaks.map(({ property, length }) => `  ${property}, in ${counted(length, "step")}`),
     ),
-    ...blocks(columns, files, io).flatMap((block) => ["", ...matrixLines(found, columns, block, files)]),
+    ...blocks(names, files, io).flatMap((block) => ["", ...matrixLines(found, names, block, files)]),
     "",
     "  N   steps of the shortest trace found     N!  no shorter trace exists",
     "  ·   not broken                            ?   not broken so far, but time ran out",
@@ -38,7 +39,7 @@ export function knockoutLines(scenario: Scenario, found: Knockout, io: Io): read
     ),
     ...lines(
       "Rules that protect each promise",
-      columns.flatMap((name, index) => protectors(found, name, index, io)),
+      names.flatMap((name, index) => protectors(found, name, index, io)),
     ),
     ...lines(
       "Changes that break no promise",
@@ -59,10 +60,10 @@ export function knockoutLines(scenario: Scenario, found: Knockout, io: Io): read
 }
 
 /** Columns that fit beside each other. */
-function blocks(columns: readonly string[], files: readonly string[], io: Io): readonly (readonly string[])[] {
+function blocks(names: readonly string[], files: readonly string[], io: Io): readonly (readonly string[])[] {
   const many = Math.max(1, Math.floor((io.width - labelWidth) / cellWidth(files)))
-  return Array.from({ length: Math.ceil(columns.length / many) }, (_, index) =>
-    columns.slice(index * many, (index + 1) * many),
+  return Array.from({ length: Math.ceil(names.length / many) }, (_, index) =>
+    names.slice(index * many, (index + 1) * many),
   )
 }
 
@@ -72,20 +73,23 @@ const cellWidth = (files: readonly string[]): number => (files.length > 26 ? 6 :
 
 function matrixLines(
   { rows }: Knockout,
-  columns: readonly string[],
+  names: readonly string[],
   block: readonly string[],
   files: readonly string[],
 ): readonly string[] {
-  const head = block.map((name) => String(columns.indexOf(name) + 1).padEnd(cellWidth(files))).join("")
+  const widths = [labelWidth, ...block.map(() => cellWidth(files))]
+  const line = (label: string, cells: readonly string[]): readonly string[] =>
+    columns([[label, ...cells]], { widths, gap: "" })
   return [
-    `${" ".repeat(labelWidth)}${head}`.trimEnd(),
+    ...line(
+      "",
+      block.map((name) => String(names.indexOf(name) + 1)),
+    ),
     ...rows.flatMap((row, index) => {
       const { rule, value, instead } = row.change
       const isFirst = rows[index - 1]?.change.rule.id !== rule.id
-      const cells = block.map((name) => cell(row, name, files).padEnd(cellWidth(files))).join("")
-      return [...(isFirst ? [`${rule.id}, here ${instead}`] : []), `  ${value}`.padEnd(labelWidth) + cells].map(
-        (line) => line.trimEnd(),
-      )
+      const cells = block.map((name) => cell(row, name, files))
+      return [...(isFirst ? [`${rule.id}, here ${instead}`] : []), ...line(`  ${value}`, cells)]
     }),
   ]
 }

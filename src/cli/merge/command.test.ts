@@ -2,8 +2,8 @@ import { rmSync } from "node:fs"
 import { expect, test } from "vitest"
 import { fileIn, quorate, type Result, toyRoot } from "../../../test/toy-io.ts"
 import { jugs } from "../../../test/toy-systems.ts"
+import { digestOf } from "../check/shard-json.ts"
 import type { Io } from "../io.ts"
-import { digestOf } from "./shard-json.ts"
 
 const root = toyRoot()
 const shard = (part: string, words: readonly string[] = [], io: Partial<Io> = {}): string =>

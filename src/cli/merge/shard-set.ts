@@ -1,7 +1,7 @@
 import { QuorateError } from "../../errors.ts"
 import { counted } from "../../trace/text.ts"
+import { digestOf, type ShardJson } from "../check/shard-json.ts"
 import { readShard } from "./shard-file.ts"
-import { digestOf, type ShardJson } from "./shard-json.ts"
 
 /** A shard without its tally. The tallies of hundreds of shards would not fit into memory together. */
 export interface ShardFile extends Omit<ShardJson, "tally"> {

@@ -16,6 +16,18 @@ export interface Shown {
 
 export const storyOnly: Shown = { steps: false, changes: false }
 
+/** Options of every command that prints a trace. */
+export const traceOptions = { steps: { type: "boolean" }, changes: { type: "boolean" } } as const
+
+/** The values of these options. */
+export const shownBy = ({
+  steps = false,
+  changes = false,
+}: {
+  readonly steps?: boolean | undefined
+  readonly changes?: boolean | undefined
+}): Shown => ({ steps, changes })
+
 /** A trace to be printed. */
 export interface PrintedTrace {
   readonly model: Model<object>

@@ -1,8 +1,8 @@
 import type { MessagePort, Worker } from "node:worker_threads"
 import { fail } from "../../engine/search/shared-meeting.ts"
-import { startThread } from "../thread.ts"
 import { helperHeapMegabytes } from "./machine-memory.ts"
 import type { RunsJob, RunsTask, SearchJob, SearchTask } from "./messages.ts"
+import { startThread } from "./thread.ts"
 
 /** Threads of a search at most. */
 export const workersMax = 64

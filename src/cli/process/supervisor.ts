@@ -1,5 +1,4 @@
 import { exitInterrupted, stopExitCodes } from "../exit.ts"
-import { startThread } from "../thread.ts"
 import { heapMegabytes } from "./machine-memory.ts"
 import type { WorkerInput, WorkerMessage } from "./messages.ts"
 import type { Output } from "./output.ts"
@@ -7,6 +6,7 @@ import { reportError } from "./report-error.ts"
 import { newSearchThreads, workersMax } from "./search-threads.ts"
 import { onStopSignal } from "./stop-signals.ts"
 import { terminal } from "./terminal.ts"
+import { startThread } from "./thread.ts"
 
 /**
  * Runs a command in another thread, so that this one can receive signals and print while the engine is busy. This thread loads

@@ -1,7 +1,8 @@
 import { QuorateError } from "../../errors.ts"
 import { majority, tolerated } from "../../model/quorum/index.ts"
-import { parse } from "../arguments.ts"
 import type { Context } from "../context.ts"
+import { parse } from "../input/arguments.ts"
+import { columns } from "../print/columns.ts"
 import { quorumHelp } from "./help.ts"
 import { placesLine, placesOf, weightsIn } from "./places.ts"
 
@@ -52,14 +53,8 @@ function why(servers: number): string {
   return `no better than ${servers - 1}: ${half} of ${servers} are no majority, since the other ${half} could decide too`
 }
 
-function table(rows: readonly Row[]): readonly string[] {
-  const heads = ["servers", "quorum", "failures tolerated"] as const
-  const cells = rows.map((row) => [row.servers, row.quorum, row.failuresTolerated].map(String))
-  const widths = heads.map((head, column) => Math.max(head.length, ...cells.map((row) => row[column]?.length ?? 0)))
-  const aligned = (row: readonly string[]): string =>
-    row.map((cell, column) => cell.padStart(widths[column] ?? 0)).join("  ")
-  return [aligned(heads), ...rows.map((row, index) => `${aligned(cells[index] ?? [])}  ${row.why}`)]
-}
-
 /** The quorums of some ensembles, a line each. */
-export const quorumLines = (servers: readonly number[]): readonly string[] => table(servers.map(rowFor))
+export function quorumLines(servers: readonly number[]): readonly string[] {
+  const rows = servers.map(rowFor).map((row) => [row.servers, row.quorum, row.failuresTolerated, row.why].map(String))
+  return columns([["servers", "quorum", "failures tolerated"], ...rows], { right: 3 })
+}

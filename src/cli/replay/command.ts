@@ -4,11 +4,11 @@ import { findTrace } from "../../trace/find-trace.ts"
 import { type Judgement, judgeTrace } from "../../trace/judge.ts"
 import { type Trace, traceFrom } from "../../trace/read.ts"
 import { wrapped } from "../../trace/text.ts"
-import { parse } from "../arguments.ts"
-import { shownBy, traceOptions } from "../check/run-options.ts"
 import type { Context } from "../context.ts"
 import { worst } from "../exit.ts"
-import { replayHelp } from "../help.ts"
+import { parse } from "../input/arguments.ts"
+import { setOptions } from "../input/set-options.ts"
+import { refuseScenario } from "../input/wrong-file.ts"
 import { paintFor } from "../io.ts"
 import { pageFile, writePages } from "../print/page-file.ts"
 import {
@@ -19,9 +19,8 @@ import {
   printTraces,
   tracePage,
 } from "../print/picture-options.ts"
-import { type PrintedTrace, type Shown, traceLines } from "../print/violation-lines.ts"
-import { setOptions } from "../set-options.ts"
-import { refuseScenario } from "../wrong-file.ts"
+import { type PrintedTrace, type Shown, shownBy, traceLines, traceOptions } from "../print/violation-lines.ts"
+import { replayHelp } from "./help.ts"
 import { outcome, replayJson } from "./outcome.ts"
 
 /** `quorate replay TRACE…`: runs the steps of traces again, and says whether their promises are still broken. */

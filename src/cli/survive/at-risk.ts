@@ -1,8 +1,9 @@
 import { groupedBy } from "../../collections.ts"
 import { list } from "../../spec/nearest.ts"
 import type { Harm, Risk, TopicAtRisk } from "../../survive/at-risk.ts"
-import { counted, cut, grouped, wrapped } from "../../trace/text.ts"
+import { counted, cut, grouped } from "../../trace/text.ts"
 import { type Io, paintFor } from "../io.ts"
+import { beside, widest } from "../print/columns.ts"
 
 const harms: Readonly<Record<Harm, string>> = {
   records: "acknowledged records are lost",
@@ -36,17 +37,14 @@ const topicsShown = 8
 export function atRiskLines(topics: readonly TopicAtRisk[], showsAll: boolean, io: Io): readonly string[] {
   if (topics.length === 0) return []
   const shown = showsAll ? topics : topics.slice(0, topicsShown)
-  const column = Math.min(
-    30,
-    shown.reduce((most, { topic }) => Math.max(most, topic.length), 0),
-  )
+  const column = Math.min(30, widest(shown.map(({ topic }) => topic))) + 4
   const more = topics.length - shown.length
   return [
     "",
     paintFor(io).strong(`${counted(topics.length, "topic")} at risk, worst first:`),
     ...shown.flatMap((one) => {
       const text = riskText(one, showsAll ? Number.POSITIVE_INFINITY : 3)
-      return wrapped(text, io.width, `  ${cut(one.topic, 249).padEnd(column)}  `, " ".repeat(column + 4))
+      return beside(`  ${cut(one.topic, 249)}`, column, text, io.width)
     }),
     ...(more === 0 ? [] : [`  and ${grouped(more)} more; --all lists them`]),
   ]

@@ -1,14 +1,15 @@
 import { groupedBy } from "../../collections.ts"
 import type { Taken } from "../../survive/understand/findings.ts"
 import type { Reading } from "../../survive/understand/understand.ts"
-import { counted, wrapped } from "../../trace/text.ts"
+import { counted } from "../../trace/text.ts"
 import { type Io, paintFor } from "../io.ts"
+import { beside } from "../print/columns.ts"
 import { some } from "./text.ts"
 
 const all = Number.POSITIVE_INFINITY
 
 const labelled = (name: string, text: string, io: Io): readonly string[] =>
-  text === "" ? [] : wrapped(text, io.width, name.padEnd(10), " ".repeat(10)).map(paintFor(io).faint)
+  text === "" ? [] : beside(name, 10, text, io.width).map(paintFor(io).faint)
 
 /** What the input does not say. The answer rests on it, so it is never shortened. */
 export const assumedLines = ({ assumed }: Reading, io: Io): readonly string[] =>

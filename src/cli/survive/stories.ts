@@ -5,6 +5,7 @@ import type { Chapter } from "../../survive/runs/chapter.ts"
 import type { Reading } from "../../survive/understand/understand.ts"
 import { counted, grouped, listed, wrapped } from "../../trace/text.ts"
 import { type Io, paintFor } from "../io.ts"
+import { columns, widest } from "../print/columns.ts"
 import { some } from "./text.ts"
 
 /** What can lose a record, and what it means if nothing does. */
@@ -111,13 +112,13 @@ function storyLines(story: readonly Chapter[], ending: string, { width, ...io }:
     return isLast ? `${state}: ${bad(ending)}` : state
   })
   const most = Math.max(30, width - 5 - 42)
-  const column = Math.min(most, Math.max(...story.map(({ event }) => event.length)))
-  return story.flatMap(({ event }, index) => {
-    const lines = wrapped(event, column)
-    return lines.map((line, at) => {
-      const isLast = at === lines.length - 1
-      const start = at === 0 ? `  ${index + 1}  ` : "     "
-      return isLast ? `${start}${line.padEnd(column)}  ${places[index]}` : start + line
-    })
-  })
+  const column = Math.min(most, widest(story.map(({ event }) => event)))
+  const rows = story.flatMap(({ event }, index) =>
+    wrapped(event, column).map((line, at, { length }) => [
+      at === 0 ? `  ${index + 1}` : "",
+      line,
+      at === length - 1 ? (places[index] ?? "") : "",
+    ]),
+  )
+  return columns(rows, { widths: [3, column] })
 }

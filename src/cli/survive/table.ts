@@ -1,5 +1,6 @@
 import type { Row } from "../../survive/rows.ts"
 import { type Io, paintFor } from "../io.ts"
+import { columns, widest } from "../print/columns.ts"
 
 export const heads = [
   "What fails",
@@ -26,8 +27,6 @@ export const cellsOf = ({ fails, outcome }: Row, replicationFactor: number): rea
 
 export const isAlarming = (cell: string): boolean => cell === "STOP" || cell === "LOST"
 
-const gap = "  "
-
 /** The same heads in two lines, for a narrow terminal. */
 const narrowHeads = [
   ["", "acks=all", "", "new", "acked", "consumer", "trans-"],
@@ -37,17 +36,10 @@ const narrowHeads = [
 /** The failures as a table for a terminal. */
 export function failureTable(rows: readonly Row[], replicationFactor: number, io: Io): readonly string[] {
   const { strong, bad } = paintFor(io)
-  const cells = rows.map((row) => cellsOf(row, replicationFactor))
-  const widthsOf = (top: readonly (readonly string[])[]): readonly number[] =>
-    heads.map((_, column) => Math.max(...[...top, ...cells].map((row) => row[column]?.length ?? 0)))
-  const fits = widthsOf([heads]).reduce((sum, width) => sum + gap.length + width) <= io.width
-  const top = fits || !io.isTerminal ? [heads] : narrowHeads
-  const widths = widthsOf(top)
-  const line = (row: readonly string[], paint: (cell: string) => string): string =>
-    row
-      .map((cell, column) => paint(cell) + " ".repeat((widths[column] ?? 0) - cell.length))
-      .join(gap)
-      .trimEnd()
   const alarming = (cell: string): string => (isAlarming(cell) ? bad(cell) : cell)
-  return [...top.map((row) => line(row, strong)), ...cells.map((row) => line(row, alarming))]
+  const cells = rows.map((row) => cellsOf(row, replicationFactor).map(alarming))
+  const table = (top: readonly (readonly string[])[]): readonly string[] =>
+    columns([...top.map((row) => row.map(strong)), ...cells])
+  const wide = table([heads])
+  return widest(wide) <= io.width || !io.isTerminal ? wide : table(narrowHeads)
 }

@@ -5,17 +5,18 @@ import { scenarioFile } from "../../spec/find-scenario.ts"
 import { judgeTrace } from "../../trace/judge.ts"
 import { counted, wrapped } from "../../trace/text.ts"
 import { traceOf } from "../../trace/violation.ts"
-import { parse } from "../arguments.ts"
 import { readOne } from "../check/command.ts"
 import { type Checked, run } from "../check/run.ts"
 import { checkRequest, settingsFor } from "../check/run-options.ts"
 import type { Context, Demonstration } from "../context.ts"
 import { exitCodes, exitInterrupted } from "../exit.ts"
-import { demoHelp } from "../help.ts"
+import { parse } from "../input/arguments.ts"
 import { type Io, paintFor } from "../io.ts"
+import { columns } from "../print/columns.ts"
 import { quoted } from "../print/command-line.ts"
 import { storyOnly, traceLines } from "../print/violation-lines.ts"
 import { quorumLines } from "../quorum/command.ts"
+import { demoHelp } from "./help.ts"
 import { usualFailures } from "./usual-failures.ts"
 
 /** The bug that `npm start` shows: records lost by truncating to the high watermark. */
@@ -133,6 +134,5 @@ function nextLines({ io: { program }, root, demonstration: { scenario } }: Conte
     ["check my-cluster.yaml", `a scenario of your own: copy ${quoted(example)}`],
     ["help", "all commands"],
   ] as const
-  const width = Math.max(...commands.map(([command]) => command.length))
-  return commands.map(([command, says]) => `  ${program} ${command.padEnd(width)}  ${says}`)
+  return columns(commands.map(([command, says]) => [`  ${program} ${command}`, says]))
 }

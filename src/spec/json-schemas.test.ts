@@ -4,9 +4,9 @@ import { expect, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
 import { toySystems } from "../../test/toy-systems.ts"
 import { historyLine } from "../judge/judge-history.ts"
-import { jsonSchemas, schemaFolder, schemaText } from "../spec/json-schemas.ts"
-import { packageRoot } from "../spec/package-root.ts"
 import { traceSchema } from "../trace/trace.ts"
+import { jsonSchemas, schemaFolder, schemaText } from "./json-schemas.ts"
+import { packageRoot } from "./package-root.ts"
 
 test.each(Object.entries(jsonSchemas(systems, traceSchema, historyLine())))(
   "%s is fresh (npm run schema)",

@@ -1,16 +1,16 @@
 import { join } from "node:path"
 import { Worker, type WorkerOptions } from "node:worker_threads"
-import { packageRoot } from "../spec/package-root.ts"
+import { packageRoot } from "../../spec/package-root.ts"
 
 /**
- * Starts a module of this folder, named without its suffix, in a thread. It must be an entry of `scripts/bundle.js`. From the
+ * Starts a module of `src/cli`, named without its suffix, in a thread. It must be an entry of `scripts/bundle.js`. From the
  * source it needs tsx, since Node 20 reads no TypeScript in threads. Libraries load their production form, which is faster.
  */
 export function startThread(name: string, options: WorkerOptions): Worker {
   const env = { NODE_ENV: "production", ...process.env }
   if (!import.meta.url.endsWith(".ts"))
     return new Worker(join(packageRoot, `dist/src/cli/${name}.js`), { ...options, env })
-  const url = new URL(`./${name}.ts`, import.meta.url)
+  const url = new URL(`../${name}.ts`, import.meta.url)
   const tsx = import.meta.resolve("tsx/esm/api")
   const start = `import(${JSON.stringify(tsx)}).then(({ register }) => { register(); return import(${JSON.stringify(url.href)}) })`
   return new Worker(start, { ...options, env, eval: true })

@@ -3,10 +3,10 @@ import { scenarioFile, scenarioNames } from "../../spec/find-scenario.ts"
 import { readScenario, type Scenario } from "../../spec/scenario.ts"
 import type { System } from "../../spec/system.ts"
 import { wrapped } from "../../trace/text.ts"
-import { parse } from "../arguments.ts"
 import type { Context } from "../context.ts"
-import { listHelp } from "../help.ts"
+import { parse } from "../input/arguments.ts"
 import { type Io, paintFor } from "../io.ts"
+import { listHelp } from "./help.ts"
 
 /** `quorate list`: the models with their promises, and the scenarios of the package. */
 export function list(args: readonly string[], { io, root, systems, help }: Context): number {

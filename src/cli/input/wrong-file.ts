@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs"
-import { QuorateError } from "../errors.ts"
-import { readDocument } from "../spec/document.ts"
-import { findScenario } from "../spec/find-scenario.ts"
-import { commandLine } from "./print/command-line.ts"
+import { QuorateError } from "../../errors.ts"
+import { readDocument } from "../../spec/document.ts"
+import { findScenario } from "../../spec/find-scenario.ts"
+import { commandLine } from "../print/command-line.ts"
 
 /** Whether a file has the keys that only a trace has; a file that cannot be read is none, and says so when it is read. */
 function isTrace(file: string): boolean {

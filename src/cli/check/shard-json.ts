@@ -4,8 +4,8 @@ import { z } from "zod"
 import { dataText } from "../../engine/data.ts"
 import type { RunTally } from "../../engine/index.ts"
 import { type Scenario, scenarioSchema } from "../../spec/scenario.ts"
-import type { Checked } from "../check/run.ts"
-import type { CheckRequest } from "../check/run-options.ts"
+import type { Checked } from "./run.ts"
+import type { CheckRequest } from "./run-options.ts"
 
 const count = z.int().min(0)
 const names = z.array(z.string()).readonly()

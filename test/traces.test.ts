@@ -1,12 +1,12 @@
 import { readdirSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
-import { systems } from "../../../properties/systems.ts"
-import { wrongModels } from "../../../properties/wrong-models/index.ts"
-import { readBugs } from "../../spec/bugs.ts"
-import { packageRoot } from "../../spec/package-root.ts"
-import { judgeTrace } from "../../trace/judge.ts"
-import { readTrace } from "../../trace/read.ts"
+import { systems } from "../properties/systems.ts"
+import { wrongModels } from "../properties/wrong-models/index.ts"
+import { readBugs } from "../src/spec/bugs.ts"
+import { packageRoot } from "../src/spec/package-root.ts"
+import { judgeTrace } from "../src/trace/judge.ts"
+import { readTrace } from "../src/trace/read.ts"
 
 const folder = join(packageRoot, "traces")
 const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".yaml"))

@@ -1,0 +1,26 @@
+export const bugsHelp = `quorate bugs [ID…] [--matrix]
+
+Without an ID: lists the published bugs, with the results of the last full run.
+
+With IDs: reproduces each bug now. Searches exhaustively under the old rule for a shortest trace, searches 1.5 times as
+deep under the current rule, and tries random runs with ten seeds. Exit code 0: every bug was found, and none with the
+current rule.
+
+  --matrix          search the bugs, all or those named, under the rules of every version (quorate profiles)
+  --max-states N    matrix: distinct states of a search at most; default 2,000,000
+  --budget 60s      matrix: stop after this time
+  --json            one JSON document on stdout
+
+Signs of the matrix
+  ●         found
+  ·         not found, in up to two steps more than the bug needs
+  ~         not found, but not searched that far
+  ?         not searched
+  (blank)   the scenario cannot be built with the rules of that version
+  !         contradicts what the bug's entry says of that version
+  *         contradicts it, and the entry explains why
+Exit code 1: a contradiction is not explained. Exit code 2: something was not searched far enough.
+
+Examples
+$ quorate bugs KIP-101
+$ quorate bugs --matrix KIP-101 KAFKA-7128`

@@ -1,0 +1,39 @@
+import { expect, test } from "vitest"
+import { paintFor } from "../io.ts"
+import { beside, columns } from "./columns.ts"
+
+test("cells stand below each other, with or without colours, and no line ends in a space", () => {
+  const stop = paintFor({ hasColour: true }).bad("STOP")
+  expect(
+    columns(
+      [
+        ["3", "go on", "kept"],
+        ["10", stop, "LOST"],
+        ["5", ""],
+      ],
+      { right: 1 },
+    ),
+  ).toEqual([" 3  go on  kept", `10  ${stop}   LOST`, " 5"])
+})
+
+test("a given width holds for its column, and a longer cell stays whole", () => {
+  expect(
+    columns(
+      [
+        ["a", "b"],
+        ["longer", "c"],
+      ],
+      { widths: [4], gap: " " },
+    ),
+  ).toEqual(["a    b", "longer c"])
+})
+
+test("a text beside a label wraps below itself", () => {
+  const text = "one two three four five six"
+  expect(beside("Note", 8, text, 24)).toEqual(["Note    one two three", "        four five six"])
+  expect(beside("A long label", 8, text, 24)).toEqual([
+    "A long label  one two",
+    "        three four five",
+    "        six",
+  ])
+})

@@ -1,0 +1,26 @@
+export const replayHelp = `quorate replay TRACE…
+
+Runs the steps of a trace again, and reports whether they still break the promise. TRACE is a file, the ID of a
+published bug, or the name of another trace in the package.
+
+  violated    exit code 1: the steps still break it
+  fixed       exit code 0: they do not break it any more
+  undecided   exit code 2: a step is not possible; replay says which one, and why
+  reached     exit code 0: the trace is that of a goal, and the steps still reach it
+  unreached   exit code 3: they do not reach it any more
+
+If --set changes the configuration, steps that are no longer possible are left out and named. The other steps still
+run and decide the result, so it is never undecided.
+
+  --set path.to.key=value   replay with a changed configuration; may be repeated
+  --steps                   list every step by name
+  --changes                 list every step with all that it changed
+  --html FILE               write a page to step through the trace in a browser
+  --json                    one JSON document on stdout; everything else goes to stderr
+  --mermaid                 the same with a sequence diagram, to paste into an issue or a pull request
+  --itf                     the same with the states in the format of Apalache and Quint
+
+Examples
+$ quorate replay KIP-101
+$ quorate replay KIP-101 --mermaid
+$ quorate replay KIP-101 --set kafka.truncation=fetch`

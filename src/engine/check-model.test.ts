@@ -87,10 +87,12 @@ describe("a state that cannot be compared is refused", () => {
   test.each([
     [{ initial: new Counter() }, "model steps: initial is a Counter; a state is a plain object"],
     [{ initial: { count: 0, nodes: new Map() } }, "nodes"],
-    [{ components: { count: "one" } }, "components must name the same keys as the state: nodes is in the state only"],
-    [{ components: { count: "one", nodes: "each", links: "one" } }, "links is in components only"],
+    [
+      { components: { count: "one", nodes: "each", links: "one" } },
+      "components names links, which the initial state does not have",
+    ],
     [{ components: { count: "one", nodes: "every" } }, 'nodes is "every"; it must be one of one, each, eachField'],
-    [{ components: undefined }, "components is undefined"],
+    [{ components: ["count"] }, "components is an array"],
     [{ actions: {} }, "actions is an object; it must be an array"],
   ])("%j", (changes, message) => {
     const refused = expect.objectContaining({ code: "BAD_MODEL", message: expect.stringContaining(message) })

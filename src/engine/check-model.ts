@@ -1,13 +1,13 @@
 import { QuorateError } from "../errors.ts"
 import { described } from "./answers.ts"
 import { isPlainRecord, notPlain } from "./intern.ts"
-import type { Action, ActionKind, Components, Model } from "./model.ts"
+import { type Action, type ActionKind, type Components, componentsOf, type Model } from "./model.ts"
 import { meant } from "./names.ts"
 import type { Property } from "./property.ts"
 
 const kindsOfActions: readonly ActionKind[] = ["protocol", "workload", "fault", "healing"]
 const splits: readonly Components<{ key: unknown }>["key"][] = ["one", "each", "eachField"]
-const keysOfActions = ["name", "kind", "cites", "choices", "guard", "effect"]
+const keysOfActions = ["name", "kind", "cites", "spends", "choices", "guard", "effect"]
 const keysOfProperties = ["name", "kind", "says", "individual", "cites", "parts", "broken", "reached", "isEnd"]
 
 /** The function that judges each kind of property. */
@@ -29,6 +29,9 @@ export function checkModel<S extends object>(model: Model<S>): void {
   const twice = repeated(model.actions)
   if (twice !== undefined) throw bad(`${at}: two actions are called ${twice}; a trace tells them apart by name`)
   checkState(at, model)
+  const spender = model.actions.find(({ spends }) => spends !== undefined)
+  if (spender !== undefined && !("budgets" in model.initial && isPlainRecord(model.initial.budgets)))
+    throw bad(`${at}: action ${spender.name} spends a budget, so the state needs budgets: { ${spender.spends}: 1 }`)
 }
 
 /** Fails with BAD_MODEL where a property cannot be judged, or where two have the same name. */
@@ -52,7 +55,8 @@ function checkAction<S>(action: Action<S>): void {
   const at = `action ${action.name}`
   checkDefinition(at, action, keysOfActions, ["guard", "effect"])
   if (!kindsOfActions.includes(action.kind)) throw bad(`${at}: ${oneOf("kind", action.kind, kindsOfActions)}`)
-  const { choices }: { readonly choices: unknown } = action
+  const { choices, spends = "" }: { readonly choices: unknown; readonly spends?: unknown } = action
+  if (typeof spends !== "string") throw bad(`${at}: spends is ${described(spends)}; it must name an entry of budgets`)
   if (!Array.isArray(choices) && typeof choices !== "function")
     throw bad(`${at}: choices is ${described(choices)}; write an array, or a function of the state that lists them`)
   checked.add(action)
@@ -71,34 +75,28 @@ function checkDefinition(at: string, definition: object, keys: readonly string[]
     if (typeof given[key] !== "function") throw bad(`${at}: ${key} is ${described(given[key])}; it must be a function`)
 }
 
-function checkState<S extends object>(at: string, { initial, components }: Model<S>): void {
+function checkState<S extends object>(at: string, model: Model<S>): void {
+  const { initial, components = {} } = model
   if (!isPlainRecord(initial)) throw bad(`${at}: initial is ${described(initial)}; a state is a plain object, { … }`)
   if (!isPlainRecord(components))
-    throw bad(`${at}: components is ${described(components)}; it must name the keys of the state`)
-  const mismatch = keyMismatch(Object.keys(components), initial)
-  if (mismatch !== null) throw bad(`${at}: ${mismatch}`)
-  for (const [key, split] of Object.entries(components))
+    throw bad(`${at}: components is ${described(components)}; leave it out, or name keys of the state in an object`)
+  const unknown = Object.keys(components).find((key) => !(key in initial))
+  if (unknown !== undefined) throw bad(`${at}: components names ${unknown}, which the initial state does not have`)
+  for (const [key, split] of Object.entries(componentsOf(model)))
     if (!splits.includes(split as (typeof splits)[number])) throw bad(`${at}: components: ${oneOf(key, split, splits)}`)
-}
-
-/** How the keys of a state differ from those that `components` names, or null. */
-function keyMismatch(components: readonly string[], state: object): string | null {
-  const extra = Object.keys(state).filter((key) => !components.includes(key))
-  const missing = components.filter((key) => !(key in state))
-  const parts = [
-    ...extra.map((key) => `${key} is in the state only`),
-    ...missing.map((key) => `${key} is in components only`),
-  ]
-  return parts.length === 0 ? null : `components must name the same keys as the state: ${parts.join(", ")}`
 }
 
 /** The error for a value of a state that is not plain data. `at` is its place in the state. */
 export const notData = (model: string, value: unknown, at: string): QuorateError =>
   bad(`model ${model}: ${notPlain(value, at)}, and a state is plain JSON data`)
 
-/** The error for a state whose keys are not those that `components` names. */
-export const wrongKeys = (model: string, components: readonly string[], state: object): QuorateError =>
-  bad(`model ${model}: ${keyMismatch(components, state)}`)
+/** The error for a state whose keys are not those of the initial state. */
+export function wrongKeys(model: string, keys: readonly string[], state: object): QuorateError {
+  const added = Object.keys(state).filter((key) => !keys.includes(key))
+  const removed = keys.filter((key) => !(key in state))
+  const changes = [...added.map((key) => `added ${key}`), ...removed.map((key) => `removed ${key}`)]
+  return bad(`model ${model}: a step ${changes.join(", ")}, but every state must have the keys of the initial state`)
+}
 
 /** The error for a key that `components` splits although its value is not a record. */
 export const notARecord = (model: string, key: string, split: unknown): QuorateError =>

@@ -4,7 +4,8 @@ import { initialState } from "./walk.ts"
 
 type Parts = { readonly one: unknown; readonly each: Readonly<Record<string, unknown>> }
 
-const interner = () => newInterner<Parts>({ name: "test", components: { one: "one", each: "each" } })
+const interner = () =>
+  newInterner<Parts>({ name: "test", initial: { one: null, each: {} }, components: { each: "each" } })
 const keyOf = ({ row }: ReturnType<typeof interner>, state: Parts) => rowKey(row(state))
 
 test("the order of keys does not matter, that of items does", () => {
@@ -51,7 +52,11 @@ test("entries come and go, and the row says which there are", () => {
 
 test("one frozen record under two keys is two components", () => {
   const shared = Object.freeze({ x: 1 })
-  const twice = newInterner<{ a: object; b: object }>({ name: "test", components: { a: "each", b: "each" } })
+  const twice = newInterner<{ a: object; b: object }>({
+    name: "test",
+    initial: { a: {}, b: {} },
+    components: { a: "each", b: "each" },
+  })
   expect(twice.row({ a: shared, b: shared })).toEqual([1, 1])
   expect(twice.slots).toEqual(["a.x", "b.x"])
 })
@@ -70,7 +75,7 @@ test.each([
   [{ one: 0, each: { x: new Map() } }, "each.x is a Map"],
   [{ one: 0, each: { x: { f: () => 0 } } }, "each.x.f is a function"],
   [{ one: 0, each: [] as never }, 'each is split by "each"'],
-  [{ one: 0, each: {}, more: 1 }, "more is in the state only"],
+  [{ one: 0, each: {}, more: 1 }, "a step added more"],
 ])("data that cannot be compared is refused, with the component", (state, message) => {
   const act = () =>
     interner().row(initialState({ name: "t", initial: state, components: { one: "one", each: "each" }, actions: [] }))

@@ -1,6 +1,6 @@
 import { notARecord, notData, wrongKeys } from "./check-model.ts"
 import { isPlainRecord, newIntern } from "./intern.ts"
-import type { Model } from "./model.ts"
+import { componentsOf, type Model } from "./model.ts"
 
 /** The numbers of a state's components, by slot. 0, or nothing at the end, where the state does not have the component. */
 export type Row = readonly number[]
@@ -29,10 +29,9 @@ interface Column {
  * Makes an interner for the states of one model. A component gets its slot when it is first seen, so entries of an `each`
  * record may come and go. Fails with BAD_MODEL on data that is not plain JSON, and names the component.
  */
-export function newInterner<S extends object>({
-  name,
-  components,
-}: Pick<Model<S>, "name" | "components">): Interner<S> {
+export function newInterner<S extends object>(model: Pick<Model<S>, "name" | "initial" | "components">): Interner<S> {
+  const { name } = model
+  const components = componentsOf(model)
   const columns = (Object.keys(components) as (keyof S & string)[]).map((key): Column & { key: keyof S } => ({
     key,
     split: components[key],

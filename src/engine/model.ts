@@ -20,7 +20,8 @@ export interface ActionDefinition<S, C> {
   readonly cites?: readonly string[]
   /**
    * The entry of `state.budgets` that limits how often the action happens. The action is possible only while that entry is
-   * above 0, and each step takes 1 from it. No step may raise it.
+   * above 0, and each step takes 1 from it. If the entry is 0 or absent in the initial state, the engines leave the action
+   * out, and no step may raise the entry.
    */
   readonly spends?: string
   /** The possible parameters, finitely many: an array, or a function of the state that lists them in any order. */
@@ -59,7 +60,11 @@ export function action<S>(name: string, definition: Partial<ActionDefinition<S, 
 type Budgeted = { readonly budgets?: Record<string, number> }
 
 /** How much is left of a budget in a state. */
-const budgetLeft = (state: unknown, budget: string): number => (state as Budgeted).budgets?.[budget] ?? 0
+export const budgetLeft = (state: unknown, budget: string): number => (state as Budgeted).budgets?.[budget] ?? 0
+
+/** Whether an action spends a budget of which nothing is left in a state. */
+export const isOutOfBudget = ({ spends }: { readonly spends?: string }, state: unknown): boolean =>
+  spends !== undefined && budgetLeft(state, spends) <= 0
 
 const spending = <S>(plain: Action<S>, budget: string): Action<S> => ({
   ...plain,
@@ -105,11 +110,12 @@ export interface Symmetry<S> {
   readonly renaming: { readonly [K in keyof S]?: Renamed<S[K]> }
 }
 
-/** A system: its initial state, how that splits into components, and the actions that can happen. States are plain JSON data. */
+/** A system: its initial state, and the actions that can happen. States are plain JSON data. */
 export interface Model<S extends object> {
   readonly name: string
   readonly initial: S
-  readonly components: Components<S>
+  /** A hint for speed. A key of the state that it leaves out is `one`. */
+  readonly components?: Partial<Components<S>>
   readonly actions: readonly Action<S>[]
   /** Whether nothing has to happen any more in a state, so that it is no deadlock. By default no state is an end. */
   isEnd?(state: S): boolean
@@ -117,6 +123,15 @@ export interface Model<S extends object> {
   readonly symmetry?: readonly Symmetry<S>[] | { readonly none: string }
   /** The text that a reader sees for a trace. */
   readonly story?: Story<S>
+}
+
+/** How each key of a model's state splits: first the keys that its `components` names, then the others. */
+export function componentsOf<S extends object>({
+  initial,
+  components,
+}: Pick<Model<S>, "initial" | "components">): Components<S> {
+  const keys = [...Object.keys(components ?? {}), ...Object.keys(initial)] as (keyof S)[]
+  return Object.fromEntries(keys.map((key) => [key, components?.[key] ?? "one"])) as Components<S>
 }
 
 /** A step as a trace stores it: the name of the action, and its parameters. */

@@ -42,7 +42,7 @@ test("a step that is refused says where and why, with the nearest names", () => 
   expect(whyOf(model, [prepare, prepare])).toMatchObject({
     index: 1,
     kind: "not-enabled",
-    why: 'the guard of RMPrepare refuses "rm1" in this state',
+    why: 'the guard of RMPrepare refuses "rm1" in this state; it last read that managers.rm1 is "prepared"',
   })
 })
 
@@ -64,7 +64,7 @@ test("an action without choices in a state says so", () => {
   })
   const model = { name: "none", initial: { n: 0 }, components: { n: "one" }, actions: [none] } as const
   expect(replay(model, [{ action: "None", choice: 1 }])).toMatchObject({
-    refusal: { why: "1 is not among the choices of None; it has no choices in this state" },
+    refusal: { why: "1 is not among the choices of None; it has no choices in this state; it last read that n is 0" },
   })
 })
 

@@ -81,6 +81,8 @@ export interface Coverage {
    * which a run tried them. Runs do not try every action in every state, so other runs may still take them.
    */
   readonly neverEnabled: readonly string[]
+  /** Those of `neverEnabled` whose budget (`spends`) is 0 from the start. Absent where there are none. */
+  readonly withoutBudget?: readonly string[]
   /** How many runs reached each goal. */
   readonly goals: Readonly<Record<string, number>>
   /** How many runs were healed at their end, and the steps that this took. */
@@ -105,7 +107,7 @@ export interface ExhaustiveReport extends Common {
   readonly violations: readonly Violation[]
   /** Where nothing is broken: no path of up to so many states breaks anything. */
   readonly provedDepth?: number
-  readonly coverage: Pick<Coverage, "actions" | "neverEnabled">
+  readonly coverage: Pick<Coverage, "actions" | "neverEnabled" | "withoutBudget">
   readonly graph: GraphReport
   /** Where symmetry was used: the symmetric members, and how many states the kept ones stand for. */
   readonly symmetry?: { readonly of: readonly string[]; readonly represented: number }

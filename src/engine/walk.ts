@@ -4,7 +4,7 @@ import { allows, described, runEffect } from "./answers.ts"
 import { checkModel } from "./check-model.ts"
 import { dataText, frozen, sameData } from "./data.ts"
 import { changed } from "./draft/index.ts"
-import type { Action, EnabledStep, Model, Step } from "./model.ts"
+import { type Action, type EnabledStep, isOutOfBudget, type Model, type Step } from "./model.ts"
 
 /** The steps of actions whose choices do not depend on the state. They are made once, so equal steps are the same object. */
 const staticSteps = new WeakMap<object, readonly EnabledStep<never>[]>()
@@ -80,6 +80,7 @@ export function enabledSteps<S extends object>({ actions }: Model<S>, state: S):
 }
 
 function addEnabled<S>(enabled: EnabledStep<S>[], definition: Action<S>, state: S): void {
+  if (isOutOfBudget(definition, state)) return
   let part = "choices"
   let choice: unknown
   try {

@@ -23,7 +23,7 @@ export function itfText<S extends object>(model: Model<S>, parts: ItfParts, meta
   const { steps, healing = [], loop = [] } = parts
   const all = [...steps, ...healing, ...loop]
   const { states } = replay(model, all)
-  const vars = Object.keys(model.components)
+  const vars = Object.keys({ ...model.components, ...model.initial })
   const lines = states.map((state, index) => {
     const step = all[index - 1]
     const values = vars.map((name) => [name, itfValue((state as Record<string, unknown>)[name])])

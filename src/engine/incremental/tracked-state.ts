@@ -3,7 +3,7 @@ import { type Derive, deriveKey } from "../derived.ts"
 import { getterRecord } from "../getter-record.ts"
 import { newComponentHasher } from "../memo/hash.ts"
 import { levelsFor } from "../memo/place.ts"
-import type { Model } from "../model.ts"
+import { componentsOf, type Model } from "../model.ts"
 import { DerivedValues } from "./derived-values.ts"
 import type { Readers } from "./readers.ts"
 import { TrackedPlace, type Tracking } from "./tracked-place.ts"
@@ -34,7 +34,9 @@ export class TrackedState<S extends object> implements Tracking {
   readonly #derived: DerivedValues<S>
 
   /** Begins with the initial state. */
-  constructor({ name, initial, components }: Model<S>, readers: Readers) {
+  constructor(model: Model<S>, readers: Readers) {
+    const { name, initial } = model
+    const components = componentsOf(model)
     this.#model = name
     this.hashOf = newComponentHasher(name)
     this.readers = readers

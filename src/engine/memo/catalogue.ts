@@ -1,6 +1,6 @@
 import { invariant } from "../../errors.ts"
 import { notARecord } from "../check-model.ts"
-import type { Model } from "../model.ts"
+import { componentsOf, type Model } from "../model.ts"
 import { type Hash, hashAt, newComponentHasher } from "./hash.ts"
 import { doubled, type IntList, newIntList } from "./int-list.ts"
 import { absent, addChild, levelsFor, newPlace, type Place, partsOf, splitUp } from "./place.ts"
@@ -163,8 +163,9 @@ export function newCatalogue<S extends object>(model: Pick<Model<S>, "name" | "c
     }
   }
 
-  for (const key of Object.keys(model.components) as (keyof S & string)[]) {
-    const levels = levelsFor(model.components[key])
+  const components = componentsOf(model)
+  for (const key of Object.keys(components) as (keyof S & string)[]) {
+    const levels = levelsFor(components[key])
     const value = model.initial[key]
     if (levels === 0) {
       top.set(key, addComponent(key, null, 0, value))
@@ -172,7 +173,7 @@ export function newCatalogue<S extends object>(model: Pick<Model<S>, "name" | "c
     }
     const place = addPlace(key, null, -1, levels)
     const parts = partsOf(place, value)
-    if (parts === undefined) throw notARecord(model.name, key, model.components[key])
+    if (parts === undefined) throw notARecord(model.name, key, components[key])
     top.set(key, place)
     initialise(place, parts)
   }

@@ -1,6 +1,6 @@
 import { isObject } from "../data.ts"
 import { isPlainRecord } from "../intern.ts"
-import type { Components, Model } from "../model.ts"
+import { type Components, componentsOf, type Model } from "../model.ts"
 
 /** The value of a component that is missing in a state. */
 export const absent: unique symbol = Symbol("absent")
@@ -35,7 +35,9 @@ const levelsOf = { one: 0, each: 1, eachField: 2 } as const satisfies Record<Com
 export const levelsFor = <S>(split: Components<S>[keyof S]): number => levelsOf[split]
 
 /** How many components the initial state of a model has. */
-export function componentCount<S extends object>({ initial, components }: Model<S>): number {
+export function componentCount<S extends object>(model: Model<S>): number {
+  const { initial } = model
+  const components = componentsOf(model)
   const below = (value: unknown, levels: number): number =>
     levels > 0 && isPlainRecord(value)
       ? Object.values(value).reduce((sum: number, part) => sum + 1 + below(part, levels - 1), 0)

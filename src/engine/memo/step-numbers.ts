@@ -1,5 +1,5 @@
 import { dataText } from "../data.ts"
-import type { Action, EnabledStep } from "../model.ts"
+import { type Action, type EnabledStep, isOutOfBudget } from "../model.ts"
 import { brokenAction, staticStepsOf, stepsOf } from "../walk.ts"
 
 /** Gives steps numbers, so that rows and memos can refer to them. */
@@ -30,10 +30,10 @@ export function newStepNumbers<S>(actions: readonly Action<S>[]): StepNumbers<S>
   }
 }
 
-/** All steps of an action, enabled or not. Fails with BAD_MODEL, naming the action, where its choices cannot be listed. */
+/** All steps of an action that has a budget left, enabled or not. Fails with BAD_MODEL, naming the action, where its choices cannot be listed. */
 export function allStepsOf<S>(definition: Action<S>, state: S): readonly EnabledStep<S>[] {
   try {
-    return [...stepsOf(definition, state)]
+    return isOutOfBudget(definition, state) ? [] : [...stepsOf(definition, state)]
   } catch (cause) {
     throw brokenAction(definition, "choices", undefined, cause)
   }

@@ -1,4 +1,5 @@
 import { QuorateError } from "../../errors.ts"
+import { affordable } from "../budgets.ts"
 import { heal } from "../healing.ts"
 import { type Broken, type Judge, judgeEndings } from "../judge.ts"
 import type { EnabledStep, Model, Step } from "../model.ts"
@@ -64,7 +65,7 @@ export function drawRun<S extends object>(
   const { model, judge, depth, lastRun } = context
   const walk = context.walks.next(lastRun.steps)
   lastRun.steps = 0
-  const pick = newPicker(model.actions, context.strategy, random, observer.onTried)
+  const pick = newPicker(affordable(model).actions, context.strategy, random, observer.onTried)
   const heals = judge.endings.length > 0 && random.nextInt(1, context.healEvery) === 1
   const length = heals ? random.nextInt(0, depth - 1) : depth - 1
   const steps: EnabledStep<S>[] = []

@@ -12,8 +12,10 @@ import type { RunSetup } from "./run-setup.ts"
 export function judgeRun<S extends object>(setup: RunSetup<S>, steps: readonly Step[]): Run {
   const { model, judge, healingStepsMax } = setup
   const run = replay(model, steps)
-  if (run.kind === "refused")
-    throw new QuorateError("USAGE", `an example cannot run: step ${run.refusal.index + 1}: ${run.refusal.why}`)
+  if (run.kind === "refused") {
+    const { index, why, instead } = run.refusal
+    throw new QuorateError("USAGE", `an example cannot run: step ${index + 1}: ${why}; ${instead}`)
+  }
   const { states } = run
   const upTo = (length: number, broken: Broken): Run => {
     const taken = steps.slice(0, length)

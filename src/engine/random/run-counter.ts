@@ -1,3 +1,4 @@
+import { actionCoverage } from "../budgets.ts"
 import type { EnabledStep, Model } from "../model.ts"
 import type { Property } from "../property.ts"
 import type { Coverage, Progress, Watch } from "../report.ts"
@@ -38,13 +39,13 @@ const watchEvery = 64
 
 /** Counts what happens in runs, in bounded memory, and stops them when the caller says so. */
 export function newRunCounter<S extends object>(
-  { actions }: Model<S>,
+  model: Model<S>,
   properties: readonly Property<S>[],
   { shouldStop, onProgress, statesSeenMax }: Watch & { readonly statesSeenMax: number },
 ): RunCounter<S> {
   const states = newDistinctStates(statesSeenMax)
   const goals = properties.filter(({ kind }) => kind === "sometimes")
-  const taken = new Map(actions.map(({ name }) => [name, { times: 0 }]))
+  const taken = new Map(model.actions.map(({ name }) => [name, { times: 0 }]))
   const tried = new Set<string>()
   const possible = new Set<string>()
   const reached = new Map<string, number>()
@@ -128,8 +129,11 @@ export function newRunCounter<S extends object>(
 
   function counts(): Counts {
     const coverage: Coverage = {
-      actions: Object.fromEntries(Array.from(taken, ([name, { times }]) => [name, times])),
-      neverEnabled: [...taken.keys()].filter((name) => tried.has(name) && !possible.has(name)),
+      ...actionCoverage(
+        model,
+        (name) => taken.get(name)?.times ?? 0,
+        (name) => tried.has(name) && !possible.has(name),
+      ),
       goals: Object.fromEntries(goals.map(({ name }) => [name, reached.get(name) ?? 0])),
       healed: { runs: healedRuns, steps: healedSteps },
     }

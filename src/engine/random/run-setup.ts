@@ -1,3 +1,4 @@
+import { affordable } from "../budgets.ts"
 import { checkProperties } from "../check-model.ts"
 import { checkOptions } from "../check-options.ts"
 import { heal } from "../healing.ts"
@@ -51,7 +52,7 @@ export function newRunSetup<S extends object>(
     model,
     properties,
     judge,
-    walks: walkChooserOf(model, properties),
+    walks: walkChooserOf(affordable(model), properties),
     lastRun: { steps: 0 },
     healEvery,
     successors: newSuccessors(model),

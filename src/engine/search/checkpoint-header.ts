@@ -1,5 +1,4 @@
 import { QuorateError } from "../../errors.ts"
-import { dataText } from "../data.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
 import type { Position } from "./breadth-first.ts"
@@ -20,7 +19,7 @@ export type Load = NonNullable<Checkpoint["load"]>
 /** The part of a saved search that comes before its states, stored as JSON. */
 export interface Header {
   readonly format: 2
-  /** The identity of the search, see `searchIdentity`. It is resumed only where this is the same. */
+  /** The identity of the search, see `searchIdentity`. It is resumed only where this is the same, except for the actions. */
   readonly of: string
   readonly position: Position
   /** How often each action was taken, then the sums of `sumFields`. */
@@ -98,6 +97,9 @@ export function readBytes(load: Load, count: number): Uint8Array<ArrayBuffer> {
 export const damaged = (why: string): QuorateError =>
   new QuorateError("FILE", `the saved search cannot be resumed: ${why}`)
 
+export const anotherSearch = (): QuorateError =>
+  damaged("it belongs to another search, with a different model, configuration, promises or version of quorate")
+
 /** What a saved search says about the states of a model. */
 export interface KnownStates {
   readonly model: string
@@ -112,14 +114,14 @@ export interface KnownStates {
 
 /** Reads how many states of a model a saved search knows. */
 export function knownStates(load: Load): KnownStates {
-  const { of: text, position } = readHeader(load)
-  const { model, of, symmetry } = (parsed(text) ?? {}) as Partial<SearchIdentity>
-  if (model === undefined || of === undefined || symmetry === undefined) throw damaged("its header is damaged")
+  const header = readHeader(load)
+  const { position } = header
+  const { model, of, symmetry } = savedIdentity(header)
   return { model, of, distinct: position.distinct, isComplete: position.expanded === position.distinct, symmetry }
 }
 
-/** Everything that has to be the same for a saved search to be resumed. */
-interface SearchIdentity {
+/** What was searched. For a search to be resumed, only actions that it has never taken may differ. */
+export interface SearchIdentity {
   readonly model: string
   readonly actions: readonly string[]
   readonly of: string
@@ -132,12 +134,18 @@ export const searchIdentity = <S extends object>(
   { name, actions }: Model<S>,
   properties: readonly Property<S>[],
   { of, all, symmetry }: Pick<SearchIdentity, "of" | "all" | "symmetry">,
-): string =>
-  dataText({
-    model: name,
-    actions: actions.map((action) => action.name),
-    of,
-    properties: properties.map((property) => property.name),
-    all,
-    symmetry,
-  } satisfies SearchIdentity)
+): SearchIdentity => ({
+  model: name,
+  actions: actions.map((action) => action.name),
+  of,
+  properties: properties.map((property) => property.name),
+  all,
+  symmetry,
+})
+
+export function savedIdentity(header: Header): SearchIdentity {
+  const identity = (parsed(header.of) ?? {}) as SearchIdentity
+  const { model, of, actions, symmetry } = identity
+  if (isText(model) && isText(of) && isListOf(actions, isText) && typeof symmetry === "boolean") return identity
+  throw damaged("its header is damaged")
+}

@@ -1,10 +1,21 @@
+import { dataText, sameData } from "../data.ts"
 import type { RowModel } from "../memo/row-model.ts"
 import type { Pause, Position } from "./breadth-first.ts"
 import type { Canon } from "./canon.ts"
-import { damaged, type Header, headerBytes, type Load, readBytes, readHeader } from "./checkpoint-header.ts"
+import {
+  anotherSearch,
+  damaged,
+  type Header,
+  headerBytes,
+  type Load,
+  readBytes,
+  type SearchIdentity,
+  savedIdentity,
+} from "./checkpoint-header.ts"
 import { command, statesOf } from "./commands.ts"
 import { findingsIn } from "./findings.ts"
 import { newLayout, unpack, widthsOf } from "./row-layout.ts"
+import { checkNewActions, countsByName } from "./saved-actions.ts"
 import { countOf, reportFields, type SharedBoard, sumOf } from "./shared-board.ts"
 import { spotCheck } from "./spot-check.ts"
 import { leaveKernel, newStateLoader } from "./state-loader.ts"
@@ -21,14 +32,14 @@ export function* checkpointBytes<S extends object>(
   rowModel: RowModel<S>,
   thread: SearchThread<S>,
   board: SharedBoard,
-  of: string,
+  of: SearchIdentity,
   { position, counts, widest }: Pause,
 ): Iterable<Uint8Array> {
   // Rows of the kernel can end with words that are not used.
   const layout = newLayout(widthsOf(thread.store.layout))
   yield* headerBytes({
     format: 2,
-    of,
+    of: dataText(of),
     position,
     counts,
     widest,
@@ -51,27 +62,33 @@ export function* checkpointBytes<S extends object>(
   yield new Uint8Array(piece.buffer.slice(0, at * 4))
 }
 
+/** A saved search whose header has been read. `load` returns its states. */
+export interface SavedSearch {
+  readonly header: Header
+  readonly load: Load
+}
+
 /** Loads a saved search and returns how far it was. Fails with FILE where it is damaged, or the search of something else. */
 export function resume<S extends object>(
   rowModel: RowModel<S>,
   thread: SearchThread<S>,
   board: SharedBoard,
-  of: string,
-  load: Load,
+  of: SearchIdentity,
+  { header, load }: SavedSearch,
   canon: Canon | undefined,
 ): Position {
-  const header = readHeader(load)
-  if (header.of !== of)
-    throw damaged("it belongs to another search, with a different model, configuration, promises or version of quorate")
+  if (!sameData({ ...savedIdentity(header), actions: of.actions }, of)) throw anotherSearch()
+  const counts = countsByName(rowModel.model, header)
   restoreNumbers(rowModel, header)
   if (thread.kernel?.hasRoom(thread.kernel.nextLayout()) === false) leaveKernel(thread, board, 0)
   command(thread, board, "relayout")
-  const { position, counts, findings } = header
+  const { position, findings } = header
   loadStates(rowModel, thread, board, header, load)
   const ours = board.counts[0] as Float64Array
   for (const [at, count] of counts.entries()) ours[at] = (ours[at] as number) + count - countOf(board, at)
   for (const { property, parent, ordinal } of findings) board.findings.set([parent, ordinal], property * 2)
   board.reports[reportFields.maxOutDegree] = header.widest
+  checkNewActions(rowModel, thread, board, header)
   spotCheck(rowModel, canon, thread, board, header)
   command(thread, board, "resumeAt", position.expanded)
   return position

@@ -1,4 +1,5 @@
 import { invariant, OtherThreadFailed, QuorateError } from "../../errors.ts"
+import { actionCoverage, affordable } from "../budgets.ts"
 import { checkProperties } from "../check-model.ts"
 import { checkOptions } from "../check-options.ts"
 import type { RowModel } from "../memo/row-model.ts"
@@ -8,13 +9,14 @@ import type { AfterHealing, Property } from "../property.ts"
 import type { BoundHit, ExhaustiveReport, Violation } from "../report.ts"
 import { byProperty, type Outcome, overall } from "../verdict.ts"
 import { beginning, type Limits, type SearchResult, searchBreadthFirst } from "./breadth-first.ts"
-import { checkpointBytes, resume } from "./checkpoint.ts"
-import { searchIdentity } from "./checkpoint-header.ts"
+import { checkpointBytes, resume, type SavedSearch } from "./checkpoint.ts"
+import { readHeader, savedIdentity, searchIdentity } from "./checkpoint-header.ts"
 import { command, ordinalsTo } from "./commands.ts"
 import { type Breach, confirm } from "./confirm.ts"
 import { type Finding, isGoal } from "./findings.ts"
 import { newLivenessCheck } from "./liveness.ts"
 import { stepsOfPath } from "./path.ts"
+import { inOrderOf } from "./saved-actions.ts"
 import { fail, failureOf, StoppedAtStart } from "./shared-meeting.ts"
 import { newSharedMemory, type SharedMemory } from "./shared-memory.ts"
 import { asymmetry, symmetriesOf } from "./symmetry.ts"
@@ -53,34 +55,45 @@ export function exhaustive<S extends object>(
   const { crew, healing } = resolved
   const judged = properties.filter(({ kind }) => healing || kind !== "afterHealing")
   if (resolved.symmetry) refuseAsymmetry(model, judged)
-  const memory =
-    crew === undefined ? undefined : newSharedMemory(sizesOf(model, judged, crew.threads), resolved.kernelBytes)
+  const load = resolved.checkpoint?.load
+  const saved = load && { header: readHeader(load), load }
+  const searchedModel = inOrderOf(affordable(model), saved ? savedIdentity(saved.header).actions : [])
+  const search: Search<S> = { model, searchedModel, properties, judged, saved }
+  const names = searchedModel.actions.map(({ name }) => name)
+  const memory = crew && newSharedMemory(sizesOf(searchedModel, judged, crew.threads), resolved.kernelBytes, names)
   if (memory !== undefined)
     crew?.start(
       memory,
       judged.map(({ name }) => name),
     )
   try {
-    return lead(model, properties, judged, resolved, memory)
+    return lead(search, resolved, memory)
   } catch (error) {
     if (memory === undefined) throw error
     if (error instanceof OtherThreadFailed) throw failureOf(memory)
     fail(memory, error)
-    if (error instanceof StoppedAtStart)
-      return lead(model, properties, judged, { ...resolved, shouldStop: () => true }, undefined)
+    if (error instanceof StoppedAtStart) return lead(search, { ...resolved, shouldStop: () => true }, undefined)
     throw error
   }
 }
 
+interface Search<S extends object> {
+  readonly model: Model<S>
+  /** The model without actions that have no budget. Its actions are in the order of the saved search, if there is one. */
+  readonly searchedModel: Model<S>
+  readonly properties: readonly Property<S>[]
+  readonly judged: readonly Property<S>[]
+  readonly saved: SavedSearch | undefined
+}
+
 function lead<S extends object>(
-  model: Model<S>,
-  properties: readonly Property<S>[],
-  judged: readonly Property<S>[],
+  search: Search<S>,
   options: Resolved,
   memory: SharedMemory | undefined,
 ): ExhaustiveReport {
+  const { model, searchedModel, properties, judged, saved } = search
   const { all, checkpoint } = options
-  const { rowModel, canon, board, thread } = setUpThread(model, judged, options, memory, 0)
+  const { rowModel, canon, board, thread } = setUpThread(searchedModel, judged, options, memory, 0)
   const liveness = newLivenessCheck(rowModel, thread, board, judged, {
     ...options,
     onFairStates: (fairStates) => {
@@ -88,7 +101,7 @@ function lead<S extends object>(
       options.onProgress({ runs: 0, steps: 0, distinct, generated, depth, frontier: 0, fairStates })
     },
   })
-  const of = searchIdentity(model, judged, options)
+  const of = searchIdentity(searchedModel, judged, options)
   const limits: Limits = {
     ...options,
     joining: options.crew ?? {},
@@ -100,7 +113,7 @@ function lead<S extends object>(
       checkpoint.save(checkpointBytes(rowModel, thread, board, of, pause))
     },
   }
-  const from = checkpoint?.load && resume(rowModel, thread, board, of, checkpoint.load, canon)
+  const from = saved && resume(rowModel, thread, board, of, saved, canon)
   const searched = searchBreadthFirst(rowModel, thread, board, limits, from ?? beginning)
   const isWhole = searched.bounds.every(({ bound }) => bound === "depth") && !searched.usesFingerprints
   const mayJudge =
@@ -130,7 +143,7 @@ function lead<S extends object>(
         ? [...searched.bounds, { ...liveness.cut, of: "fairRuns" } as const]
         : searched.bounds,
   }
-  return reportOf(rowModel, properties, searched, violations, more)
+  return reportOf(rowModel, search, searched, violations, more)
 }
 
 function refuseAsymmetry<S extends object>(model: Model<S>, properties: readonly Property<S>[]): void {
@@ -157,7 +170,7 @@ interface More {
 
 function reportOf<S extends object>(
   rowModel: RowModel<S>,
-  properties: readonly Property<S>[],
+  { model, properties }: Search<S>,
   searched: SearchResult,
   violations: readonly Violation[],
   { all, healing, symmetry, moreBytes, workers, isHealingJudged, bounds }: Resolved & More,
@@ -175,7 +188,7 @@ function reportOf<S extends object>(
     wentOn: all && searched.expanded === distinct,
   }
   const [violation] = violations
-  const names = rowModel.model.actions.map(({ name }) => name)
+  const times = new Map(rowModel.model.actions.map(({ name }, index) => [name, taken[index]]))
   return {
     engine: "exhaustive",
     verdict: overall(properties, outcome),
@@ -186,10 +199,11 @@ function reportOf<S extends object>(
     violations,
     bounds,
     ...(violation === undefined && { provedDepth: searched.depth }),
-    coverage: {
-      actions: Object.fromEntries(names.map((name, index) => [name, taken[index] ?? 0])),
-      neverEnabled: names.filter((_, index) => taken[index] === 0),
-    },
+    coverage: actionCoverage(
+      model,
+      (name) => times.get(name) ?? 0,
+      (name) => times.get(name) === 0,
+    ),
     graph: { expanded, outDegree: { mean: (generated - 1) / Math.max(1, expanded), max: maxOutDegree }, ends },
     ...(symmetry && { symmetry: { of: symmetriesOf(rowModel.model).map(({ of }) => of), represented } }),
     ...(searched.usesFingerprints && { fingerprints: { odds: oddsOf(distinct) } }),

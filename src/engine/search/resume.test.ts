@@ -150,3 +150,14 @@ test("a search continues after a step has looked for a component that nothing ha
   const { verdict, states } = exhaustive<Shelf>(shelf, [], { checkpoint: place.checkpoint() })
   expect([verdict, states.distinct]).toEqual(["holds", 9])
 })
+
+test("several threads go on in the order of actions in which the search was saved", () => {
+  const place = endPlace()
+  const reversed = (options: ExhaustiveOptions) =>
+    from(broken, (model, properties) =>
+      exhaustive({ ...model, actions: model.actions.toReversed() }, properties, options),
+    )
+  const { states, violations, coverage } = reversed({})
+  reversed({ depth: 3, checkpoint: place.checkpoint() })
+  expect(resumed(broken, 2, place)).toMatchObject({ states, violations, coverage })
+})

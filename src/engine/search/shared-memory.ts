@@ -7,6 +7,8 @@ import { newSharedWords, wordsOf } from "./shared-words.ts"
 /** The shared memory of a search, as the caller passes it to each thread. */
 export interface SharedMemory {
   readonly sizes: Sizes
+  /** The names of the actions, in the order in which all threads must number them. */
+  readonly actions: readonly string[]
   /** The buffers of the board, in the order in which `boardOf` allocates them. */
   readonly rooms: readonly SharedArrayBuffer[]
   /** Absent where the search runs without the kernel. */
@@ -27,7 +29,7 @@ const numbersWords = 2 ** 28
 const factsWords = 2 ** 25
 
 /** Fails with MEMORY where there is too little for so many threads. */
-export function newSharedMemory(sizes: Sizes, kernelBytes?: number): SharedMemory {
+export function newSharedMemory(sizes: Sizes, kernelBytes?: number, actions: readonly string[] = []): SharedMemory {
   const rooms: SharedArrayBuffer[] = []
   const bufferOf = (first: number, most?: number) => newSharedWords(first, most).buffer as SharedArrayBuffer
   const room: Room = (first, most) => {
@@ -39,6 +41,7 @@ export function newSharedMemory(sizes: Sizes, kernelBytes?: number): SharedMemor
     initialised(boardOf(sizes, room, { isStopping: () => false, waitForAll: () => {} }))
     return {
       sizes,
+      actions,
       rooms,
       numbers: bufferOf(firstLogWords, numbersWords),
       facts: Array.from({ length: sizes.threads }, () => bufferOf(firstLogWords, factsWords)),

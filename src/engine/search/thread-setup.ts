@@ -1,4 +1,5 @@
 import { OtherThreadFailed } from "../../errors.ts"
+import { affordable } from "../budgets.ts"
 import { newRowModel, type RowModel } from "../memo/row-model.ts"
 import type { Model } from "../model.ts"
 import type { ExhaustiveOptions } from "../options.ts"
@@ -7,6 +8,7 @@ import { type Canon, newCanon } from "./canon.ts"
 import { runCommands } from "./commands.ts"
 import { newSharedKernel } from "./kernel/shared-kernel.ts"
 import type { Heap } from "./loops.ts"
+import { inOrderOf } from "./saved-actions.ts"
 import { newBoard, type SharedBoard, type Sizes } from "./shared-board.ts"
 import { shareFacts } from "./shared-facts.ts"
 import { sharedLog } from "./shared-log.ts"
@@ -101,7 +103,7 @@ export function joinSearch<S extends object>(
   me: number,
 ): void {
   try {
-    const { thread, board } = setUpThread(model, properties, options, memory, me)
+    const { thread, board } = setUpThread(inOrderOf(affordable(model), memory.actions), properties, options, memory, me)
     runCommands(thread, board)
   } catch (error) {
     if (!(error instanceof OtherThreadFailed)) fail(memory, error)

@@ -1,5 +1,5 @@
 import type { Draft } from "immer"
-import { type Action, action, type Model } from "../../engine/model.ts"
+import { type Action, action, type Components, type Model } from "../../engine/model.ts"
 import { affords, spend } from "../budgets.ts"
 import type { Networked } from "./faults.ts"
 import { type Channel, channelName, channelsOf, isLate, isLateStep, type WithLateChannels } from "./late-channels.ts"
@@ -20,7 +20,8 @@ export function withLate<S extends Networked>(model: Model<S>, prompt: readonly 
     return one === undefined ? given : onlyIf(given, (state, choice) => isLateStep(one, state, choice))
   })
   const initial = { ...model.initial, budgets: { ...model.initial.budgets, late }, lateChannels: {} }
-  const split: Model<S> = { ...model, components: { ...model.components, lateChannels: "each" }, initial, actions }
+  const components = { ...model.components, lateChannels: "each" } as Components<S>
+  const split: Model<S> = { ...model, components, initial, actions }
   const delivering = withDeliveries(split, atOnce)
   const { story } = delivering
   return {

@@ -48,7 +48,7 @@ function renamed<S extends object>(
       if ("whole" in rename) return [key, byParts(part, (one) => rename.whole(one, image))]
       const { entry = (name: string) => name, value = (one: unknown) => one } = rename
       const ofEntry = (one: unknown) =>
-        components[key as keyof S] === "eachField"
+        components?.[key as keyof S] === "eachField"
           ? byParts(one as Data, (field) => value(field, image))
           : value(one as never, image)
       return [key, Object.fromEntries(Object.entries(part).map(([name, one]) => [entry(name, image), ofEntry(one)]))]

@@ -1,8 +1,6 @@
-import { fileURLToPath } from "node:url"
-import { defineConfig } from "vitest/config"
+import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config"
+import { compiledImports } from "./test/compile.ts"
 
-/** Examples import what a user does. */
-const alias = { quorate: fileURLToPath(new URL("src/index.ts", import.meta.url)) }
 const folders = "{src,properties,examples,test}"
 
 /** Tests of which `npm test` runs a part, and the slow suite all. They ask `test/thorough.ts`. */
@@ -27,75 +25,33 @@ const runInPart = [
   "test/reports.test.ts",
 ]
 
+/** Milliseconds. This limit only ends a test that hangs. A test of speed measures CPU time, with `test/time.ts`. */
+const hangs = 1_800_000
+
+const suite = (test: TestProjectInlineConfiguration["test"]): TestProjectInlineConfiguration => ({
+  plugins: [compiledImports()],
+  test: {
+    server: { deps: { external: [/\/\.compiled\//] } },
+    testTimeout: hangs,
+    hookTimeout: hangs,
+    // By default vitest leaves one core free, which is half of the time on two cores.
+    maxWorkers: "100%",
+    ...test,
+  },
+})
+
 export default defineConfig({
   test: {
+    globalSetup: "test/compile.ts",
     projects: [
-      {
-        resolve: { alias },
-        test: {
-          name: "unit",
-          include: [`${folders}/**/*.test.ts`],
-          testTimeout: 60_000,
-          maxWorkers: "100%",
-          // Files share what they import. A test that changes something global puts it back.
-          isolate: false,
-        },
-      },
-      {
-        resolve: { alias },
-        test: {
-          name: "slow",
-          include: [`${folders}/**/*.slow.ts`, ...runInPart],
-          env: { QUORATE_TESTS: "thorough" },
-          testTimeout: 1_800_000,
-          // By default vitest leaves one core free, which is half of the time on two cores.
-          maxWorkers: "100%",
-          sequence: { groupOrder: 2 },
-        },
-      },
-      {
-        resolve: { alias },
-        test: {
-          name: "corpus",
-          include: [`${folders}/**/*.corpus.ts`],
-          testTimeout: 1_800_000,
-          // Nothing else runs beside it, so that it may have every core.
-          maxWorkers: "100%",
-          sequence: { groupOrder: 1 },
-        },
-      },
-      {
-        resolve: { alias },
-        test: {
-          name: "engines",
-          include: ["test/engines/*.engines.ts"],
-          testTimeout: 1_800_000,
-          maxWorkers: "100%",
-          sequence: { groupOrder: 5 },
-        },
-      },
-      {
-        resolve: { alias },
-        test: {
-          name: "browser",
-          include: ["src/page/**/*.browser.ts"],
-          testTimeout: 120_000,
-          hookTimeout: 120_000,
-          sequence: { groupOrder: 4 },
-        },
-      },
-      {
-        resolve: { alias },
-        test: {
-          name: "real",
-          include: ["conformance/**/*.real.ts"],
-          testTimeout: 180_000,
-          hookTimeout: 180_000,
-          // Each file starts servers, which need all cores.
-          maxWorkers: 1,
-          sequence: { groupOrder: 3 },
-        },
-      },
-    ],
+      // Files share what they import. A test that changes something global puts it back.
+      { name: "unit", include: [`${folders}/**/*.test.ts`], isolate: false },
+      { name: "slow", include: [`${folders}/**/*.slow.ts`, ...runInPart], env: { QUORATE_TESTS: "thorough" } },
+      { name: "corpus", include: [`${folders}/**/*.corpus.ts`] },
+      { name: "engines", include: ["test/engines/*.engines.ts"] },
+      { name: "browser", include: ["src/page/**/*.browser.ts"] },
+      // Each file starts servers, which need all cores.
+      { name: "real", include: ["conformance/**/*.real.ts"], maxWorkers: 1 },
+    ].map((test, groupOrder) => suite({ ...test, sequence: { groupOrder } })),
   },
 })

@@ -5,6 +5,7 @@ import { join } from "node:path"
 import { atomic, twoPhaseCommit } from "../examples/two-phase-commit/two-phase-commit.ts"
 import { assertModel } from "../src/engine/index.ts"
 import { packageRoot } from "../src/spec/package-root.ts"
+import { bundledCommand } from "./bundled-command.ts"
 import { headlineFigures } from "./headline-figures.ts"
 import { goals, promisesByTopic, unpromised } from "./promise-tables.ts"
 
@@ -16,12 +17,9 @@ export interface Block {
   readonly text: string
 }
 
-const tsx = import.meta.resolve("tsx")
-const bin = join(packageRoot, "src/cli/bin.ts")
-
 /** What a user sees who types `npx quorate …`. */
 function printed(args: readonly string[], cwd = packageRoot): string {
-  const { stdout, stderr } = spawnSync(process.execPath, ["--import", tsx, bin, ...args], {
+  const { stdout, stderr } = spawnSync(process.execPath, [bundledCommand(), ...args], {
     cwd,
     encoding: "utf8",
     env: { ...process.env, NO_COLOR: "1", COLUMNS: "", npm_command: "exec" },
@@ -63,7 +61,10 @@ function failure(): string {
 /** The verdict on the history that the example records. */
 export function judgedBlock(cwd: string): Block {
   const recorder = join(packageRoot, "examples/recorder/print.ts")
-  writeFileSync(join(cwd, "history.ndjson"), spawnSync(process.execPath, ["--import", tsx, recorder]).stdout)
+  writeFileSync(
+    join(cwd, "history.ndjson"),
+    spawnSync(process.execPath, ["--import", import.meta.resolve("tsx"), recorder]).stdout,
+  )
   const judge = ["judge", "history.ndjson"]
   return { name: "judged", page: "docs/judge-your-own.md", text: shell(judge, printed(judge, cwd)) }
 }

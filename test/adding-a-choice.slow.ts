@@ -1,10 +1,10 @@
 import { spawnSync } from "node:child_process"
-import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
+import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterAll, expect, test } from "vitest"
 import { packageRoot } from "../src/spec/package-root.ts"
-import { projectFiles } from "./project-files.ts"
+import { copyProject, projectFiles } from "./project-files.ts"
 
 const copy = mkdtempSync(join(tmpdir(), "quorate-choice-"))
 afterAll(() => rmSync(copy, { recursive: true, force: true }))
@@ -58,8 +58,7 @@ function run(program: string, ...args: readonly string[]): void {
 
 test("a new choice changes its definition, the model, the rule, a test and one schema, and nothing else", () => {
   const files = projectFiles().map(({ path }) => path)
-  for (const path of files) cpSync(join(packageRoot, path), join(copy, path))
-  symlinkSync(join(packageRoot, "node_modules"), join(copy, "node_modules"))
+  copyProject(copy)
 
   edit("src/model/broker/behaviour/disk.ts", "  deadLeader: choice(", `${behaviour}  deadLeader: choice(`)
   const retention = "src/model/broker/actions/brokers/retention.ts"

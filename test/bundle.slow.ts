@@ -13,7 +13,7 @@ const bundle = (...entries: readonly string[]) =>
 const files = () => readdirSync(folder, { recursive: true, encoding: "utf8" }).toSorted()
 
 // Shards that start together in a clone also build together.
-beforeAll(() => Promise.all([bundle(), bundle(), bundle()]), 120_000)
+beforeAll(() => Promise.all([bundle(), bundle(), bundle()]))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 test("a build of the same sources touches no file", async () => {

@@ -1,21 +1,14 @@
 import { execFileSync, spawnSync } from "node:child_process"
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs"
+import { mkdtempSync, readFileSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
+import { bundledCommand } from "../scripts/bundled-command.ts"
 import { packageRoot } from "../src/spec/package-root.ts"
-import { projectFiles } from "./project-files.ts"
+import { compiled } from "./compiled.ts"
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-node-"))
-/** A copy of the project, since other tests build it too. */
-const project = join(folder, "project")
-
-beforeAll(() => {
-  for (const { path } of projectFiles()) cpSync(join(packageRoot, path), join(project, path))
-  symlinkSync(join(packageRoot, "node_modules"), join(project, "node_modules"))
-  execFileSync("npm", ["run", "build"], { cwd: project, stdio: "ignore" })
-}, 300_000)
-afterAll(() => rmSync(folder, { recursive: true, force: true }), 60_000)
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 /** The package of the npm registry that holds the program for this machine. */
 const packageName = (): string => {
@@ -44,9 +37,9 @@ const commands = [
 ]
 
 /** What a command prints, except for times and for figures that depend on timing. */
-function outputOf(node: string, command: string, program = ["dist/src/cli/bin.js"]): readonly unknown[] {
+function outputOf(node: string, command: string, program = [bundledCommand()]): readonly unknown[] {
   const { status, stdout, stderr } = spawnSync(node, [...program, ...command.split(" ")], {
-    cwd: project,
+    cwd: packageRoot,
     encoding: "utf8",
     env: { ...process.env, NODE_OPTIONS: "" },
   })
@@ -58,25 +51,30 @@ function outputOf(node: string, command: string, program = ["dist/src/cli/bin.js
   return [status, text, JSON.stringify(JSON.parse(stdout, steady))]
 }
 
-/** The same from the sources, by the version that runs the tests. That has to run only once. */
+/** The same without the bundle, by the version that runs the tests. That has to run only once. */
 const expected = new Map<string, readonly unknown[]>()
 function expectedOf(command: string): readonly unknown[] {
-  const known = expected.get(command) ?? outputOf(process.execPath, command, ["--import", "tsx", "src/cli/bin.ts"])
+  const known = expected.get(command) ?? outputOf(process.execPath, command, [compiled("src/cli/bin.ts")])
   expected.set(command, known)
   return known
 }
+
+test("the sources run with tsx, in a thread too", () => {
+  const command = "judge examples/lost-record.ndjson --json"
+  expect(outputOf(process.execPath, command, ["--import", "tsx", "src/cli/bin.ts"])).toEqual(expectedOf(command))
+})
 
 describe.each([20, 22, 24])("on Node %d", (major) => {
   let node = ""
   beforeAll(() => {
     node = installed(major)
-  }, 300_000)
+  })
 
   test("it is that version", () => {
     expect(execFileSync(node, ["--version"], { encoding: "utf8" })).toMatch(new RegExp(`^v${major}\\.`))
   })
 
-  test.each(commands)("the built program prints the same as the sources on this version: %s", (command) => {
+  test.each(commands)("the built program prints the same as the single modules on this version: %s", (command) => {
     expect(outputOf(node, command)).toEqual(expectedOf(command))
   })
 
@@ -86,7 +84,7 @@ describe.each([20, 22, 24])("on Node %d", (major) => {
       node,
       ["node_modules/vitest/vitest.mjs", "run", "--project", "unit", ...parts],
       {
-        cwd: project,
+        cwd: packageRoot,
         encoding: "utf8",
         env: { ...process.env, VITEST: undefined, NODE_OPTIONS: "", QUORATE_TESTS: "" },
       },

@@ -17,7 +17,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest"
 import { systems } from "../properties/systems.ts"
 import { packageRoot } from "../src/spec/package-root.ts"
 import { deadLinks, fencedBlocks } from "./markdown.ts"
-import { projectFiles } from "./project-files.ts"
+import { copyProject } from "./project-files.ts"
 
 interface Packed {
   readonly filename: string
@@ -36,10 +36,12 @@ run: { runs: 20, depth: 60, seed: 1 }
 const run = (cwd: string, program: string, ...args: readonly string[]): string =>
   execFileSync(program, args, { cwd, encoding: "utf8", stdio: ["ignore", "pipe", "pipe"] })
 
-/** Packs this package, as `npm publish` does. */
+/** Packs this package, as `npm publish` does. That empties `dist`, which other tests use, so it happens in a copy. */
 function pack(): Packed {
+  const copy = join(folder, "copy")
+  copyProject(copy)
   const [packed] = JSON.parse(
-    run(packageRoot, "npm", "pack", "--json", "--silent", "--pack-destination", folder),
+    run(copy, "npm", "pack", "--json", "--silent", "--pack-destination", folder),
   ) as readonly Packed[]
   if (packed === undefined) throw new Error("npm pack packed nothing")
   return packed
@@ -49,7 +51,7 @@ function pack(): Packed {
 function repositoryFolder(): string {
   const repository = join(folder, "repository")
   if (existsSync(repository)) return repository
-  for (const { path } of projectFiles()) cpSync(join(packageRoot, path), join(repository, path))
+  copyProject(repository, { hasPackages: false })
   const author = ["-c", "user.name=test", "-c", "user.email=test@localhost", "-c", "commit.gpgsign=false"]
   run(repository, "git", "init", "--quiet")
   run(repository, "git", "add", "--all")
@@ -57,7 +59,7 @@ function repositoryFolder(): string {
   return repository
 }
 
-afterAll(() => rmSync(folder, { recursive: true, force: true }), 120_000)
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 describe.each([
   { way: "npm pack", source: () => join(folder, pack().filename) },
@@ -77,7 +79,7 @@ describe.each([
     run(app, "npm", "install", "--no-audit", "--no-fund", "--prefer-offline", source())
     // The user's own tools, which nothing of the package may need.
     symlinkSync(join(packageRoot, "node_modules/vitest"), join(app, "node_modules/vitest"))
-  }, 600_000)
+  })
 
   test("it has what it needs, nothing else, and is small", () => {
     const files = readdirSync(installed, { recursive: true, encoding: "utf8" }).map((path) =>
@@ -102,10 +104,10 @@ describe.each([
   })
 
   test("the command checks a scenario that comes with it", () => {
-    const { status, stdout } = npx("quorate", "check", "smallest", "--budget", "10s", "--json")
+    const { status, stdout } = npx("quorate", "check", "smallest", "--max-states", "20000", "--json")
     const { verdict, states } = JSON.parse(stdout)
-    expect([status, verdict]).toEqual(verdict === "holds" ? [0, "holds"] : [2, "undecided"])
-    expect(states.distinct).toBeGreaterThan(10)
+    expect([status, verdict]).toEqual([2, "undecided"])
+    expect(states.distinct).toBeGreaterThan(10_000)
   })
 
   test("the command checks a scenario of the user's", () => {

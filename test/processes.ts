@@ -3,15 +3,13 @@ import { constants } from "node:os"
 import { pathToFileURL } from "node:url"
 import { describe } from "vitest"
 import { packageRoot } from "../src/spec/package-root.ts"
+import { compiled } from "./compiled.ts"
 import type { Result } from "./toy-io.ts"
 
-/** Node with TypeScript. The working directory must be that of the package. */
-export const node: readonly string[] = [process.execPath, "--import", "tsx"]
-
-/** A program of a few lines, which can import modules of `src/cli`. */
+/** A program of a few lines. It imports modules by their paths from the root of the project. */
 export const program = (...lines: readonly string[]): readonly string[] => [
-  ...[...node, "--input-type=module", "--eval"],
-  lines.join("\n").replaceAll('from "./', `from "${pathToFileURL(packageRoot).href}/src/cli/`),
+  ...[process.execPath, "--input-type=module", "--eval"],
+  lines.join("\n").replaceAll(/(?<=from ")[^"]*\.ts/g, (path) => pathToFileURL(compiled(path)).href),
 ]
 
 /** Runs a line of a shell, in which `"$@"` is a program. */

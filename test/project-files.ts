@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from "node:fs"
+import { cpSync, readdirSync, readFileSync, symlinkSync } from "node:fs"
 import { join } from "node:path"
 import { packageRoot } from "../src/spec/package-root.ts"
 
@@ -20,6 +20,12 @@ export function projectFiles(folder = ""): readonly ProjectFile[] {
     if (entry.isDirectory()) return projectFiles(path)
     return entry.isFile() ? [{ path, text: readFileSync(join(packageRoot, path), "utf8") }] : []
   })
+}
+
+/** Copies the project to a folder, for a test that changes or builds it. The copy uses the packages that are installed here. */
+export function copyProject(folder: string, { hasPackages = true } = {}): void {
+  for (const { path } of projectFiles()) cpSync(join(packageRoot, path), join(folder, path))
+  if (hasPackages) symlinkSync(join(packageRoot, "node_modules"), join(folder, "node_modules"))
 }
 
 /** Whether a file is a test, or something that only tests use. */

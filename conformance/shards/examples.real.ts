@@ -1,17 +1,17 @@
-import { type ChildProcess, execFileSync, spawn, spawnSync } from "node:child_process"
+import { type ChildProcess, spawn, spawnSync } from "node:child_process"
 import { once } from "node:events"
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { delimiter, join } from "node:path"
 import { afterAll, expect, onTestFinished, test } from "vitest"
 import { parseAllDocuments } from "yaml"
+import { bundledCommand } from "../../scripts/bundled-command.ts"
 import { packageRoot } from "../../src/spec/package-root.ts"
 import { freePorts } from "../servers/ports.ts"
 import { waitFor } from "../waiting.ts"
 
 const examples = join(packageRoot, "examples/shards")
-const bin = join(packageRoot, "dist/src/cli/bin.js")
-execFileSync(process.execPath, ["scripts/bundle.js"], { cwd: packageRoot })
+const bin = bundledCommand()
 
 /** A check with a violation that shrinks quickly. */
 const check = ["smallest", "--deadlock", "--engine", "random", "--runs", "12"]

@@ -1,7 +1,6 @@
 import { spawn } from "node:child_process"
-import { join } from "node:path"
 import { describe, expect, test } from "vitest"
-import { node } from "../../test/processes.ts"
+import { bundledCommand } from "../../scripts/bundled-command.ts"
 import { fileIn, type Result, toyRoot } from "../../test/toy-io.ts"
 import { packageRoot } from "../spec/package-root.ts"
 
@@ -14,9 +13,8 @@ interface Circumstances {
 
 /** Runs the program as a process of its own. */
 function run(argv: readonly string[], { signal, before }: Circumstances = {}): Promise<Result> {
-  const [program = "", ...options] = node
   const first = before === undefined ? [] : ["--require", fileIn(toyRoot(), "before.cjs", before)]
-  const child = spawn(program, [...options, ...first, join(packageRoot, "src/cli/bin.ts"), ...argv], {
+  const child = spawn(process.execPath, [...first, bundledCommand(), ...argv], {
     cwd: packageRoot,
   })
   let out = ""

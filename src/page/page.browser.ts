@@ -4,6 +4,7 @@ import { pathToFileURL } from "node:url"
 import type { Page } from "puppeteer-core"
 import { expect, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
+import { until } from "../../test/time.ts"
 import { quorate } from "../../test/toy-io.ts"
 import { packageRoot } from "../spec/package-root.ts"
 import { readerOf, textOf } from "./reading.ts"
@@ -81,7 +82,7 @@ test("a run of the reader's own can be saved, and replayed", async () => {
   await page.click(otherChoice)
   await buttonWith(page, "Save as a trace").click()
   const file = join(folder, "in-sync-replicas-hold-acknowledged-records.yaml")
-  await expect.poll(() => existsSync(file), { timeout: 30_000 }).toBe(true)
+  await until(() => existsSync(file))
   const { code, out } = quorate(packageRoot, ["replay", file], {}, undefined, systems)
   expect([code, out]).toEqual([0, expect.stringContaining("1 step ran as recorded")])
   await context.close()

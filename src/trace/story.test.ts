@@ -83,5 +83,5 @@ describe("the story of a trace", () => {
         if (last <= 15) expect([file, lines.length <= 32]).toEqual([file, true])
       }
     }
-  }, 60_000)
+  })
 })

@@ -1,5 +1,6 @@
 import { Worker } from "node:worker_threads"
 import type { Crew, ExhaustiveOptions } from "../../src/engine/index.ts"
+import { compiled } from "../compiled.ts"
 import type { Task } from "./joining.ts"
 import type { Source } from "./source.ts"
 
@@ -10,12 +11,8 @@ export interface Helpers {
   end(): Promise<void>
 }
 
-/** Starts threads from TypeScript source, which Node 20 cannot run by itself. */
 export function startHelpers(count: number): Helpers {
-  const module = new URL("./joining.ts", import.meta.url)
-  const tsx = import.meta.resolve("tsx/esm/api")
-  const start = `import(${JSON.stringify(tsx)}).then(({ register }) => { register(); return import(${JSON.stringify(module.href)}) })`
-  const workers = Array.from({ length: count }, () => new Worker(start, { eval: true }))
+  const workers = Array.from({ length: count }, () => new Worker(compiled("test/generated/joining.ts")))
   return {
     crew(threads, source, { symmetry = false, verify = false }) {
       if (threads === 1) return {}

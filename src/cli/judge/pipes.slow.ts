@@ -1,12 +1,12 @@
 import { spawn } from "node:child_process"
 import { once } from "node:events"
-import { join } from "node:path"
 import { expect, test } from "vitest"
-import { inShell, node } from "../../../test/processes.ts"
+import { bundledCommand } from "../../../scripts/bundled-command.ts"
+import { inShell } from "../../../test/processes.ts"
 import { fileIn, toyRoot } from "../../../test/toy-io.ts"
 import { packageRoot } from "../../spec/package-root.ts"
 
-const judge = [...node, join(packageRoot, "src/cli/bin.ts"), "judge"]
+const judge = [process.execPath, bundledCommand(), "judge"]
 const lost = "examples/lost-record.ndjson"
 
 test.each([`gzip < ${lost} | "$@" -`, `"$@" <(cat ${lost})`])("a violation in a pipe is explained: %s", (line) => {
@@ -14,7 +14,7 @@ test.each([`gzip < ${lost} | "$@" -`, `"$@" <(cat ${lost})`])("a violation in a 
 })
 
 test("the budget ends the wait for a pipe that stays open", () => {
-  const line = `"$@" --budget 2s <(head -3 ${lost}; exec sleep 8 2> /dev/null)`
+  const line = `exec "$@" --budget 2s <(exec 2> /dev/null; head -3 ${lost}; while kill -0 $$; do sleep 1; done)`
   expect(inShell("bash", line, judge)).toMatchObject({ code: 2, out: expect.stringContaining("The budget ran out") })
 })
 

@@ -2,11 +2,12 @@ import { spawn } from "node:child_process"
 import { chmodSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
-import { describeShells, exitCodeOf, inShell, node } from "../../../test/processes.ts"
+import { bundledCommand } from "../../../scripts/bundled-command.ts"
+import { describeShells, exitCodeOf, inShell } from "../../../test/processes.ts"
 import { fileIn, type Result, toyRoot } from "../../../test/toy-io.ts"
 import { packageRoot } from "../../spec/package-root.ts"
 
-const program = [...node, join(packageRoot, "src/cli/bin.ts")]
+const program = [process.execPath, bundledCommand()]
 
 /** A project in which `npx quorate` and `npm run quorate` start the program, and which has a scenario that takes for ever. */
 const project = toyRoot()

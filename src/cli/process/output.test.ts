@@ -5,7 +5,11 @@ import { afterAll, expect, test } from "vitest"
 import { describeShells, inShell, program } from "../../../test/processes.ts"
 
 const printing = (...lines: readonly string[]): readonly string[] =>
-  program('import { newOutput } from "./output.ts"', "const { out, err, status, settle } = newOutput()", ...lines)
+  program(
+    'import { newOutput } from "src/cli/process/output.ts"',
+    "const { out, err, status, settle } = newOutput()",
+    ...lines,
+  )
 
 /** More than a pipe holds. */
 const many = "for (let line = 0; line < 50_000; line++) out('line ' + line)"

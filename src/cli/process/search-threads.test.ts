@@ -1,8 +1,10 @@
 import { spawn } from "node:child_process"
 import { join } from "node:path"
-import { expect, onTestFinished, test, vi } from "vitest"
+import { expect, onTestFinished, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
+import { bundledCommand } from "../../../scripts/bundled-command.ts"
 import { isThorough } from "../../../test/thorough.ts"
+import { until } from "../../../test/time.ts"
 import { fileIn, quorate, type Result, toyRoot } from "../../../test/toy-io.ts"
 import { type Crew, exhaustive } from "../../engine/index.ts"
 import { failureOf } from "../../engine/search/shared-meeting.ts"
@@ -43,7 +45,7 @@ if (!isMainThread && parentPort !== null && workerData === undefined) fates[proc
 function search(fate: string, more: readonly string[], interruptAt?: string): Promise<Result> {
   // The second thread joins only a large search.
   const words = ["check", "published/kip-320", "--set", "logSize=3", "--set", "maxRecords=3", "--workers", "2", ...more]
-  const child = spawn(process.execPath, ["--import", "tsx", join(packageRoot, "src/cli/bin.ts"), ...words], {
+  const child = spawn(process.execPath, [bundledCommand(), ...words], {
     cwd: packageRoot,
     env: { ...process.env, NODE_OPTIONS: `--require ${preload}`, FATE: fate },
   })
@@ -91,7 +93,8 @@ test("after a thread has failed, the next search gets a new one", async () => {
 
   const memory = newSharedMemory({ threads: 2, properties: 0, actions: 0 })
   threads.start({ ...job, system: "unheard of", memory }, 2)
-  await vi.waitFor(() => expect(failureOf(memory).message).toContain("there is no model unheard of"), 30_000)
+  await until(() => !failureOf(memory).message.includes("ended before"))
+  expect(failureOf(memory).message).toContain("there is no model unheard of")
 
   const start: Crew["start"] = (shared) => threads.start({ ...job, memory: shared }, 2)
   const { workers, states } = exhaustive(model, [], { depth: 6, crew: { threads: 2, start } })

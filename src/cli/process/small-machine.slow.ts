@@ -1,7 +1,6 @@
 import { spawnSync } from "node:child_process"
-import { join } from "node:path"
 import { expect, test } from "vitest"
-import { node } from "../../../test/processes.ts"
+import { bundledCommand } from "../../../scripts/bundled-command.ts"
 import { fileIn, toyRoot } from "../../../test/toy-io.ts"
 import { packageRoot } from "../../spec/package-root.ts"
 
@@ -27,10 +26,9 @@ test.each([
     result: { verdict: "undecided", bounds: [{ bound: "memory" }] },
   },
 ])("with 512 MB, the default scenario is checked within them ($words)", ({ words, code, result }) => {
-  const [program = "", ...first] = node
-  const argv = [...first, join(packageRoot, "src/cli/bin.ts"), "check", ...words, "--json"]
+  const argv = [bundledCommand(), "check", ...words, "--json"]
   const env = { ...process.env, NODE_OPTIONS: `--require ${preload}` }
-  const { status, stdout, stderr } = spawnSync(program, argv, { cwd: packageRoot, encoding: "utf8", env })
+  const { status, stdout, stderr } = spawnSync(process.execPath, argv, { cwd: packageRoot, encoding: "utf8", env })
   expect([status, JSON.parse(stdout)]).toMatchObject([code, result])
   expect(Number(/used (\d+) KB/.exec(stderr)?.[1])).toBeLessThan(megabytes * 1024)
 })

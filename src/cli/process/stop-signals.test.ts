@@ -1,16 +1,20 @@
 import { expect, test } from "vitest"
 import { inShell, program } from "../../../test/processes.ts"
 
-/** A program that gets signals, the later ones so many milliseconds after the first, and goes on for two seconds after that. */
+/** A program that gets two signals, so many milliseconds apart by its own clock. If it survives the second, its exit code is 3. */
 const signalled = (first: NodeJS.Signals, later: NodeJS.Signals, after: number) =>
   inShell(
     "sh",
     '"$@"',
     program(
-      'import { onStopSignal } from "./stop-signals.ts"',
-      `const later = () => process.kill(process.pid, "${later}")`,
-      "const finish = () => process.exit(3)",
-      `onStopSignal((signal) => { console.log(signal); setTimeout(later, ${after}); setTimeout(finish, 2000) })`,
+      'import { onStopSignal } from "src/cli/process/stop-signals.ts"',
+      "performance.now = () => 0",
+      "onStopSignal((signal) => {",
+      "  console.log(signal)",
+      `  performance.now = () => ${after}`,
+      `  process.on("${later}", () => process.exit(3))`,
+      `  process.kill(process.pid, "${later}")`,
+      "})",
       `process.kill(process.pid, "${first}")`,
       "setInterval(() => undefined, 1000)",
     ),

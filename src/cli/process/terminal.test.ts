@@ -3,7 +3,7 @@ import { inShell, program } from "../../../test/processes.ts"
 
 test("results are as wide as stdout, whose terminal may be narrow, resized, or without a known width", () => {
   const lines = [
-    'import { terminal } from "./terminal.ts"',
+    'import { terminal } from "src/cli/process/terminal.ts"',
     "const { stdout } = process",
     "const width = () => new Int32Array(terminal().width)[0]",
     "const widths = [width()]",

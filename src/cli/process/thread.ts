@@ -3,11 +3,14 @@ import { Worker, type WorkerOptions } from "node:worker_threads"
 import { packageRoot } from "../../spec/package-root.ts"
 
 /**
- * Starts a module of `src/cli`, named without its suffix, in a thread. It must be an entry of `scripts/bundle.js`. From the
- * source it needs tsx, since Node 20 reads no TypeScript in threads. Libraries load their production form, which is faster.
+ * Starts a module of `src/cli`, named without its suffix, in a thread. It must be an entry of `scripts/bundle.js`. The tests
+ * compile each module by itself. From the source it needs tsx, since Node 20 reads no TypeScript in threads.
  */
 export function startThread(name: string, options: WorkerOptions): Worker {
+  // Libraries load their production form, which is faster.
   const env = { NODE_ENV: "production", ...process.env }
+  if (import.meta.url.endsWith("/thread.js"))
+    return new Worker(new URL(`../${name}.js`, import.meta.url), { ...options, env })
   if (!import.meta.url.endsWith(".ts"))
     return new Worker(join(packageRoot, `dist/src/cli/${name}.js`), { ...options, env })
   const url = new URL(`../${name}.ts`, import.meta.url)

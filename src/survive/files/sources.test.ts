@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, symlinkSync, truncateSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join, relative } from "node:path"
 import { afterAll, describe, expect, test } from "vitest"
+import { program } from "../../../test/processes.ts"
 import { fileIn } from "../../../test/toy-io.ts"
 import { sourcesOf } from "./sources.ts"
 
@@ -71,9 +72,11 @@ describe.skipIf(process.platform === "win32")("links and pipes", () => {
 
   test("standard input that does not block is waited for", async () => {
     // Touching process.stdin makes it non-blocking.
-    const script = `import { sourcesOf } from ${JSON.stringify(new URL("sources.ts", import.meta.url).href)}
-      process.stdin; console.log("ready"); console.log(JSON.stringify(sourcesOf(["-", "-"])))`
-    const child = spawn(process.execPath, ["--import", "tsx", "--input-type=module", "-e", script])
+    const [node = "", ...words] = program(
+      'import { sourcesOf } from "src/survive/files/sources.ts"',
+      'process.stdin; console.log("ready"); console.log(JSON.stringify(sourcesOf(["-", "-"])))',
+    )
+    const child = spawn(node, words)
     await once(child.stdout, "data")
     child.stdin.end("late")
     expect(JSON.parse(String(await once(child.stdout, "data")))).toMatchObject([

@@ -1,0 +1,12 @@
+import { execFileSync } from "node:child_process"
+import { join } from "node:path"
+import { packageRoot } from "../src/spec/package-root.ts"
+
+let isBundled = false
+
+/** The path of the command, which the first call bundles from the current sources. It starts five times as fast as with tsx. */
+export function bundledCommand(): string {
+  if (!isBundled) execFileSync(process.execPath, [join(packageRoot, "scripts/bundle.js")])
+  isBundled = true
+  return join(packageRoot, "dist/src/cli/bin.js")
+}

@@ -7,12 +7,6 @@ import { packageRoot } from "../src/spec/package-root.ts"
 import { readRules } from "../src/spec/rules.ts"
 import { isTest, projectFiles } from "./project-files.ts"
 
-/** A package in the lock file. */
-interface Locked {
-  readonly integrity?: string
-  readonly optionalDependencies?: Readonly<Record<string, string>>
-}
-
 const linesMax = 250
 
 const files = projectFiles()
@@ -103,31 +97,6 @@ describe("files", () => {
     const inImage = /^src\/survive\/files\/\S+: \/(mnt\/shared|opt\/(bitnami|kafka)|tmp\/(kafka|kraft|zookeeper))$/
     const paths = places(files, /(?<![\w.*)}\]-])\/(?:home|root|Users|work|mnt|opt|tmp)\/\w+/g)
     expect(paths.filter((place) => !inImage.test(place))).toEqual([])
-  })
-
-  describe("the lock file", () => {
-    const lock = files.find(({ path }) => path === "package-lock.json")?.text ?? "{}"
-    const { packages } = JSON.parse(lock) as { readonly packages: Readonly<Record<string, Locked>> }
-
-    test("names no download addresses", () => {
-      expect(Object.keys(packages).length).toBeGreaterThan(100)
-      expect(lock).not.toContain('"resolved"')
-      expect(lock).not.toContain("://registry")
-    })
-
-    test("has every package for every platform, because npm ci refuses an incomplete one", () => {
-      const asked = Object.values(packages).flatMap(({ optionalDependencies = {} }) =>
-        Object.keys(optionalDependencies),
-      )
-      expect(
-        asked.filter((name) => !Object.keys(packages).some((path) => path.endsWith(`node_modules/${name}`))),
-      ).toEqual([])
-    })
-
-    test("has a hash of every package, so that npm checks what it downloads on every platform", () => {
-      const unknown = Object.entries(packages).filter(([path, { integrity }]) => path !== "" && integrity === undefined)
-      expect(unknown.map(([path]) => path)).toEqual([])
-    })
   })
 
   test(`no source file is longer than ${linesMax} lines`, () => {

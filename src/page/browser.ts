@@ -1,18 +1,18 @@
 import { accessSync, constants } from "node:fs"
 import { delimiter, join } from "node:path"
-import { type Browser, launch } from "puppeteer-core"
+import { type Browser, chromium } from "playwright-core"
 
 const names = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"]
 
 /** Starts the Chromium of this machine for tests. */
 export function startBrowser(): Promise<Browser> {
-  const executablePath = process.env.PUPPETEER_EXECUTABLE_PATH ?? installed()
+  const executablePath = process.env.CHROMIUM ?? installed()
   if (executablePath === undefined)
     throw new Error(
-      "expected Chromium, found none: install it (Debian: apt-get install chromium), or set PUPPETEER_EXECUTABLE_PATH",
+      "expected Chromium, found none: install it (Debian: apt-get install chromium), or set CHROMIUM to its path",
     )
   // Chromium refuses to run as root with its sandbox.
-  return launch({ executablePath, args: process.getuid?.() === 0 ? ["--no-sandbox"] : [] })
+  return chromium.launch({ executablePath, chromiumSandbox: process.getuid?.() !== 0 })
 }
 
 function installed(): string | undefined {

@@ -1,15 +1,13 @@
-import { existsSync, statSync, writeFileSync } from "node:fs"
+import { statSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { pathToFileURL } from "node:url"
-import type { Page } from "puppeteer-core"
+import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
-import { until } from "../../test/time.ts"
 import { quorate } from "../../test/toy-io.ts"
 import { packageRoot } from "../spec/package-root.ts"
 import { readerOf, textOf } from "./reading.ts"
 
-const { folder, reading, browser } = readerOf("quorate-page-")
+const { folder, reading } = readerOf("quorate-page-")
 
 /** Writes the page of a trace with the command line. */
 function pageOf(trace: string): string {
@@ -44,7 +42,7 @@ test("a click on a step shows all that it changed", async () => {
   })
 })
 
-const buttonWith = (page: Page, text: string) => page.locator(`::-p-xpath(//button[contains(., "${text}")])`)
+const buttonWith = (page: Page, text: string) => page.getByRole("button", { name: text })
 
 /** A step that could happen and is not the next one of the trace. */
 const otherChoice = ".choices li button:not(:has(.next))"
@@ -72,20 +70,15 @@ test.each(["KIP-101", "traces/kraft/acknowledged-records-survive.yaml", "ZOOKEEP
 )
 
 test("a run of the reader's own can be saved, and replayed", async () => {
-  const context = await browser().createBrowserContext({
-    downloadBehavior: { policy: "allow", downloadPath: folder },
-  })
-  const page = await context.newPage()
-  await page.goto(pathToFileURL(pageOf("KIP-101")).href)
-  await buttonWith(page, "What else could happen?").click()
-  await page.waitForSelector(otherChoice)
-  await page.click(otherChoice)
-  await buttonWith(page, "Save as a trace").click()
   const file = join(folder, "in-sync-replicas-hold-acknowledged-records.yaml")
-  await until(() => existsSync(file))
+  await reading(pageOf("KIP-101"), async (page) => {
+    await buttonWith(page, "What else could happen?").click()
+    await page.click(otherChoice)
+    const [download] = await Promise.all([page.waitForEvent("download"), buttonWith(page, "Save as a trace").click()])
+    await download.saveAs(join(folder, download.suggestedFilename()))
+  })
   const { code, out } = quorate(packageRoot, ["replay", file], {}, undefined, systems)
   expect([code, out]).toEqual([0, expect.stringContaining("1 step ran as recorded")])
-  await context.close()
 })
 
 test("a history has a lane for each client, and the answers that contradict each other", async () => {

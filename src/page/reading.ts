@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
-import type { Browser, Page } from "puppeteer-core"
+import type { Browser, Page } from "playwright-core"
 import { afterAll, beforeAll, expect } from "vitest"
 import { startBrowser } from "./browser.ts"
 
@@ -17,24 +17,21 @@ export function readerOf(name: string) {
     await browser?.close()
     rmSync(folder, { recursive: true, force: true })
   })
-  const started = (): Browser => browser as Browser
   return {
     folder,
-    browser: started,
-    reading: (file: string, read: (page: Page) => Promise<void>) => reading(started(), file, read),
+    reading: (file: string, read: (page: Page) => Promise<void>) => reading(browser as Browser, file, read),
   }
 }
 
 /** Opens a page from disk, lets a reader use it, and expects that the browser had nothing to complain about. */
 async function reading(browser: Browser, file: string, read: (page: Page) => Promise<void>): Promise<void> {
-  const page = await browser.newPage()
+  const page = await browser.newPage({ viewport: { width: 1280, height: 900 } })
   const complaints: string[] = []
   page.on("console", (message) => complaints.push(message.text()))
   page.on("pageerror", (error) => complaints.push(String(error)))
   page.on("request", (request) => {
     if (!request.url().startsWith("file:")) complaints.push(`asks the network for ${request.url()}`)
   })
-  await page.setViewport({ width: 1280, height: 900 })
   await page.goto(pathToFileURL(file).href)
   await read(page)
   expect(complaints).toEqual([])

@@ -1,5 +1,5 @@
 import { join } from "node:path"
-import type { Page } from "puppeteer-core"
+import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
 import { described } from "../../test/operator-files.ts"
 import { fileIn, quorate } from "../../test/toy-io.ts"
@@ -49,8 +49,8 @@ test("a screen reader gets each button with its name, and whether it is chosen",
       ["rowheader", "1 broker"],
       ["button", "1 broker"],
       ["region", "The selected event"],
-    ])
-      expect(await page.$$(`::-p-aria([name="${name}"][role="${role}"])`), name).toHaveLength(1)
+    ] as const)
+      expect(await page.getByRole(role, { name, exact: true }).count(), name).toBe(1)
     const unmet = await page.$(".findings .bad button")
     expect(await unmet?.evaluate((button) => button.textContent)).toMatch(
       /^Does not survive 2 brokers: acks=all writes stop/,
@@ -62,7 +62,7 @@ test("a screen reader gets each button with its name, and whether it is chosen",
 test("on paper there are all stories, and no buttons to step through them", async () => {
   await reading(pageOf("paper", "--events", "1"), async (page) => {
     expect((await isVisible(page, ".story")).filter(Boolean)).toHaveLength(1)
-    await page.emulateMediaType("print")
+    await page.emulateMedia({ media: "print" })
     expect(await isVisible(page, ".story")).not.toContain(false)
     expect(await isVisible(page, ".bar, .details")).not.toContain(true)
   })

@@ -79,7 +79,7 @@ const ruleSchema = z
     reference: z
       .union([z.string(), z.array(z.string())])
       .optional()
-      .meta({ description: "Short names for cross-reference." }),
+      .meta({ description: "Labels for other tools. Only `quorate rules --json` prints them." }),
     since: z.string().optional().meta({ description: "The first version that has the rule, if that is certain." }),
     choice: z
       .string()

@@ -15,8 +15,6 @@ export interface Comparison {
   readonly input: Input
   readonly verdict?: "allowed" | "violated"
   readonly beside: "the yardstick" | "Porcupine" | { readonly name: string; readonly input: Input }
-  /** The highest ratio that we aim at. */
-  readonly aim: number
 }
 
 function written(directory: string, lines: Iterable<object | string>): string {
@@ -47,7 +45,6 @@ const kafka = (name: string, load: Omit<KafkaLoad, "operations">, ...sizes: read
     input: fileOf(() => kafkaLines({ ...load, operations })),
     verdict: "allowed",
     beside: "the yardstick",
-    aim: 5,
   }))
 
 const zooKeeper = (name: string, workload: typeof nodeData): Comparison => ({
@@ -55,7 +52,6 @@ const zooKeeper = (name: string, workload: typeof nodeData): Comparison => ({
   input: fileOf(() => zooKeeperLines(workload, 100_000)),
   verdict: "allowed",
   beside: { name: "10,000 operations", input: fileOf(() => zooKeeperLines(workload, 10_000)) },
-  aim: 12,
 })
 
 const violation = (name: string, lines: (isWrong: boolean) => Iterable<object | string>): Comparison => ({
@@ -63,10 +59,9 @@ const violation = (name: string, lines: (isWrong: boolean) => Iterable<object | 
   input: fileOf(() => lines(true)),
   verdict: "violated",
   beside: { name: "the same without it", input: fileOf(() => lines(false)) },
-  aim: 2,
 })
 
-const registers = (name: string, input: Input): Comparison => ({ name, input, beside: "Porcupine", aim: 3 })
+const registers = (name: string, input: Input): Comparison => ({ name, input, beside: "Porcupine" })
 
 function publicRegisters(folder: string): Comparison {
   const names = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".edn"))
@@ -88,7 +83,6 @@ export const comparisons = (publicFolder: string | undefined): readonly Comparis
     input: fileOf(() => lateRecord(2_000_000)),
     verdict: "allowed",
     beside: "the yardstick",
-    aim: 5,
   },
   zooKeeper("data", nodeData),
   zooKeeper("lock recipe", lockRecipe),

@@ -65,16 +65,16 @@ export function judgeTable(dist: string, directory: string, rounds: number): rea
     }
   }
   const rows = pairs.map(({ comparison, ours, other }) => rowOf(comparison, ours, other, median(start.seconds)))
-  const head = ["Input of judge", "CPU seconds", "Range", "Beside", "Its seconds", "Ratio", "Aim", "Reached"]
+  const head = ["Input of judge", "CPU seconds", "Range", "Beside", "Its seconds", "Ratio"]
   return [
-    ...markdown([head, ["---", "--:", "--:", "---", "--:", "--:", "--:", "---"], ...rows]),
+    ...markdown([head, ["---", "--:", "--:", "---", "--:", "--:"], ...rows]),
     "",
     `The start of Quorate takes ${median(start.seconds).toFixed(2)} s. Only the ratios beside Porcupine leave it out.`,
     ...(missing === null ? [] : [`Porcupine was not measured: ${missing}`]),
   ]
 }
 
-function rowOf({ name, beside, aim }: Comparison, { seconds }: Timed, other: Timed, start: number): readonly string[] {
+function rowOf({ name, beside }: Comparison, { seconds }: Timed, other: Timed, start: number): readonly string[] {
   const ratio = (median(seconds) - (beside === "Porcupine" ? start : 0)) / median(other.seconds)
   return [
     name,
@@ -83,7 +83,5 @@ function rowOf({ name, beside, aim }: Comparison, { seconds }: Timed, other: Tim
     typeof beside === "string" ? beside : beside.name,
     median(other.seconds).toFixed(2),
     ratio.toFixed(1),
-    String(aim),
-    ratio <= aim ? "Yes" : "No",
   ]
 }

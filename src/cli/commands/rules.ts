@@ -69,7 +69,6 @@ function whole(rule: Rule, io: Io, systems: readonly System[]): readonly string[
     text === undefined ? [] : wrapped(`${name}: ${text}`, io.width, "  ", "    ")
   const { also = [] } = rule
   const named = also.filter((one) => typeof one === "string")
-  const reference = typeof rule.reference === "string" ? rule.reference : rule.reference?.join(", ")
   return [
     strong(rule.id),
     ...wrapped(rule.says, io.width, "  "),
@@ -86,7 +85,6 @@ function whole(rule: Rule, io: Io, systems: readonly System[]): readonly string[
     ...line("source", sourceText(rule.source)),
     ...line("also", named.length === 0 ? undefined : named.join(", ")),
     ...also.flatMap((one) => (typeof one === "string" ? [] : line("also", sourceText(one)))),
-    ...line("reference", reference),
     ...line("file", `spec/rules/${rule.file}`),
   ]
 }

@@ -20,6 +20,7 @@ import { type PromptGroup, promptFrom } from "../network/prompt-groups.ts"
 import { siteBudgets, withSites } from "../network/sites.ts"
 import { allLinks, ends, linkName } from "../network/state.ts"
 import { withTiming } from "../network/timing.ts"
+import { inFixedOrder } from "../schedule.ts"
 import { upTo } from "../up-to.ts"
 import { kraftActions } from "./actions/index.ts"
 import { isrInMetadataLog } from "./brokers/isr-in-metadata-log.ts"
@@ -30,6 +31,7 @@ import { controllerProcess } from "./names.ts"
 import { controllerLinks, startedQuorum } from "./quorum/index.ts"
 import { withQuorum } from "./quorum/story.ts"
 import type { VoterId } from "./quorum/voters.ts"
+import { kraftSchedule } from "./schedule.ts"
 import type { KraftCluster, Metadata } from "./state.ts"
 
 const noSymmetry =
@@ -91,7 +93,10 @@ export function kraftCluster(config: KraftClusterConfig): Model<KraftCluster> {
     ...(config.cutLinks === "heal" ? [healLink<KraftCluster>({ links })] : []),
     cutLink<KraftCluster>(network),
   ]
-  const actions = withSites(withShutdownOrder(single, config.shutdowns, kafka), config.sites, network)
+  const actions = inFixedOrder(
+    withSites(withShutdownOrder(single, config.shutdowns, kafka), config.sites, network),
+    kraftSchedule,
+  )
   const cold: Model<KraftCluster> = {
     name: "kraft",
     components,

@@ -1,6 +1,5 @@
 import type { Draft } from "immer"
 import { type Action, action } from "../../engine/model.ts"
-import { affords, spend } from "../budgets.ts"
 import { type Links, linkName, type ProcessName } from "./state.ts"
 
 /** A state with links that can be cut, within a budget. */
@@ -35,17 +34,16 @@ export function cutLink<S extends Networked>({ links, channels, inFlight, onLoss
   )
   return action<S, Cut>("CutLink", {
     kind: "fault",
+    spends: "cuts",
     cites: ["network.cut", "network.fifo"],
     choices,
     guard: (state, { from, to, inFlight: what }) => {
-      const { links: now, budgets } = state as unknown as Networked
-      if (!affords({ budgets }, "cuts") || now[linkName(from, to)] === false) return false
+      const { links: now } = state as unknown as Networked
+      if (now[linkName(from, to)] === false) return false
       return inFlight !== "either" || what === "kept" || isBusy(state, channels, linkName(from, to))
     },
-    effect: (draft, { from, to, inFlight: what }) => {
-      spend(draft as Draft<Networked>, "cuts")
-      breakLink(draft, { channels, ...(onLoss && { onLoss }) }, { from, to }, what)
-    },
+    effect: (draft, { from, to, inFlight: what }) =>
+      breakLink(draft, { channels, ...(onLoss && { onLoss }) }, { from, to }, what),
   })
 }
 

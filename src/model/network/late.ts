@@ -1,6 +1,5 @@
 import type { Draft } from "immer"
 import { type Action, action, type Components, type Model } from "../../engine/model.ts"
-import { affords, spend } from "../budgets.ts"
 import type { Networked } from "./faults.ts"
 import { type Channel, channelName, channelsOf, isLate, isLateStep, type WithLateChannels } from "./late-channels.ts"
 import { withLateSteps } from "./late-story.ts"
@@ -40,12 +39,12 @@ const onlyIf = <S>(given: Action<S>, also: Action<S>["guard"]): Action<S> => ({
 const delayChannel = <S extends Networked>(choices: readonly Channel[]): Action<S> =>
   action<S, Channel>("DelayChannel", {
     kind: "fault",
+    spends: "late",
     cites: ["network.fifo"],
     choices,
-    guard: (state, channel) => affords(state as unknown as Networked, "late") && !isLate(state, channelName(channel)),
+    guard: (state, channel) => !isLate(state, channelName(channel)),
     effect(draft, channel) {
       const state = draft as unknown as Draft<Networked & WithLateChannels>
-      spend(state, "late")
       state.lateChannels[channelName(channel)] = true
     },
   })

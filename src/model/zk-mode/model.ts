@@ -14,8 +14,10 @@ import { cutLink, healLink, type NetworkFaults } from "../network/faults.ts"
 import { siteBudgets, withSites } from "../network/sites.ts"
 import { allLinks, ends } from "../network/state.ts"
 import { withTiming } from "../network/timing.ts"
+import { inFixedOrder } from "../schedule.ts"
 import {
   breakConnection,
+  ensembleSchedule,
   freshClient,
   initialHistory,
   initialPeers,
@@ -35,6 +37,7 @@ import { coldKafka, kafkaComponents, kafkaNodes } from "./initial.ts"
 import type { ZkKafka } from "./kafka.ts"
 import { promptOf } from "./prompt.ts"
 import { isrInZooKeeper } from "./replica/change-isr.ts"
+import { kafkaSchedule } from "./schedule.ts"
 import type { ClusterState } from "./state.ts"
 import { clusterStory } from "./story.ts"
 
@@ -85,7 +88,8 @@ function actionsOf(
     healLink<ClusterState>({ links }),
     cutLink<ClusterState>(network),
   ]
-  return withSites(withShutdownOrder(actions, shutdowns, kafka), sites, network)
+  const all = withSites(withShutdownOrder(actions, shutdowns, kafka), sites, network)
+  return inFixedOrder(all, [...ensembleSchedule(behaviour), ...kafkaSchedule])
 }
 
 /** The controller's requests are lost with a link only if controllers do not send them again (before KAFKA-1187). */

@@ -1,6 +1,5 @@
 import { castDraft } from "immer"
 import { type Action, action } from "../../engine/model.ts"
-import { affords, spend } from "../budgets.ts"
 import { fromDraft } from "./data/tree.ts"
 import { type Ensemble, servingIds } from "./ensemble.ts"
 import { levelOf } from "./levels.ts"
@@ -16,13 +15,11 @@ export function crashActions(ensemble: Ensemble): readonly Action<ZooKeeperState
   return [
     action<ZooKeeperState, OneServer>("CrashServer", {
       kind: "fault",
+      spends: "serverCrashes",
       cites: ["network.crash"],
       choices: eachServer,
-      guard: (state, { server }) => affords(state, "serverCrashes") && state.servers[server]?.up === true,
-      effect: (draft, { server }) => {
-        spend(draft, "serverCrashes")
-        levelOf(draft, server).crash(draft, server)
-      },
+      guard: (state, { server }) => state.servers[server]?.up === true,
+      effect: (draft, { server }) => levelOf(draft, server).crash(draft, server),
     }),
     action<ZooKeeperState, OneServer>("RestartServer", {
       kind: "healing",
@@ -33,11 +30,11 @@ export function crashActions(ensemble: Ensemble): readonly Action<ZooKeeperState
     }),
     action<ZooKeeperState, OneServer>("RestartServerWithoutDisk", {
       kind: "fault",
+      spends: "serverDiskLosses",
       cites: ["zookeeper.disk-loss"],
       choices: eachServer,
-      guard: (state, { server }) => affords(state, "serverDiskLosses") && state.servers[server]?.up === false,
+      guard: (state, { server }) => state.servers[server]?.up === false,
       effect: (draft, { server: id }) => {
-        spend(draft, "serverDiskLosses")
         Object.assign(serverOf(draft, id), emptyDisk())
         const forgotten = { newerSnapshot: null, withoutSnapshot: null, acceptedOnDisk: null }
         if (draft.peers[id] !== undefined) Object.assign(draft.peers[id], forgotten)
@@ -52,14 +49,14 @@ export function crashActions(ensemble: Ensemble): readonly Action<ZooKeeperState
 const restartWithLostTail = (ensemble: Ensemble, eachServer: readonly OneServer[]): Action<ZooKeeperState> =>
   action<ZooKeeperState, OneServer>("RestartServerWithLostTail", {
     kind: "fault",
+    spends: "serverTailLosses",
     cites: ["zookeeper.durable-before-ack"],
     choices: ensemble.behaviour.flush === "afterAck" ? eachServer : [],
     guard: (state, { server: id }) => {
       const server = state.servers[id]
-      return affords(state, "serverTailLosses") && server?.up === false && server.log.length > 0
+      return server?.up === false && server.log.length > 0
     },
     effect: (draft, { server: id }) => {
-      spend(draft, "serverTailLosses")
       const server = serverOf(draft, id)
       server.log = castDraft(fromDraft(server.log).slice(0, -1))
       levelOf(draft, id).start(draft, ensemble, id)

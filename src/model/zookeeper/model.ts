@@ -1,8 +1,9 @@
 import type { Model } from "../../engine/model.ts"
-import { affords, listed } from "../budgets.ts"
+import { affords, listed, withAftermath } from "../budgets.ts"
 import { cutLink, healLink, type NetworkFaults } from "../network/faults.ts"
 import { siteBudgets, withSites } from "../network/sites.ts"
 import { allLinks, ends, type ProcessName } from "../network/state.ts"
+import { inFixedOrder } from "../schedule.ts"
 import { type Ensemble, zooKeeperActions } from "./actions.ts"
 import { breakConnection, freshClient } from "./client/connection.ts"
 import { plainClientActions } from "./client/plain-clients.ts"
@@ -12,9 +13,11 @@ import { newestIn, treeWith } from "./data/tree.ts"
 import { zxid } from "./data/zxid.ts"
 import { initialHistory, initialServers, zooKeeperChannels } from "./initial.ts"
 import { withNewServers } from "./new-servers.ts"
-import { rareActions } from "./peer/actions/rare.ts"
+import { diskErrorActions } from "./peer/actions/disk-errors.ts"
+import { stalledCommitActions } from "./peer/actions/stalled-commits.ts"
 import { voteConnectionActions, voteConnections } from "./peer/actions/vote-connections.ts"
 import { initialPeers } from "./peer/initial.ts"
+import { ensembleSchedule, plainSchedule } from "./schedule.ts"
 import {
   type SessionId,
   serverProcess,
@@ -62,9 +65,10 @@ export function zooKeeper(config: ZooKeeperConfig = zooKeeperConfig.parse({})): 
   }
   const actions = [
     ...zooKeeperActions(ensemble),
-    ...plainClientActions(ensemble, budgets),
-    ...(losesVotes ? voteConnectionActions(ensemble) : []),
-    ...rareActions(ensemble, budgets),
+    ...plainClientActions(ensemble),
+    ...withAftermath(budgets, voteConnectionActions(ensemble)),
+    ...diskErrorActions(ensemble),
+    ...withAftermath(budgets, stalledCommitActions(ensemble)),
     healLink<ZooKeeperState>({ links }),
     cutLink<ZooKeeperState>(network),
   ]
@@ -72,7 +76,10 @@ export function zooKeeper(config: ZooKeeperConfig = zooKeeperConfig.parse({})): 
     name: "zookeeper",
     components: zooKeeperComponents,
     initial: withNewServers(attached(initial, config.attachedTo, sessions), config.newServers),
-    actions: withSites(actions, config.sites, network),
+    actions: inFixedOrder(withSites(actions, config.sites, network), [
+      ...ensembleSchedule(config.zookeeper),
+      ...plainSchedule,
+    ]),
     symmetry: config.sites === undefined ? [clientsAreAlike(clients)] : { none: "sites tell processes apart" },
     story: ensembleStory({ called: "server", detail: "transactions" }),
   }

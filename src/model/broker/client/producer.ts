@@ -1,5 +1,4 @@
 import type { Draft } from "immer"
-import { spend } from "../../budgets.ts"
 import type { ProcessName } from "../../network/state.ts"
 import type { Kafka } from "../config.ts"
 import type { Acks, ProduceError } from "../messages.ts"
@@ -16,7 +15,6 @@ export const allowedAcks = ({ behaviour }: Kafka): readonly Acks[] =>
 
 /** The value of a new record. Values rise in the order in which records are first sent. */
 export function nextValue(draft: Draft<DataPlane>): number {
-  spend(draft, "records")
   draft.counters.records += 1
   return draft.counters.records
 }

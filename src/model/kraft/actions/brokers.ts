@@ -1,7 +1,6 @@
 import { type Action, action, type Visible } from "../../../engine/model.ts"
 import type { BrokerId } from "../../broker/index.ts"
 import { isServing, isUp } from "../../broker/liveness.ts"
-import { affords, spend } from "../../budgets.ts"
 import { stopBroker } from "../brokers/processes.ts"
 import { reachesController } from "../brokers/reaches-controller.ts"
 import { fenced, stopping, unfenced } from "../controller/brokers.ts"
@@ -46,12 +45,11 @@ export function brokerActions(kraft: Kraft): Action<KraftCluster>[] {
 
   const shutDownBroker = action<KraftCluster, Choice>("ShutDownBroker", {
     kind: "workload",
+    spends: "controlledShutdowns",
     cites: ["kraft.controlled-shutdown"],
     choices,
-    guard: (state, { broker }) =>
-      affords(state, "controlledShutdowns") && isServing(state, broker) && state.brokers[broker]?.shutdown === null,
+    guard: (state, { broker }) => isServing(state, broker) && state.brokers[broker]?.shutdown === null,
     effect(draft, { broker }) {
-      spend(draft, "controlledShutdowns")
       const process = draft.brokers[broker]
       if (process) process.shutdown = { attempts: 0, asked: null }
     },

@@ -5,7 +5,7 @@ import { retentionActions } from "../../broker/actions/brokers/retention.ts"
 import { clientActions } from "../../broker/actions/clients/index.ts"
 import { replicationActions } from "../../broker/actions/replication/index.ts"
 import type { BrokerId } from "../../broker/index.ts"
-import { allowedBy, type Budgets } from "../../budgets.ts"
+import { type Budgets, withAftermath } from "../../budgets.ts"
 import { forgetCleanStop, startBroker, stopBroker } from "../brokers/processes.ts"
 import { unregistered } from "../controller/brokers.ts"
 import type { Kraft } from "../kraft.ts"
@@ -14,13 +14,16 @@ import { append, newestVersion } from "../metadata-log.ts"
 import { votersActions } from "../quorum/index.ts"
 import type { VoterId } from "../quorum/voters.ts"
 import type { KraftCluster } from "../state.ts"
-import { administrationActions } from "./administration.ts"
+import { administrationActions, electUncleanLeader } from "./administration.ts"
 import { alterPartitionActions } from "./alter-partition.ts"
 import { brokerActions } from "./brokers.ts"
 import { diskFailureActions } from "./disk-failure.ts"
+import { loadSnapshot } from "./metadata.ts"
 import { quorumActions } from "./quorum.ts"
-import { rareActions } from "./rare.ts"
+import { removeReplica } from "./reassignment.ts"
+import { registerAgain, registerBeforeFencing } from "./registration.ts"
 import { sessionActions } from "./sessions.ts"
+import { createMissingTopic } from "./topic-creation.ts"
 
 /** An operator tells the controller that a broker is gone for good. Nothing may depend on it. */
 const unregisterBroker = (kraft: Kraft): Action<KraftCluster> =>
@@ -48,7 +51,7 @@ const whileActive = (
     ? actions
     : actions.map((one) => ({ ...one, guard: (state, choice) => isActive(state) && one.guard(state, choice) }))
 
-/** Everything that can happen. A seed finds the same runs only while this order stays the same. */
+/** Everything that can happen. */
 export const kraftActions = (kraft: Kraft, budgets: Budgets, voters: readonly VoterId[]): Action<KraftCluster>[] => [
   ...checkpointActions(kraft.kafka),
   ...(voters.length === 0 ? quorumActions(kraft) : votersActions(kraft, voters, budgets)),
@@ -57,7 +60,15 @@ export const kraftActions = (kraft: Kraft, budgets: Budgets, voters: readonly Vo
   ...alterPartitionActions(kraft),
   ...replicationActions(kraft.kafka),
   ...clientActions(kraft.kafka),
-  ...whileActive(kraft, voters, administrationActions(kraft)),
+  ...whileActive(kraft, voters, [
+    ...administrationActions(kraft),
+    removeReplica(kraft),
+    createMissingTopic(kraft),
+    electUncleanLeader(kraft),
+    loadSnapshot(kraft),
+    registerBeforeFencing(kraft),
+    registerAgain(kraft),
+  ]),
   ...lifecycleActions<KraftCluster>(kraft.kafka, {
     start: startBroker,
     stop: (draft, broker, status) => stopBroker(kraft.kafka, draft, broker, status, "atOnce"),
@@ -66,6 +77,5 @@ export const kraftActions = (kraft: Kraft, budgets: Budgets, voters: readonly Vo
   }),
   ...retentionActions(kraft.kafka),
   unregisterBroker(kraft),
-  ...whileActive(kraft, voters, rareActions(kraft, budgets)),
-  ...allowedBy(budgets, [["diskFailures", diskFailureActions]]).flatMap((make) => make(kraft)),
+  ...withAftermath(budgets, diskFailureActions(kraft)),
 ]

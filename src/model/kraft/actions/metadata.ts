@@ -1,7 +1,6 @@
 import { type Action, action } from "../../../engine/model.ts"
 import type { BrokerId } from "../../broker/index.ts"
 import { isUp } from "../../broker/liveness.ts"
-import { affords, spend } from "../../budgets.ts"
 import { reachesController } from "../brokers/reaches-controller.ts"
 import { readMetadata } from "../brokers/read-metadata.ts"
 import type { Kraft } from "../kraft.ts"
@@ -46,16 +45,14 @@ export const readMetadataAction = (kraft: Kraft): Action<KraftCluster> =>
 export const loadSnapshot = (kraft: Kraft): Action<KraftCluster> =>
   action<KraftCluster, Choice>("LoadSnapshot", {
     kind: "fault",
+    spends: "snapshotsLoaded",
     cites: ["kraft.snapshot-load"],
     choices: kraft.kafka.brokers.map((broker) => ({ broker })),
     guard: (state, { broker }) => {
       const position = state.followers[broker]?.position ?? null
-      if (!affords(state, "snapshotsLoaded") || position === null || position >= state.metadataLog.committed)
-        return false
+      if (position === null || position >= state.metadataLog.committed) return false
       return isUp(state, broker) && reachesController(kraft, state, broker)
     },
-    effect(draft, { broker }) {
-      spend(draft, "snapshotsLoaded")
-      readMetadata(kraft.kafka, kraft.rules, draft, broker, draft.metadataLog.committed, "snapshot")
-    },
+    effect: (draft, { broker }) =>
+      readMetadata(kraft.kafka, kraft.rules, draft, broker, draft.metadataLog.committed, "snapshot"),
   })

@@ -1,6 +1,5 @@
 import type { Draft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
-import { affords, spend } from "../../budgets.ts"
 import { commit, dropAnswers, newController } from "../active-controller.ts"
 import type { Kraft } from "../kraft.ts"
 import { newestVersion } from "../metadata-log.ts"
@@ -18,15 +17,12 @@ export function quorumActions({ kafka, rules }: Kraft): Action<KraftCluster>[] {
   /** Of the records that are not committed, the next controller has those up to some offset, and commits them. */
   const changeController = action<KraftCluster, { readonly keeps: number }>("ChangeController", {
     kind: "fault",
+    spends: "controllerFailovers",
     cites: ["kraft.failover", "kraft.sessions"],
     choices: ({ metadataLog: { versions, committed } }) =>
       versions.filter(({ offset }) => offset >= committed).map(({ offset: keeps }) => ({ keeps })),
-    guard: (state, { keeps }) =>
-      affords(state, "controllerFailovers") &&
-      keeps >= state.metadataLog.committed &&
-      keeps <= newestVersion(state).offset,
+    guard: (state, { keeps }) => keeps >= state.metadataLog.committed && keeps <= newestVersion(state).offset,
     effect(draft, { keeps }) {
-      spend(draft, "controllerFailovers")
       const { metadataLog } = draft
       metadataLog.versions = metadataLog.versions.filter(({ offset }) => offset <= keeps)
       dropAnswers(draft, keeps)

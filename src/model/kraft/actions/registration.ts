@@ -2,7 +2,6 @@ import type { Draft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
 import type { BrokerId } from "../../broker/index.ts"
 import { isServing, isUp } from "../../broker/liveness.ts"
-import { affords, spend } from "../../budgets.ts"
 import { reachesController } from "../brokers/reaches-controller.ts"
 import { registered, registeredAgain } from "../controller/brokers.ts"
 import type { Kraft } from "../kraft.ts"
@@ -70,35 +69,31 @@ function register({ rules }: Kraft, draft: Draft<KraftCluster>, broker: BrokerId
 export const registerBeforeFencing = (kraft: Kraft): Action<KraftCluster> =>
   action<KraftCluster, Choice>("RegisterBeforeFencing", {
     kind: "fault",
+    spends: "lateFencings",
     cites: ["kraft.return-before-fencing"],
     choices: choicesOf(kraft),
     guard: (state, { broker }) =>
-      affords(state, "lateFencings") &&
       isUp(state, broker) &&
       state.brokers[broker]?.brokerEpoch === null &&
       state.followers[broker]?.registering === null &&
       state.controller.sessions.includes(broker) &&
       reachesController(kraft, state, broker),
-    effect(draft, { broker }) {
-      spend(draft, "lateFencings")
-      register(kraft, draft, broker)
-    },
+    effect: (draft, { broker }) => register(kraft, draft, broker),
   })
 
 /** A running broker registers again, to report what an earlier version of the metadata had no place for. */
 export const registerAgain = (kraft: Kraft): Action<KraftCluster> =>
   action<KraftCluster, Choice>("RegisterAgain", {
     kind: "workload",
+    spends: "registrationsRepeated",
     cites: ["kraft.repeated-registration"],
     choices: choicesOf(kraft),
     guard: (state, { broker }) =>
-      affords(state, "registrationsRepeated") &&
       isServing(state, broker) &&
       state.followers[broker]?.registering === null &&
       newestVersion(state).metadata.brokers[broker]?.epoch === state.brokers[broker]?.brokerEpoch &&
       reachesController(kraft, state, broker),
     effect(draft, { broker }) {
-      spend(draft, "registrationsRepeated")
       const { offset, metadata } = newestVersion(draft as KraftCluster)
       append(draft, registeredAgain(kraft.rules, metadata, broker, offset + 1))
       const follower = draft.followers[broker]

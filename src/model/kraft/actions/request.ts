@@ -1,6 +1,5 @@
 import type { Draft } from "immer"
 import { type Action, action, type Visible } from "../../../engine/model.ts"
-import { affords, spend } from "../../budgets.ts"
 import { append, newestVersion } from "../metadata-log.ts"
 import type { KraftCluster, Metadata } from "../state.ts"
 
@@ -15,10 +14,10 @@ export const request = <C>(
 ): Action<KraftCluster> =>
   action<KraftCluster, C>(name, {
     kind: "workload",
+    spends: budget,
     cites,
     choices,
     guard(state, choice) {
-      if (!affords(state, budget)) return false
       const { metadata } = newestVersion(state)
       const next = after(metadata, choice, state)
       return next !== undefined && next !== metadata
@@ -27,7 +26,6 @@ export const request = <C>(
       const { metadata } = newestVersion(draft as KraftCluster)
       const next = after(metadata, choice, draft as KraftCluster)
       if (next === undefined) return
-      spend(draft, budget)
       andThen(draft, choice, metadata, next)
       append(draft, next)
     },

@@ -2,7 +2,6 @@ import type { Draft } from "immer"
 import { type Action, action, type Visible } from "../../../engine/model.ts"
 import { type BrokerId, brokerProcess } from "../../broker/index.ts"
 import { isUp } from "../../broker/liveness.ts"
-import { affords, spend } from "../../budgets.ts"
 import { carries } from "../../network/channels.ts"
 import { withExpired } from "../controller/expired-sessions.ts"
 import type { Kraft } from "../kraft.ts"
@@ -26,17 +25,12 @@ export function sessionActions(kraft: Kraft): Action<KraftCluster>[] {
 
   const expireSession = action<KraftCluster, { readonly broker: BrokerId }>("ExpireSession", {
     kind: "fault",
+    spends: "sessionExpiries",
     cites,
     choices,
     guard: (state, { broker }) =>
-      affords(state, "sessionExpiries") &&
-      kraft.isActive(state) &&
-      state.controller.sessions.includes(broker) &&
-      isHeard(state, broker),
-    effect(draft, { broker }) {
-      spend(draft, "sessionExpiries")
-      expire(kraft, draft, broker)
-    },
+      kraft.isActive(state) && state.controller.sessions.includes(broker) && isHeard(state, broker),
+    effect: (draft, { broker }) => expire(kraft, draft, broker),
   })
 
   return [expireLostSession, expireSession]

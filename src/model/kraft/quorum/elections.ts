@@ -1,6 +1,5 @@
 import type { Draft } from "immer"
 import { type Action, action, type Visible } from "../../../engine/model.ts"
-import { affords, spend } from "../../budgets.ts"
 import { carries, connected } from "../../network/channels.ts"
 import type { Kraft } from "../kraft.ts"
 import { committedVersion } from "../metadata-log.ts"
@@ -44,16 +43,11 @@ export function electionActions(kraft: Kraft, ids: readonly VoterId[]): Action<K
 
   const timeOutEarly = action<KraftCluster, OneVoter>("TimeOutEarly", {
     kind: "fault",
+    spends: "electionTimeouts",
     cites,
     choices: voters,
-    guard: (state, { voter }) =>
-      affords(state, "electionTimeouts") &&
-      canStand(kraft, state as KraftCluster, voter) &&
-      !isStanding(voterIn(state, voter)),
-    effect(draft, { voter }) {
-      spend(draft, "electionTimeouts")
-      stand(kraft, draft, voter, true)
-    },
+    guard: (state, { voter }) => canStand(kraft, state as KraftCluster, voter) && !isStanding(voterIn(state, voter)),
+    effect: (draft, { voter }) => stand(kraft, draft, voter, true),
   })
 
   const requestVote = action<KraftCluster, Exchange>("RequestVote", {

@@ -1,6 +1,5 @@
 import type { Draft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
-import { affords, spend } from "../../budgets.ts"
 import type { Kraft } from "../kraft.ts"
 import { committedVersion } from "../metadata-log.ts"
 import type { KraftCluster } from "../state.ts"
@@ -14,12 +13,11 @@ const halt = (draft: Draft<KraftCluster>, id: VoterId): void => change(draft, id
 export const failedReplayActions = ({ rules }: Kraft, ids: readonly VoterId[]): Action<KraftCluster>[] => [
   action<KraftCluster, OneVoter>("FailToApplyRecord", {
     kind: "fault",
+    spends: "failedReplays",
     cites: ["kraft.failed-replay"],
     choices: ids.map((voter) => ({ voter })),
-    guard: (state, { voter }) =>
-      affords(state, "failedReplays") && voterIn(state, voter).hasFetched && hasCommitted(state as KraftCluster, voter),
+    guard: (state, { voter }) => voterIn(state, voter).hasFetched && hasCommitted(state as KraftCluster, voter),
     effect(draft, { voter }) {
-      spend(draft, "failedReplays")
       if (rules.failedReplay === "stops") halt(draft, voter)
       else (draft.quorum[voter] as Draft<Voter>).hasSkippedRecord = true
     },
@@ -33,12 +31,11 @@ export function deletedSnapshotActions(_: Kraft, ids: readonly VoterId[]): Actio
 
   const deleteSnapshot = action<KraftCluster, OneVoter>("DeleteSnapshot", {
     kind: "fault",
+    spends: "snapshotsDeleted",
     cites,
     choices,
-    guard: (state, { voter }) =>
-      affords(state, "snapshotsDeleted") && !voterIn(state, voter).isUp && hasCommitted(state as KraftCluster, voter),
+    guard: (state, { voter }) => !voterIn(state, voter).isUp && hasCommitted(state as KraftCluster, voter),
     effect(draft, { voter }) {
-      spend(draft, "snapshotsDeleted")
       ;(draft.quorum[voter] as Draft<Voter>).isSnapshotDeleted = true
     },
   })

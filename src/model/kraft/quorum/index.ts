@@ -1,5 +1,5 @@
 import type { Action } from "../../../engine/model.ts"
-import { allowedBy, type Budgets } from "../../budgets.ts"
+import { type Budgets, withAftermath } from "../../budgets.ts"
 import { allLinks } from "../../network/state.ts"
 import type { Kraft } from "../kraft.ts"
 import type { KraftCluster, Metadata } from "../state.ts"
@@ -13,16 +13,17 @@ import { controllerName, freshVoter, type VoterId } from "./voters.ts"
 
 /** Everything that the controllers do among themselves. */
 export function votersActions(kraft: Kraft, ids: readonly VoterId[], budgets: Budgets): Action<KraftCluster>[] {
-  const rare = allowedBy(budgets, [
-    ["controllerDiskLosses", newDiskActions],
-    ["failedReplays", failedReplayActions],
-    ["snapshotsDeleted", deletedSnapshotActions],
-  ])
+  const ofVoters = () => [
+    ...membershipActions(kraft, ids),
+    ...newDiskActions(kraft, ids),
+    ...failedReplayActions(kraft, ids),
+    ...withAftermath(budgets, deletedSnapshotActions(kraft, ids)),
+  ]
   return [
     ...electionActions(kraft, ids),
     ...replicationActions(kraft, ids),
     ...controllerProcessActions(kraft, ids),
-    ...(kraft.rules.grain === "voters" ? [membershipActions, ...rare].flatMap((make) => make(kraft, ids)) : []),
+    ...(kraft.rules.grain === "voters" ? ofVoters() : []),
   ]
 }
 

@@ -1,6 +1,5 @@
 import type { Draft } from "immer"
 import { type Action, action, type Visible } from "../../../engine/model.ts"
-import { affords, spend } from "../../budgets.ts"
 import type { Kraft } from "../kraft.ts"
 import { committedVersion, newestVersion } from "../metadata-log.ts"
 import type { KraftCluster, Version } from "../state.ts"
@@ -20,16 +19,13 @@ export function membershipActions(kraft: Kraft, ids: readonly VoterId[]): Action
   ): Action<KraftCluster> =>
     action<KraftCluster, OneVoter>(name, {
       kind: "workload",
+      spends: "voterChanges",
       cites,
       choices,
-      guard: (state, { voter }) =>
-        affords(state, "voterChanges") &&
-        canChange(kraft, state) &&
-        after(state, voter, votersNow(state)) !== undefined,
+      guard: (state, { voter }) => canChange(kraft, state) && after(state, voter, votersNow(state)) !== undefined,
       effect(draft, { voter }) {
         const voters = after(draft as KraftCluster, voter, votersNow(draft as KraftCluster))
         if (voters === undefined) return
-        spend(draft, "voterChanges")
         const newest = newestVersion(draft as KraftCluster)
         const offset = newest.offset + 1
         const { directory } = voterIn(draft as KraftCluster, voter)
@@ -45,14 +41,13 @@ export function membershipActions(kraft: Kraft, ids: readonly VoterId[]): Action
   /** Nobody waits for the end of the removal any more. It can still be committed (ChangeVoterHandlerState). */
   const removalTimesOut = action<KraftCluster>("RemovalTimesOut", {
     kind: "fault",
+    spends: "removalTimeouts",
     cites: ["kraft.late-removal"],
     guard: (state) => {
       const { voter = null, hasForgottenRemoval } = state.controller
-      const isRunning = voter !== null && hasForgottenRemoval !== true && !votersNow(state).includes(voter)
-      return affords(state, "removalTimeouts") && isRunning
+      return voter !== null && hasForgottenRemoval !== true && !votersNow(state).includes(voter)
     },
     effect(draft) {
-      spend(draft, "removalTimeouts")
       draft.controller.hasForgottenRemoval = true
     },
   })

@@ -1,6 +1,5 @@
 import type { Draft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
-import { affords, spend } from "../../budgets.ts"
 import type { Kraft } from "../kraft.ts"
 import type { KraftCluster, Version } from "../state.ts"
 import { freshVoter, type OneVoter, type Voter, type VoterId, voterIn, votersOf } from "./voters.ts"
@@ -17,11 +16,11 @@ const emptyLog = (voters: readonly VoterId[]): Version => ({
 export const newDiskActions = ({ rules }: Kraft, ids: readonly VoterId[]): Action<KraftCluster>[] => [
   action<KraftCluster, OneVoter>("RestartControllerWithoutDisk", {
     kind: "fault",
+    spends: "controllerDiskLosses",
     cites: ["kraft.directory-ids"],
     choices: ids.map((voter) => ({ voter })),
-    guard: (state, { voter }) => affords(state, "controllerDiskLosses") && !voterIn(state, voter).isUp,
+    guard: (state, { voter }) => !voterIn(state, voter).isUp,
     effect(draft, { voter }) {
-      spend(draft, "controllerDiskLosses")
       const { directory = 0 } = voterIn(draft as KraftCluster, voter)
       const formatted: Voter =
         rules.voterIdentity === "directory"

@@ -1,6 +1,5 @@
 import type { Draft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
-import { affords, spend } from "../../budgets.ts"
 import type { Kraft } from "../kraft.ts"
 import type { KraftCluster } from "../state.ts"
 import { reachesVoter } from "./directories.ts"
@@ -14,11 +13,11 @@ export function controllerProcessActions(kraft: Kraft, ids: readonly VoterId[]):
 
   const crash = action<KraftCluster, OneVoter>("CrashController", {
     kind: "fault",
+    spends: "controllerCrashes",
     cites: ["network.crash", "kraft.failover"],
     choices,
-    guard: (state, { voter }) => affords(state, "controllerCrashes") && voterIn(state, voter).isUp,
+    guard: (state, { voter }) => voterIn(state, voter).isUp,
     effect(draft, { voter }) {
-      spend(draft, "controllerCrashes")
       const { controller, metadataLog, quorum } = draft
       const crashing = quorum[voter] as Draft<Voter>
       // A leader writes its newest records to disk after it has sent them, and before it counts a follower that has them.
@@ -39,14 +38,11 @@ export function controllerProcessActions(kraft: Kraft, ids: readonly VoterId[]):
   /** The power fails, and what the operating system had not written to disk is lost. */
   const restartWithoutTail = action<KraftCluster, OneVoter>("RestartControllerWithoutTail", {
     kind: "fault",
+    spends: "controllerTailLosses",
     cites: ["kraft.quorum-flush", "kraft.sole-voter"],
     choices,
-    guard: (state, { voter }) =>
-      affords(state, "controllerTailLosses") &&
-      canStart(kraft, voterIn(state, voter)) &&
-      lostIn(voterIn(state, voter)) > 0,
+    guard: (state, { voter }) => canStart(kraft, voterIn(state, voter)) && lostIn(voterIn(state, voter)) > 0,
     effect(draft, { voter }) {
-      spend(draft, "controllerTailLosses")
       const lossy = draft.quorum[voter] as Draft<Voter>
       lossy.log = lossy.log.slice(0, -lostIn(lossy as Voter))
       comeBack(kraft, draft, voter)
@@ -56,14 +52,11 @@ export function controllerProcessActions(kraft: Kraft, ids: readonly VoterId[]):
   /** The power fails after a controller has written a snapshot and deleted the records before, and before the snapshot is on disk. */
   const loseSnapshot = action<KraftCluster, OneVoter>("LoseSnapshot", {
     kind: "fault",
+    spends: "controllerTailLosses",
     cites: ["kraft.snapshot-at-log-start"],
     choices,
-    guard: (state, { voter }) =>
-      affords(state, "controllerTailLosses") &&
-      !voterIn(state, voter).isUp &&
-      hasCommitted(state as KraftCluster, voter),
+    guard: (state, { voter }) => !voterIn(state, voter).isUp && hasCommitted(state as KraftCluster, voter),
     effect(draft, { voter }) {
-      spend(draft, "controllerTailLosses")
       ;(draft.quorum[voter] as Draft<Voter>).lacksSnapshot = true
     },
   })
@@ -80,12 +73,11 @@ export function controllerProcessActions(kraft: Kraft, ids: readonly VoterId[]):
   /** A leader that stops in an orderly way tells its followers first (EndQuorumEpoch). */
   const stop = action<KraftCluster, OneVoter>("StopLeading", {
     kind: "fault",
+    spends: "controllerStops",
     cites: ["kraft.resignation"],
     choices,
-    guard: (state, { voter }) =>
-      affords(state, "controllerStops") && voterIn(state, voter).isUp && voterIn(state, voter).role === "leader",
+    guard: (state, { voter }) => voterIn(state, voter).isUp && voterIn(state, voter).role === "leader",
     effect(draft, { voter }) {
-      spend(draft, "controllerStops")
       const follows = (id: VoterId) => id !== voter && draft.quorum[id]?.leader === voter
       const told = ids.filter((id) => follows(id) && reach(draft as KraftCluster, voter, id))
       change(draft, voter, { role: "resigned", told })

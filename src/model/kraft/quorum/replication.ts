@@ -1,6 +1,5 @@
 import type { Draft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
-import { affords, spend } from "../../budgets.ts"
 import type { Kraft } from "../kraft.ts"
 import { newestVersion } from "../metadata-log.ts"
 import type { KraftCluster, Version } from "../state.ts"
@@ -85,17 +84,17 @@ export function replicationActions(kraft: Kraft, ids: readonly VoterId[]): Actio
   /** A leader answers a fetch with records that it got later, after it had lost its leadership. */
   const answerLate = action<KraftCluster, { readonly from: VoterId; readonly to: VoterId }>("AnswerFetchLate", {
     kind: "fault",
+    spends: "lateAnswers",
     cites: ["kraft.later-records"],
     choices: ids.flatMap((from) => ids.flatMap((to) => (to === from ? [] : { from, to }))),
     guard(state, { from, to }) {
       const { role, leader, hasFetched } = voterIn(state, to)
-      if (!affords(state, "lateAnswers") || role !== "follower" || leader !== from) return false
+      if (role !== "follower" || leader !== from) return false
       // A leader gives no records to a follower whose log differs from its own.
       if (!hasFetched) return false
       return reach(state, from, to) && laterRecords(kraft, state as KraftCluster, from, to).length > 0
     },
     effect(draft, { from, to }) {
-      spend(draft, "lateAnswers")
       const records = laterRecords(kraft, draft as KraftCluster, from, to)
       draft.quorum[to]?.log.push(...(records as Draft<Version>[]))
     },

@@ -4,7 +4,7 @@ import { lifecycleActions } from "../../broker/actions/brokers/lifecycle.ts"
 import { retentionActions } from "../../broker/actions/brokers/retention.ts"
 import { clientActions } from "../../broker/actions/clients/index.ts"
 import { replicationActions } from "../../broker/actions/replication/index.ts"
-import { allowedBy, type Budgets } from "../../budgets.ts"
+import { type Budgets, withAftermath } from "../../budgets.ts"
 import type { Ensemble } from "../../zookeeper/index.ts"
 import type { ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
@@ -23,9 +23,7 @@ import { failToCreateLog } from "./controller/failed-log-creation.ts"
 import { beginLogCreation } from "./controller/slow-log-creation.ts"
 import { operatorActions } from "./operator.ts"
 
-/**
- * Everything that can happen to brokers and clients. A seed finds the same runs only while this order stays the same.
- */
+/** Everything that can happen to brokers and clients. */
 export const kafkaActions = (kafka: ZkKafka, ensemble: Ensemble, budgets: Budgets): Action<ClusterState>[] => [
   ...checkpointActions(kafka),
   ...zooKeeperClientActions(kafka, ensemble),
@@ -34,19 +32,17 @@ export const kafkaActions = (kafka: ZkKafka, ensemble: Ensemble, budgets: Budget
   ...controlledShutdownActions(kafka),
   ...replicationActions(kafka),
   ...clientActions(kafka),
-  ...administrationActions(kafka, ensemble, budgets),
+  ...administrationActions(kafka, ensemble),
   ...lifecycleActions(kafka, processesWithZooKeeper(kafka)),
   ...retentionActions(kafka),
   ...operatorActions(kafka, ensemble),
   ...duplicateStopReplicaActions(kafka),
-  ...lostSessionActions(kafka, ensemble, budgets),
-  ...allowedBy(budgets, [["failedEvents", failControllerEvent]]).map((make) => make(kafka)),
-  ...allowedBy(budgets, [["interruptedLoads", interruptedLoadActions]]).flatMap((make) => make(kafka)),
-  ...allowedBy(budgets, [["diskFailures", diskFailureActions]]).flatMap((make) => make(kafka)),
-  ...allowedBy(budgets, [
-    ["failedLogCreations", failToCreateLog],
-    ["failedReassignments", failReassignment],
-    ["failedIsrWrites", failIsrWrite],
-    ["slowLogCreations", beginLogCreation],
-  ]).map((make) => make(kafka)),
+  ...lostSessionActions(kafka, ensemble),
+  ...withAftermath(budgets, interruptedLoadActions(kafka)),
+  ...withAftermath(budgets, diskFailureActions(kafka)),
+  failControllerEvent(kafka),
+  failToCreateLog(kafka),
+  failReassignment(kafka),
+  failIsrWrite(kafka),
+  beginLogCreation(kafka),
 ]

@@ -1,6 +1,5 @@
 import { type Action, action } from "../../../engine/model.ts"
 import type { BrokerId } from "../../broker/state.ts"
-import { affords, spend } from "../../budgets.ts"
 import { type Ensemble, leaderServer, writeThroughLeader } from "../../zookeeper/index.ts"
 import type { ZkKafka } from "../kafka.ts"
 import { paths } from "../paths.ts"
@@ -10,17 +9,14 @@ import type { ClusterState } from "../state.ts"
 export function operatorActions(kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState>[] {
   const deleteControllerNode = action<ClusterState, Record<string, never>>("DeleteControllerNode", {
     kind: "fault",
+    spends: "controllerMoves",
     cites: ["kafka.controller-election"],
     choices: [{}],
     guard: (state) => {
-      if (!affords(state, "controllerMoves")) return false
       const leader = leaderServer(state)
       return leader !== null && state.servers[leader]?.tree.nodes[paths.controller] !== undefined
     },
-    effect(draft) {
-      spend(draft, "controllerMoves")
-      writeThroughLeader(draft, ensemble, null, { op: "delete", path: paths.controller, version: -1 })
-    },
+    effect: (draft) => writeThroughLeader(draft, ensemble, null, { op: "delete", path: paths.controller, version: -1 }),
   })
 
   /**
@@ -28,15 +24,14 @@ export function operatorActions(kafka: ZkKafka, ensemble: Ensemble): Action<Clus
    */
   const startSecondBroker = action<ClusterState, { broker: BrokerId }>("StartSecondBroker", {
     kind: "fault",
+    spends: "secondBrokers",
     cites: ["kafka.broker-registration"],
     choices: kafka.brokers.map((broker) => ({ broker })),
     guard: (state, { broker }) => {
-      if (!affords(state, "secondBrokers")) return false
       const leader = leaderServer(state)
       return leader !== null && state.servers[leader]?.tree.nodes[paths.brokerId(broker)] !== undefined
     },
     effect(draft, { broker }) {
-      spend(draft, "secondBrokers")
       const path = paths.brokerId(broker)
       const create = { op: "create", path, data: { broker } } as const
       const isRefused = writeThroughLeader(draft, ensemble, null, create)?.ok === false

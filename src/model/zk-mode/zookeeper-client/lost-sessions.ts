@@ -2,7 +2,6 @@ import type { Draft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
 import { brokerProcess } from "../../broker/names.ts"
 import type { BrokerId } from "../../broker/state.ts"
-import { affords, allowedBy, type Budgets, spend } from "../../budgets.ts"
 import { linkName } from "../../network/state.ts"
 import { canRequest, type Ensemble, forgetSession, leaderServer, writeThroughLeader } from "../../zookeeper/index.ts"
 import { resign } from "../controller/controller-election.ts"
@@ -18,17 +17,15 @@ type Refusal = { readonly broker: BrokerId; readonly connection: "lost" | "kept"
 const failAuthentication = (kafka: ZkKafka): Action<ClusterState> =>
   action<ClusterState, Refusal>("FailAuthentication", {
     kind: "fault",
+    spends: "authenticationFailures",
     cites: ["kafka.authentication-failure", "zookeeper.session-expiry"],
     choices: kafka.brokers.flatMap((broker) => [
       { broker, connection: "lost" },
       ...(kafka.behaviour.authenticationFailure === "resignation" ? [{ broker, connection: "kept" } as const] : []),
     ]),
     guard: (state, { broker, connection }) =>
-      affords(state, "authenticationFailures") &&
-      canRequest(state, brokerProcess(broker)) &&
-      (connection === "lost" || state.controllers[broker] !== null),
+      canRequest(state, brokerProcess(broker)) && (connection === "lost" || state.controllers[broker] !== null),
     effect(draft, { broker, connection }) {
-      spend(draft, "authenticationFailures")
       if (connection === "kept") resignInSession(kafka, draft, broker)
       else if (kafka.behaviour.authenticationFailure === "noSession")
         forgetSession(draft, brokerProcess(broker), "closed")
@@ -53,12 +50,11 @@ function resignInSession(kafka: ZkKafka, draft: Draft<ClusterState>, id: BrokerI
 const failToRenewSession = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState> =>
   action<ClusterState, { readonly broker: BrokerId }>("FailToRenewSession", {
     kind: "fault",
+    spends: "failedRenewals",
     cites: ["kafka.session-renewal", "zookeeper.session-expiry"],
     choices: kafka.brokers.map((broker) => ({ broker })),
-    guard: (state, { broker }) =>
-      affords(state, "failedRenewals") && canRequest(state, brokerProcess(broker)) && leaderServer(state) !== null,
+    guard: (state, { broker }) => canRequest(state, brokerProcess(broker)) && leaderServer(state) !== null,
     effect(draft, { broker }) {
-      spend(draft, "failedRenewals")
       const isRenewed = kafka.behaviour.sessionRenewal === "certain"
       expire(draft, ensemble, broker, isRenewed ? "expired" : "closed")
       if (isRenewed) resign(kafka, draft, broker)
@@ -69,16 +65,15 @@ const failToRenewSession = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterS
 const failToResign = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState> =>
   action<ClusterState, { readonly broker: BrokerId }>("FailToResign", {
     kind: "fault",
+    spends: "failedResignations",
     cites: ["kafka.interrupted-resignation", "zookeeper.session-expiry"],
     choices: kafka.behaviour.interruptedResignation === "barsBroker" ? kafka.brokers.map((broker) => ({ broker })) : [],
     guard: (state, { broker }) =>
-      affords(state, "failedResignations") &&
       state.controllers[broker] !== null &&
       canRequest(state, brokerProcess(broker)) &&
       leaderServer(state) !== null &&
       kafka.brokers.some((other) => isSending(state, broker, other)),
     effect(draft, { broker: id }) {
-      spend(draft, "failedResignations")
       expire(draft, ensemble, id, "expired")
       resign(kafka, draft, id)
       const broker = draft.brokers[id]
@@ -98,12 +93,6 @@ function expire(draft: Draft<ClusterState>, ensemble: Ensemble, broker: BrokerId
   forgetSession(draft, process, phase)
 }
 
-const rare = [
-  ["authenticationFailures", failAuthentication],
-  ["failedRenewals", failToRenewSession],
-  ["failedResignations", failToResign],
-] as const
-
 /** Running brokers lose their sessions by a fault that is not ZooKeeper's. */
-export const lostSessionActions = (kafka: ZkKafka, ensemble: Ensemble, budgets: Budgets): Action<ClusterState>[] =>
-  allowedBy(budgets, rare).map((make) => make(kafka, ensemble))
+export const lostSessionActions = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState>[] =>
+  [failAuthentication, failToRenewSession, failToResign].map((make) => make(kafka, ensemble))

@@ -1,9 +1,7 @@
 import { type Action, action } from "../../../engine/model.ts"
-import { affords, allowedBy, type Budgets, spend } from "../../budgets.ts"
 import type { ProcessName } from "../../network/state.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { lockPath } from "../data/paths.ts"
-import type { Ensemble } from "../ensemble.ts"
 import type { ZooKeeperDraft, ZooKeeperState } from "../state.ts"
 import { type Incoming, isIdle, request } from "./client.ts"
 import { clientOf, forgetSession } from "./connection.ts"
@@ -16,11 +14,11 @@ const purpose = "lock"
 const clientLocks = (choices: readonly Client[]): Action<ZooKeeperState> =>
   action<ZooKeeperState, Client>("ClientLocks", {
     kind: "workload",
+    spends: "locks",
     cites: ["zookeeper.lock", "zookeeper.ephemeral"],
     choices,
-    guard: (state, { client }) => affords(state, "locks") && isIdle(state, client),
+    guard: (state, { client }) => isIdle(state, client),
     effect: (draft, { client }) => {
-      spend(draft, "locks")
       const create = { op: "create", path: lockPath, data: { by: client }, ephemeral: true } as const
       request(draft, client, [create, { op: "getData", path: lockPath }], purpose)
     },
@@ -30,24 +28,18 @@ const clientLocks = (choices: readonly Client[]): Action<ZooKeeperState> =>
 const abandonSession = (choices: readonly Client[]): Action<ZooKeeperState> =>
   action<ZooKeeperState, Client>("AbandonSession", {
     kind: "fault",
+    spends: "abandonedSessions",
     cites: ["zookeeper.session-expiry"],
     choices,
-    guard: (state, { client }) =>
-      affords(state, "abandonedSessions") && (state.zkClients[client]?.session ?? null) !== null,
-    effect: (draft, { client }) => {
-      spend(draft, "abandonedSessions")
-      forgetSession(draft, client, "expired")
-    },
+    guard: (state, { client }) => (state.zkClients[client]?.session ?? null) !== null,
+    effect: (draft, { client }) => forgetSession(draft, client, "expired"),
   })
 
-const rare = [
-  ["locks", clientLocks],
-  ["abandonedSessions", abandonSession],
-] as const
-
 /** Clients lock something, and give up sessions without closing them. */
-export const lockActions = ({ clients }: Ensemble, budgets: Budgets): Action<ZooKeeperState>[] =>
-  allowedBy(budgets, rare).map((make) => make(clients.map((client) => ({ client }))))
+export const lockActions = (each: readonly Client[]): Action<ZooKeeperState>[] => [
+  clientLocks(each),
+  abandonSession(each),
+]
 
 /** Whether a client that has asked for the lock believes that it holds it now. It believes so until it loses its connection. */
 export function takeLock(

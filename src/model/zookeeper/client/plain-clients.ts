@@ -1,5 +1,4 @@
 import { type Action, action } from "../../../engine/model.ts"
-import { affords, allowedBy, type Budgets, spend } from "../../budgets.ts"
 import type { ProcessName } from "../../network/state.ts"
 import type { Ensemble } from "../actions.ts"
 import type { Operation } from "../data/operations.ts"
@@ -19,7 +18,7 @@ export interface Written {
 type Client = { readonly client: ProcessName }
 
 /** Clients that only use ZooKeeper: they connect, send one request at a time, and read the answers. */
-export function plainClientActions(ensemble: Ensemble, budgets: Budgets): readonly Action<ZooKeeperState>[] {
+export function plainClientActions(ensemble: Ensemble): readonly Action<ZooKeeperState>[] {
   const { clients } = ensemble
   const each: readonly Client[] = clients.map((client) => ({ client }))
   const ids = servingIds(ensemble)
@@ -60,13 +59,11 @@ export function plainClientActions(ensemble: Ensemble, budgets: Budgets): readon
     closesSession(each),
     action<ZooKeeperState, Client>("CrashClient", {
       kind: "fault",
+      spends: "clientCrashes",
       cites: ["network.crash"],
       choices: each,
-      guard: (state, { client }) => affords(state, "clientCrashes") && state.zkClients[client]?.alive === true,
-      effect: (draft, { client }) => {
-        spend(draft, "clientCrashes")
-        stopClient(draft, client)
-      },
+      guard: (state, { client }) => state.zkClients[client]?.alive === true,
+      effect: (draft, { client }) => stopClient(draft, client),
     }),
     action<ZooKeeperState, Client>("RestartClient", {
       kind: "healing",
@@ -75,8 +72,8 @@ export function plainClientActions(ensemble: Ensemble, budgets: Budgets): readon
       guard: (state, { client }) => state.zkClients[client]?.alive === false,
       effect: (draft, { client }) => startClient(draft, client),
     }),
-    ...allowedBy(budgets, [["plainReads", readsWithoutSync]]).map((make) => make(each)),
-    ...lockActions(ensemble, budgets),
+    readsWithoutSync(each),
+    ...lockActions(each),
   ]
 }
 
@@ -96,13 +93,11 @@ function sendsRequest(
 ): Action<ZooKeeperState> {
   return action<ZooKeeperState, Client>(name, {
     kind: "workload",
+    spends: budget,
     cites,
     choices,
-    guard: (state, { client }) => affords(state, budget) && isIdle(state, client),
-    effect: (draft, { client }) => {
-      spend(draft, budget)
-      request(draft, client, operations(client, draft.budgets[budget] ?? 0), name)
-    },
+    guard: (state, { client }) => isIdle(state, client),
+    effect: (draft, { client }) => request(draft, client, operations(client, draft.budgets[budget] ?? 0), name),
   })
 }
 
@@ -111,13 +106,13 @@ type Creation = Client & { readonly mode: "plain" | "ephemeral" | "sequential" }
 const createsNode = (each: readonly Client[]): Action<ZooKeeperState> =>
   action<ZooKeeperState, Creation>("ClientCreates", {
     kind: "workload",
+    spends: "creates",
     cites: ["zookeeper.create", "zookeeper.sequential", "zookeeper.ephemeral"],
     choices: each.flatMap(({ client }) =>
       (["plain", "ephemeral", "sequential"] as const).map((mode) => ({ client, mode })),
     ),
-    guard: (state, { client }) => affords(state, "creates") && isIdle(state, client),
+    guard: (state, { client }) => isIdle(state, client),
     effect: (draft, { client, mode }) => {
-      spend(draft, "creates")
       const path = `${parentPath}/${mode === "sequential" ? "n" : client}`
       const kind = mode === "plain" ? {} : mode === "ephemeral" ? { ephemeral: true } : { sequential: true }
       request(draft, client, [{ op: "create", path, data: null, ...kind }], "create")
@@ -128,11 +123,11 @@ const createsNode = (each: readonly Client[]): Action<ZooKeeperState> =>
 const closesSession = (each: readonly Client[]): Action<ZooKeeperState> =>
   action<ZooKeeperState, Client>("ClientCloses", {
     kind: "workload",
+    spends: "closes",
     cites: ["zookeeper.close-session", "zookeeper.session-expiry", "zookeeper.ephemeral"],
     choices: each,
-    guard: (state, { client }) => affords(state, "closes") && isIdle(state, client),
+    guard: (state, { client }) => isIdle(state, client),
     effect: (draft, { client }) => {
-      spend(draft, "closes")
       const path = `${parentPath}/${client}`
       request(draft, client, [{ op: "closeSession" }, { op: "create", path, data: null, ephemeral: true }], "close")
     },

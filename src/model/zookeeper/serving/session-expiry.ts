@@ -1,6 +1,5 @@
 import { type Action, action } from "../../../engine/model.ts"
 import { invariant } from "../../../errors.ts"
-import { affords, spend } from "../../budgets.ts"
 import { arriving, carries, connected } from "../../network/channels.ts"
 import type { ProcessName } from "../../network/state.ts"
 import { counterOf } from "../data/zxid.ts"
@@ -25,17 +24,15 @@ export const sessionActions = (ensemble: Ensemble): readonly Action<ZooKeeperSta
 const expireSession = (ensemble: Ensemble): Action<ZooKeeperState> =>
   action<ZooKeeperState, { client: ProcessName }>("ExpireSession", {
     kind: "fault",
+    spends: "sessionExpiries",
     cites: ["zookeeper.session-expiry", "zookeeper.close-session", "zookeeper.ephemeral"],
     choices: ensemble.clients.map((client) => ({ client })),
     guard: (state, { client }) => {
-      if (!affords(state, "sessionExpiries") || !state.zkClients[client]?.alive) return false
+      if (!state.zkClients[client]?.alive) return false
       const leader = writableLeader(state, ensemble)
       return leader !== null && sessionToEnd(state, leader, client, false) !== null
     },
-    effect: (draft, { client }) => {
-      spend(draft, "sessionExpiries")
-      endSessionOf(draft, ensemble, client, false)
-    },
+    effect: (draft, { client }) => endSessionOf(draft, ensemble, client, false),
   })
 
 /**

@@ -1,6 +1,5 @@
 import type { Draft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
-import { affords, spend } from "../../../budgets.ts"
 import type { Kafka } from "../../config.ts"
 import { isServing } from "../../liveness.ts"
 import { replicaName } from "../../names.ts"
@@ -16,17 +15,15 @@ export const failDiskAction = <S extends DataPlane>(
 ): Action<S> =>
   action<S, BrokerAndPartition>("FailDisk", {
     kind: "fault",
+    spends: "diskFailures",
     cites: [rule],
     choices: brokersAndPartitions(kafka),
     guard(state, { broker, partition }) {
-      if (!affords(state, "diskFailures") || !isServing(state, broker)) return false
+      if (!isServing(state, broker)) return false
       const replica = state.replicas[replicaName(broker, partition)] ?? null
       return replica !== null && replica.isOffline !== true
     },
-    effect(draft, { broker, partition }) {
-      spend(draft, "diskFailures")
-      react(draft, broker, partition)
-    },
+    effect: (draft, { broker, partition }) => react(draft, broker, partition),
   })
 
 /** The broker neither leads nor follows the partition any more. The log stays as it is (ReplicaManager.handleLogDirFailure). */

@@ -1,6 +1,5 @@
 import type { Draft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
-import { affords, spend } from "../../../budgets.ts"
 import { drop } from "../../../network/channels.ts"
 import type { Kafka } from "../../config.ts"
 import { isUp } from "../../liveness.ts"
@@ -45,13 +44,11 @@ export function lifecycleActions<S extends DataPlane>(kafka: Kafka, processes: P
 
   const crashBroker = action<S, Choice>("CrashBroker", {
     kind: "fault",
+    spends: "brokerCrashes",
     cites: ["network.crash", "kafka.restart"],
     choices,
-    guard: (state, { broker }) => affords(state, "brokerCrashes") && isUp(state, broker),
-    effect(draft, { broker }) {
-      spend(draft, "brokerCrashes")
-      processes.stop(draft, broker, "crashed")
-    },
+    guard: (state, { broker }) => isUp(state, broker),
+    effect: (draft, { broker }) => processes.stop(draft, broker, "crashed"),
   })
 
   const restartBroker = action<S, Choice>("RestartBroker", {
@@ -64,12 +61,11 @@ export function lifecycleActions<S extends DataPlane>(kafka: Kafka, processes: P
 
   const restartBrokerWithoutTail = action<S, Choice>("RestartBrokerWithoutTail", {
     kind: "fault",
+    spends: "lostTails",
     cites: ["kafka.restart", "kafka.epoch-recovery", "kafka.segment-flush"],
     choices,
-    guard: (state, choice) =>
-      affords(state, "lostTails") && canLoseTail(kafka) && isCrashed(state, choice) && holdsRecords(state, choice),
+    guard: (state, choice) => canLoseTail(kafka) && isCrashed(state, choice) && holdsRecords(state, choice),
     effect(draft, { broker }) {
-      spend(draft, "lostTails")
       if (kafka.behaviour.flushesEveryRecord) loseFlushedSegments(kafka, draft, broker)
       else
         loseData(kafka, draft, processes.metadata(draft), broker, (replica) => {
@@ -82,11 +78,11 @@ export function lifecycleActions<S extends DataPlane>(kafka: Kafka, processes: P
 
   const restartBrokerWithoutDisk = action<S, Choice>("RestartBrokerWithoutDisk", {
     kind: "fault",
+    spends: "lostDisks",
     cites: ["kafka.restart"],
     choices,
-    guard: (state, choice) => affords(state, "lostDisks") && isCrashed(state, choice) && holdsRecords(state, choice),
+    guard: (state, choice) => isCrashed(state, choice) && holdsRecords(state, choice),
     effect(draft, { broker }) {
-      spend(draft, "lostDisks")
       loseData(kafka, draft, processes.metadata(draft), broker, () => null)
       draft.checkpoints[broker] = {}
       processes.emptyDisk?.(draft, broker)
@@ -96,24 +92,20 @@ export function lifecycleActions<S extends DataPlane>(kafka: Kafka, processes: P
 
   const addBroker = action<S, Choice>("AddBroker", {
     kind: "workload",
+    spends: "brokersAdded",
     cites: ["kafka.broker-registration"],
     choices,
-    guard: (state, { broker }) => affords(state, "brokersAdded") && state.brokers[broker]?.status === "absent",
-    effect(draft, { broker }) {
-      spend(draft, "brokersAdded")
-      processes.start(draft, broker)
-    },
+    guard: (state, { broker }) => state.brokers[broker]?.status === "absent",
+    effect: (draft, { broker }) => processes.start(draft, broker),
   })
 
   const removeBroker = action<S, Choice>("RemoveBroker", {
     kind: "workload",
+    spends: "brokersRemoved",
     cites: ["kafka.broker-failure"],
     choices,
-    guard: (state, { broker }) => affords(state, "brokersRemoved") && isUp(state, broker),
-    effect(draft, { broker }) {
-      spend(draft, "brokersRemoved")
-      processes.stop(draft, broker, "removed")
-    },
+    guard: (state, { broker }) => isUp(state, broker),
+    effect: (draft, { broker }) => processes.stop(draft, broker, "removed"),
   })
 
   return [crashBroker, restartBroker, restartBrokerWithoutTail, restartBrokerWithoutDisk, addBroker, removeBroker]

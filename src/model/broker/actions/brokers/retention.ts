@@ -1,6 +1,5 @@
 import type { Draft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
-import { affords, spend } from "../../../budgets.ts"
 import type { Kafka } from "../../config.ts"
 import { isServing, isUp } from "../../liveness.ts"
 import { replicaName } from "../../names.ts"
@@ -19,17 +18,16 @@ export function retentionActions(kafka: Kafka): Action<DataPlane>[] {
   /** Every replica applies the limits of time and size to its own log. A segment is one record here. */
   const deleteOldRecord = action<DataPlane, BrokerAndPartition>("DeleteOldRecord", {
     kind: "workload",
+    spends: "retentions",
     cites,
     choices,
     guard(state, { broker, partition }) {
-      if (!affords(state, "retentions")) return false
       const replica = state.replicas[replicaName(broker, partition)]
       return replica != null && replica.logStart < limit(replica) && isUp(state, broker) && !replica.isOffline
     },
     effect(draft, { broker, partition }) {
       const replica = draft.replicas[replicaName(broker, partition)]
       if (!replica) return
-      spend(draft, "retentions")
       deleteBelow(kafka, draft, replica, partition, replica.logStart + 1)
     },
   })
@@ -37,17 +35,16 @@ export function retentionActions(kafka: Kafka): Action<DataPlane>[] {
   /** An administrator asks the leader to delete everything up to its high watermark (KIP-107). */
   const deleteRecords = action<DataPlane, BrokerAndPartition>("DeleteRecords", {
     kind: "workload",
+    spends: "recordDeletions",
     cites,
     choices,
     guard(state, { broker, partition }) {
-      if (!affords(state, "recordDeletions")) return false
       const replica = state.replicas[replicaName(broker, partition)]
       return replica?.leadership != null && replica.logStart < replica.highWatermark && isServing(state, broker)
     },
     effect(draft, { broker, partition }) {
       const replica = draft.replicas[replicaName(broker, partition)]
       if (!replica) return
-      spend(draft, "recordDeletions")
       deleteBelow(kafka, draft, replica, partition, replica.highWatermark)
     },
   })

@@ -1,5 +1,4 @@
 import { type Action, action } from "../../../../engine/model.ts"
-import { affords, spend } from "../../../budgets.ts"
 import { send } from "../../../network/channels.ts"
 import {
   completeValidation,
@@ -23,19 +22,16 @@ export function offsetActions(kafka: Kafka): Action<DataPlane>[] {
 
   const lookUpLatestOffset = action<DataPlane, ClientAndPartition>("LookUpLatestOffset", {
     kind: "workload",
+    spends: "offsetLookups",
     cites: ["kafka.latest-offset", "kafka.stale-metadata"],
     choices,
     guard(state, { client, partition }) {
-      if (!affords(state, "offsetLookups")) return false
       const name = clientProcess(client)
       const consumer = state.clients[name]
       if (!consumer || consumer.stale || consumer.outstanding.consumer !== null) return false
       return reachableLeader(state, name, partition) !== null
     },
-    effect(draft, { client, partition }) {
-      spend(draft, "offsetLookups")
-      requestLatestOffset(draft, clientProcess(client), partition)
-    },
+    effect: (draft, { client, partition }) => requestLatestOffset(draft, clientProcess(client), partition),
   })
 
   const handleListOffsets = handleRequest(

@@ -1,6 +1,5 @@
 import type { Draft } from "immer"
 import { type Action, action, type Visible } from "../../../../engine/model.ts"
-import { affords } from "../../../budgets.ts"
 import { linkName, type ProcessName } from "../../../network/state.ts"
 import { canReach, closeConnection, isAlive, sendProduce, wouldAccept } from "../../client/connection.ts"
 import { changePipeline, completeRequest, endRequest, mayFollow, nextRetry, requestsTo } from "../../client/pipeline.ts"
@@ -22,10 +21,10 @@ import { handleProduce } from "./produce.ts"
 export function pipelinedProduceActions(kafka: Kafka): Action<DataPlane>[] {
   const produce = action<DataPlane, ClientAndPartition & { readonly acks: Acks }>("Produce", {
     kind: "workload",
+    spends: "records",
     cites: ["kafka.produce", "kafka.produce-retry"],
     choices: clientsAndPartitions(kafka).flatMap((choice) => allowedAcks(kafka).map((acks) => ({ ...choice, acks }))),
     guard(state, { client, partition }) {
-      if (!affords(state, "records")) return false
       const name = clientProcess(client)
       const producer = state.clients[name]
       return !!producer && mayFollow(producer, partition) && readyLeader(kafka, state, name, partition) !== null

@@ -1,5 +1,4 @@
 import { type Action, action } from "../../../../engine/model.ts"
-import { affords } from "../../../budgets.ts"
 import { canReach, sendProduce, wouldAccept } from "../../client/connection.ts"
 import { allowedAcks, batchFor, handleProduceResult, nextValue, renumberForEpoch } from "../../client/producer.ts"
 import { maySendAnother, sendingTo, whileSendingTo } from "../../client/sending.ts"
@@ -20,10 +19,10 @@ export function produceActions(kafka: Kafka): Action<DataPlane>[] {
 
   const produce = action<DataPlane, ClientAndPartition & { readonly acks: Acks }>("Produce", {
     kind: "workload",
+    spends: "records",
     cites: ["kafka.produce", "kafka.stale-metadata"],
     choices: clientsAndPartitions(kafka).flatMap((choice) => allAcks.map((acks) => ({ ...choice, acks }))),
     guard(state, { client, partition }) {
-      if (!affords(state, "records")) return false
       const producer = state.clients[clientProcess(client)]
       if (!producer || producer.stale || producer.outstanding.producer !== null || producer.batch !== null) return false
       if (!maySendAnother(producer, partition, kafka.behaviour.produceRequests)) return false

@@ -1,6 +1,5 @@
 import type { Draft } from "immer"
 import { type Action, action, type Visible } from "../../../../engine/model.ts"
-import { affords, spend } from "../../../budgets.ts"
 import { connected } from "../../../network/channels.ts"
 import type { Kafka } from "../../config.ts"
 import { isUp } from "../../liveness.ts"
@@ -40,17 +39,11 @@ export function shrinkIsrActions(kafka: Kafka): Action<DataPlane>[] {
 
   const shrinkIsrOfSlowFollower = action<DataPlane, ReplicaPair>("ShrinkIsrOfSlowFollower", {
     kind: "fault",
+    spends: "slowFollowers",
     cites,
     choices,
-    guard: (state, pair) =>
-      affords(state, "slowFollowers") &&
-      isBehind(kafka, state, pair) &&
-      !isNoReplica(state, pair) &&
-      canFetch(state, pair),
-    effect(draft, pair) {
-      spend(draft, "slowFollowers")
-      removeFromIsr(kafka, draft, pair)
-    },
+    guard: (state, pair) => isBehind(kafka, state, pair) && !isNoReplica(state, pair) && canFetch(state, pair),
+    effect: (draft, pair) => removeFromIsr(kafka, draft, pair),
   })
 
   return [shrinkIsr, shrinkIsrOfSlowFollower]

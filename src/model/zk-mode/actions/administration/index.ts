@@ -1,5 +1,4 @@
 import type { Action } from "../../../../engine/model.ts"
-import { allowedBy, type Budgets } from "../../../budgets.ts"
 import type { Ensemble } from "../../../zookeeper/index.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import type { ClusterState } from "../../state.ts"
@@ -11,17 +10,12 @@ import { allowUncleanElection } from "./topic-settings.ts"
 import { topicActions } from "./topics.ts"
 import { electUncleanLeader } from "./unclean-election.ts"
 
-/** Each budget that is 0 by default here, with the action that spends it. */
-const rare = [
-  ["missingTopicsCreated", createMissingTopic],
-  ["uncleanElections", electUncleanLeader],
-] as const
-
 /** What administrators request. Only a broker that believes to be the controller serves them. */
-export const administrationActions = (kafka: ZkKafka, ensemble: Ensemble, budgets: Budgets): Action<ClusterState>[] => [
+export const administrationActions = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState>[] => [
   ...topicActions(kafka, ensemble),
   ...preferredElectionActions(kafka),
   ...(kafka.behaviour.reassignsThroughZooKeeper ? [writeReassignment(kafka, ensemble)] : reassignmentActions(kafka)),
   ...(kafka.behaviour.altersUncleanElection ? [allowUncleanElection(kafka)] : []),
-  ...allowedBy(budgets, rare).map((make) => make(kafka)),
+  createMissingTopic(kafka),
+  electUncleanLeader(kafka),
 ]

@@ -3,7 +3,6 @@ import { type Action, action, type Visible } from "../../../../engine/model.ts"
 import { type BrokerAndPartition, brokersAndPartitions } from "../../../broker/actions/participants.ts"
 import { preferredElection } from "../../../broker/decisions/leader-election.ts"
 import { topicOf } from "../../../broker/names.ts"
-import { affords, spend } from "../../../budgets.ts"
 import { isEligible, knownFor, replicasOf } from "../../controller/context.ts"
 import { startTask } from "../../controller/event-queue.ts"
 import { stateInNewEpoch } from "../../controller/transitions.ts"
@@ -15,13 +14,11 @@ import { servingController } from "./serving-controller.ts"
 export function preferredElectionActions(kafka: ZkKafka): Action<ClusterState>[] {
   const electPreferredLeader = action<ClusterState, BrokerAndPartition>("ElectPreferredLeader", {
     kind: "workload",
+    spends: "preferredElections",
     cites: ["kafka.preferred-election", "kafka.leader-rebalance"],
     choices: brokersAndPartitions(kafka),
-    guard: (state, choice) => affords(state, "preferredElections") && canElect(state, choice),
-    effect(draft, choice) {
-      spend(draft, "preferredElections")
-      elect(kafka, draft, choice)
-    },
+    guard: (state, choice) => canElect(state, choice),
+    effect: (draft, choice) => elect(kafka, draft, choice),
   })
 
   const rebalanceLeader = action<ClusterState, BrokerAndPartition>("RebalanceLeader", {

@@ -2,7 +2,6 @@ import { type Action, action, type Visible } from "../../../../engine/model.ts"
 import { targetReplicas } from "../../../broker/decisions/reassignment.ts"
 import { indexOf, topicOf } from "../../../broker/names.ts"
 import type { PartitionName } from "../../../broker/state.ts"
-import { affords, spend } from "../../../budgets.ts"
 import { type Ensemble, writeThroughLeader } from "../../../zookeeper/index.ts"
 import { assignmentIn } from "../../controller/assignments.ts"
 import type { StoredTopic, Targets } from "../../controller/state.ts"
@@ -18,14 +17,14 @@ type Request = Replacement & { readonly partition: PartitionName }
 export const writeReassignment = ({ partitions, brokers }: ZkKafka, ensemble: Ensemble): Action<ClusterState> =>
   action<ClusterState, Request>("WriteReassignment", {
     kind: "workload",
+    spends: "reassignments",
     cites: ["kafka.reassignment-node"],
     choices: replacements(
       partitions.map((partition) => ({ partition })),
       brokers,
     ),
-    guard: (state, request) => affords(state, "reassignments") && withRequest(state, request) !== null,
+    guard: (state, request) => withRequest(state, request) !== null,
     effect(draft, request) {
-      spend(draft, "reassignments")
       const node = { path: paths.reassignments, data: withRequest(draft, request) }
       const exists = leaderTree(draft)?.nodes[node.path] !== undefined
       writeThroughLeader(

@@ -8,7 +8,6 @@ import {
 } from "../../../broker/decisions/reassignment.ts"
 import { topicOf } from "../../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../../broker/state.ts"
-import { affords, spend } from "../../../budgets.ts"
 import { assignmentOf } from "../../controller/assignments.ts"
 import { recordRequest, startReassignment } from "../../controller/reassignment-start.ts"
 import type { Controller } from "../../controller/state.ts"
@@ -30,10 +29,10 @@ export function reassignmentActions(kafka: ZkKafka): Action<ClusterState>[] {
   ): Action<ClusterState> =>
     action<ClusterState, C>(name, {
       kind: "workload",
+      spends: "reassignments",
       cites: ["kafka.reassignment", "kafka.reassignment-replacement"],
       choices,
       guard(state, choice) {
-        if (!affords(state, "reassignments")) return false
         const controller = readyController(state, choice)
         if (controller && isBlocked(kafka, controller)) return false
         const target = controller && targetOf(controller, choice)
@@ -44,7 +43,6 @@ export function reassignmentActions(kafka: ZkKafka): Action<ClusterState>[] {
         const controller = draft.controllers[broker]
         const target = controller && targetOf(controller, choice)
         if (!controller || !target) return
-        spend(draft, "reassignments")
         recordRequest(draft, controller, partition, target)
         startReassignment(kafka, draft, broker, partition, target)
       },

@@ -5,7 +5,6 @@ import { topicConfig } from "../../../broker/config.ts"
 import { assignmentFunction } from "../../../broker/initial.ts"
 import { asksForMissing, recordReturn } from "../../../broker/missing-topics.ts"
 import type { BrokerId, TopicName } from "../../../broker/state.ts"
-import { affords, spend } from "../../../budgets.ts"
 import { liveBrokers } from "../../controller/context.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import { paths } from "../../paths.ts"
@@ -23,28 +22,25 @@ interface NewTopic {
 export const createTopic = (kafka: ZkKafka): Action<ClusterState> =>
   action<ClusterState, NewTopic>("CreateTopic", {
     kind: "workload",
+    spends: "topicsCreated",
     cites: ["kafka.topic-creation", "kafka.replica-assignment"],
     choices: newTopics(kafka),
-    guard: (state, choice) => affords(state, "topicsCreated") && canCreate(kafka, state, choice),
-    effect(draft, choice) {
-      spend(draft, "topicsCreated")
-      create(kafka, draft, choice)
-    },
+    guard: (state, choice) => canCreate(kafka, state, choice),
+    effect: (draft, choice) => create(kafka, draft, choice),
   })
 
 /** A client asks a broker for a topic that the broker does not know, and so the topic is created. */
 export const createMissingTopic = (kafka: ZkKafka): Action<ClusterState> =>
   action<ClusterState, NewTopic & BrokerAndClient>("CreateMissingTopic", {
     kind: "workload",
+    spends: "missingTopicsCreated",
     cites: ["kafka.auto-creation", "kafka.topic-creation"],
     choices:
       kafka.behaviour.autoCreateTopics === "on"
         ? newTopics(kafka).flatMap((choice) => kafka.clients.map((client) => ({ ...choice, client })))
         : [],
-    guard: (state, choice) =>
-      affords(state, "missingTopicsCreated") && canCreate(kafka, state, choice) && asksForMissing(state, choice),
+    guard: (state, choice) => canCreate(kafka, state, choice) && asksForMissing(state, choice),
     effect(draft, choice) {
-      spend(draft, "missingTopicsCreated")
       create(kafka, draft, choice)
       recordReturn(kafka, draft, choice.topic)
     },

@@ -5,7 +5,6 @@ import { assignmentFunction } from "../../../broker/initial.ts"
 import { brokerProcess } from "../../../broker/names.ts"
 import type { BrokerId, TopicName } from "../../../broker/state.ts"
 import { partitionsAtMost } from "../../../broker/topics-config.ts"
-import { affords, spend } from "../../../budgets.ts"
 import {
   canRequest,
   children,
@@ -32,10 +31,10 @@ export const expandTopic = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterS
 const expandByController = (kafka: ZkKafka): Action<ClusterState> =>
   action<ClusterState, { broker: BrokerId; topic: TopicName }>("ExpandTopic", {
     kind: "workload",
+    spends: "topicsExpanded",
     cites: ["kafka.topic-expansion", "kafka.expansion-write", "kafka.replica-assignment"],
     choices: kafka.brokers.flatMap((broker) => kafka.topics.map((topic) => ({ broker, topic }))),
     guard(state, { broker, topic }) {
-      if (!affords(state, "topicsExpanded")) return false
       const controller = servingController(state, broker)
       const known = controller?.topics[topic]
       if (!controller || !known || controller.deletions[topic] !== undefined) return false
@@ -45,7 +44,6 @@ const expandByController = (kafka: ZkKafka): Action<ClusterState> =>
       const controller = draft.controllers[broker]
       const known = controller?.topics[topic]
       if (!controller || !known) return
-      spend(draft, "topicsExpanded")
       if (kafka.behaviour.expansionWrite === "unconditional") {
         request(draft, brokerProcess(broker), [{ op: "getData", path: paths.topic(topic) }], {
           kind: "expansion",
@@ -82,10 +80,10 @@ export function expandStoredTopic(
 const expandByTool = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState> =>
   action<ClusterState, { topic: TopicName }>("ExpandTopic", {
     kind: "workload",
+    spends: "topicsExpanded",
     cites: ["kafka.topic-expansion", "kafka.replica-assignment"],
     choices: kafka.topics.map((topic) => ({ topic })),
     guard(state, { topic }) {
-      if (!affords(state, "topicsExpanded")) return false
       const tree = leaderTree(state)
       const node = tree?.nodes[paths.topic(topic)]
       if (!tree || !node) return false
@@ -95,7 +93,6 @@ const expandByTool = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState> 
       const tree = leaderTree(draft)
       const node = tree?.nodes[paths.topic(topic)]
       if (!tree || !node) return
-      spend(draft, "topicsExpanded")
       const expanded = expandedTopic(kafka, topic, node.data as StoredTopic, registeredBrokers(tree))
       const data = kafka.behaviour.topicExpansion === "written" ? expanded : { ...expanded, hasNoId: true }
       writeThroughLeader(draft, ensemble, null, { op: "setData", path: paths.topic(topic), data, version: -1 })

@@ -1,7 +1,6 @@
 import type { Draft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
 import type { BrokerId, TopicName } from "../../../broker/state.ts"
-import { affords, spend } from "../../../budgets.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import { paths } from "../../paths.ts"
 import type { ClusterState } from "../../state.ts"
@@ -16,7 +15,6 @@ export function alterSettings(
   topic: TopicName,
   settings: TopicSettings,
 ): void {
-  spend(draft, "configsAltered")
   writeToZooKeeper(draft, broker, [
     { op: "setData", path: paths.topicConfig(topic), data: { ...settings }, version: -1 },
     { op: "create", path: paths.configChange, data: topic, sequential: true },
@@ -27,10 +25,11 @@ export function alterSettings(
 export const allowUncleanElection = ({ brokers, topics }: ZkKafka): Action<ClusterState> =>
   action<ClusterState, { broker: BrokerId; topic: TopicName }>("AllowUncleanElection", {
     kind: "workload",
+    spends: "configsAltered",
     cites: ["kafka.unclean-election-enabled", "kafka.topic-config"],
     choices: brokers.flatMap((broker) => topics.map((topic) => ({ broker, topic }))),
     guard(state, { broker, topic }) {
-      if (!affords(state, "configsAltered") || !servingController(state, broker)) return false
+      if (!servingController(state, broker)) return false
       const node = leaderTree(state)?.nodes[paths.topicConfig(topic)]
       return node !== undefined && !allowsUncleanElection(node)
     },

@@ -1,7 +1,6 @@
 import { type Action, action } from "../../../../engine/model.ts"
 import { topicConfig } from "../../../broker/config.ts"
 import type { BrokerId, TopicName } from "../../../broker/state.ts"
-import { affords, spend } from "../../../budgets.ts"
 import type { Ensemble } from "../../../zookeeper/index.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import { paths } from "../../paths.ts"
@@ -17,17 +16,15 @@ export function topicActions(kafka: ZkKafka, ensemble: Ensemble): Action<Cluster
 
   const deleteTopic = action<ClusterState, { broker: BrokerId; topic: TopicName }>("DeleteTopic", {
     kind: "workload",
+    spends: "topicsDeleted",
     cites: ["kafka.topic-deletion"],
     choices: brokers.flatMap((broker) => topics.map((topic) => ({ broker, topic }))),
     guard(state, { broker, topic }) {
-      if (!affords(state, "topicsDeleted")) return false
       const controller = servingController(state, broker)
       return controller?.topics[topic] !== undefined && controller.deletions[topic] === undefined
     },
-    effect(draft, { broker, topic }) {
-      spend(draft, "topicsDeleted")
-      writeToZooKeeper(draft, broker, [{ op: "create", path: paths.deletion(topic), data: null }])
-    },
+    effect: (draft, { broker, topic }) =>
+      writeToZooKeeper(draft, broker, [{ op: "create", path: paths.deletion(topic), data: null }]),
   })
 
   const alterMinInsyncReplicas = action<
@@ -35,6 +32,7 @@ export function topicActions(kafka: ZkKafka, ensemble: Ensemble): Action<Cluster
     { broker: BrokerId; topic: TopicName; minInsyncReplicas: number }
   >("AlterMinInsyncReplicas", {
     kind: "workload",
+    spends: "configsAltered",
     cites: ["kafka.topic-config", "kafka.min-insync-replicas"],
     choices: brokers.flatMap((broker) =>
       topics.flatMap((topic) =>
@@ -46,15 +44,12 @@ export function topicActions(kafka: ZkKafka, ensemble: Ensemble): Action<Cluster
       ),
     ),
     guard(state, { broker, topic, minInsyncReplicas }) {
-      if (!affords(state, "configsAltered")) return false
       return (
         servingController(state, broker)?.topics[topic] !== undefined &&
         state.brokers[broker]?.minInsyncReplicas[topic] !== minInsyncReplicas
       )
     },
-    effect(draft, { broker, topic, minInsyncReplicas }) {
-      alterSettings(draft, broker, topic, { minInsyncReplicas })
-    },
+    effect: (draft, { broker, topic, minInsyncReplicas }) => alterSettings(draft, broker, topic, { minInsyncReplicas }),
   })
 
   return [createTopic(kafka), deleteTopic, expandTopic(kafka, ensemble), alterMinInsyncReplicas]

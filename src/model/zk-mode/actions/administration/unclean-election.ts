@@ -2,7 +2,6 @@ import { type Action, action, type Visible } from "../../../../engine/model.ts"
 import { type BrokerAndPartition, brokersAndPartitions } from "../../../broker/actions/participants.ts"
 import { offlineElection } from "../../../broker/decisions/leader-election.ts"
 import { topicOf } from "../../../broker/names.ts"
-import { affords, spend } from "../../../budgets.ts"
 import { isEligible, knownFor, replicasOf } from "../../controller/context.ts"
 import { startTask } from "../../controller/event-queue.ts"
 import type { Transition } from "../../controller/state.ts"
@@ -15,13 +14,13 @@ import { servingController } from "./serving-controller.ts"
 export const electUncleanLeader = (kafka: ZkKafka): Action<ClusterState> =>
   action<ClusterState, BrokerAndPartition>("ElectUncleanLeader", {
     kind: "workload",
+    spends: "uncleanElections",
     cites: ["kafka.unclean-election"],
     choices: brokersAndPartitions(kafka),
-    guard: (state, choice) => affords(state, "uncleanElections") && election(kafka, state, choice) !== null,
+    guard: (state, choice) => election(kafka, state, choice) !== null,
     effect(draft, choice) {
       const transition = election(kafka, draft, choice)
       if (transition === null) return
-      spend(draft, "uncleanElections")
       startTask(kafka, draft, choice.broker, { kind: "writing", transitions: [transition] })
     },
   })

@@ -4,7 +4,6 @@ import { type BrokerAndController, brokersAndControllers } from "../../../broker
 import { isServing, isUp } from "../../../broker/liveness.ts"
 import { brokerProcess } from "../../../broker/names.ts"
 import type { BrokerId } from "../../../broker/state.ts"
-import { affords, spend } from "../../../budgets.ts"
 import { send } from "../../../network/channels.ts"
 import { canRequest } from "../../../zookeeper/index.ts"
 import { beginShutdown } from "../../controller/controlled-shutdown.ts"
@@ -31,12 +30,11 @@ export function controlledShutdownActions(kafka: ZkKafka): Action<ClusterState>[
 
   const shutDownBroker = action<ClusterState, Choice>("ShutDownBroker", {
     kind: "workload",
+    spends: "controlledShutdowns",
     cites,
     choices,
-    guard: (state, { broker }) =>
-      affords(state, "controlledShutdowns") && isServing(state, broker) && state.brokers[broker]?.shutdown === null,
+    guard: (state, { broker }) => isServing(state, broker) && state.brokers[broker]?.shutdown === null,
     effect(draft, { broker }) {
-      spend(draft, "controlledShutdowns")
       const stopping = draft.brokers[broker]
       if (stopping) stopping.shutdown = { attempts: attemptsMax, asked: null }
       if (!waitsForZooKeeper(kafka, draft, broker)) sendControlledShutdown(draft, broker)

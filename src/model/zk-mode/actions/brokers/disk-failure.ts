@@ -4,10 +4,10 @@ import { type BrokerAndController, brokersAndControllers } from "../../../broker
 import { brokerProcess, replicaName } from "../../../broker/names.ts"
 import type { BrokerId, ReplicaName } from "../../../broker/state.ts"
 import { connected } from "../../../network/channels.ts"
-import { servingController } from "../../actions/administration/serving-controller.ts"
 import { continueWork } from "../../controller/next-work.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import type { ClusterState } from "../../state.ts"
+import { servingController } from "../administration/serving-controller.ts"
 import { stopBroker } from "./lifecycle.ts"
 
 /** One of a broker's disks fails, and the controller learns of it (KIP-112). */

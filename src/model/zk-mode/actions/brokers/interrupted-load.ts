@@ -4,7 +4,7 @@ import { type BrokerAndPartition, brokersAndPartitions } from "../../../broker/a
 import { replicaName } from "../../../broker/names.ts"
 import { startLogAt } from "../../../broker/replica/log.ts"
 import type { BrokerId } from "../../../broker/state.ts"
-import { affords, spend } from "../../../budgets.ts"
+import { affords } from "../../../budgets.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import type { ClusterState } from "../../state.ts"
 import { stopBroker } from "./lifecycle.ts"
@@ -22,12 +22,11 @@ export function interruptedLoadActions(kafka: ZkKafka): Action<ClusterState>[] {
 
   const crash = action<ClusterState, { readonly broker: BrokerId }>("CrashWhileLoadingLogs", {
     kind: "fault",
+    spends: "interruptedLoads",
     cites,
     choices: kafka.brokers.map((broker) => ({ broker })),
-    guard: (state, { broker }) =>
-      affords(state, "interruptedLoads") && state.brokers[broker]?.hasCleanShutdownFile === true,
+    guard: (state, { broker }) => state.brokers[broker]?.hasCleanShutdownFile === true,
     effect(draft, { broker }) {
-      spend(draft, "interruptedLoads")
       if (kafka.behaviour.interruptedLoad === "trustsIndexes") loseTimestamps(kafka, draft, broker)
       else delete draft.brokers[broker]?.hasCleanShutdownFile
     },

@@ -8,7 +8,6 @@ import {
 import { isServing, isUp } from "../../../broker/liveness.ts"
 import type { ControllerMessage } from "../../../broker/messages.ts"
 import type { BrokerId, IsrUpdate, PartitionName } from "../../../broker/state.ts"
-import { affords, spend } from "../../../budgets.ts"
 import { alterPartition, failAlterPartition } from "../../controller/alter-partition.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import {
@@ -73,11 +72,11 @@ export function alterPartitionActions(kafka: ZkKafka): Action<ClusterState>[] {
 export const failIsrWrite = (kafka: ZkKafka): Action<ClusterState> =>
   action<ClusterState, BrokerAndController>("FailIsrWrite", {
     kind: "fault",
+    spends: "failedIsrWrites",
     cites: ["kafka.alter-partition-error"],
     choices: brokersAndControllers(kafka),
-    guard: (state, pair) => affords(state, "failedIsrWrites") && canHandleRequest(state, pair),
+    guard: (state, pair) => canHandleRequest(state, pair),
     effect(draft, { broker, controller }) {
-      spend(draft, "failedIsrWrites")
       const { kind, ...request } = takeMessage(draft, broker, controller, "AlterPartition")
       failAlterPartition(kafka, draft, controller, { broker, ...request })
     },

@@ -4,7 +4,6 @@ import { type BrokerAndController, brokersAndControllers } from "../../../broker
 import { isServing } from "../../../broker/liveness.ts"
 import { brokerProcess } from "../../../broker/names.ts"
 import type { BrokerId } from "../../../broker/state.ts"
-import { affords, spend } from "../../../budgets.ts"
 import { arriving } from "../../../network/channels.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import { epochDuringDelete, type StopReplica } from "../../messages.ts"
@@ -23,14 +22,13 @@ export function duplicateStopReplicaActions(kafka: ZkKafka): Action<ClusterState
 
   const resendStopReplica = action<ClusterState, BrokerAndController>("ResendStopReplica", {
     kind: "fault",
+    spends: "stopReplicasResent",
     cites,
     choices: brokersAndControllers(kafka),
-    guard: (state, pair) =>
-      affords(state, "stopReplicasResent") && isServing(state, pair.broker) && nextStopReplica(state, pair) !== null,
+    guard: (state, pair) => isServing(state, pair.broker) && nextStopReplica(state, pair) !== null,
     effect(draft, pair) {
       const request = nextStopReplica(draft, pair)
       if (request === null) return
-      spend(draft, "stopReplicasResent")
       draft.lateRequests[pair.broker] = [...(draft.lateRequests[pair.broker] ?? []), request as Draft<StopReplica>]
     },
   })

@@ -1,6 +1,5 @@
 import { type Action, action } from "../../../../engine/model.ts"
 import type { BrokerId } from "../../../broker/state.ts"
-import { affords, spend } from "../../../budgets.ts"
 import type { FailingPoint } from "../../controller/state.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import type { ClusterState } from "../../state.ts"
@@ -11,12 +10,11 @@ const failure =
   (kafka: ZkKafka): Action<ClusterState> =>
     action<ClusterState, { readonly broker: BrokerId; readonly at: FailingPoint }>(name, {
       kind: "fault",
+      spends: budget,
       cites: [rule],
       choices: kafka.brokers.flatMap((broker) => points.map((at) => ({ broker, at }))),
-      guard: (state, { broker }) =>
-        affords(state, budget) && state.controllers[broker] !== null && !state.controllers[broker]?.failsAt,
+      guard: (state, { broker }) => state.controllers[broker] !== null && !state.controllers[broker]?.failsAt,
       effect(draft, { broker, at }) {
-        spend(draft, budget)
         const controller = draft.controllers[broker]
         if (controller) controller.failsAt = at
       },

@@ -10,7 +10,6 @@ import type { PartitionState } from "../../../broker/messages.ts"
 import { brokerProcess, replicaName } from "../../../broker/names.ts"
 import { applyPartitionState } from "../../../broker/replica/partition-state.ts"
 import type { BrokerId, DataPlane } from "../../../broker/state.ts"
-import { affords, spend } from "../../../budgets.ts"
 import { arriving, receive } from "../../../network/channels.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import { acceptsRequest } from "../../replica/accept-request.ts"
@@ -20,12 +19,13 @@ import type { ClusterState } from "../../state.ts"
 export const failToCreateLog = (kafka: ZkKafka): Action<ClusterState> =>
   action<ClusterState, BrokerAndController & BrokerAndPartition>("FailToCreateLog", {
     kind: "fault",
+    spends: "failedLogCreations",
     cites: ["kafka.failed-log-creation", "kafka.leader-and-isr"],
     choices: brokersAndControllers(kafka).flatMap((pair) =>
       kafka.partitions.map((partition) => ({ ...pair, partition })),
     ),
     guard(state, { broker, controller, partition }) {
-      if (!affords(state, "failedLogCreations") || state.replicas[replicaName(broker, partition)]) return false
+      if (state.replicas[replicaName(broker, partition)]) return false
       if (state.zkClients[brokerProcess(broker)]?.phase !== "expired" || !isServing(state, broker)) return false
       const request = arriving(state.controlChannels, state.links, brokerProcess(controller), brokerProcess(broker))
       return (
@@ -36,7 +36,6 @@ export const failToCreateLog = (kafka: ZkKafka): Action<ClusterState> =>
       )
     },
     effect(draft, { broker, controller, partition }) {
-      spend(draft, "failedLogCreations")
       const request = receive(draft.controlChannels, brokerProcess(controller), brokerProcess(broker))
       if (request.kind !== "LeaderAndIsr" || !acceptsRequest(kafka, draft, broker, request)) return
       const failed = request.partitions.findIndex((next) => next.partition === partition)

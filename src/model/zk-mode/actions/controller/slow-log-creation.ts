@@ -2,7 +2,6 @@ import { type Action, action } from "../../../../engine/model.ts"
 import { type BrokerAndPartition, brokersAndPartitions } from "../../../broker/actions/participants.ts"
 import { isServing } from "../../../broker/liveness.ts"
 import { brokerProcess, replicaName, topicOf } from "../../../broker/names.ts"
-import { affords, spend } from "../../../budgets.ts"
 import { arriving } from "../../../network/channels.ts"
 import { canRequest } from "../../../zookeeper/index.ts"
 import type { ZkKafka } from "../../kafka.ts"
@@ -15,10 +14,11 @@ import { leaderTree } from "../leader-tree.ts"
 export const beginLogCreation = (kafka: ZkKafka): Action<ClusterState> =>
   action<ClusterState, BrokerAndPartition>("BeginLogCreation", {
     kind: "fault",
+    spends: "slowLogCreations",
     cites: ["kafka.config-in-log-creation"],
     choices: brokersAndPartitions(kafka),
     guard(state, { broker, partition }) {
-      if (!affords(state, "slowLogCreations") || state.replicas[replicaName(broker, partition)]) return false
+      if (state.replicas[replicaName(broker, partition)]) return false
       if (!isServing(state, broker) || !canRequest(state, brokerProcess(broker))) return false
       return kafka.brokers.some((controller) => {
         const request = arriving(state.controlChannels, state.links, brokerProcess(controller), brokerProcess(broker))
@@ -26,7 +26,6 @@ export const beginLogCreation = (kafka: ZkKafka): Action<ClusterState> =>
       })
     },
     effect(draft, { broker: id, partition }) {
-      spend(draft, "slowLogCreations")
       const broker = draft.brokers[id]
       const read = leaderTree(draft)?.nodes[paths.topicConfig(topicOf(partition))]?.data as TopicSettings | undefined
       if (broker && read) broker.logSettings = { ...broker.logSettings, [partition]: read.minInsyncReplicas }

@@ -1,7 +1,6 @@
 import { castDraft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
 import { invariant } from "../../../../errors.ts"
-import { affords, spend } from "../../../budgets.ts"
 import { sharedPath } from "../../data/paths.ts"
 import type { Ensemble } from "../../ensemble.ts"
 import type { ZooKeeperState } from "../../state.ts"
@@ -20,28 +19,25 @@ import { eachLeader, eachPeer } from "./participants.ts"
 export const broadcastActions = (ensemble: Ensemble): readonly Action<ZooKeeperState>[] => [
   action<ZooKeeperState, { leader: number }>("ProposeWrite", {
     kind: "workload",
+    spends: "transactions",
     cites: ["zookeeper.zxid", "zookeeper.write-majority"],
     choices: eachLeader(ensemble),
-    guard: (state, { leader }) =>
-      affords(state, "transactions") && isLeading(state, leader) && canPropose(state, ensemble, leader),
-    effect: (draft, { leader }) => {
-      spend(draft, "transactions")
-      proposeOperation(draft, ensemble, leader, { op: "setData", path: sharedPath, data: null, version: -1 })
-    },
+    guard: (state, { leader }) => isLeading(state, leader) && canPropose(state, ensemble, leader),
+    effect: (draft, { leader }) =>
+      proposeOperation(draft, ensemble, leader, { op: "setData", path: sharedPath, data: null, version: -1 }),
   }),
   action<ZooKeeperState, { leader: number; change: NodeChange }>("ProposeNodeChange", {
     kind: "workload",
+    spends: "nodeChanges",
     cites: ["zookeeper.create", "zookeeper.sequential", "zookeeper.multi", "zookeeper.multi-rollback"],
     choices: eachLeader(ensemble).flatMap(({ leader }) =>
       (["create", "createBelow", "delete", "multi"] as const).map((change) => ({ leader, change })),
     ),
     guard: (state, { leader, change }) => {
-      if (!affords(state, "nodeChanges") || !isLeading(state, leader) || !canPropose(state, ensemble, leader))
-        return false
+      if (!isLeading(state, leader) || !canPropose(state, ensemble, leader)) return false
       return operationFor(change, newestTree(state, leader)) !== null
     },
     effect: (draft, { leader, change }) => {
-      spend(draft, "nodeChanges")
       const operation = operationFor(change, newestTree(draft, leader))
       invariant(operation, "there is a node to change")
       proposeOperation(draft, ensemble, leader, operation)

@@ -1,6 +1,5 @@
 import { castDraft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
-import { affords, spend } from "../../../budgets.ts"
 import { receive } from "../../../network/channels.ts"
 import { parentPath } from "../../data/paths.ts"
 import { emptyTree, fromDraft } from "../../data/tree.ts"
@@ -32,6 +31,7 @@ type Pause = keyof typeof pauses
 export const diskActions = (ensemble: Ensemble): readonly Action<ZooKeeperState>[] => [
   action<ZooKeeperState, { server: number; pause: Pause }>("BeginSnapshot", {
     kind: "workload",
+    spends: "snapshots",
     cites: ["zookeeper.fuzzy-snapshots"],
     choices:
       ensemble.behaviour.grain === "server"
@@ -40,10 +40,7 @@ export const diskActions = (ensemble: Ensemble): readonly Action<ZooKeeperState>
           )
         : [],
     guard: (state, { server }) => canBeginSnapshot(state, server),
-    effect: (draft, { server, pause }) => {
-      spend(draft, "snapshots")
-      beginSnapshot(draft, server, pauses[pause])
-    },
+    effect: (draft, { server, pause }) => beginSnapshot(draft, server, pauses[pause]),
   }),
   action<ZooKeeperState, { server: number }>("FinishSnapshot", {
     kind: "protocol",
@@ -57,11 +54,11 @@ export const diskActions = (ensemble: Ensemble): readonly Action<ZooKeeperState>
   }),
   action<ZooKeeperState, { server: number }>("RestartServerWithoutSnapshots", {
     kind: "fault",
+    spends: "serverSnapshotLosses",
     cites: ["zookeeper.missing-snapshot"],
     choices: ensemble.behaviour.missingSnapshot === "refused" ? [] : eachPeer(ensemble),
-    guard: (state, { server }) => affords(state, "serverSnapshotLosses") && state.servers[server]?.up === false,
+    guard: (state, { server }) => state.servers[server]?.up === false,
     effect: (draft, { server: id }) => {
-      spend(draft, "serverSnapshotLosses")
       Object.assign(serverOf(draft, id), castDraft({ snapshot: emptyTree(), snapshotZxid: 0 }))
       peerOf(draft, id).newerSnapshot = null
       if (ensemble.behaviour.missingSnapshot === "ignoresLog") startWithoutReplay(draft, ensemble, id)
@@ -71,11 +68,11 @@ export const diskActions = (ensemble: Ensemble): readonly Action<ZooKeeperState>
   ...(ensemble.behaviour.learnerSnapshot === "unsynced" ? [losesLeadersSnapshot(ensemble)] : []),
   action<ZooKeeperState, { server: number }>("FailToWriteEpoch", {
     kind: "fault",
+    spends: "epochWriteFailures",
     cites: ["zookeeper.epoch-files"],
     choices: ensemble.behaviour.election === "oracleWithEpoch" ? [] : eachPeer(ensemble),
-    guard: (state, { server }) => affords(state, "epochWriteFailures") && offeredEpoch(state, server) !== null,
+    guard: (state, { server }) => offeredEpoch(state, server) !== null,
     effect: (draft, { server }) => {
-      spend(draft, "epochWriteFailures")
       const epoch = offeredEpoch(draft, server) ?? 0
       receive<QuorumPacket>(
         draft.quorumChannels,
@@ -100,14 +97,12 @@ function startWithoutReplay(draft: ZooKeeperDraft, ensemble: Ensemble, id: numbe
 const losesLeadersSnapshot = (ensemble: Ensemble): Action<ZooKeeperState> =>
   action<ZooKeeperState, { server: number }>("RestartServerWithoutLeadersSnapshot", {
     kind: "fault",
+    spends: "serverSnapshotLosses",
     cites: ["zookeeper.learner-snapshot"],
     choices: eachPeer(ensemble),
     guard: (state, { server }) =>
-      affords(state, "serverSnapshotLosses") &&
-      state.servers[server]?.up === false &&
-      (state.peers[server]?.withoutSnapshot ?? null) !== null,
+      state.servers[server]?.up === false && (state.peers[server]?.withoutSnapshot ?? null) !== null,
     effect: (draft, { server: id }) => {
-      spend(draft, "serverSnapshotLosses")
       const [server, peer] = [serverOf(draft, id), peerOf(draft, id)]
       const older: OlderDisk | null = fromDraft(peer.withoutSnapshot)
       if (older === null) return
@@ -120,7 +115,6 @@ const losesLeadersSnapshot = (ensemble: Ensemble): Action<ZooKeeperState> =>
 
 /** Whether a server may begin a snapshot beside its other work. */
 export const canBeginSnapshot = (state: ZooKeeperView, server: number): boolean =>
-  affords(state, "snapshots") &&
   state.servers[server]?.up === true &&
   state.peers[server]?.phase === "broadcast" &&
   state.peers[server].serialisation === null &&

@@ -1,7 +1,6 @@
 import { sameData } from "../../../../engine/data.ts"
 import { type Action, action } from "../../../../engine/model.ts"
 import { invariant } from "../../../../errors.ts"
-import { affords, spend } from "../../../budgets.ts"
 import { receive } from "../../../network/channels.ts"
 import { linkName } from "../../../network/state.ts"
 import { fromDraft } from "../../data/tree.ts"
@@ -66,14 +65,11 @@ export const electionActions = (ensemble: Ensemble): readonly Action<ZooKeeperSt
   }),
   action<ZooKeeperState, { server: number }>("ConcludeElectionEarly", {
     kind: "fault",
+    spends: "timeouts",
     cites: ["zookeeper.election-wait"],
     choices: eachPeer(ensemble),
-    guard: (state, { server }) =>
-      affords(state, "timeouts") && isDecided(state, server) && awaitsBetter(state, ensemble, server),
-    effect: (draft, { server }) => {
-      spend(draft, "timeouts")
-      conclude(draft, ensemble, server)
-    },
+    guard: (state, { server }) => isDecided(state, server) && awaitsBetter(state, ensemble, server),
+    effect: (draft, { server }) => conclude(draft, ensemble, server),
   }),
   action<ZooKeeperState, { server: number }>("CountVotesAgain", {
     kind: "protocol",

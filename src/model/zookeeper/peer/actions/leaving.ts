@@ -1,5 +1,4 @@
 import { type Action, action } from "../../../../engine/model.ts"
-import { affords, spend } from "../../../budgets.ts"
 import { connected } from "../../../network/channels.ts"
 import type { Ensemble } from "../../ensemble.ts"
 import { quorumSize } from "../../quorums.ts"
@@ -28,14 +27,11 @@ export const leavingActions = (ensemble: Ensemble): readonly Action<ZooKeeperSta
   }),
   action<ZooKeeperState, { server: number }>("LearnerTimesOut", {
     kind: "fault",
+    spends: "timeouts",
     cites: ["zookeeper.follower-loses-leader"],
     choices: eachPeer(ensemble),
-    guard: (state, { server }) =>
-      affords(state, "timeouts") && state.peers[server]?.leader != null && !hasLostLeader(state, ensemble, server),
-    effect: (draft, { server }) => {
-      spend(draft, "timeouts")
-      returnToLooking(draft, ensemble, server)
-    },
+    guard: (state, { server }) => state.peers[server]?.leader != null && !hasLostLeader(state, ensemble, server),
+    effect: (draft, { server }) => returnToLooking(draft, ensemble, server),
   }),
   action<ZooKeeperState, { leader: number }>("LeaderStepsDown", {
     kind: "protocol",

@@ -1,7 +1,6 @@
 import { castDraft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
 import { invariant } from "../../../../errors.ts"
-import { affords, spend } from "../../../budgets.ts"
 import { sharedPath } from "../../data/paths.ts"
 import { applyTxn, fromDraft } from "../../data/tree.ts"
 import type { Ensemble } from "../../ensemble.ts"
@@ -19,15 +18,14 @@ export function stalledCommitActions(ensemble: Ensemble): readonly Action<ZooKee
   return [
     action<ZooKeeperState, { server: number }>("LeaveWithStalledCommit", {
       kind: "fault",
+      spends: "stalledCommits",
       cites,
       choices,
       guard: (state, { server }) => {
-        if (!affords(state, "stalledCommits")) return false
         const peer = state.peers[server]
         return peer?.leader != null && peer.stalledCommit === undefined && setsData(peer.commitQueue[0])
       },
       effect: (draft, { server }) => {
-        spend(draft, "stalledCommits")
         const peer = peerOf(draft, server)
         const txn: Txn | undefined = fromDraft(peer.commitQueue[0])
         invariant(txn, "there is a write to apply")

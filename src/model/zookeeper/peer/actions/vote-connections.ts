@@ -1,5 +1,4 @@
 import { type Action, action } from "../../../../engine/model.ts"
-import { affords, spend } from "../../../budgets.ts"
 import { type Ensemble, serverIds } from "../../ensemble.ts"
 import type { ZooKeeperState } from "../../state.ts"
 import { usesNotifications } from "../notifications.ts"
@@ -27,12 +26,11 @@ export function voteConnectionActions(ensemble: Ensemble): readonly Action<ZooKe
   return [
     action<ZooKeeperState, Pair>("LoseVoteConnection", {
       kind: "fault",
+      spends: "staleConnections",
       cites: ["zookeeper.election-keepalive"],
       choices,
-      guard: (state, { server, other }) =>
-        affords(state, "staleConnections") && state.links[voteConnection(server, other)] === true,
+      guard: (state, { server, other }) => state.links[voteConnection(server, other)] === true,
       effect: (draft, { server, other }) => {
-        spend(draft, "staleConnections")
         draft.links[voteConnection(server, other)] = false
       },
     }),

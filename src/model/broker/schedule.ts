@@ -1,0 +1,9 @@
+import { words } from "../schedule.ts"
+
+/** The fixed order of the steps between followers, leaders and clients. See `inFixedOrder`. */
+export const dataPlaneSchedule = words(`
+  HandleFetch HandleFetchResponse TruncateDiverged HandleOffsetsForLeaderEpoch HandleOffsetsForLeaderEpochResponse
+  HandleListOffsets HandleListOffsetsResponse RetryFetch ShrinkIsr RetryProduce HandleProduce HandleProduceResponse
+  ConnectionTimesOut Consume HandleConsumerFetch HandleConsumerFetchResponse HandleConsumerListOffsets
+  HandleConsumerListOffsetsResponse ValidatePosition HandleConsumerOffsetsForLeaderEpoch
+  HandleConsumerOffsetsForLeaderEpochResponse RequestMetadata HandleMetadata HandleMetadataResponse RequestTimesOut`)

@@ -1,0 +1,15 @@
+import type { Action } from "../engine/model.ts"
+
+/** The names in a text, which white space separates. */
+export const words = (text: string): readonly string[] => text.trim().split(/\s+/)
+
+/**
+ * Puts actions in a fixed order, whatever the order in which a model lists them: first those of `schedule`, then the others by name.
+ *
+ * The fair schedule and `prompt` run steps in this order, and so lead to the state at which stored traces begin. Therefore a
+ * `schedule` never changes. A new action needs no entry.
+ */
+export function inFixedOrder<S>(actions: readonly Action<S>[], schedule: readonly string[]): readonly Action<S>[] {
+  const rank = ({ name }: Action<S>): number => (schedule.includes(name) ? schedule.indexOf(name) : schedule.length)
+  return actions.toSorted((a, b) => rank(a) - rank(b) || (a.name < b.name ? -1 : 1))
+}

@@ -1,0 +1,15 @@
+import { dataPlaneSchedule } from "../broker/schedule.ts"
+import { words } from "../schedule.ts"
+
+/** The fixed order of the steps of brokers and the network, after those of the ensemble. See `inFixedOrder`. */
+export const kafkaSchedule: readonly string[] = [
+  ...words(`
+    CheckpointHighWatermarks ConnectToZooKeeper DisconnectFromZooKeeper HandleZooKeeper HandleLeaderAndIsr
+    HandleUpdateMetadata HandleStopReplica HandleStopReplicaResponse HandleAlterPartition
+    HandleAlterPartitionResponse RetryAlterPartition HandleControlledShutdown HandleControlledShutdownResponse
+    RetryControlledShutdown StopWithoutController`),
+  ...dataPlaneSchedule,
+  ...words(
+    "RebalanceLeader RestartBroker HandleLateStopReplica DeleteUndatedSegment ReportDiskFailure HealLink HealSite",
+  ),
+]

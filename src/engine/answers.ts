@@ -39,25 +39,26 @@ type DraftOf<S> = Parameters<Action<S>["effect"]>[0]
 
 /**
  * Runs an effect on a draft of the state. The effect changes the draft or returns the next state. Whatever else it returns
- * is ignored, since an arrow function may happen to return the value of an assignment or of `push`.
+ * is ignored, since an arrow function may happen to return the value of an assignment or of `push`. Returns whether
+ * the effect returned the next state.
  */
-export function runEffect<S extends object>(action: Action<S>, draft: DraftOf<S>, choice: unknown): void {
+export function runEffect<S extends object>(action: Action<S>, draft: DraftOf<S>, choice: unknown): boolean {
   assignment.last = undefined
   const result: unknown = action.effect(draft, choice)
-  if (isObject(result) && result !== draft) takeOver(draft, result)
+  return isObject(result) && result !== draft && takeOver(draft, result)
 }
 
-function takeOver(draft: object, result: object): void {
-  if (result === assignment.last || backingOf(result) !== undefined) return
+function takeOver(draft: object, result: object): boolean {
+  if (result === assignment.last || backingOf(result) !== undefined) return false
   if (isPromise(result)) {
     ignoreFailure(result)
     throw new TypeError("it returned a promise; a step happens at once, so the effect must not be async")
   }
-  if (!isPlainRecord(result)) return
+  if (!isPlainRecord(result)) return false
   const [wanted, given] = [Object.keys(draft), Object.keys(result)]
   const missing = wanted.filter((key) => !given.includes(key))
   const unknown = given.filter((key) => !wanted.includes(key))
-  if (given.length === 0 || (missing.length > 0 && unknown.length > 0)) return
+  if (given.length === 0 || (missing.length > 0 && unknown.length > 0)) return false
   if (missing.length > 0)
     throw new TypeError(
       `it returned a state without ${missing.join(", ")}; return all of it, as in { ...state, ${given[0]}: … }`,
@@ -65,6 +66,7 @@ function takeOver(draft: object, result: object): void {
   if (unknown.length > 0)
     throw new TypeError(`it returned a state with ${unknown.join(", ")}, which the model's state does not have`)
   Object.assign(draft, result)
+  return true
 }
 
 /** What an async effect does after its first `await` fails too; the message about the effect is enough. */

@@ -1,6 +1,7 @@
 import type { Model, Step } from "./model.ts"
 import { type Refusal, refusalOf } from "./refusal.ts"
-import { findStep, initialState, isEnabled, take } from "./walk.ts"
+import { takeWithImmer } from "./take-with-immer.ts"
+import { findStep, initialState, isEnabled } from "./walk.ts"
 
 /** The result of a replay: the states up to the end, or up to a refused step. The first one is the initial state. */
 export type Replay<S> =
@@ -9,7 +10,7 @@ export type Replay<S> =
 
 /**
  * Takes the steps of a trace one after another. Does not throw where the model refuses a step: the result says which step and
- * why. Judges no properties.
+ * why. Judges no properties. Effects run on immer's `produce`, so a replay does not depend on the engine's own drafts.
  */
 export function replay<S extends object>(model: Model<S>, steps: readonly Step[]): Replay<S> {
   let state = initialState(model)
@@ -19,7 +20,7 @@ export function replay<S extends object>(model: Model<S>, steps: readonly Step[]
     if (found === undefined || !isEnabled(state, found)) {
       return { kind: "refused", states, refusal: refusalOf(model, state, step, index) }
     }
-    state = take(state, found)
+    state = takeWithImmer(state, found)
     states.push(state)
   }
   return { kind: "replayed", states }

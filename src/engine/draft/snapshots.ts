@@ -1,10 +1,12 @@
+import { current as immersCurrent, original as immersOriginal, isDraft } from "immer"
 import { isObject } from "../data.ts"
 import { backingOf, DraftNode } from "./draft-node.ts"
 
-/** The value of a draft before the effect, frozen. Returns anything else as it is. */
+/** The value of a draft, ours or immer's, before the effect, frozen. Returns anything else as it is. */
 export function original<T>(value: T): T {
-  const backing = isObject(value) ? backingOf(value) : undefined
-  if (backing === undefined) return value
+  if (!isObject(value)) return value
+  const backing = backingOf(value)
+  if (backing === undefined) return isDraft(value) ? (immersOriginal(value as never) as T) : value
   return (backing instanceof DraftNode ? backing.base : backing.valueBefore()) as T
 }
 
@@ -12,6 +14,7 @@ export function original<T>(value: T): T {
 export function current<T>(value: T): T {
   if (!isObject(value) || Object.isFrozen(value)) return value
   const backing = backingOf(value)
+  if (backing === undefined && isDraft(value)) return immersCurrent(value as never) as T
   if (backing instanceof DraftNode && !backing.isModified) return backing.base as T
   if (Array.isArray(value)) return Array.from(value, (item) => current(item)) as T
   return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, current(part)])) as T

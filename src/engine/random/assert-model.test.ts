@@ -36,7 +36,7 @@ test("the steps of the healing are shown too", () => {
       2. Crash "1"
     Then faults and workload stop, and the rest runs, until nothing is left to do:
       1. Restart "1"
-    To see it again: {"seed":1,"path":"27:0:0","endOnFailure":true}]
+    To see it again: {"seed":1,"path":"18:0:0","endOnFailure":true}]
   `)
 })
 

@@ -1,15 +1,14 @@
-import { QuorateError } from "../../errors.ts"
 import { affordable } from "../budgets.ts"
 import { heal } from "../healing.ts"
-import { type Broken, type Judge, judgeEndings } from "../judge.ts"
-import type { EnabledStep, Model, Step } from "../model.ts"
+import { type Broken, judgeEndings } from "../judge.ts"
+import type { EnabledStep, Step } from "../model.ts"
 import type { Strategy } from "../options.ts"
-import type { Property } from "../property.ts"
 import { replay } from "../replay.ts"
 import type { Violation } from "../report.ts"
 import { violationOf } from "../violation.ts"
 import { enabledSteps } from "../walk.ts"
 import type { WalkChooser } from "./choose-walk.ts"
+import { confirmRun, type Judged } from "./confirm-run.ts"
 import { healWalk } from "./heal-walk.ts"
 import type { OnTried, RandomSource } from "./picker.ts"
 import { newPicker } from "./strategy.ts"
@@ -29,10 +28,7 @@ export interface DrawnRun<S> {
 }
 
 /** What all runs of one exploration share. */
-export interface RunContext<S extends object> {
-  readonly model: Model<S>
-  readonly properties: readonly Property<S>[]
-  readonly judge: Judge<S>
+export interface RunContext<S extends object> extends Judged<S> {
   readonly walks: WalkChooser<S>
   /** Steps of the last run, by which the next walk is chosen. */
   readonly lastRun: { steps: number }
@@ -71,7 +67,7 @@ export function drawRun<S extends object>(
   const steps: EnabledStep<S>[] = []
   walk.begin()
   observer.onRun(walk)
-  if (walk.isBroken) return violated(context, steps, { shortest: true })
+  if (walk.isBroken) return { steps, violation: confirmRun(context, steps, { shortest: true }) }
   while (steps.length < length) {
     if (judge.deadlock !== undefined && isStuck(walk)) {
       const broken = deadlockAfter(context, steps)
@@ -84,12 +80,13 @@ export function drawRun<S extends object>(
     steps.push(step)
     lastRun.steps += 1
     observer.onStep(step, walk)
-    if (walk.isBroken) return violated(context, steps, { shortest: null })
+    if (walk.isBroken) return { steps, violation: confirmRun(context, steps, { shortest: null }) }
   }
   if (!heals) return { steps }
   const unhealed = judgeWalkEndings(context, walk, observer)
   if (unhealed === null) return { steps }
-  return { steps, violation: violationOf(unhealed.broken, steps, { shortest: null, healed: unhealed.healed }) }
+  const { broken, healed } = unhealed
+  return { steps, violation: confirmRun(context, steps, { shortest: null, healed }, broken.property) }
 }
 
 /** Settles the system in each way that is judged. The walk can go only one of them. */
@@ -129,22 +126,4 @@ function deadlockAfter<S extends object>(
   return judge.deadlock !== undefined && judge.isStuck(enabledSteps(model, last), last)
     ? { property: judge.deadlock.name, where: {} }
     : null
-}
-
-/** Replays a run with the model's own code, to say what its last step breaks and where. */
-function violated<S extends object>(
-  { model, judge }: RunContext<S>,
-  steps: readonly EnabledStep<S>[],
-  known: { readonly shortest: boolean | null },
-): DrawnRun<S> {
-  const { states } = replay(model, steps)
-  const [before, after] = [states.at(-2), states.at(-1) as S]
-  const step = steps.at(-1)
-  const broken = before === undefined || step === undefined ? judge.ofState(after) : judge.ofStep(before, after, step)
-  if (broken === null || states.length !== steps.length + 1)
-    throw new QuorateError(
-      "BAD_MODEL",
-      `model ${model.name}: a run broke a property, and its replay does not. An action or property depends on something besides the state and its choice. An exhaustive search with --verify finds it`,
-    )
-  return { steps, violation: violationOf(broken, steps, known) }
 }

@@ -5,6 +5,7 @@ import type { Step } from "../model.ts"
 import { replay } from "../replay.ts"
 import { violationOf } from "../violation.ts"
 import { enabledSteps } from "../walk.ts"
+import { confirmRun } from "./confirm-run.ts"
 import type { Run } from "./draw-run.ts"
 import type { RunSetup } from "./run-setup.ts"
 
@@ -31,5 +32,5 @@ export function judgeRun<S extends object>(setup: RunSetup<S>, steps: readonly S
     return upTo(steps.length, { property: judge.deadlock.name, where: {} })
   const found = judgeEndings(judge, (ending) => heal(model, last, healingStepsMax, ending))
   if (found === null) return { steps }
-  return { steps, violation: violationOf(found.broken, steps, { shortest: null, healed: found.healed }) }
+  return { steps, violation: confirmRun(setup, steps, { shortest: null, healed: found.healed }, found.broken.property) }
 }

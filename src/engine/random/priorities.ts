@@ -1,5 +1,6 @@
-import type { Action, ActionKind } from "../model.ts"
-import { drawPhases, drawWeights, indexAt, sum, switchedOn } from "./phases.ts"
+import type { Action } from "../model.ts"
+import type { NamedAction } from "./by-name.ts"
+import { drawPhases, drawWeights, isFromOutside, switchedOn } from "./phases.ts"
 import {
   type NoteTried,
   newNoteTried,
@@ -26,9 +27,9 @@ const firstInBurst = 10
  * and workload have priorities like everything else, or are drawn by weight and in bursts, as in `swarm`. Some are switched off.
  */
 export function priorities<S>(actions: readonly Action<S>[], random: RandomSource, onTried: OnTried<S>): Picker {
-  const numbers = switchedOn(actions, random)
+  const on = switchedOn(actions, random)
   const isWeighted = random.nextInt(0, 1) === 1
-  return byPriority(actions, numbers, random, onTried, { isWeighted, firstOf: firstStep })
+  return byPriority(actions, on, random, onTried, { isWeighted, firstOf: firstStep })
 }
 
 /**
@@ -36,8 +37,8 @@ export function priorities<S>(actions: readonly Action<S>[], random: RandomSourc
  * of the protocol may wait long, for example leaders that give up.
  */
 export function actionPriorities<S>(actions: readonly Action<S>[], random: RandomSource, onTried: OnTried<S>): Picker {
-  const numbers = switchedOn(actions, random)
-  return byPriority(actions, numbers, random, onTried, { isWeighted: true, firstOf: firstAction })
+  const on = switchedOn(actions, random)
+  return byPriority(actions, on, random, onTried, { isWeighted: true, firstOf: firstAction })
 }
 
 /** The step or the action with the highest priority among those that are possible. */
@@ -60,16 +61,16 @@ type FirstOf = <T>(
 
 function byPriority<S>(
   actions: readonly Action<S>[],
-  numbers: readonly number[],
+  on: readonly NamedAction[],
   random: RandomSource,
   onTried: OnTried<S>,
   { isWeighted, firstOf }: { readonly isWeighted: boolean; readonly firstOf: FirstOf },
 ): Picker {
-  const byWeight = isWeighted ? numbers.filter((number) => isFromOutside((actions[number] as Action<S>).kind)) : []
-  const others = numbers.filter((number) => !byWeight.includes(number))
+  const byWeight = isWeighted ? on.filter(isFromOutside) : []
+  const others = on.filter((one) => !byWeight.includes(one)).map(({ number }) => number)
   const ranking = newRanking(random)
   const noteTried = newNoteTried(actions, onTried)
-  const pickByWeight = newWeightedPicker(actions, byWeight, random, noteTried)
+  const pickByWeight = isWeighted ? newWeightedPicker(byWeight, random, noteTried) : () => undefined
 
   return (possible) => {
     const any = (number: number) => possible.one(number, random.nextInt(0, possible.many(number) - 1))
@@ -81,8 +82,6 @@ function byPriority<S>(
     return first.index === null ? any(first.number) : possible.one(first.number, first.index)
   }
 }
-
-const isFromOutside = (kind: ActionKind): boolean => kind === "fault" || kind === "workload"
 
 function firstStep<T>(
   possible: PossibleSteps<T>,
@@ -154,26 +153,21 @@ function newRanking(random: RandomSource): {
 }
 
 /** Picks a possible action by weight, or none, so that the step with the highest priority runs instead. */
-function newWeightedPicker<S>(
-  actions: readonly Action<S>[],
-  numbers: readonly number[],
-  random: RandomSource,
-  noteTried: NoteTried,
-) {
-  const { calm, burst } = drawWeights(actions, numbers, random)
+function newWeightedPicker(actions: readonly NamedAction[], random: RandomSource, noteTried: NoteTried) {
+  const { calm, burst } = drawWeights(actions, random)
   const isInBurst = drawPhases(random)
   return <T>(possible: PossibleSteps<T>, canBeNone: boolean): number | undefined => {
-    if (numbers.length === 0) return undefined
     const isBurst = isInBurst()
-    const weights = (isBurst ? burst : calm).map((weight, index) => {
-      const number = numbers[index] as number
+    let sum = 0
+    const sums = actions.map(({ number }, index) => {
       const many = possible.many(number)
       noteTried(number, many)
-      return many > 0 ? weight : 0
+      if (many > 0) sum += (isBurst ? burst : calm)[index] as number
+      return sum
     })
+    if (sum === 0) return undefined
     const none = isBurst ? firstInBurst : firstInCalm
-    const total = sum(weights) + (canBeNone ? none : 0)
-    const point = total === 0 ? 0 : random.nextInt(1, total)
-    return point === 0 || point > sum(weights) ? undefined : numbers[indexAt(weights, point)]
+    const point = random.nextInt(1, sum + (canBeNone ? none : 0))
+    return point > sum ? undefined : actions[sums.findIndex((upTo) => point <= upTo)]?.number
   }
 }

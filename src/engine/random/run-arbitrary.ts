@@ -1,11 +1,11 @@
 import fc from "fast-check"
 import type { EnabledStep } from "../model.ts"
-import { violationOf } from "../violation.ts"
 import { enabledAmong } from "../walk.ts"
+import { confirmRun, type Judged } from "./confirm-run.ts"
 import { type DrawnRun, drawRun, type Run, type RunObserver } from "./draw-run.ts"
 import type { RunSetup } from "./run-setup.ts"
-import { isShortest, shrinkQuickly, shrinkThoroughly } from "./shrink.ts"
-import { newTraceTester, type Trace, type TraceTester } from "./trace-tester.ts"
+import { isShortest, type Shrunk, shrinkQuickly, shrinkThoroughly } from "./shrink.ts"
+import { newTraceTester, type TraceTester } from "./trace-tester.ts"
 
 /** How far a violation has been shrunk. Each stage is one value that fast-check shrinks to, and so one number of its path. */
 type Stage = "drawn" | "quick" | "thorough"
@@ -54,7 +54,13 @@ export class RunArbitrary<S extends object> extends fc.Arbitrary<Run> {
       return this.#observer.shouldStop() ? fc.Stream.nil() : new fc.Stream(this.#smaller(steps))
     if (stage === "thorough" || stage === this.#setup.shrinkTo || steps.length === 0) return fc.Stream.nil()
     const shrink = stage === "drawn" ? quickly : thoroughly
-    return new fc.Stream(this.#lazily(() => shrink(this.#tester(run.violation?.property ?? ""), steps, shrunkFrom)))
+    const { property } = run.violation
+    return new fc.Stream(
+      this.#lazily(() => {
+        const shrunk = shrink(this.#tester(property), steps)
+        return shrunk && shrunkValue(this.#setup, shrunk, stage === "drawn" ? "quick" : "thorough", shrunkFrom)
+      }),
+    )
   }
 
   *#lazily(make: () => fc.Value<Run> | null): IterableIterator<fc.Value<Run>> {
@@ -82,34 +88,32 @@ export class RunArbitrary<S extends object> extends fc.Arbitrary<Run> {
   }
 }
 
-function quickly<S extends object>(tester: TraceTester<S>, steps: readonly EnabledStep<S>[], shrunkFrom: number) {
+function quickly<S extends object>(tester: TraceTester<S>, steps: readonly EnabledStep<S>[]): Shrunk<S> | null {
   const trace = shrinkQuickly(tester, steps)
-  return trace === null ? null : shrunkValue(trace, "quick", shrunkFrom, 0)
+  return trace && { trace, searchedTo: 0 }
 }
 
-function thoroughly<S extends object>(tester: TraceTester<S>, steps: readonly EnabledStep<S>[], shrunkFrom: number) {
+function thoroughly<S extends object>(tester: TraceTester<S>, steps: readonly EnabledStep<S>[]): Shrunk<S> | null {
   const known = tester.test(steps)
-  if (known === null) return null
-  const { trace, searchedTo } = shrinkThoroughly(tester, known)
-  return shrunkValue(trace, "thorough", shrunkFrom, searchedTo)
+  return known && shrinkThoroughly(tester, known)
 }
 
 function shrunkValue<S extends object>(
-  trace: Trace<S>,
+  judged: Judged<S>,
+  { trace, searchedTo }: Shrunk<S>,
   stage: Stage,
   shrunkFrom: number,
-  searchedTo: number,
 ): fc.Value<Run> {
   const { steps, found } = trace
   const { broken, healed } = found
   const shortest = isShortest(trace, searchedTo) ? true : null
-  const violation = violationOf(broken, steps, {
+  const known = {
     shortest,
     ...(stage === "thorough" && { searchedTo: Math.min(searchedTo, Math.max(0, steps.length - 1)) }),
     shrunkFrom,
     ...(healed && { healed }),
-  })
-  return runValue({ steps, violation }, stage, shrunkFrom)
+  }
+  return runValue({ steps, violation: confirmRun(judged, steps, known, broken.property) }, stage, shrunkFrom)
 }
 
 function runValue<S>({ steps, violation }: DrawnRun<S>, stage: Stage, shrunkFrom: number): fc.Value<Run> {

@@ -7,6 +7,7 @@ import type { Model } from "../model.ts"
 import type { ExploreOptions } from "../options.ts"
 import type { Property } from "../property.ts"
 import { initialState } from "../walk.ts"
+import { sortedByName } from "./by-name.ts"
 import { walkChooserOf } from "./choose-walk.ts"
 import type { RunContext } from "./draw-run.ts"
 import { newSuccessors, type Successors } from "./successors.ts"
@@ -19,6 +20,8 @@ export type RunOptions = Pick<
 
 /** What drawing and shrinking runs needs. */
 export interface RunSetup<S extends object> extends RunContext<S> {
+  /** The model with its actions in the order of their names, so that their order does not decide between equal traces. */
+  readonly sortedModel: Model<S>
   readonly shrinkStatesMax: number
   readonly certifyStatesMax: number
   /** Shared by all traces that are shrunk, so that each successor is computed once. */
@@ -46,16 +49,19 @@ export function newRunSetup<S extends object>(
   checkProperties(properties)
   const resolved = { ...defaults, ...options }
   const judge = newJudge(properties)
-  const healEvery = options.healEvery ?? (judge.endings.length === 0 ? 1 : usualHealEvery(model, resolved))
+  const walks = walkChooserOf(affordable(model), properties)
+  const sortedModel = { ...model, actions: sortedByName(model.actions) }
+  const healEvery = options.healEvery ?? (judge.endings.length === 0 ? 1 : usualHealEvery(sortedModel, resolved))
   return {
     ...resolved,
     model,
     properties,
     judge,
-    walks: walkChooserOf(affordable(model), properties),
+    walks,
+    sortedModel,
     lastRun: { steps: 0 },
     healEvery,
-    successors: newSuccessors(model),
+    successors: newSuccessors(sortedModel),
   }
 }
 

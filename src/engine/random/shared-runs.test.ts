@@ -69,6 +69,14 @@ describe.each(["none", "hasty", "forgetful"] as const)("a ring with the fault %s
   })
 })
 
+test.each(strategies)("threads make the same runs for another order of the actions: %s", (strategy) => {
+  const model = ring(4, "hasty")
+  const reversed = { ...model, actions: model.actions.toReversed() }
+  const { options } = playedCrew(reversed, [oneToken], 3)
+  const onThreads = explore(reversed, [oneToken], { ...small, strategy, ...options })
+  expect(onThreads).toEqual(explore(model, [oneToken], { ...small, strategy }))
+})
+
 test("an error of the model is thrown on threads too", () => {
   const model = ring(4)
   const failing = always<typeof model.initial>({

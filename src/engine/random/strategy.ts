@@ -1,5 +1,6 @@
 import type { Action } from "../model.ts"
 import type { Strategy } from "../options.ts"
+import { namedActions } from "./by-name.ts"
 import { newNoteTried, type OnTried, type Picker, type RandomSource } from "./picker.ts"
 import { actionPriorities, priorities } from "./priorities.ts"
 import { swarm } from "./swarm.ts"
@@ -17,17 +18,18 @@ export function newPicker<S>(
 /** Every possible step is equally likely. */
 function uniform<S>(actions: readonly Action<S>[], random: RandomSource, onTried: OnTried<S>): Picker {
   const noteTried = newNoteTried(actions, onTried)
+  const named = namedActions(actions)
   return (possible) => {
     let total = 0
-    for (const index of actions.keys()) {
-      const many = possible.many(index)
-      noteTried(index, many)
+    for (const { number } of named) {
+      const many = possible.many(number)
+      noteTried(number, many)
       total += many
     }
     let left = total === 0 ? 0 : random.nextInt(0, total - 1)
-    for (const index of actions.keys()) {
-      const many = possible.many(index)
-      if (left < many) return possible.one(index, left)
+    for (const { number } of named) {
+      const many = possible.many(number)
+      if (left < many) return possible.one(number, left)
       left -= many
     }
     return undefined

@@ -49,7 +49,9 @@ export interface ShorterSearch<S> {
 }
 
 export interface TraceTesterSetup<S extends object> {
+  /** Healing follows the order of its actions. All other work uses `sortedModel`. */
   readonly model: Model<S>
+  readonly sortedModel: Model<S>
   readonly properties: readonly Property<S>[]
   readonly judge: Judge<S>
   readonly successors: Successors<S>
@@ -67,7 +69,7 @@ export interface TraceTesterSetup<S extends object> {
  * vanish for somebody who fixes that first.
  */
 export function newTraceTester<S extends object>(setup: TraceTesterSetup<S>): TraceTester<S> {
-  const { model, judge, target, successors, healingStepsMax, statesMax, shouldStop } = setup
+  const { sortedModel: model, judge, target, successors, healingStepsMax, statesMax, shouldStop } = setup
   const { enabled, keyOf } = successors
   const targetJudge = judgeOf(setup.properties, target)
   let made = 0
@@ -85,7 +87,7 @@ export function newTraceTester<S extends object>(setup: TraceTesterSetup<S>): Tr
 
   function judgeHealed(state: S): Finding<S> {
     const found = judgeEndings(targetJudge, (ending) => {
-      const healed = heal(model, state, healingStepsMax, ending)
+      const healed = heal(setup.model, state, healingStepsMax, ending)
       made += healed.steps.length
       return healed
     })

@@ -1,6 +1,6 @@
 import { type ChildProcess, fork } from "node:child_process"
 import { once } from "node:events"
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { availableParallelism } from "node:os"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
@@ -14,7 +14,7 @@ import type { Answer } from "./corpus-worker.ts"
 /**
  * Examines the corpus, and keeps the figures and the traces: `npm run corpus`. With ids, `npm run corpus -- KIP-101`, only those
  * bugs, and the figures of the others stay. With a number, `npm run corpus -- 4`, that many processes take part, on which
- * nothing depends but the time it takes.
+ * nothing depends but the time it takes. A trace stays as long as its steps are a shortest way to its bug.
  */
 const given = process.argv.slice(2)
 const all = readBugs(join(packageRoot, "spec/bugs"))
@@ -51,7 +51,6 @@ await Promise.all(Array.from({ length: count }, () => work(fork(script))))
 
 const traces = join(packageRoot, "traces/bugs")
 mkdirSync(traces, { recursive: true })
-for (const name of readdirSync(traces)) if (!all.some(({ id }) => name === `${id}.yaml`)) rmSync(join(traces, name))
 for (const { figures, traceText } of answers.values())
   if (traceText !== "") writeFileSync(join(traces, `${figures.id}.yaml`), traceText)
 const figures = all.flatMap(({ id }) => answers.get(id)?.figures ?? before.find((one) => one.id === id) ?? [])

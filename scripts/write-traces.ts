@@ -1,43 +1,62 @@
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
-import { join } from "node:path"
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
+import { dirname, join } from "node:path"
 import { systems } from "../properties/systems.ts"
 import { judged, type WrongModel, wrongModels } from "../properties/wrong-models/index.ts"
-import { bugTraceAgain } from "../src/corpus/trace.ts"
+import { pairOf } from "../src/corpus/pair.ts"
+import { bugTraceAgain, foundTraceText } from "../src/corpus/trace.ts"
+import { tracePlan } from "../src/corpus/trace-plan.ts"
 import { exhaustive, explore } from "../src/engine/index.ts"
-import { invariant } from "../src/errors.ts"
-import { readBugs } from "../src/spec/bugs.ts"
+import { QuorateError } from "../src/errors.ts"
+import { type Bug, readBugs } from "../src/spec/bugs.ts"
 import { packageRoot } from "../src/spec/package-root.ts"
 import { traceOf } from "../src/trace/violation.ts"
-import { saveTrace } from "../src/trace/write.ts"
+import { traceText } from "../src/trace/write.ts"
 
 /**
- * Finds every wrong model again and writes the shortest trace of each to `traces/`: `npm run traces`, or `-- kraft` for a system.
- * `npm run traces -- bugs` writes the traces of the bugs again, without a search: the same steps, with their changes.
+ * `npm run traces` writes the traces that are missing in `traces/`. `npm run traces -- NAME…` also writes those of a model, a promise,
+ * a file, a bug or all `bugs` again. A bug keeps its steps if they still lead to it. No file is deleted.
  */
-const given = process.argv.slice(2)
-const all = new Set(wrongModels.map(({ system }) => system))
-for (const system of given.length === 0 ? all : given.filter((one) => one !== "bugs")) {
-  const folder = join(packageRoot, "traces", system)
-  const old = existsSync(folder) ? readdirSync(folder).filter((file) => file.endsWith(".yaml")) : []
-  for (const file of old) rmSync(join(folder, file))
-  for (const wrongModel of wrongModels) if (wrongModel.system === system) write(wrongModel)
+try {
+  const bugs = readBugs(join(packageRoot, "spec/bugs"))
+  const plan = tracePlan(packageRoot, { wrongModels, bugs }, process.argv.slice(2))
+  for (const { of, file } of plan.wrongModels) write(file, () => ofWrongModel(of, file))
+  for (const { of, file } of plan.bugs) write(file, (recorded) => ofBug(of, recorded))
+  if (plan.wrongModels.length + plan.bugs.length === 0) console.log("No trace is missing.")
+  for (const file of plan.orphans) console.log(`${file}: belongs to no wrong model and no bug; delete it, or add one`)
+} catch (error) {
+  if (!(error instanceof QuorateError)) throw error
+  console.error(error.message)
+  process.exitCode = 1
 }
 
-if (given.includes("bugs"))
-  for (const bug of readBugs(join(packageRoot, "spec/bugs"))) {
-    const file = join(packageRoot, "traces/bugs", `${bug.id}.yaml`)
-    writeFileSync(file, bugTraceAgain(bug, systems, readFileSync(file, "utf8")))
+function write(file: string, textFor: (recorded: string) => string | null): void {
+  const path = join(packageRoot, file)
+  const recorded = existsSync(path) ? readFileSync(path, "utf8") : ""
+  const text = textFor(recorded)
+  if (text === null) {
+    console.error(`${file}: not written, because the search found no violation`)
+    process.exitCode = 1
+    return
   }
+  mkdirSync(dirname(path), { recursive: true })
+  if (text !== recorded) writeFileSync(path, text)
+  console.log(`${file}: ${text === recorded ? "unchanged" : "written"}`)
+}
 
-function write(wrongModel: WrongModel): void {
+function ofWrongModel(wrongModel: WrongModel, file: string): string | null {
   const { system, config, model, property } = judged(wrongModel, "wrong")
   const report = wrongModel.isRare
     ? exhaustive(model, [property])
     : explore(model, [property], { runs: 8_000, depth: 80, seed: 1, healEvery: 1 })
-  invariant(report.violation, `${wrongModel.property} is not broken`)
+  if (report.violation === undefined) return null
   const trace = traceOf({ file: undefined, system, config, model, properties: [property] }, report, report.violation)
-  const { says } = trace
-  const folder = join("traces", wrongModel.system)
-  const path = saveTrace({ ...trace, says: `${says}. Wrong here: ${wrongModel.wrong}` }, folder)
-  process.stdout.write(`${path}: ${report.violation.length} steps\n`)
+  return traceText({ ...trace, says: `${trace.says}. Wrong here: ${wrongModel.wrong}` }, `quorate replay ${file}`)
+}
+
+function ofBug(bug: Bug, recorded: string): string | null {
+  const side = pairOf(bug, systems).before
+  const again = recorded === "" ? null : bugTraceAgain(bug, side, recorded)
+  if (again !== null) return again
+  const report = exhaustive(side.model, [side.property])
+  return report.violation === undefined ? null : foundTraceText(bug, side, { report, violation: report.violation })
 }

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterAll, expect, test } from "vitest"
 import { packageRoot } from "../src/spec/package-root.ts"
+import { baselineFile } from "../src/trace/baseline.ts"
 import { copyProject, projectFiles } from "./project-files.ts"
 
 const copy = mkdtempSync(join(tmpdir(), "quorate-choice-"))
@@ -23,7 +24,6 @@ const rule = `
 const behaviour = `  deleteRecords: choice(
     ["supported", "unsupported"],
     "Whether an administrator can delete the records of a partition below an offset",
-    { before: "supported" },
   ),
 `
 
@@ -56,11 +56,13 @@ function run(program: string, ...args: readonly string[]): void {
   expect(status, `${program} ${args.join(" ")}\n${stdout}${stderr}`.slice(-4_000)).toBe(0)
 }
 
-test("a new choice changes its definition, the model, the rule, a test and one schema, and nothing else", () => {
+test("a new choice changes its definition, the model, the rule, a test, the baseline and one schema, and nothing else", () => {
   const files = projectFiles().map(({ path }) => path)
   copyProject(copy)
 
-  edit("src/model/broker/behaviour/disk.ts", "  deadLeader: choice(", `${behaviour}  deadLeader: choice(`)
+  edit("src/model/broker/behaviour/disk.ts", "  epochRecovery: choice(", `${behaviour}  epochRecovery: choice(`)
+  const shared = "- models: [cluster, kraft]\n  later:\n"
+  edit(baselineFile, shared, `${shared}    kafka.deleteRecords: { was: supported, now: supported }\n`)
   const retention = "src/model/broker/actions/brokers/retention.ts"
   edit(retention, `const cites = ["kafka.retention"]`, `const cites = ["kafka.retention", "kafka.delete-records"]`)
   edit(
@@ -96,6 +98,7 @@ test("a new choice changes its definition, the model, the rule, a test and one s
 
   const changed = files.filter((path) => !readFileSync(join(packageRoot, path)).equals(readFileSync(join(copy, path))))
   expect(changed.toSorted()).toEqual([
+    baselineFile,
     "spec/rules/kafka/replication.yaml",
     "spec/schema/scenario.schema.json",
     "src/model/broker/actions/brokers/retention.ts",

@@ -1,4 +1,4 @@
-import { copyFileSync, mkdtempSync } from "node:fs"
+import { copyFileSync, mkdtempSync, readdirSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
@@ -9,7 +9,6 @@ import { exhaustive } from "../src/engine/index.ts"
 import { judgeHistory } from "../src/judge/judge-history.ts"
 import { historyInFile } from "../src/judge/read/history-file.ts"
 import { partAt } from "../src/spec/check.ts"
-import { ruleChoices } from "../src/spec/choices.ts"
 import { readDocument } from "../src/spec/document.ts"
 import { packageRoot } from "../src/spec/package-root.ts"
 import { readScenario } from "../src/spec/scenario.ts"
@@ -70,16 +69,13 @@ describe("what version 0.1.0 wrote still opens", () => {
   )
 })
 
-test.each([
-  ["cluster", "kip-101.yaml"],
-  ["zookeeper", "zookeeper.yaml"],
-])("a choice of %s that is newer than its traces says what the model did before", (name, trace) => {
-  const system = systems.find((one) => one.name === name)
-  const { data } = readDocument(released(trace))
-  const silent = ruleChoices(system as NonNullable<typeof system>).filter(
-    ({ path, before }) => before === undefined && partAt(data, ["config", ...path]) === undefined,
-  )
-  expect(silent.map(({ id }) => id)).toEqual([])
+describe("what commit 80a3377b wrote still opens", () => {
+  test.each(readdirSync(released("80a3377b")))("the trace %s breaks its promise with its last step", (name) => {
+    const trace = readTrace(released(`80a3377b/${name}`), systems)
+    expect(judgeTrace(trace)).toMatchObject({ kind: "violated", step: trace.data.steps.length })
+    expect(trace.config).toMatchObject(partAt(readDocument(trace.file).data, ["config"]) as object)
+    expect(trace.notes).toEqual([])
+  })
 })
 
 test.each([

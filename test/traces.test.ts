@@ -1,8 +1,9 @@
-import { readdirSync } from "node:fs"
+import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../properties/systems.ts"
 import { wrongModels } from "../properties/wrong-models/index.ts"
+import { tracePlan } from "../src/corpus/trace-plan.ts"
 import { readBugs } from "../src/spec/bugs.ts"
 import { packageRoot } from "../src/spec/package-root.ts"
 import { judgeTrace } from "../src/trace/judge.ts"
@@ -11,12 +12,14 @@ import { readTrace } from "../src/trace/read.ts"
 const folder = join(packageRoot, "traces")
 const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".yaml"))
 
-const ofBugs = files.filter((file) => file.startsWith("bugs/"))
+test("there is a trace for every wrong model and for every bug, and no other", () => {
+  const plan = tracePlan(packageRoot, { wrongModels, bugs: readBugs(join(packageRoot, "spec/bugs")) })
+  expect(plan, "npm run traces").toEqual({ wrongModels: [], bugs: [], orphans: [] })
+})
 
-test("there is a trace for every wrong model, and for every bug", () => {
-  expect(files.length - ofBugs.length).toBe(wrongModels.length)
-  const bugs = readBugs(join(packageRoot, "spec/bugs"))
-  expect(ofBugs.toSorted()).toEqual(bugs.map(({ id }) => `bugs/${id}.yaml`).toSorted())
+test("the steps of each begin on the first screen", () => {
+  const start = (file: string) => readFileSync(join(folder, file), "utf8").split("\n", 40)
+  expect(files.filter((file) => !start(file).some((line) => line.startsWith("steps:")))).toEqual([])
 })
 
 test("every trace in traces/ still tells its story", () => {

@@ -1,45 +1,54 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
-import { z } from "zod"
 import { systems } from "../../properties/systems.ts"
 import { exhaustive } from "../engine/index.ts"
-import { choice } from "../model/choice.ts"
 import { entryOf, readBugs } from "../spec/bugs.ts"
 import { packageRoot } from "../spec/package-root.ts"
 import type { Examined } from "./examine.ts"
 import { pairOf } from "./pair.ts"
-import { bugTraceAgain, bugTraceText } from "./trace.ts"
+import { bugTraceAgain, bugTraceText, keptTraceText } from "./trace.ts"
 
 const bugs = readBugs(join(packageRoot, "spec/bugs"))
 const bug = entryOf("KAFKA-1028", { bugs, outOfScope: [] }) as (typeof bugs)[number]
 const pair = pairOf(bug, systems)
 const report = exhaustive(pair.before.model, [pair.before.property], {})
 
-/** The bug as it was examined, with more in its configuration. */
-function examined(added: Readonly<Record<string, string>> = {}): Examined {
-  const kafka = z.strictObject({ later: choice(["new", "old"], "A choice that was added later", { before: "old" }) })
-  const system = { ...pair.before.system, config: z.strictObject({ kafka }), rulesAt: [["kafka"]] }
-  const config = structuredClone(pair.before.config) as { kafka: object }
-  Object.assign(config.kafka, added)
-  const found = { report, violation: report.violation as NonNullable<typeof report.violation> }
-  return { bug, pair: { ...pair, before: { ...pair.before, system, config } }, found } as unknown as Examined
+const examined = { bug, pair, found: { report, violation: report.violation } } as Examined
+const fresh = bugTraceText(examined)
+
+/** The fresh trace with one text replaced. */
+function edited(from: string | RegExp, to: string): string {
+  expect(fresh).toMatch(from)
+  return fresh.replace(from, to)
 }
 
-test("the trace of a bug is not written again when a choice is added", () => {
-  const recorded = bugTraceText(examined())
-  expect(recorded).toContain("steps:\n")
-  const written = bugTraceText(examined({ later: "new" }))
-  expect(written).toContain("later: new\n")
-  expect(bugTraceText(examined({ later: "new" }), recorded)).toBe(recorded)
+test("a recorded trace that still holds stays, however it was found", () => {
+  const recorded = edited(/states: \d+/, "states: 7")
+  expect(bugTraceText(examined, recorded)).toBe(recorded)
 })
 
-test("it is written again, with the choice, when anything else differs", () => {
-  const recorded = bugTraceText(examined()).replace("model: cluster", "model: other")
-  expect(bugTraceText(examined({ later: "new" }), recorded)).toBe(bugTraceText(examined({ later: "new" })))
+test("it keeps the former value of a later choice, unless it is written again by name", () => {
+  const recorded = bugTraceText(examined, edited("  kafka: {", "  kafka: { offsetReset: earliest,"))
+  expect(recorded).toContain("offsetReset: earliest")
+  expect(bugTraceText(examined, recorded)).toBe(recorded)
+  expect(bugTraceAgain(bug, pair.before, recorded)).toBe(fresh)
+})
+
+test.each([
+  ["another configuration", "  kafka: {", "  kafka: { epochStart: onFirstAppend,"],
+  ["outdated changes", /(?<=changes:\n)/, "      gone: 1 → 2\n"],
+  ["a step that is not possible", /(?<=\nsteps:\n {2}- action: )\w+/, "Gone"],
+  ["a step too few", /(?<=\nsteps:\n) {2}- .*\n( {4}.*\n)+/, ""],
+])("a trace with %s is written again", (_, from, to) => {
+  expect(bugTraceText(examined, edited(from, to))).toBe(fresh)
+})
+
+test("steps that no longer break the promise are not kept", () => {
+  expect(bugTraceAgain(bug, pair.after, fresh)).toBeNull()
 })
 
 test.each(bugs)("the recorded trace of $id says what its steps change now", (one) => {
   const recorded = readFileSync(join(packageRoot, "traces/bugs", `${one.id}.yaml`), "utf8")
-  expect(bugTraceAgain(one, systems, recorded)).toBe(recorded)
+  expect(keptTraceText(one, pairOf(one, systems).before, recorded), `npm run traces -- ${one.id}`).toBe(recorded)
 })

@@ -1,64 +1,66 @@
 import type { Bug } from "../spec/bugs.ts"
 import { partAt } from "../spec/check.ts"
-import { ruleChoices } from "../spec/choices.ts"
 import { parseText } from "../spec/document.ts"
-import { removeAt } from "../spec/overrides.ts"
-import type { System } from "../spec/system.ts"
-import type { TraceData } from "../trace/trace.ts"
+import { override } from "../spec/overrides.ts"
+import { baselineFor, completed, valuesOf } from "../trace/baseline.ts"
+import { judgeTrace } from "../trace/judge.ts"
+import { laterChoices } from "../trace/later-choices.ts"
+import { newestBaseline, type TraceData } from "../trace/trace.ts"
 import { traceOf, withChanges } from "../trace/violation.ts"
 import { traceText } from "../trace/write.ts"
 import type { Examined } from "./examine.ts"
-import { pairOf } from "./pair.ts"
+import { type Side, sideOf } from "./pair.ts"
 
-/** The shortest trace of a bug, or null if it was not found. */
-function bugTrace({ pair: { before }, found }: Examined): TraceData | null {
-  if (found === null) return null
-  return traceOf({ ...before, file: undefined, properties: [before.property] }, found.report, found.violation)
+/** The text of the trace file of a bug: its story, and the trace that a search found. */
+export const foundTraceText = (bug: Bug, side: Side, { report, violation }: NonNullable<Examined["found"]>): string =>
+  textOf(bug, traceOf({ ...side, file: undefined, properties: [side.property] }, report, violation))
+
+/**
+ * The recorded text of a bug's trace, written again without a search: the same steps, and what each of them changes now. Null if
+ * they are no longer a shortest way to the bug.
+ */
+export function bugTraceAgain(bug: Bug, { system, config, model, property }: Side, recorded: string): string | null {
+  const old = dataOf(bug, recorded)
+  const { steps, healing = [], loop = [] } = old
+  const all = withChanges(model, [...steps, ...healing, ...loop])
+  const healed = steps.length + healing.length
+  if (steps.length !== bug.length || all.length < healed + loop.length) return null
+  const data = {
+    ...old,
+    property: property.name,
+    model: system.name,
+    baseline: baselineFor(system.name, config),
+    config: config as TraceData["config"],
+    steps: all.slice(0, steps.length),
+    ...(old.healing === undefined ? {} : { healing: all.slice(steps.length, healed) }),
+    ...(old.loop === undefined ? {} : { loop: all.slice(healed) }),
+  }
+  const judgement = judgeTrace({ file: bug.id, data, system, config, notes: [], model, property, overrides: [] })
+  return judgement.kind === "violated" && judgement.step === steps.length ? textOf(bug, data) : null
 }
 
 /**
- * The text of the trace file of a bug: its story, and the trace. Empty if the bug was not found. The `recorded` text is
- * kept if it differs only in choices that were added later: a trace need not mention them.
+ * The same with as few changes as possible. The trace keeps the former values of choices that were added after it, if its steps lead
+ * to the bug with and without them.
  */
-export function bugTraceText(examined: Examined, recorded = ""): string {
-  const trace = bugTrace(examined)
-  if (trace === null) return ""
-  const text = textOf(examined.bug, trace)
-  if (recorded === "" || recorded === text) return text
-  const short = textOf(
-    examined.bug,
-    withoutLater(trace, readTrace(examined.bug, recorded), examined.pair.before.system),
-  )
-  return short === recorded ? recorded : text
+export function keptTraceText(bug: Bug, side: Side, recorded: string): string | null {
+  const again = bugTraceAgain(bug, side, recorded)
+  if (again === null || again === recorded) return again
+  const { system, config } = side
+  const old = completed(dataOf(bug, recorded).config, valuesOf(newestBaseline, system.name))
+  const former = laterChoices(system)
+    .filter(({ path, values, before }) => partAt(old, path) === before && partAt(config, path) === values[0])
+    .map(({ id, path, before }) => ({ text: `${id}=${before}`, path, value: before }))
+  return bugTraceAgain(bug, sideOf(bug, system, override(system, config, former)), recorded) ?? again
 }
 
-/** The recorded text of a bug's trace, written again without a search: the same steps, and what each of them changes now. */
-export function bugTraceAgain(bug: Bug, systems: readonly System[], recorded: string): string {
-  const trace = readTrace(bug, recorded)
-  const { system, config, model, property } = pairOf(bug, systems).before
-  const { steps, healing = [], loop = [] } = trace
-  const all = withChanges(model, [...steps, ...healing, ...loop])
-  const healed = steps.length + healing.length
-  const again = {
-    ...trace,
-    says: property.says,
-    config: config as Record<string, unknown>,
-    steps: all.slice(0, steps.length),
-    ...(trace.healing === undefined ? {} : { healing: all.slice(steps.length, healed) }),
-    ...(trace.loop === undefined ? {} : { loop: all.slice(healed) }),
-  }
-  return textOf(bug, withoutLater(again, trace, system))
+/** The text of the trace file of an examined bug. A `recorded` trace that still holds stays. Empty if the bug was not found. */
+export function bugTraceText({ bug, pair: { before }, found }: Examined, recorded = ""): string {
+  if (found === null) return ""
+  return (recorded === "" ? null : keptTraceText(bug, before, recorded)) ?? foundTraceText(bug, before, found)
 }
 
-const readTrace = (bug: Bug, recorded: string): TraceData => parseText(recorded, bug.id).data as TraceData
-
-/** The trace without the choices that were added after a recorded one was written. */
-function withoutLater(trace: TraceData, recorded: TraceData, system: System): TraceData {
-  const config = structuredClone(trace.config)
-  for (const { path, before } of ruleChoices(system))
-    if (before !== undefined && partAt(recorded, ["config", ...path]) === undefined) removeAt(config, path)
-  return { ...trace, config }
-}
+const dataOf = (bug: Bug, recorded: string): TraceData => parseText(recorded, bug.id).data as TraceData
 
 function textOf(bug: Bug, trace: TraceData): string {
   const says = `${bug.id}: ${bug.says}`

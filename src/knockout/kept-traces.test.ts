@@ -6,15 +6,15 @@ import { fileIn, quorate, toyRoot } from "../../test/toy-io.ts"
 import { packageRoot } from "../spec/package-root.ts"
 import { readKeptTraces } from "./kept-traces.ts"
 
-/** The changed rules of a trace that was written before `kafka.fetchAfterDeletion` existed. */
+/** The changed rules of a trace with `kafka.fetchAfterDeletion=applied`, as the model was before that choice existed. */
 function changedRulesOf(property: string, ...sets: readonly string[]) {
   const [written, root] = [toyRoot(), toyRoot()]
   const words = ["check", "smallest", "--property", property, "--trace-dir", written]
-  const all = [...sets, "budgets.cuts=0", "budgets.brokerCrashes=0"].flatMap((set) => ["--set", set])
+  const all = [...sets, "kafka.fetchAfterDeletion=applied", "budgets.cuts=0", "budgets.brokerCrashes=0"].flatMap(
+    (set) => ["--set", set],
+  )
   expect(quorate(packageRoot, [...words, ...all], {}, undefined, systems).code).toBe(1)
-  const text = readFileSync(join(written, `${property}.yaml`), "utf8")
-  expect(text).toContain(" fetchAfterDeletion: ")
-  fileIn(root, "traces/old.yaml", text.replace(/^ +fetchAfterDeletion: .*\n/m, ""))
+  fileIn(root, "traces/old.yaml", readFileSync(join(written, `${property}.yaml`), "utf8"))
   return readKeptTraces(root, systems).map(({ set }) => set)
 }
 
@@ -25,6 +25,6 @@ test("a later choice is not a changed rule if the trace breaks its promise with 
 })
 
 test("a later choice is a changed rule if the trace needs its former value", () => {
-  const sets = ["budgets.topicsDeleted=1", "budgets.topicsCreated=1", "kafka.fetchAfterDeletion=applied"]
+  const sets = ["budgets.topicsDeleted=1", "budgets.topicsCreated=1"]
   expect(changedRulesOf("deleted-topics-stay-deleted", ...sets)).toEqual([{ "kafka.fetchAfterDeletion": "applied" }])
 })

@@ -2,9 +2,9 @@ import { existsSync, readdirSync } from "node:fs"
 import { join } from "node:path"
 import { partAt } from "../spec/check.ts"
 import { type RuleChoice, ruleChoices } from "../spec/choices.ts"
-import { choicesAddedAfter } from "../spec/configuration.ts"
 import type { System } from "../spec/system.ts"
 import { judgeTrace } from "../trace/judge.ts"
+import { laterChoices } from "../trace/later-choices.ts"
 import { readTrace, type Trace } from "../trace/read.ts"
 import type { Break } from "./breaks.ts"
 import { modelWith, withCurrentValues } from "./rule-change.ts"
@@ -53,11 +53,13 @@ export function readKeptTraces(root: string, systems: readonly System[]): readon
 }
 
 /**
- * A trace replays with the former value of each choice that was added after it. Most of these have no part in its violation. They
- * get their current value, so that they do not count as changed rules.
+ * An old trace has the former value of each choice that was added after it. Most of these have no part in its violation. They get
+ * their current value, so that they count as changed rules only if the trace needs them.
  */
 function withoutLaterChoices(trace: Trace): Trace {
-  const later = choicesAddedAfter(trace.system, trace.data.config).filter(({ values, before }) => before !== values[0])
+  const later = laterChoices(trace.system).filter(
+    ({ path, values, before }) => before !== values[0] && partAt(trace.config, path) === before,
+  )
   if (later.length === 0) return trace
   return withCurrent(trace, later) ?? later.reduce((known, rule) => withCurrent(known, [rule]) ?? known, trace)
 }

@@ -1,11 +1,6 @@
 import { z } from "zod"
 
 interface More<Value> {
-  /**
-   * What the model did before the choice existed, or before its first value changed. A trace that does not mention the
-   * choice replays with that value, so no trace has to be written again.
-   */
-  readonly before?: Value
   /** The value of `grain` with which the choice has no effect. A saved search at that level continues whatever the value. */
   readonly idleWith?: string
   /** The value that corrects a defect, and that no release has. A check says when a scenario uses it. */

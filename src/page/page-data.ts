@@ -25,6 +25,8 @@ export interface TracePage {
     readonly property: string
     readonly where: Where
   }
+  /** The configuration as a trace file holds it. */
+  readonly stored: { readonly baseline: string; readonly config: object }
 }
 
 /** The page of a history that clients recorded. */

@@ -7,13 +7,21 @@ interface SaveRunProps {
   readonly broken: readonly BrokenPromise[]
 }
 
+/** JSON with a line for each key, and for each step. */
+function jsonText(trace: object): string {
+  const text = (value: unknown): string =>
+    Array.isArray(value) ? `[${value.map((step) => `\n    ${JSON.stringify(step)}`)}\n  ]` : JSON.stringify(value)
+  const parts = Object.entries(trace).filter(([, value]) => value !== undefined)
+  return `{${parts.map(([key, value]) => `\n  "${key}": ${text(value)}`)}\n}\n`
+}
+
 /** Saves a run as a trace, which `quorate replay` reads: YAML includes JSON. */
-export function SaveRun({ page: { model }, run, broken }: SaveRunProps) {
+export function SaveRun({ page: { model, stored }, run, broken }: SaveRunProps) {
   const save = (): void => {
     const property = broken[0]?.name ?? model.property
-    const trace = { property, model: model.system, config: model.config, found: { by: "hand" }, ...run }
+    const trace = { property, model: model.system, ...stored, found: { by: "hand" }, ...run }
     const link = document.createElement("a")
-    link.href = URL.createObjectURL(new Blob([`${JSON.stringify(trace, null, 2)}\n`], { type: "application/json" }))
+    link.href = URL.createObjectURL(new Blob([jsonText(trace)], { type: "application/json" }))
     link.download = `${property}.yaml`
     link.click()
     URL.revokeObjectURL(link.href)

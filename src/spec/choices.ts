@@ -9,8 +9,6 @@ export interface RuleChoice {
   readonly path: Path
   /** All values; the first is the current behaviour. */
   readonly values: readonly string[]
-  /** For a choice that was added after the first release: what the model did before. */
-  readonly before?: string
   /** The value of `grain` beside it with which the choice has no effect. */
   readonly idleWith?: string
   /** The value that corrects a defect, and that no release has. */
@@ -38,7 +36,7 @@ export function profileChoices(system: System): readonly RuleChoice[] {
 
 const isListed = (shape: Shape, path: Path): boolean => shapesAt(shape, path).some((one) => one.enum !== undefined)
 
-const moreKeys = ["before", "idleWith", "unreleased"] as const
+const moreKeys = ["idleWith", "unreleased"] as const
 
 function moreAt(shape: Shape, path: Path): Pick<RuleChoice, (typeof moreKeys)[number]> {
   const given = shapesAt(shape, path).flatMap((one) =>

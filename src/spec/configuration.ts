@@ -1,11 +1,11 @@
 import type { ErrorCode } from "../errors.ts"
 import { QuorateError } from "../errors.ts"
 import { checkDocument, partAt } from "./check.ts"
-import { profileChoices, type RuleChoice, ruleChoices } from "./choices.ts"
+import { profileChoices, ruleChoices } from "./choices.ts"
 import type { SpecDocument } from "./document.ts"
 import { hintsFor } from "./known-settings.ts"
 import { meantOverrides } from "./meant-overrides.ts"
-import { type Lacking, newerThan, nothingNewer } from "./newer-features.ts"
+import { type Lacking, newerThan } from "./newer-features.ts"
 import { type Override, override, removeAt } from "./overrides.ts"
 import { packageRoot } from "./package-root.ts"
 import { plainConfig } from "./plain-config.ts"
@@ -20,8 +20,8 @@ export interface ConfigurationOptions {
   readonly code?: ErrorCode
   /** The folder that `spec/profiles` is in. */
   readonly root?: string
-  /** A trace keeps the complete configuration that it was found with, so its values were not all chosen by hand. */
-  readonly isTrace?: boolean
+  /** Set for a stored trace. Nobody chose its values by hand, and its profile has been applied already. */
+  readonly isComplete?: boolean
 }
 
 /** A configuration, and what there is to say of how it was understood. */
@@ -32,34 +32,30 @@ export interface Configuration {
 
 /**
  * The complete configuration under `config` of a document. The overrides change it, and the profile that it names decides
- * the choices that neither the document nor an override mentions. In a trace, a choice that did not exist when the trace
- * was written has the value that the model had then.
+ * the choices that neither the document nor an override mentions.
  */
 export function readConfiguration(
   document: SpecDocument,
   system: System,
   systems: readonly System[],
-  { overrides: given = [], code = "BAD_SPEC", root = packageRoot, isTrace = false }: ConfigurationOptions = {},
+  { overrides: given = [], code = "BAD_SPEC", root = packageRoot, isComplete = false }: ConfigurationOptions = {},
 ): Configuration {
   const written = partAt(document.data, ["config"])
-  const read = checkDocument(document, plainConfig(system.config), {
+  const config = checkDocument(document, plainConfig(system.config), {
     at: ["config"],
     code,
     hint: hintsFor(shapeOf(system.config), system.knownSettings),
   })
-  const later = isTrace ? laterChoices(system, written) : []
-  const config = override(system, read, later)
   const { overrides, notes } = meantOverrides(system, config, given)
   const at = profilePath(system)
   const setsProfile = at !== undefined && overrides.some(({ path }) => isAt(path, at))
-  const ofVersions = isTrace && setsProfile ? namedByProfiles(system, systems, root) : []
+  const ofVersions = isComplete && setsProfile ? namedByProfiles(system, systems, root) : []
   const isFree = (path: Path): boolean =>
     overrides.every((one) => !isAt(one.path, path)) &&
-    (ofVersions.includes(dotted(path)) ||
-      (partAt(written, path) === undefined && !later.some((one) => dotted(one.path) === dotted(path))))
+    (ofVersions.includes(dotted(path)) || partAt(written, path) === undefined)
   const changed = override(system, config, overrides, { forgotten: ofVersions.filter((id) => isFree(id.split("."))) })
   const name = at === undefined ? undefined : partAt(changed, at)
-  if (at === undefined || typeof name !== "string") return { config: changed, notes }
+  if (at === undefined || typeof name !== "string" || (isComplete && !setsProfile)) return { config: changed, notes }
   const named = profileFor(root, name, system, systems)
   if (typeof named === "string") {
     if (setsProfile) throw new QuorateError("BAD_SPEC", `--set ${dotted(at)}=${name}: ${dotted(at)}: ${named}`)
@@ -70,9 +66,8 @@ export function readConfiguration(
   const { profile, note } = named
   const behaviour = choicesOf(profile).filter(({ path }) => isFree(path))
   const setFor = (path: Path) => overrides.findLast((one) => isAt(one.path, path))?.text
-  const isChosen = (path: Path) => setFor(path) !== undefined || (!isTrace && partAt(written, path) !== undefined)
-  // A trace that was found with a profile keeps it, whatever that profile refuses now.
-  const { refused, without } = isTrace && !setsProfile ? nothingNewer : newerThan(profile, system, changed, isChosen)
+  const isChosen = (path: Path) => setFor(path) !== undefined || (!isComplete && partAt(written, path) !== undefined)
+  const { refused, without } = newerThan(profile, system, changed, isChosen)
   if (refused.length > 0) {
     const setProfile = setsProfile ? `${dotted(at)}=${name}` : undefined
     throw refusalOf(refused, { document, code, setFor: (path) => setFor(path) ?? setProfile })
@@ -104,10 +99,6 @@ function refusalOf(
 export const configurationOf = (...how: Parameters<typeof readConfiguration>): unknown =>
   readConfiguration(...how).config
 
-/** A configuration that an earlier version wrote, with the choices that were added since. */
-export const formerConfiguration = (system: System, written: unknown): unknown =>
-  override(system, written, laterChoices(system, written))
-
 /** A configuration without the choices that have no effect at its level of detail. */
 export function inEffect(system: System, config: unknown): unknown {
   const data: unknown = JSON.parse(JSON.stringify(config))
@@ -124,14 +115,6 @@ export function notesOnUnreleased(system: System, config: unknown): readonly str
     .map(({ id, unreleased }) => `${id}=${unreleased}`)
   return safer.length === 0 ? [] : [`With corrections that no release has: ${safer.join(", ")}`]
 }
-
-/** The choices that a trace does not mention because they were added later, with what the model did before. */
-const laterChoices = (system: System, written: unknown): readonly Override[] =>
-  choicesAddedAfter(system, written).map(({ id, path, before }) => ({ text: `${id}=${before}`, path, value: before }))
-
-/** The choices that did not exist yet when a complete configuration was written. */
-export const choicesAddedAfter = (system: System, written: unknown): readonly RuleChoice[] =>
-  ruleChoices(system).filter(({ path, before }) => before !== undefined && partAt(written, path) === undefined)
 
 /** Where a configuration of a system names a profile. */
 export const profilePath = ({ profileAt }: System): Path | undefined =>

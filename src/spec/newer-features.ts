@@ -12,8 +12,6 @@ export interface Lacking {
   readonly without: readonly Override[]
 }
 
-export const nothingNewer: Lacking = { refused: [], without: [] }
-
 /** What a configuration asks for although the release of its profile does not have it. */
 export function newerThan(
   { name, version }: Profile,

@@ -56,7 +56,7 @@ function withProfile(
 }
 
 /** A copy with a value at a path. A part of the wrong type stays, so that the schema reports it. */
-function withValue(data: unknown, [key, ...rest]: Path, value: unknown): unknown {
+export function withValue(data: unknown, [key, ...rest]: Path, value: unknown): unknown {
   if (key === undefined) return value
   if (data !== undefined && (typeof data !== "object" || data === null || Array.isArray(data))) return data
   return { ...data, [key]: withValue(partAt(data, [key]), rest, value) }

@@ -1,14 +1,12 @@
 import { z } from "zod"
 import { list, plain } from "./nearest.ts"
-import type { Path } from "./problem.ts"
+import { dotted, type Path } from "./problem.ts"
 
 /** The part of JSON Schema that our definitions come out as; read only to phrase what was expected. */
 export interface Shape {
   readonly type?: string
   readonly description?: string
   readonly default?: unknown
-  /** What the model did before this choice existed; only choices that came after the first release have it. */
-  readonly before?: unknown
   /** The value of `grain` with which this choice has no effect. */
   readonly idleWith?: unknown
   readonly unreleased?: unknown
@@ -61,6 +59,16 @@ function member(shape: Shape, name: string): Shape | undefined {
 export const keysAt = (shape: Shape, path: Path): readonly string[] => [
   ...new Set(shapesAt(shape, path).flatMap(({ properties }) => Object.keys(properties ?? {}))),
 ]
+
+/** Every default of a shape, by its dotted path; `*` stands for any name or any item. */
+export function defaultsIn(shape: Shape, path: Path = []): Readonly<Record<string, unknown>> {
+  const own = shape.properties === undefined && shape.default !== undefined ? { [dotted(path)]: shape.default } : {}
+  const below = branches(shape).flatMap(({ properties = {}, additionalProperties, items = additionalProperties }) => [
+    ...Object.entries(properties).map(([name, part]) => defaultsIn(part, [...path, name])),
+    typeof items === "object" ? defaultsIn(items, [...path, "*"]) : {},
+  ])
+  return Object.assign(own, ...below)
+}
 
 /** Where in a shape a key is valid, however it is spelled, the highest place first; `*` stands for any name. */
 export function pathsTo(shape: Shape, key: string): readonly Path[] {

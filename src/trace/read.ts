@@ -1,6 +1,5 @@
 import { type Model, noDeadlockIn, type Property } from "../engine/index.ts"
 import { checkDocument } from "../spec/check.ts"
-import { readConfiguration } from "../spec/configuration.ts"
 import { readDocument, type SpecDocument } from "../spec/document.ts"
 import { suggestion } from "../spec/nearest.ts"
 import type { Override } from "../spec/overrides.ts"
@@ -8,6 +7,8 @@ import { packageRoot } from "../spec/package-root.ts"
 import { type Problem, refusal } from "../spec/problem.ts"
 import { build, systemOf } from "../spec/scenario.ts"
 import type { System } from "../spec/system.ts"
+import { baselineFor } from "./baseline.ts"
+import { readTraceConfig } from "./read-config.ts"
 import { type TraceData, traceSchema } from "./trace.ts"
 
 /** A trace ready to be replayed: its model is built, and its property is found. */
@@ -41,14 +42,10 @@ export function traceFrom(
   overrides: readonly Override[] = [],
   root = packageRoot,
 ): Trace {
-  const data = checkDocument(document, traceSchema, { code: "BAD_TRACE" })
-  const system = systemOf(document, systems, data.model, "BAD_TRACE")
-  const { config, notes } = readConfiguration(document, system, systems, {
-    overrides,
-    root,
-    code: "BAD_TRACE",
-    isTrace: true,
-  })
+  const written = checkDocument(document, traceSchema, { code: "BAD_TRACE" })
+  const system = systemOf(document, systems, written.model, "BAD_TRACE")
+  const { config, notes, recorded } = readTraceConfig(document, written, system, systems, { overrides, root })
+  const data = { ...written, baseline: baselineFor(system.name, recorded), config: recorded as TraceData["config"] }
   const { model, properties } = build(system, config, document, "BAD_TRACE")
   const property = [...properties, noDeadlockIn(model)].find(({ name }) => name === data.property)
   const problems = unknownActions(document, model, data)

@@ -41,44 +41,37 @@ test("a trace tells its story to somebody who opens the file", () => {
     says: The big jug never holds the target
     model: jugs
     scenario: s.yaml
+    baseline: none
     config:
-      sizes:
-        small: 3
-        big: 5
+      sizes: { small: 3, big: 5 }
       target: 4
       pouring: allowed
     found: { by: exhaustive, states: 14, depth: 7, shortest: true }
     where: { jug: big }
     steps:
-      # 1
-      - action: Fill
+      - action: Fill # 1
         choice: { jug: big }
         changes:
           big: 0 → 5
-      # 2
-      - action: Pour
+      - action: Pour # 2
         choice: { jug: big }
         changes:
           small: 0 → 3
           big: 5 → 2
-      # 3
-      - action: Empty
+      - action: Empty # 3
         choice: { jug: small }
         changes:
           small: 3 → 0
-      # 4
-      - action: Pour
+      - action: Pour # 4
         choice: { jug: big }
         changes:
           small: 0 → 2
           big: 2 → 0
-      # 5
-      - action: Fill
+      - action: Fill # 5
         choice: { jug: big }
         changes:
           big: 0 → 5
-      # 6
-      - action: Pour
+      - action: Pour # 6
         choice: { jug: big }
         changes:
           small: 2 → 3

@@ -1,6 +1,14 @@
 import { z } from "zod"
 import { reportSchema } from "../spec/report.ts"
 
+/** The baseline of the traces that this version writes. */
+export const newestBaseline = "defaults-2026"
+
+/** What the `config` of a trace can build on. `format-1` is for files from before baselines, and `none` for a user's model. */
+export const baselineNames = [newestBaseline, "format-1", "none"] as const
+
+export type BaselineName = (typeof baselineNames)[number]
+
 const choiceSchema = z
   .union([z.looseObject({}), z.array(z.unknown()), z.string(), z.number(), z.boolean(), z.null()])
   .refine(
@@ -35,14 +43,19 @@ const foundSchema = z.strictObject({
   unsettledAfter: z.int().optional().meta({ description: "The healing was cut after this many steps." }),
 })
 
-/** A trace as it stands in a file: complete, so that it replays without its scenario. */
+/** A trace as it stands in a file. It replays without its scenario. */
 export const traceSchema = z.strictObject({
   property: z.string().min(1).meta({ description: "The name of the promise that the steps break." }),
   says: z.string().optional().meta({ description: "That promise in a sentence." }),
   model: z.string().min(1).meta({ description: "The system: a name that `quorate list` shows." }),
   report: reportSchema.optional().meta({ description: "A public report that the steps reproduce." }),
   scenario: z.string().optional().meta({ description: "Where the configuration came from; not needed to replay." }),
-  config: z.looseObject({}).optional().meta({ description: "The complete configuration of the system." }),
+  baseline: z.string().optional().meta({
+    description:
+      "The frozen values that `config` builds on. Without a baseline, `config` means the same as in a scenario.",
+    enum: baselineNames,
+  }),
+  config: z.looseObject({}).optional().meta({ description: "What differs from the baseline." }),
   found: foundSchema.optional(),
   where: z.looseObject({}).optional().meta({ description: "What breaks the promise: broker, partition, offset, …" }),
   steps: z.array(stepSchema).meta({ description: "What happens, from the initial state on." }),
@@ -56,7 +69,7 @@ export const traceSchema = z.strictObject({
     .meta({ description: "What goes round for ever after that, where the system never comes to rest." }),
 })
 
-/** A trace as data. */
+/** A trace as data. In the results of `traceOf` and `readTrace`, `config` is complete. */
 export type TraceData = z.infer<typeof traceSchema>
 
 /** A step with what it changed, each change as `old → new` under its path. */

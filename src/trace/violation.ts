@@ -1,6 +1,7 @@
 import { type Model, type Report, replay, type Step, type Violation } from "../engine/index.ts"
 import { invariant } from "../errors.ts"
 import type { Scenario } from "../spec/scenario.ts"
+import { baselineFor } from "./baseline.ts"
 import { changesBetween, type Detail } from "./changes.ts"
 import type { Found, TraceData, TraceStep } from "./trace.ts"
 
@@ -34,6 +35,7 @@ export function traceOf(scenario: Origin, report: Report, violation: Violation):
     ...(says === undefined ? {} : { says }),
     model: scenario.system.name,
     ...(scenario.file === undefined ? {} : { scenario: scenario.file }),
+    baseline: baselineFor(scenario.system.name, scenario.config),
     config: scenario.config as Record<string, unknown>,
     found: found(report, violation),
     where,

@@ -1,12 +1,17 @@
 import { closeSync, mkdirSync, openSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { Document, isMap, isNode, isSeq, type Node, type Scalar, visit, type YAMLMap } from "yaml"
+import { Document, isCollection, isMap, isScalar, isSeq, type Scalar, visit } from "yaml"
 import { QuorateError } from "../errors.ts"
 import { reason } from "../spec/file.ts"
-import type { TraceData } from "./trace.ts"
+import { differences, valuesOf } from "./baseline.ts"
+import { counted } from "./text.ts"
+import { baselineNames, type TraceData, traceSchema } from "./trace.ts"
 
-/** A flow collection up to here stands on one line. */
+/** A choice up to here stands on one line. */
 const flowLimit = 60
+
+/** Lines above the steps are wrapped here. */
+const width = 120
 
 /** Characters that some readers of YAML refuse, or take for the end of a line. */
 const unprintable = /[^\P{Cc}\n\t]|[\p{Zl}\p{Zp}\ufeff]/gu
@@ -16,21 +21,50 @@ const unprintable = /[^\P{Cc}\n\t]|[\p{Zl}\p{Zp}\ufeff]/gu
  * `true`. First what is broken and how to see it, then the steps, numbered.
  */
 export function traceText(trace: TraceData, replayWith = "quorate replay FILE"): string {
-  const document = new Document(trace, { aliasDuplicateObjects: false, compat: "yaml-1.1" })
   const { length } = trace.steps
   const says = trace.says ?? trace.property
   const healed = trace.healing === undefined ? "" : `, and ${trace.healing.length} of healing`
   const round = trace.loop === undefined ? "" : `, and then round and round through ${trace.loop.length}`
-  document.commentBefore = [
-    ` Broken: ${says}`,
-    ` by ${length} ${length === 1 ? "step" : "steps"}${healed}${round}.`,
-    ` See it happen: ${replayWith}`,
-  ].join("\n")
-  for (const name of ["steps", "healing", "loop"]) numberSteps(document.get(name))
-  for (const name of ["where", "found"]) onOneLine(document.get(name))
-  visit(document, { Scalar: (_key, scalar) => quote(scalar) })
+  const head = [`Broken: ${says}`, `by ${counted(length, "step")}${healed}${round}.`, `See it happen: ${replayWith}`]
+  const comment = head.flatMap((text) => text.split("\n")).map((line) => `# ${line}\n`)
+  const stored: Readonly<Record<string, unknown>> = { ...trace, config: storedConfig(trace) }
+  const keys = Object.keys(traceSchema.shape).filter((key) => stored[key] !== undefined)
   const escaped = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`
-  return document.toString({ lineWidth: 0 }).replace(unprintable, escaped)
+  return [...comment, "\n", ...keys.map((key) => partText(key, stored[key]))].join("").replace(unprintable, escaped)
+}
+
+/** A file holds only what differs from its baseline. */
+function storedConfig({ baseline, model, config }: TraceData): TraceData["config"] {
+  const known = baselineNames.find((name) => name === baseline)
+  return config === undefined || known === undefined ? config : differences(config, valuesOf(known, model))
+}
+
+/** One key of a trace with its value. The parts above the steps take few lines. */
+function partText(key: string, value: unknown): string {
+  const document = new Document({ [key]: value }, { aliasDuplicateObjects: false, compat: "yaml-1.1" })
+  const node = document.get(key)
+  const isDense = isMap(node) && key !== "report"
+  const inFlow = isDense && key === "config" ? node.items.map((pair) => pair.value) : isDense ? [node] : []
+  for (const part of inFlow) if (isCollection(part)) part.flow = true
+  numberSteps(node)
+  visit(document, { Scalar: (_key, scalar) => quote(scalar) })
+  const text = document.toString({ lineWidth: 0 })
+  return isDense ? text.replace(/^(?: {2})?[\w-]+: [{[] .*$/gm, wrappedFlow) : text
+}
+
+/** Wraps a line with a flow collection between its entries. A line break means a space there, even within quotes. */
+function wrappedFlow(line: string): string {
+  const depth = (text: string): number => text.split(/[{[]/).length - text.split(/[}\]]/).length
+  const entries: string[] = []
+  let before = ""
+  for (const piece of line.split(/(?<=,|^ *[\w-]+: [{[]) (?=\S)/)) {
+    entries.push(depth(before) > 1 ? `${entries.pop()} ${piece}` : piece)
+    before += piece
+  }
+  const lines = entries.splice(0, 1)
+  for (const entry of entries)
+    lines.push(`${lines.at(-1)} ${entry}`.length <= width ? `${lines.pop()} ${entry}` : `    ${entry}`)
+  return lines.join("\n")
 }
 
 /** Quotes what the library leaves plain. Only double quotes can hold escaped characters. */
@@ -43,14 +77,10 @@ function numberSteps(steps: unknown): void {
   if (!isSeq(steps)) return
   for (const [index, step] of steps.items.entries()) {
     if (!isMap(step)) continue
-    step.commentBefore = ` ${index + 1}`
-    onOneLine((step as YAMLMap).get("choice", true))
+    const [action, choice] = [step.get("action", true), step.get("choice")]
+    if (isScalar(action)) action.comment = ` ${index + 1}`
+    if (isCollection(choice) && JSON.stringify(choice.toJSON()).length <= flowLimit) choice.flow = true
   }
-}
-
-function onOneLine(node: unknown): void {
-  if (!isNode(node) || (!isMap(node) && !isSeq(node))) return
-  if (JSON.stringify((node as Node).toJSON()).length <= flowLimit) node.flow = true
 }
 
 /**

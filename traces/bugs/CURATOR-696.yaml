@@ -11,100 +11,23 @@
 property: one-client-holds-the-lock
 says: "CURATOR-696: A client takes the lock of its former session for its own, and goes on when that session expires and another client gets the lock."
 model: zookeeper
+baseline: defaults-2026
 config:
   servers: 1
   clients: 2
   attachedTo: 1
-  newServers: 0
-  zookeeper:
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: client
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    abandonedSessions: 1
-    transactions: 0
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-    locks: 3
+  zookeeper: { lockOwner: client }
+  budgets: { serverCrashes: 0, abandonedSessions: 1, writes: 0, locks: 3 }
 found: { by: exhaustive, states: 2122, depth: 14, shortest: true }
 where: { clients: [ client1, client2 ] }
 steps:
-  # 1
-  - action: ClientLocks
+  - action: ClientLocks # 1
     choice: { client: client1 }
     changes:
       zkClients.client1.pending: "[] → [{purpose: lock}]"
       zkChannels.client1>zk1: "+ {kind: Request, operations: [{op: create, path: /nodes/lock, data: {b…"
       budgets.locks: 3 → 2
-  # 2
-  - action: ServeRequest
+  - action: ServeRequest # 2
     choice: { server: 1, client: client1 }
     changes:
       servers.1.snapshot.nodes./nodes.pzxid: 1000002 → 1000003
@@ -118,15 +41,13 @@ steps:
       zkChannels.client1>zk1: "− {kind: Request, operations: [{op: create, path: /nodes/lock, data: {b…"
       zkChannels.zk1>client1: "+ {kind: Response, results: [{ok: true, path: /nodes/lock, version: 0, …"
       history.zkCompacted: 1000002 → 1000003
-  # 3
-  - action: ClientLocks
+  - action: ClientLocks # 3
     choice: { client: client2 }
     changes:
       zkClients.client2.pending: "[] → [{purpose: lock}]"
       zkChannels.client2>zk1: "+ {kind: Request, operations: [{op: create, path: /nodes/lock, data: {b…"
       budgets.locks: 2 → 1
-  # 4
-  - action: AbandonSession
+  - action: AbandonSession # 4
     choice: { client: client1 }
     changes:
       servers.1.connections.client1: "{session: 1, dataWatches: [], childWatches: []} → absent"
@@ -136,15 +57,13 @@ steps:
       zkClients.client1.pending: "[{purpose: lock}] → []"
       zkChannels.zk1>client1: "− {kind: Response, results: [{ok: true, path: /nodes/lock, version: 0, …"
       budgets.abandonedSessions: 1 → 0
-  # 5
-  - action: ClientConnects
+  - action: ClientConnects # 5
     choice: { client: client1, server: 1 }
     changes:
       zkClients.client1.phase: expired → connecting
       zkClients.client1.server: none → 1
       zkChannels.client1>zk1: "+ {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
-  # 6
-  - action: ServeRequest
+  - action: ServeRequest # 6
     choice: { server: 1, client: client1 }
     changes:
       servers.1.snapshot.sessions.1000004: "absent → {client: client1}"
@@ -155,28 +74,24 @@ steps:
       zkChannels.client1>zk1: "− {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
       zkChannels.zk1>client1: "+ {kind: ConnectResponse, session: 1000004}"
       history.zkCompacted: 1000003 → 1000004
-  # 7
-  - action: ClientReceives
+  - action: ClientReceives # 7
     choice: { client: client1 }
     changes:
       zkClients.client1.phase: connecting → connected
       zkClients.client1.session: none → 1000004
       zkChannels.zk1>client1: "− {kind: ConnectResponse, session: 1000004}"
-  # 8
-  - action: ClientLocks
+  - action: ClientLocks # 8
     choice: { client: client1 }
     changes:
       zkClients.client1.pending: "[] → [{purpose: lock}]"
       zkChannels.client1>zk1: "+ {kind: Request, operations: [{op: create, path: /nodes/lock, data: {b…"
       budgets.locks: 1 → 0
-  # 9
-  - action: ServeRequest
+  - action: ServeRequest # 9
     choice: { server: 1, client: client1 }
     changes:
       zkChannels.client1>zk1: "− {kind: Request, operations: [{op: create, path: /nodes/lock, data: {b…"
       zkChannels.zk1>client1: "+ {kind: Response, results: [{ok: false, error: NodeExists, path: /node…"
-  # 10
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 10
     choice: { client: client1 }
     changes:
       servers.1.snapshot.nodes./nodes.pzxid: 1000003 → 1000005
@@ -188,8 +103,7 @@ steps:
       servers.1.tree.sessions.1: "{client: client1} → absent"
       servers.1.lastProcessed: 1000004 → 1000005
       history.zkCompacted: 1000004 → 1000005
-  # 11
-  - action: ServeRequest
+  - action: ServeRequest # 11
     choice: { server: 1, client: client2 }
     changes:
       servers.1.snapshot.nodes./nodes.pzxid: 1000005 → 1000006
@@ -203,16 +117,14 @@ steps:
       zkChannels.client2>zk1: "− {kind: Request, operations: [{op: create, path: /nodes/lock, data: {b…"
       zkChannels.zk1>client2: "+ {kind: Response, results: [{ok: true, path: /nodes/lock, version: 0, …"
       history.zkCompacted: 1000005 → 1000006
-  # 12
-  - action: ClientReceives
+  - action: ClientReceives # 12
     choice: { client: client1 }
     changes:
       zkClients.client1.lastZxidSeen: 0 → 1000004
       zkClients.client1.pending: "[{purpose: lock}] → []"
       zkClients.client1.holdsLock: absent → true
       zkChannels.zk1>client1: "− {kind: Response, results: [{ok: false, error: NodeExists, path: /node…"
-  # 13
-  - action: ClientReceives
+  - action: ClientReceives # 13
     choice: { client: client2 }
     changes:
       zkClients.client2.lastZxidSeen: 0 → 1000006

@@ -11,200 +11,24 @@
 property: in-sync-replicas-hold-acknowledged-records
 says: "KAFKA-10432: Log recovery after a power failure loses leader epoch 0, so a follower truncates to its high watermark and loses an acknowledged record."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-    produceRequests: 1
-    consumer: idle
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: zooKeeper
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWrite: conditional
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: withoutEpochZero
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    formerRegistration: replaced
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    duplicateSequence: acknowledged
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    acks: [ all ], consumer: idle, epochRecovery: withoutEpochZero, autoCreateTopics: "off", offsetReset: earliest,
+    unavailableLeader: named, producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied,
+    lastSeenEpoch: forgotten, isrChange: zooKeeper, brokerChanges: together, repeatedCreation: recognised,
+    unknownRegistration: awaited, expansionWrite: conditional }
   start: settled
   inFlight: kept
-  prompt:
-    - clients
-    - zookeeper
-    - control
-    - fetches
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 2
-    controlledShutdowns: 0
-    lostTails: 1
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 2
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ clients, zookeeper, control, fetches ]
+  budgets: { sessionExpiries: 0, cuts: 0, lostTails: 1, slowFollowers: 0, records: 2, topicsCreated: 0,
+    topicsDeleted: 0, configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
 found: { by: exhaustive, states: 2606, depth: 8, shortest: true }
-where:
-  partition: orders-0
-  offset: 0
-  record: 1
-  broker: 1
-  isr:
-    - 2
-    - 1
+where: { partition: orders-0, offset: 0, record: 1, broker: 1, isr: [ 2, 1 ] }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 2 → 1
@@ -217,8 +41,7 @@ steps:
       counters.records: 0 → 1
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
       history.origins: "{} → {1: [1]}"
-  # 2
-  - action: Produce
+  - action: Produce # 2
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 1 → 0
@@ -229,8 +52,7 @@ steps:
       counters.records: 1 → 2
       history.acknowledged.orders-0: "+ {topicId: 1, offset: 1, value: 2}"
       history.origins: "{1: [1]} → {1: [1], 2: [1]}"
-  # 3
-  - action: CrashBroker
+  - action: CrashBroker # 3
     choice: { broker: 1 }
     changes:
       servers.1.connections.broker1: "{session: 1000014, dataWatches: [/brokers/topics/orders, /controller]… → absent"
@@ -266,8 +88,7 @@ steps:
       replicas.1/orders-0.fetcher: "{state: fetching, awaiting: true} → none"
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 2, leaderEpoch: 0, lastFet…"
       controllers.1: "{epoch: 1, epochVersion: 1, queue: [], task: none, starting: {}, live… → none"
-  # 4
-  - action: CrashBroker
+  - action: CrashBroker # 4
     choice: { broker: 2 }
     changes:
       servers.1.connections.broker2: "{session: 1000015, dataWatches: [/controller], childWatches: [/config… → absent"
@@ -296,8 +117,7 @@ steps:
       replicas.2/orders-0.partitionEpoch: 0 → -1
       replicas.2/orders-0.replicas: "[2, 1] → []"
       replicas.2/orders-0.leadership: "{controllerEpoch: 1, isr: [2, 1], pending: none, startOffset: 0, foll… → none"
-  # 5
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 5
     choice: { client: broker1 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000018 → 1000020
@@ -313,8 +133,7 @@ steps:
       servers.1.tree.sessions.1000014: "{client: broker1} → absent"
       servers.1.lastProcessed: 1000019 → 1000020
       history.zkCompacted: 1000019 → 1000020
-  # 6
-  - action: RestartBrokerWithoutTail
+  - action: RestartBrokerWithoutTail # 6
     choice: { broker: 1 }
     changes:
       zkClients.broker1.alive: false → true
@@ -325,8 +144,7 @@ steps:
       history.atRisk: "{} → {1/orders-0: 1}"
       history.lostEpochs: "{} → {1/1/orders-0: 0}"
       history.lossy: "[] → [1]"
-  # 7
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 7
     choice: { broker: 1, server: 1 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000020 → 1000023

@@ -11,195 +11,24 @@
 property: one-controller-acts
 says: "KAFKA-1096: A replaced controller watches /controller_epoch and adopts its successor's epoch, so ZooKeeper and the brokers still accept its requests."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 0
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWrite: conditional
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: deleted
-    laterReigns: listen
-    controllerEpoch: watched
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    formerRegistration: replaced
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    duplicateSequence: acknowledged
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2, clients: 0,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named, producerState: forgotten,
+    unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten, controllerResignation: deleted,
+    controllerEpoch: watched, brokerChanges: together, repeatedCreation: recognised, unknownRegistration: awaited,
+    expansionWrite: conditional }
   start: settled
   inFlight: kept
-  prompt:
-    - clients
-    - control
-    - fetches
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 1
-    secondBrokers: 0
-    records: 0
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ clients, control, fetches, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
+    topicsDeleted: 0, configsAltered: 0, preferredElections: 0, serverCrashes: 0 }
 found: { by: exhaustive, states: 389, depth: 15, shortest: true }
 where: { controllerEpoch: 2, brokers: [ 1, 2 ] }
 steps:
-  # 1
-  - action: DeleteControllerNode
+  - action: DeleteControllerNode # 1
     choice: {}
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000018 → 1000020
@@ -213,31 +42,27 @@ steps:
       zkChannels.{zk1>broker1,zk1>broker2}: "+ {kind: WatchEvent, event: {type: NodeDeleted, path: /controller}}"
       budgets.controllerMoves: 1 → 0
       history.zkCompacted: 1000019 → 1000020
-  # 2
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 2
     choice: { broker: 1 }
     changes:
       zkClients.broker1.pending: "+ {purpose: {kind: controllerLookup}}"
       zkClients.broker1.watches.data:/controller: 1000018 → absent
       zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker1: "− {kind: WatchEvent, event: {type: NodeDeleted, path: /controller}}"
-  # 3
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 3
     choice: { broker: 2 }
     changes:
       zkClients.broker2.pending: "+ {purpose: {kind: controllerLookup}}"
       zkClients.broker2.watches.data:/controller: 1000018 → absent
       zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker2: "− {kind: WatchEvent, event: {type: NodeDeleted, path: /controller}}"
-  # 4
-  - action: ServeRequest
+  - action: ServeRequest # 4
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.connections.broker2.dataWatches: "[/controller_epoch] → [/controller, /controller_epoch]"
       zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: false, error: NoNode, path: /controll…"
-  # 5
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 5
     choice: { broker: 2 }
     changes:
       zkClients.broker2.lastZxidSeen: 1000018 → 1000020
@@ -245,8 +70,7 @@ steps:
       zkClients.broker2.watches.exist:/controller: absent → 0
       zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: create, pa…"
       zkChannels.zk1>broker2: "− {kind: Response, results: [{ok: false, error: NoNode, path: /controll…"
-  # 6
-  - action: ServeRequest
+  - action: ServeRequest # 6
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000020 → 1000021
@@ -269,29 +93,25 @@ steps:
       zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: create, pa…"
       zkChannels.zk1>broker2: "+ {kind: WatchEvent, event: {type: NodeCreated, path: /controller}}  + {kind: WatchEvent, event: {type: NodeDataChanged, path: /controller_…"
       history.zkCompacted: 1000020 → 1000021
-  # 7
-  - action: ServeRequest
+  - action: ServeRequest # 7
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.connections.broker1.dataWatches: + /controller  + /controller_epoch
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /controller, data: {broke…"
-  # 8
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 8
     choice: { broker: 1 }
     changes:
       zkClients.broker1.pending: "+ {purpose: {kind: controllerEpoch}}"
       zkClients.broker1.watches.data:/controller_epoch: 1000018 → absent
       zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: getData, path: /controller_epoch, w…"
       zkChannels.zk1>broker1: "− {kind: WatchEvent, event: {type: NodeDataChanged, path: /controller_e…"
-  # 9
-  - action: ServeRequest
+  - action: ServeRequest # 9
     choice: { server: 1, client: broker1 }
     changes:
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: getData, path: /controller_epoch, w…"
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /controller_epoch, data: …"
-  # 10
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 10
     choice: { broker: 1 }
     changes:
       zkClients.broker1.lastZxidSeen: 1000019 → 1000021
@@ -300,32 +120,28 @@ steps:
       zkClients.broker1.watches.data:/controller_epoch: absent → 1000021
       zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: true, path: /controller, data: {broke…"
       controllers.1.isReplaced: absent → true
-  # 11
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 11
     choice: { broker: 1 }
     changes:
       zkClients.broker1.pending: "[{purpose: {kind: controllerEpoch}}] → []"
       zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: true, path: /controller_epoch, data: …"
       controllers.1.epoch: 1 → 2
       controllers.1.epochVersion: 1 → 2
-  # 12
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 12
     choice: { broker: 2 }
     changes:
       zkClients.broker2.pending: "+ {purpose: {kind: controllerLookup}}"
       zkClients.broker2.watches.exist:/controller: 0 → absent
       zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker2: "− {kind: WatchEvent, event: {type: NodeCreated, path: /controller}}"
-  # 13
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 13
     choice: { broker: 2 }
     changes:
       zkClients.broker2.pending: "+ {purpose: {kind: controllerEpoch}}"
       zkClients.broker2.watches.data:/controller_epoch: 1000018 → absent
       zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: getData, path: /controller_epoch, w…"
       zkChannels.zk1>broker2: "− {kind: WatchEvent, event: {type: NodeDataChanged, path: /controller_e…"
-  # 14
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 14
     choice: { broker: 2 }
     changes:
       zkClients.broker2.lastZxidSeen: 1000020 → 1000021

@@ -11,202 +11,24 @@
 property: replicas-agree
 says: "KAFKA-1211: After a power failure, a follower does not truncate below its high watermark, so it and its leader keep different records at the same offset."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-    produceRequests: 1
-    consumer: idle
-    consumerReplica: leader
-    truncation: highWatermark
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: zooKeeper
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWrite: conditional
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    formerRegistration: replaced
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    duplicateSequence: acknowledged
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    acks: [ all ], consumer: idle, truncation: highWatermark, autoCreateTopics: "off", offsetReset: earliest,
+    unavailableLeader: named, producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied,
+    lastSeenEpoch: forgotten, isrChange: zooKeeper, brokerChanges: together, repeatedCreation: recognised,
+    unknownRegistration: awaited, expansionWrite: conditional }
   start: settled
   inFlight: kept
-  prompt:
-    - clients
-    - zookeeper
-    - control
-    - fetches
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 2
-    controlledShutdowns: 0
-    lostTails: 1
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 2
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ clients, zookeeper, control, fetches, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, lostTails: 1, slowFollowers: 0, records: 2, topicsCreated: 0,
+    topicsDeleted: 0, configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
 found: { by: exhaustive, states: 7343, depth: 11, shortest: true }
-where:
-  partition: orders-0
-  offset: 0
-  broker2:
-    epoch: 1
-    value: 2
-  broker1:
-    epoch: 0
-    value: 1
+where: { partition: orders-0, offset: 0, broker2: { epoch: 1, value: 2 }, broker1: { epoch: 0, value: 1 } }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 2 → 1
@@ -219,8 +41,7 @@ steps:
       counters.records: 0 → 1
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
       history.origins: "{} → {1: [1]}"
-  # 2
-  - action: CrashBroker
+  - action: CrashBroker # 2
     choice: { broker: 1 }
     changes:
       servers.1.connections.broker1: "{session: 1000014, dataWatches: [/brokers/topics/orders, /controller]… → absent"
@@ -256,8 +77,7 @@ steps:
       replicas.1/orders-0.fetcher: "{state: fetching, awaiting: true} → none"
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: none, last…"
       controllers.1: "{epoch: 1, epochVersion: 1, queue: [], task: none, starting: {}, live… → none"
-  # 3
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 3
     choice: { client: broker1 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000018 → 1000021
@@ -301,8 +121,7 @@ steps:
       servers.1.connections.broker2.dataWatches: "[/controller] → [/brokers/topics/orders, /controller]"
       servers.1.connections.broker2.childWatches: "[/config/changes] → [/admin/delete_topics, /brokers/ids, /brokers/topics, /config/changes…"
       …: and 19 more
-  # 4
-  - action: CrashBroker
+  - action: CrashBroker # 4
     choice: { broker: 2 }
     changes:
       servers.1.connections.broker2: "{session: 1000015, dataWatches: [/brokers/topics/orders, /controller]… → absent"
@@ -337,8 +156,7 @@ steps:
       replicas.2/orders-0.replicas: "[2, 1] → []"
       replicas.2/orders-0.leadership: "{controllerEpoch: 2, isr: [2], pending: none, startOffset: 1, followe… → none"
       controllers.2: "{epoch: 2, epochVersion: 2, queue: [], task: none, starting: {}, live… → none"
-  # 5
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 5
     choice: { client: broker2 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000021 → 1000023
@@ -354,22 +172,19 @@ steps:
       servers.1.tree.sessions: "{1000015: {client: broker2}} → {}"
       servers.1.lastProcessed: 1000022 → 1000023
       history.zkCompacted: 1000022 → 1000023
-  # 6
-  - action: Produce
+  - action: Produce # 6
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 1 → 0
       clients.client1.outstanding.producer: "none → {kind: Produce, broker: 2, partition: orders-0, value: 2}"
       clientChannels.client1>broker2: "+ {kind: Produce, partition: orders-0, value: 2, acks: all}"
       counters.records: 1 → 2
-  # 7
-  - action: RestartBroker
+  - action: RestartBroker # 7
     choice: { broker: 1 }
     changes:
       zkClients.broker1.alive: false → true
       brokers.1.status: crashed → up
-  # 8
-  - action: RestartBrokerWithoutTail
+  - action: RestartBrokerWithoutTail # 8
     choice: { broker: 2 }
     changes:
       zkClients.broker2.alive: false → true
@@ -380,8 +195,7 @@ steps:
       history.atRisk: "{} → {1/orders-0: 0}"
       history.lostEpochs: "{} → {2/1/orders-0: 0}"
       history.lossy: "[] → [2]"
-  # 9
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 9
     choice: { broker: 2, server: 1 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000023 → 1000026
@@ -425,8 +239,7 @@ steps:
       brokers.2.checkpoints: false → true
       brokers.2.minInsyncReplicas: "{} → {orders: 1}"
       …: and 18 more
-  # 10
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 10
     choice: { broker: 1, server: 1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000025 → 1000028

@@ -11,260 +11,20 @@
 property: cluster-heals
 says: "KAFKA-12686: A leader that receives a new epoch while an ISR change is pending never sends its next ISR change, because it confuses the two answers."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    memoryAhead: kept
-    failedTruncation: exits
-    sessionProgress: sessionsFirst
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-    failedLeader: stepsDown
-    leaderShutdown: withoutLock
-    lookingCommitThread: leftRunning
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    divergingBelowLogStart: outOfRange
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    fetcherFailure: onePartition
-    followerSequence: trusted
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    isrShrink: behind
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    minInsyncReplicasLimit: atMostReplicas
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: forgotten
-    highWatermarkOnIsrChange: tried
-    alterPartitionError: retried
-    isrWriteConflict: compared
-    isrWriteInNewSession: repeated
-    isrWriteLock: released
-    isrWrite: conditional
-    diskFailure: stopsReplica
-    movedReplica: created
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    segmentFlush: withDirectory
-    interruptedLoad: rebuildsIndexes
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    brokerChanges: inOrder
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    repeatedCreation: refused
-    stoppingLeader: informed
-    unsentRequests: cleared
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    uncleanElectionEnabled: elects
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    failedLogCreation: skipsPartition
-    stopReplica: deletesLog
-    waitingAtStoppedReplica: refused
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    unknownRegistration: refused
-    formerRegistration: replaced
-    clusterId: compared
-    shutdownLookup: metadata
-    refusedStart: restarted
-    authenticationFailure: newSession
-    sessionRenewal: mayFail
-    interruptedResignation: complete
-    autoCreateTopics: "on"
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionWrite: unconditional
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    configInLogCreation: refreshed
-    fetchAfterDeletion: whileThreadRuns
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    runningReassignment: replaceable
-    reassignmentEpoch: remembered
-    addedReassignment: left
-    failedReassignment: kept
-    rebalanceInReassignment: continues
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    lastSeenEpoch: unlessNewId
-    unavailableLeader: hidden
-    metadataRecovery: rebootstrap
-    epochBump: onePartition
-    producerState: kept
-    duplicateSequence: acknowledged
-    clientTopicIds: compared
-    fencedLookup: refreshes
-    unknownFollower: refreshes
-    preferredFollowers: inSync
-    undefinedEpochEnd: resets
-    unlistedLeader: tolerated
-    unknownProducer: newEpoch
-  start: restarted
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    pendingIsrOnLeaderAndIsr: forgotten }
   inFlight: kept
-  prompt:
-    - clients
-    - zookeeper
-    - fromController
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 1
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 1
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ clients, zookeeper, fromController, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, slowFollowers: 0, records: 1, topicsCreated: 0,
+    topicsDeleted: 0, configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
 found: { by: exhaustive, states: 1600, depth: 10, shortest: true }
-where:
-  what: a living replica out of sync
-  partition: orders-0
-  broker: 1
-  leader: 2
-  isr:
-    - 2
+where: { what: a living replica out of sync, partition: orders-0, broker: 1, leader: 2, isr: [ 2 ] }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 1 → 0
@@ -273,8 +33,7 @@ steps:
       clients.client1.outstanding.producer: "none → {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       counters.records: 0 → 1
       history.origins: "{} → {1: [1]}"
-  # 2
-  - action: CrashBroker
+  - action: CrashBroker # 2
     choice: { broker: 1 }
     changes:
       servers.1.connections.broker1: "{session: 1000018, dataWatches: [/controller], childWatches: [/config… → absent"
@@ -304,15 +63,13 @@ steps:
       replicas.1/orders-0.fetcher: "{state: fetching, awaiting: true} → none"
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 0, lastFet…"
 healing:
-  # 1
-  - action: ShrinkIsr
+  - action: ShrinkIsr # 1
     choice: { leader: 2, follower: 1, partition: orders-0 }
     changes:
       brokers.2.isrUpdates.orders-0: "absent → {unsent: {topicId: 1, leaderEpoch: 0, partitionEpoch: 1, isr: [2]}, i…"
       replicas.2/orders-0.leadership.pending: "none → {isr: [2]}"
       controllerRequestChannels.broker2>broker2: "+ {kind: AlterPartition, brokerEpoch: 1000015, partition: orders-0, cha…"
-  # 2
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 2
     choice: { client: broker1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000019 → 1000021
@@ -352,41 +109,35 @@ healing:
       controllers.2.states.orders-0.version: 1 → 2
       history.zkCompacted: 1000020 → 1000022
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
-  # 3
-  - action: HandleAlterPartition
+  - action: HandleAlterPartition # 3
     choice: { broker: 2, controller: 2 }
     changes:
       controllerRequestChannels.broker2>broker2.0.kind: AlterPartition → AlterPartitionResponse
       controllerRequestChannels.broker2>broker2.0.change: "{topicId: 1, leaderEpoch: 0, partitionEpoch: 1, isr: [2]} → absent"
       controllerRequestChannels.broker2>broker2.0.result: "absent → {error: FENCED_LEADER_EPOCH}"
-  # 4
-  - action: Consume
+  - action: Consume # 4
     choice: { client: 1, partition: orders-0 }
     changes:
       clients.client1.stale: false → true
-  # 5
-  - action: RequestMetadata
+  - action: RequestMetadata # 5
     choice: { broker: 2, client: 1 }
     changes:
       clients.client1.metadata.brokers: "[1, 2] → [2]"
       clients.client1.metadata.partitions.orders-0.leaderEpoch: 0 → 1
       clients.client1.stale: true → false
-  # 6
-  - action: Consume
+  - action: Consume # 6
     choice: { client: 1, partition: orders-0 }
     changes:
       clients.client1.positions.orders-0: 0 → 1
       clients.client1.lastEpochs: "{} → {orders-0: 0}"
       history.consumed.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
       history.lastRead.client1/orders-0: "absent → {topicId: 1, offset: 0, value: 1}"
-  # 7
-  - action: RestartBroker
+  - action: RestartBroker # 7
     choice: { broker: 1 }
     changes:
       zkClients.broker1.alive: false → true
       brokers.1.status: crashed → up
-  # 8
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 8
     choice: { broker: 1, server: 1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000021 → 1000024
@@ -427,14 +178,12 @@ healing:
       fetchChannels.broker1>broker2: "+ {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 1, lastFet…"
       controllers.2.live: "{2: 1000015} → {1: 1000024, 2: 1000015}"
       history.zkCompacted: 1000022 → 1000024
-  # 9
-  - action: HandleFetch
+  - action: HandleFetch # 9
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 1, lastFet…"
       fetchChannels.broker2>broker1: "+ {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 1,…"
-  # 10
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 10
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       replicas.1/orders-0.log: "[] → [{epoch: 0, value: 1}]"
@@ -443,8 +192,7 @@ healing:
       checkpoints.1.orders-0: 0 → 1
       fetchChannels.broker1>broker2: "+ {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 1, lastFet…"
       fetchChannels.broker2>broker1: "− {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 1,…"
-  # 11
-  - action: HandleFetch
+  - action: HandleFetch # 11
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       brokers.2.isrUpdates.orders-0.unsent: "none → {topicId: 1, leaderEpoch: 1, partitionEpoch: 2, isr: [2, 1]}"
@@ -452,14 +200,12 @@ healing:
       replicas.2/orders-0.leadership.followers.1: 0 → 1
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 1, lastFet…"
       fetchChannels.broker2>broker1: "+ {kind: FetchResponse, partition: orders-0, offset: 1, leaderEpoch: 1,…"
-  # 12
-  - action: HandleAlterPartitionResponse
+  - action: HandleAlterPartitionResponse # 12
     choice: { broker: 2, controller: 2 }
     changes:
       brokers.2.isrUpdates.orders-0: "{unsent: {topicId: 1, leaderEpoch: 1, partitionEpoch: 2, isr: [2, 1]}… → absent"
       controllerRequestChannels.broker2>broker2: "− {kind: AlterPartitionResponse, brokerEpoch: 1000015, partition: order…"
-  # 13
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 13
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "+ {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 1, lastFet…"

@@ -10,156 +10,22 @@
 property: isr-members-are-live
 says: "KAFKA-13083: The ISR of a new partition contains all its replicas, even those on fenced brokers."
 model: kraft
+baseline: defaults-2026
 config:
-  kraft:
-    grain: log
-    controllers: 3
-    spareControllers: 1
-    preVote: "on"
-    preVoteAfterResignation: refused
-    votes: forGoodLogs
-    restartedLeader: resigned
-    electionState: onDisk
-    olderRecords: afterOwn
-    controllerClaim: whenCommitted
-    restartedController: inactive
-    checkQuorum: "on"
-    laterRecords: refused
-    voterChange: oneAtATime
-    newcomerFlush: always
-    soleVoterFlush: afterCommit
-    removedLeader: notCounted
-    removedVoter: waits
-    observerElection: waits
-    lateRemoval: leadsOn
-    addVoterAnswer: atAppend
-    eligibleLeaderReplicas: "on"
-    lastKnownLeader: ifActive
-    elrAfterReassignment: unchanged
-    elrOnMinIsrChange: cleared
-    uncleanStop: noticed
-    returnBeforeFencing: cleanedUp
-    registeredAgain: amended
-    isrEligibility: checked
-    isrMemberEpochs: compared
-    followerReadings: once
-    isrShrinkEpoch: kept
-    newIsr: assigned
-    failoverSessions: unfenced
-    expiredSessions: oneByOne
-    unfencing: atRegistration
-    shutdownOffset: kept
-    answers: whenCommitted
-    knownChange: dropsPending
-    olderChange: skipped
-    isrAnswers: atOnce
-    createdAndDeleted: ignored
-    snapshotLoad: replaces
-    clearedTopics: existing
-    strayReplicas: deletedFirst
-    secondReassignment: keepsAdding
-    reassignmentEnds: isrKept
-    removedReplicas: stopped
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: false
-    producer: givesUp
-    acks:
-      - all
-    produceRequests: 1
-    consumer: idle
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    ineligibleReplicas: refused
-    highWatermarkOnIsrChange: tried
-    retention: belowHighWatermark
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    uncleanElection: "off"
-    replicaAssignment: rackUnaware
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    duplicateSequence: acknowledged
+  kraft: { newIsr: assigned }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: false } },
+    acks: [ all ], consumer: idle, autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named,
+    producerState: forgotten, unknownFollower: waits }
   start: settled
   inFlight: kept
-  cutLinks: heal
-  prompt:
-    - clients
-    - control
-    - checkpoints
-  budgets:
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 1
-    controlledShutdowns: 0
-    lostTails: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    records: 0
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 1
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    brokersAdded: 0
-    brokersRemoved: 0
-    controllerFailovers: 0
-    controllerCrashes: 1
-    lateAnswers: 0
-    controllerTailLosses: 1
-    controllerDiskLosses: 0
-    failedReplays: 0
-    snapshotsDeleted: 0
-    controllerStops: 0
-    removalTimeouts: 0
-    voterChanges: 1
-    electionTimeouts: 1
-    replicasRemoved: 0
-    lateFencings: 0
-    registrationsRepeated: 0
-    snapshotsLoaded: 0
+  prompt: [ clients, control, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, slowFollowers: 0, records: 0, topicsDeleted: 0,
+    configsAltered: 0, preferredElections: 0, controllerFailovers: 0 }
 found: { by: exhaustive, states: 42, depth: 4, shortest: true }
 where: { partition: orders-0, broker: 1, isr: [ 2, 1 ], before: [] }
 steps:
-  # 1
-  - action: CrashBroker
+  - action: CrashBroker # 1
     choice: { broker: 1 }
     changes:
       brokers.1.status: up → crashed
@@ -168,8 +34,7 @@ steps:
       metadata.1.brokers: "[1, 2] → []"
       budgets.brokerCrashes: 1 → 0
       followers.1.position: 4 → none
-  # 2
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 2
     choice: { broker: 1 }
     changes:
       metadata.2.brokers: "[1, 2] → [2]"
@@ -178,8 +43,7 @@ steps:
       metadataLog.committed: 4 → 5
       controller.sessions: "[1, 2] → [2]"
       followers.2.position: 4 → 5
-  # 3
-  - action: CreateTopic
+  - action: CreateTopic # 3
     choice: { topic: orders, startIndex: 0 }
     changes:
       brokers.2.minInsyncReplicas: "{} → {orders: 1}"

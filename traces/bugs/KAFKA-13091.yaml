@@ -11,201 +11,23 @@
 property: cluster-heals
 says: "KAFKA-13091: A leader does not check whether the high watermark can move after its ISR has shrunk, so records can wait for ever."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: left
-    isrWriteConflict: compared
-    isrWrite: conditional
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    formerRegistration: replaced
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    duplicateSequence: acknowledged
-  start: restarted
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    highWatermarkOnIsrChange: left, autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named,
+    producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten,
+    brokerChanges: together, repeatedCreation: recognised, unknownRegistration: awaited, expansionWrite: conditional }
   inFlight: kept
-  prompt:
-    - clients
-    - zookeeper
-    - control
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 1
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 1
+  prompt: [ clients, zookeeper, control, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 1, topicsCreated: 0,
+    topicsDeleted: 0, configsAltered: 0, preferredElections: 0, brokersRemoved: 1, serverCrashes: 0,
+    controllerMoves: 0 }
 found: { by: exhaustive, states: 34, depth: 4, shortest: true }
-where:
-  what: a living replica out of sync
-  partition: orders-0
-  broker: 2
-  leader: 2
-  isr:
-    - 2
+where: { what: a living replica out of sync, partition: orders-0, broker: 2, leader: 2, isr: [ 2 ] }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 1 → 0
@@ -214,8 +36,7 @@ steps:
       clients.client1.outstanding.producer: "none → {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       counters.records: 0 → 1
       history.origins: "{} → {1: [1]}"
-  # 2
-  - action: RemoveBroker
+  - action: RemoveBroker # 2
     choice: { broker: 1 }
     changes:
       servers.1.connections.broker1: "{session: 1000018, dataWatches: [/controller], childWatches: [/config… → absent"
@@ -245,8 +66,7 @@ steps:
       replicas.1/orders-0.fetcher: "{state: fetching, awaiting: true} → none"
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 0, lastFet…"
 healing:
-  # 1
-  - action: ShrinkIsr
+  - action: ShrinkIsr # 1
     choice: { leader: 2, follower: 1, partition: orders-0 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.isr: "[2, 1] → [2]"
@@ -263,8 +83,7 @@ healing:
       controllers.2.states.orders-0.isr: "[2, 1] → [2]"
       controllers.2.states.orders-0.version: 1 → 2
       history.zkCompacted: 1000020 → 1000021
-  # 2
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 2
     choice: { client: broker1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000019 → 1000022

@@ -12,198 +12,23 @@
 property: acknowledged-records-survive
 says: "KAFKA-13207: A follower that must truncate does so only after it has become the leader, and so deletes a record that it has acknowledged."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-    produceRequests: 1
-    consumer: idle
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: made
-    fetchResponseEpoch: compared
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWrite: conditional
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    formerRegistration: replaced
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    duplicateSequence: acknowledged
-  start: restarted
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    acks: [ all ], consumer: idle, lateTruncation: made, autoCreateTopics: "off", offsetReset: earliest,
+    unavailableLeader: named, producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied,
+    lastSeenEpoch: forgotten, brokerChanges: together, repeatedCreation: recognised, unknownRegistration: awaited,
+    expansionWrite: conditional }
   inFlight: kept
-  prompt:
-    - clients
-    - zookeeper
-    - control
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 1
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 2
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 1
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ clients, zookeeper, control, checkpoints ]
+  budgets: { cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 2, topicsCreated: 0, topicsDeleted: 0,
+    configsAltered: 0, serverCrashes: 0, controllerMoves: 0 }
 found: { by: exhaustive, states: 2218, depth: 9, shortest: true }
-where:
-  partition: orders-0
-  offset: 1
-  record: 2
-  broker: 2
-  leaderEpoch: 2
+where: { partition: orders-0, offset: 1, record: 2, broker: 2, leaderEpoch: 2 }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 2 → 1
@@ -212,8 +37,7 @@ steps:
       clients.client1.outstanding.producer: "none → {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       counters.records: 0 → 1
       history.origins: "{} → {1: [1]}"
-  # 2
-  - action: ElectPreferredLeader
+  - action: ElectPreferredLeader # 2
     choice: { broker: 2, partition: orders-0 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leader: 2 → 1
@@ -246,14 +70,12 @@ steps:
       controllers.2.states.orders-0.leaderEpoch: 0 → 1
       controllers.2.states.orders-0.version: 1 → 2
       history.zkCompacted: 1000020 → 1000021
-  # 3
-  - action: HandleFetch
+  - action: HandleFetch # 3
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "+ {kind: FetchResponse, partition: orders-0, offset: 1, leaderEpoch: 1,…"
       fetchChannels.broker2>broker1: "− {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 1, lastFet…"
-  # 4
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 4
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       replicas.2/orders-0.fetcher.state: fetching → diverged
@@ -261,8 +83,7 @@ steps:
       replicas.2/orders-0.fetcher.diverging: "absent → {epoch: 0, endOffset: 0}"
       replicas.2/orders-0.truncatesTo: "absent → {epoch: 0, endOffset: 0}"
       fetchChannels.broker1>broker2: "[{kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 0, lastFe… → [{kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 0, lastFe…"
-  # 5
-  - action: ExpireSession
+  - action: ExpireSession # 5
     choice: { client: broker1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000019 → 1000022
@@ -306,15 +127,13 @@ steps:
       checkpoints.2.orders-0: 0 → 1
       controllers.2.live: "{1: 1000019, 2: 1000015} → {2: 1000015}"
       …: and 5 more
-  # 6
-  - action: RequestMetadata
+  - action: RequestMetadata # 6
     choice: { broker: 2, client: 1 }
     changes:
       clients.client1.metadata.brokers: "[1, 2] → [2]"
       clients.client1.metadata.partitions.orders-0.leaderEpoch: 0 → 2
       clients.client1.stale: true → false
-  # 7
-  - action: Produce
+  - action: Produce # 7
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 1 → 0
@@ -324,8 +143,7 @@ steps:
       counters.records: 1 → 2
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 1, value: 2}]"
       history.origins: "{1: [1]} → {1: [1], 2: [1]}"
-  # 8
-  - action: TruncateDiverged
+  - action: TruncateDiverged # 8
     choice: { follower: 2, partition: orders-0 }
     changes:
       replicas.2/orders-0.log: "− {epoch: 0, value: 1}  − {epoch: 2, value: 2}"

@@ -11,217 +11,21 @@
 property: clients-recover
 says: "KAFKA-13488: A client that has learned that its topic is gone ignores a new topic of the same name for ever."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-    produceRequests: 1
-    consumer: idle
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    fetcherFailure: onePartition
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    isrShrink: behind
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWriteLock: released
-    isrWrite: conditional
-    diskFailure: stopsReplica
-    movedReplica: created
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    brokerChanges: inOrder
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    repeatedCreation: refused
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    formerRegistration: replaced
-    clusterId: compared
-    authenticationFailure: newSession
-    sessionRenewal: mayFail
-    interruptedResignation: complete
-    autoCreateTopics: "on"
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    runningReassignment: replaceable
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    lastSeenEpoch: always
-    metadataRecovery: rebootstrap
-    epochBump: onePartition
-    producerState: kept
-    duplicateSequence: acknowledged
-  start: restarted
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    acks: [ all ], consumer: idle, unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied,
+    lastSeenEpoch: always, unknownRegistration: awaited, expansionWrite: conditional }
   inFlight: dropped
-  prompt:
-    - clients
-    - zookeeper
-    - control
-    - checkpoints
-    - fetches
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 2
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 1
-    missingTopicsCreated: 0
-    topicsDeleted: 1
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 1
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ clients, zookeeper, control, checkpoints, fetches ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 2, configsAltered: 0,
+    serverCrashes: 0, controllerMoves: 0 }
 found: { by: exhaustive, states: 89, depth: 8, shortest: true }
 where: { partition: orders-0, leader: 1, isr: [ 1, 2 ] }
 steps:
-  # 1
-  - action: ElectPreferredLeader
+  - action: ElectPreferredLeader # 1
     choice: { broker: 2, partition: orders-0 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leader: 2 → 1
@@ -253,22 +57,19 @@ steps:
       controllers.2.states.orders-0.leaderEpoch: 0 → 1
       controllers.2.states.orders-0.version: 1 → 2
       history.zkCompacted: 1000020 → 1000021
-  # 2
-  - action: Produce
+  - action: Produce # 2
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 2 → 1
       clients.client1.stale: false → true
       counters.records: 0 → 1
-  # 3
-  - action: RequestMetadata
+  - action: RequestMetadata # 3
     choice: { broker: 1, client: 1 }
     changes:
       clients.client1.metadata.partitions.orders-0.leader: 2 → 1
       clients.client1.metadata.partitions.orders-0.leaderEpoch: 0 → 1
       clients.client1.stale: true → false
-  # 4
-  - action: DeleteTopic
+  - action: DeleteTopic # 4
     choice: { broker: 2, topic: orders }
     changes:
       servers.1.snapshot.nodes./brokers/topics.pzxid: 1000012 → 1000023
@@ -306,22 +107,19 @@ steps:
       controllers.2.states.orders-0: "{leader: 1, isr: [2, 1], leaderEpoch: 1, controllerEpoch: 1, version:… → absent"
       history.zkCompacted: 1000021 → 1000023
       history.deletedTopicIds: "[] → [1]"
-  # 5
-  - action: Produce
+  - action: Produce # 5
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 1 → 0
       clients.client1.stale: false → true
       counters.records: 1 → 2
-  # 6
-  - action: RequestMetadata
+  - action: RequestMetadata # 6
     choice: { broker: 1, client: 1 }
     changes:
       clients.client1.metadata.partitions.orders-0.topicId: 1 → 0
       clients.client1.metadata.partitions.orders-0.leader: 1 → none
       clients.client1.stale: true → false
-  # 7
-  - action: CreateTopic
+  - action: CreateTopic # 7
     choice: { broker: 2, topic: orders, startIndex: 0 }
     changes:
       servers.1.snapshot.nodes./brokers/topics.pzxid: 1000023 → 1000024

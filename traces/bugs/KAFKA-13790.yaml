@@ -11,172 +11,28 @@
 property: acknowledged-records-survive
 says: "KAFKA-13790: A leader that reads an outdated ISR change in the metadata log returns to that ISR, and acknowledges a record that the newest member lacks."
 model: kraft
+baseline: defaults-2026
 config:
-  kraft:
-    grain: log
-    controllers: 3
-    spareControllers: 1
-    preVote: "on"
-    preVoteAfterResignation: refused
-    votes: forGoodLogs
-    restartedLeader: resigned
-    electionState: onDisk
-    olderRecords: afterOwn
-    controllerClaim: whenCommitted
-    restartedController: inactive
-    checkQuorum: "on"
-    laterRecords: refused
-    voterChange: oneAtATime
-    newcomerFlush: always
-    soleVoterFlush: afterCommit
-    removedLeader: notCounted
-    removedVoter: waits
-    observerElection: waits
-    lateRemoval: leadsOn
-    addVoterAnswer: atAppend
-    eligibleLeaderReplicas: "on"
-    lastKnownLeader: ifActive
-    uncleanElectionSetting: obeyed
-    elrAfterReassignment: unchanged
-    elrOnMinIsrChange: cleared
-    uncleanStop: noticed
-    returnBeforeFencing: cleanedUp
-    registeredAgain: amended
-    isrEligibility: checked
-    isrMemberEpochs: compared
-    followerReadings: once
-    isrShrinkEpoch: kept
-    newIsr: active
-    failoverSessions: unfenced
-    expiredSessions: oneByOne
-    unfencing: atRegistration
-    shutdownOffset: kept
-    answers: whenCommitted
-    knownChange: keepsPending
-    olderChange: applied
-    isrAnswers: atOnce
-    createdAndDeleted: ignored
-    snapshotLoad: replaces
-    clearedTopics: existing
-    strayReplicas: deletedFirst
-    secondReassignment: keepsAdding
-    reassignmentEnds: isrKept
-    removedReplicas: stopped
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-    produceRequests: 1
-    consumer: idle
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    ineligibleReplicas: refused
-    highWatermarkOnIsrChange: tried
-    retention: belowHighWatermark
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    uncleanElection: "off"
-    replicaAssignment: rackUnaware
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    duplicateSequence: acknowledged
+  kraft: { knownChange: keepsPending, olderChange: applied }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    acks: [ all ], consumer: idle, autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named,
+    producerState: forgotten, unknownFollower: waits }
   start: settled
   inFlight: kept
-  cutLinks: heal
-  prompt:
-    - clients
-    - fetchResponses
-    - checkpoints
-  budgets:
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 1
-    lostTails: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 1
-    records: 2
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    brokersAdded: 0
-    brokersRemoved: 0
-    controllerFailovers: 0
-    controllerCrashes: 0
-    lateAnswers: 0
-    controllerTailLosses: 0
-    controllerDiskLosses: 0
-    failedReplays: 0
-    snapshotsDeleted: 0
-    controllerStops: 0
-    removalTimeouts: 0
-    voterChanges: 0
-    electionTimeouts: 0
-    replicasRemoved: 0
-    lateFencings: 0
-    registrationsRepeated: 0
-    snapshotsLoaded: 0
-found:
-  by: exhaustive
-  states: 10674
-  depth: 15
-  shortest: true
-where:
-  partition: orders-0
-  offset: 1
-  record: 2
-  broker: 2
-  leaderEpoch: 2
+  prompt: [ clients, fetchResponses, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, controlledShutdowns: 1, records: 2, topicsCreated: 0,
+    topicsDeleted: 0, configsAltered: 0, preferredElections: 0, controllerFailovers: 0, controllerCrashes: 0,
+    controllerTailLosses: 0, voterChanges: 0, electionTimeouts: 0 }
+found: { by: exhaustive, states: 10674, depth: 15, shortest: true }
+where: { partition: orders-0, offset: 1, record: 2, broker: 2, leaderEpoch: 2 }
 steps:
-  # 1
-  - action: ShutDownBroker
+  - action: ShutDownBroker # 1
     choice: { broker: 1 }
     changes:
       brokers.1.shutdown: "none → {attempts: 0, asked: none}"
       budgets.controlledShutdowns: 1 → 0
-  # 2
-  - action: Produce
+  - action: Produce # 2
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       replicas.1/orders-0.log: "[] → [{epoch: 1, value: 1}]"
@@ -185,36 +41,31 @@ steps:
       counters.records: 0 → 1
       budgets.records: 2 → 1
       history.origins: "{} → {1: [1]}"
-  # 3
-  - action: HandleFetch
+  - action: HandleFetch # 3
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       replicas.2/orders-0.log: "[] → [{epoch: 1, value: 1}]"
       replicas.2/orders-0.epochs: "[] → [{epoch: 1, startOffset: 0}]"
       fetchChannels.broker2>broker1.0.offset: 0 → 1
       fetchChannels.broker2>broker1.0.lastFetchedEpoch: none → 1
-  # 4
-  - action: ShrinkIsrOfSlowFollower
+  - action: ShrinkIsrOfSlowFollower # 4
     choice: { leader: 1, follower: 2, partition: orders-0 }
     changes:
       brokers.1.isrUpdates.orders-0: "absent → {unsent: none, inFlight: {change: {topicId: 1, leaderEpoch: 1, partit…"
       replicas.1/orders-0.leadership.pending: "none → {isr: [1]}"
       budgets.slowFollowers: 1 → 0
       controllerChannels.broker1>controller: "+ {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
-  # 5
-  - action: HandleAlterPartition
+  - action: HandleAlterPartition # 5
     choice: { broker: 1 }
     changes:
       metadataLog.versions: "+ {offset: 5, metadata: {brokers: {1: {epoch: 1, isFenced: false, isSto…"
       controllerChannels.broker1>controller: "− {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
       controllerChannels.controller>broker1: "+ {kind: AlterPartitionResponse, brokerEpoch: 1, partition: orders-0, r…"
-  # 6
-  - action: CommitMetadata
+  - action: CommitMetadata # 6
     choice: {}
     changes:
       metadataLog.committed: 4 → 5
-  # 7
-  - action: HandleAlterPartitionResponse
+  - action: HandleAlterPartitionResponse # 7
     choice: { broker: 1 }
     changes:
       brokers.1.isrUpdates.orders-0: "{unsent: none, inFlight: {change: {topicId: 1, leaderEpoch: 1, partit… → absent"
@@ -227,8 +78,7 @@ steps:
       clients.client1.outstanding.producer: "{kind: Produce, broker: 1, partition: orders-0, value: 1} → none"
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
       controllerChannels.controller>broker1: "− {kind: AlterPartitionResponse, brokerEpoch: 1, partition: orders-0, r…"
-  # 8
-  - action: HandleFetch
+  - action: HandleFetch # 8
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       brokers.1.isrUpdates.orders-0: "absent → {unsent: none, inFlight: {change: {topicId: 1, leaderEpoch: 1, partit…"
@@ -237,26 +87,22 @@ steps:
       replicas.2/orders-0.highWatermark: 0 → 1
       checkpoints.2.orders-0: 0 → 1
       controllerChannels.broker1>controller: "+ {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
-  # 9
-  - action: HandleAlterPartition
+  - action: HandleAlterPartition # 9
     choice: { broker: 1 }
     changes:
       metadataLog.versions: "+ {offset: 6, metadata: {brokers: {1: {epoch: 1, isFenced: false, isSto…"
       controllerChannels.broker1>controller: "− {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
       controllerChannels.controller>broker1: "+ {kind: AlterPartitionResponse, brokerEpoch: 1, partition: orders-0, r…"
-  # 10
-  - action: SendHeartbeat
+  - action: SendHeartbeat # 10
     choice: { broker: 1 }
     changes:
       metadataLog.versions: "+ {offset: 7, metadata: {brokers: {1: {epoch: 1, isFenced: false, isSto…"
       controller.stopping: "{} → {1: 7}"
-  # 11
-  - action: CommitMetadata
+  - action: CommitMetadata # 11
     choice: {}
     changes:
       metadataLog.committed: 5 → 7
-  # 12
-  - action: HandleAlterPartitionResponse
+  - action: HandleAlterPartitionResponse # 12
     choice: { broker: 1 }
     changes:
       brokers.1.isrUpdates.orders-0: "{unsent: none, inFlight: {change: {topicId: 1, leaderEpoch: 1, partit… → absent"
@@ -264,15 +110,13 @@ steps:
       replicas.1/orders-0.leadership.isr: "[1] → [1, 2]"
       replicas.1/orders-0.leadership.pending: "{isr: [1, 2]} → none"
       controllerChannels.controller>broker1: "− {kind: AlterPartitionResponse, brokerEpoch: 1, partition: orders-0, r…"
-  # 13
-  - action: ReadMetadata
+  - action: ReadMetadata # 13
     choice: { broker: 1, upTo: next }
     changes:
       replicas.1/orders-0.partitionEpoch: 3 → 2
       replicas.1/orders-0.leadership.isr: "[1, 2] → [1]"
       followers.1.position: 4 → 5
-  # 14
-  - action: Produce
+  - action: Produce # 14
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       replicas.1/orders-0.log: "+ {epoch: 1, value: 2}"

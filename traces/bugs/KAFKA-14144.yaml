@@ -11,201 +11,23 @@
 property: cluster-heals
 says: "KAFKA-14144: If the answer to an ISR change is lost, the controller refuses the repeated request for ever, because the leader does not know the new version."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: refused
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWrite: conditional
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    formerRegistration: replaced
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    duplicateSequence: acknowledged
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named, producerState: forgotten,
+    unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten, alterPartitionBehind: refused,
+    brokerChanges: together, repeatedCreation: recognised, unknownRegistration: awaited, expansionWrite: conditional }
   start: settled
   inFlight: dropped
-  prompt:
-    - clients
-    - zookeeper
-    - fromController
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 1
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 1
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 1
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ clients, zookeeper, fromController, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 1, brokerCrashes: 0, records: 1, topicsCreated: 0, topicsDeleted: 0,
+    configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
 found: { by: exhaustive, states: 349, depth: 5, shortest: true }
-where:
-  what: a living replica out of sync
-  partition: orders-0
-  broker: 1
-  leader: 2
-  isr:
-    - 2
+where: { what: a living replica out of sync, partition: orders-0, broker: 1, leader: 2, isr: [ 2 ] }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 1 → 0
@@ -214,23 +36,20 @@ steps:
       clients.client1.outstanding.producer: "none → {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       counters.records: 0 → 1
       history.origins: "{} → {1: [1]}"
-  # 2
-  - action: ShrinkIsrOfSlowFollower
+  - action: ShrinkIsrOfSlowFollower # 2
     choice: { leader: 2, follower: 1, partition: orders-0 }
     changes:
       budgets.slowFollowers: 1 → 0
       brokers.2.isrUpdates.orders-0: "absent → {unsent: {topicId: 1, leaderEpoch: 0, partitionEpoch: 0, isr: [2]}, i…"
       replicas.2/orders-0.leadership.pending: "none → {isr: [2]}"
       controllerRequestChannels.broker2>broker1: "+ {kind: AlterPartition, brokerEpoch: 1000017, partition: orders-0, cha…"
-  # 3
-  - action: CutLink
+  - action: CutLink # 3
     choice: { from: zk1, to: broker1, inFlight: dropped }
     changes:
       links.zk1>broker1: true → false
       budgets.cuts: 1 → 0
 healing:
-  # 1
-  - action: HandleAlterPartition
+  - action: HandleAlterPartition # 1
     choice: { broker: 2, controller: 1 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.isr: "[2, 1] → [2]"
@@ -246,8 +65,7 @@ healing:
       controllers.1.task: "none → {kind: altering, asked: {broker: 2, brokerEpoch: 1000017, partition: …"
       controllerRequestChannels.broker2>broker1: "− {kind: AlterPartition, brokerEpoch: 1000017, partition: orders-0, cha…"
       history.zkCompacted: 1000019 → 1000020
-  # 2
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 2
     choice: { client: broker1 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000018 → 1000022
@@ -291,30 +109,26 @@ healing:
       zkChannels.zk1>broker1: "+ {kind: WatchEvent, event: {type: NodeChildrenChanged, path: /brokers/…  + {kind: WatchEvent, event: {type: NodeDeleted, path: /controller…"
       brokers.2.controllerEpoch: 1 → 2
       …: and 4 more
-  # 3
-  - action: DisconnectFromZooKeeper
+  - action: DisconnectFromZooKeeper # 3
     choice: { broker: 1 }
     changes:
       zkClients.broker1.phase: connected → disconnected
       zkClients.broker1.server: 1 → none
       zkClients.broker1.pending: "− {purpose: {kind: controllerTask, epoch: 1}}"
       zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…  − {kind: WatchEvent, event: {type: NodeChildrenChanged, path: /br…"
-  # 4
-  - action: HandleFetch
+  - action: HandleFetch # 4
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 0, lastFet…"
       fetchChannels.broker2>broker1: "+ {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 0,…"
-  # 5
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 5
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       replicas.1/orders-0.log: "[] → [{epoch: 0, value: 1}]"
       replicas.1/orders-0.epochs: "[] → [{epoch: 0, startOffset: 0}]"
       fetchChannels.broker1>broker2: "+ {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 0, lastFet…"
       fetchChannels.broker2>broker1: "− {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 0,…"
-  # 6
-  - action: HandleFetch
+  - action: HandleFetch # 6
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       replicas.2/orders-0.highWatermark: 0 → 1
@@ -325,41 +139,35 @@ healing:
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 0, lastFet…"
       fetchChannels.broker2>broker1: "+ {kind: FetchResponse, partition: orders-0, offset: 1, leaderEpoch: 0,…"
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
-  # 7
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 7
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "+ {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 0, lastFet…"
       fetchChannels.broker2>broker1: "− {kind: FetchResponse, partition: orders-0, offset: 1, leaderEpoch: 0,…"
-  # 8
-  - action: HandleFetch
+  - action: HandleFetch # 8
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 0, lastFet…"
       fetchChannels.broker2>broker1: "+ {kind: FetchResponse, partition: orders-0, offset: 1, leaderEpoch: 0,…"
-  # 9
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 9
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       replicas.1/orders-0.highWatermark: 0 → 1
       checkpoints.1.orders-0: 0 → 1
       fetchChannels.broker1>broker2: "+ {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 0, lastFet…"
       fetchChannels.broker2>broker1: "− {kind: FetchResponse, partition: orders-0, offset: 1, leaderEpoch: 0,…"
-  # 10
-  - action: Consume
+  - action: Consume # 10
     choice: { client: 1, partition: orders-0 }
     changes:
-      clients.client1.positions.orders-0: 0 → 1
+      clients.client1.positions: "{} → {orders-0: 1}"
       clients.client1.lastEpochs: "{} → {orders-0: 0}"
       history.consumed.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
       history.lastRead.client1/orders-0: "absent → {topicId: 1, offset: 0, value: 1}"
-  # 11
-  - action: HealLink
+  - action: HealLink # 11
     choice: { from: zk1, to: broker1 }
     changes:
       links.zk1>broker1: false → true
-  # 12
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 12
     choice: { broker: 1, server: 1 }
     changes:
       zkClients.broker1.phase: disconnected → expired
@@ -374,8 +182,7 @@ healing:
       zkClients.broker1.watches.child:/admin/delete_topics: 1000005 → absent
       controllers.1: "{epoch: 1, epochVersion: 1, queue: [], task: {kind: altering, asked: … → none"
       controllerRequestChannels.broker1>broker2: "+ {kind: AlterPartitionResponse, brokerEpoch: 1000017, partition: order…"
-  # 13
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 13
     choice: { broker: 1, server: 1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000021 → 1000024
@@ -404,28 +211,24 @@ healing:
       metadata.2.brokers: "[2] → [1, 2]"
       controllers.2.live: "{2: 1000017} → {1: 1000024, 2: 1000017}"
       history.zkCompacted: 1000022 → 1000024
-  # 14
-  - action: HandleAlterPartitionResponse
+  - action: HandleAlterPartitionResponse # 14
     choice: { broker: 2, controller: 1 }
     changes:
       brokers.2.activeController: 1 → 2
       brokers.2.isrUpdates.orders-0.inFlight: "{change: {topicId: 1, leaderEpoch: 0, partitionEpoch: 0, isr: [2]}, t… → none"
       controllerRequestChannels.broker1>broker2: "− {kind: AlterPartitionResponse, brokerEpoch: 1000017, partition: order…"
-  # 15
-  - action: RetryAlterPartition
+  - action: RetryAlterPartition # 15
     choice: { broker: 2, partition: orders-0 }
     changes:
       brokers.2.isrUpdates.orders-0.inFlight: "none → {change: {topicId: 1, leaderEpoch: 0, partitionEpoch: 0, isr: [2]}, t…"
       controllerRequestChannels.broker2>broker2: "+ {kind: AlterPartition, brokerEpoch: 1000017, partition: orders-0, cha…"
-  # 16
-  - action: HandleAlterPartition
+  - action: HandleAlterPartition # 16
     choice: { broker: 2, controller: 2 }
     changes:
       controllerRequestChannels.broker2>broker2.0.kind: AlterPartition → AlterPartitionResponse
       controllerRequestChannels.broker2>broker2.0.change: "{topicId: 1, leaderEpoch: 0, partitionEpoch: 0, isr: [2]} → absent"
       controllerRequestChannels.broker2>broker2.0.result: "absent → {error: INVALID_UPDATE_VERSION}"
-  # 17
-  - action: HandleAlterPartitionResponse
+  - action: HandleAlterPartitionResponse # 17
     choice: { broker: 2, controller: 2 }
     changes:
       brokers.2.isrUpdates.orders-0: "{unsent: {topicId: 1, leaderEpoch: 0, partitionEpoch: 0, isr: [2]}, i… → absent"

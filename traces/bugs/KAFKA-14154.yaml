@@ -11,207 +11,27 @@
 property: cluster-heals
 says: "KAFKA-14154: A replaced controller refuses the ISR change of a newer leader, which then waits for ever for a newer state."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 3
-    spareBrokers: 0
-    clients: 0
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 3
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: authoritative
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWrite: conditional
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    formerRegistration: replaced
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    duplicateSequence: acknowledged
-  start: restarted
+  zookeeper: { servers: 1 }
+  kafka: { clients: 0,
+    topics: { orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named, producerState: forgotten,
+    unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten, alterPartitionAhead: authoritative,
+    brokerChanges: together, repeatedCreation: recognised, unknownRegistration: awaited, expansionWrite: conditional }
   inFlight: kept
-  prompt:
-    - zookeeper
-    - control
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 1
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 1
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 0
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ zookeeper, control, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 1, brokerCrashes: 0, records: 0, topicsCreated: 0, topicsDeleted: 0,
+    configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
 found: { by: exhaustive, states: 50, depth: 4, shortest: true }
-where:
-  what: a living replica out of sync
-  partition: orders-0
-  broker: 2
-  leader: 1
-  isr:
-    - 3
-    - 1
+where: { what: a living replica out of sync, partition: orders-0, broker: 2, leader: 1, isr: [ 3, 1 ] }
 steps:
-  # 1
-  - action: CutLink
+  - action: CutLink # 1
     choice: { from: zk1, to: broker2, inFlight: kept }
     changes:
       links.zk1>broker2: true → false
       budgets.cuts: 1 → 0
-  # 2
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 2
     choice: { client: broker2 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000018 → 1000024
@@ -255,40 +75,34 @@ steps:
       servers.1.tree.sessions.1000014: "{client: broker2} → absent"
       servers.1.lastProcessed: 1000022 → 1000025
       …: and 26 more
-  # 3
-  - action: ShrinkIsrOfSlowFollower
+  - action: ShrinkIsrOfSlowFollower # 3
     choice: { leader: 1, follower: 3, partition: orders-0 }
     changes:
       budgets.slowFollowers: 1 → 0
       replicas.1/orders-0.leadership.pending: "none → {isr: [1]}"
 healing:
-  # 1
-  - action: DisconnectFromZooKeeper
+  - action: DisconnectFromZooKeeper # 1
     choice: { broker: 2 }
     changes:
       zkClients.broker2.phase: connected → disconnected
       zkClients.broker2.server: 1 → none
       zkChannels.zk1>broker2: "− {kind: WatchEvent, event: {type: NodeChildrenChanged, path: /brokers/…  − {kind: WatchEvent, event: {type: NodeDeleted, path: /controller…"
-  # 2
-  - action: HandleFetch
+  - action: HandleFetch # 2
     choice: { follower: 3, leader: 1, partition: orders-0 }
     changes:
       replicas.1/orders-0.leadership.followers.3: none → 0
       fetchChannels.broker1>broker3: "+ {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 1,…"
       fetchChannels.broker3>broker1: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 1, lastFet…"
-  # 3
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 3
     choice: { follower: 3, leader: 1, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker3: "− {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 1,…"
       fetchChannels.broker3>broker1: "+ {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 1, lastFet…"
-  # 4
-  - action: HealLink
+  - action: HealLink # 4
     choice: { from: zk1, to: broker2 }
     changes:
       links.zk1>broker2: false → true
-  # 5
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 5
     choice: { broker: 2, server: 1 }
     changes:
       zkClients.broker2.phase: disconnected → expired
@@ -302,8 +116,7 @@ healing:
       zkClients.broker2.watches.child:/admin/delete_topics: 1000005 → absent
       zkClients.broker2.watches.child:/brokers/ids: 1000021 → absent
       controllers.2: "{epoch: 1, epochVersion: 1, queue: [], task: none, starting: {}, live… → none"
-  # 6
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 6
     choice: { broker: 2, server: 1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000023 → 1000027
@@ -340,38 +153,32 @@ healing:
       fetchChannels.broker2>broker1: "+ {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 1, lastFet…"
       controllers.1.live: "{1: 1000021, 3: 1000017} → {1: 1000021, 2: 1000027, 3: 1000017}"
       history.zkCompacted: 1000025 → 1000027
-  # 7
-  - action: HandleFetch
+  - action: HandleFetch # 7
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 0, lastFet…"
       fetchChannels.broker2>broker1: "+ {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 0,…"
-  # 8
-  - action: HandleFetch
+  - action: HandleFetch # 8
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       replicas.1/orders-0.leadership.followers.2: none → 0
       fetchChannels.broker1>broker2: "+ {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 1,…"
       fetchChannels.broker2>broker1: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 1, lastFet…"
-  # 9
-  - action: HandleFetch
+  - action: HandleFetch # 9
     choice: { follower: 3, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker2>broker3: "+ {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 0,…"
       fetchChannels.broker3>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 0, lastFet…"
-  # 10
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 10
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker2>broker1: "− {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 0,…"
-  # 11
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 11
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "− {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 1,…"
       fetchChannels.broker2>broker1: "+ {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 1, lastFet…"
-  # 12
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 12
     choice: { follower: 3, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker2>broker3: "− {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 0,…"

@@ -11,164 +11,22 @@
 property: in-sync-replicas-hold-acknowledged-records
 says: "KAFKA-14617: The controller adds a follower to the ISR although the follower has lost its disk and restarted since the leader sent the request."
 model: kraft
+baseline: defaults-2026
 config:
-  kraft:
-    grain: log
-    controllers: 3
-    spareControllers: 1
-    preVote: "on"
-    preVoteAfterResignation: refused
-    votes: forGoodLogs
-    restartedLeader: resigned
-    electionState: onDisk
-    olderRecords: afterOwn
-    controllerClaim: whenCommitted
-    restartedController: inactive
-    checkQuorum: "on"
-    laterRecords: refused
-    voterChange: oneAtATime
-    newcomerFlush: always
-    soleVoterFlush: afterCommit
-    removedLeader: notCounted
-    removedVoter: waits
-    observerElection: waits
-    lateRemoval: leadsOn
-    addVoterAnswer: atAppend
-    eligibleLeaderReplicas: "on"
-    lastKnownLeader: ifActive
-    elrAfterReassignment: unchanged
-    elrOnMinIsrChange: cleared
-    uncleanStop: noticed
-    returnBeforeFencing: cleanedUp
-    registeredAgain: amended
-    isrEligibility: checked
-    isrMemberEpochs: ignored
-    followerReadings: once
-    isrShrinkEpoch: kept
-    newIsr: active
-    failoverSessions: unfenced
-    expiredSessions: oneByOne
-    unfencing: atRegistration
-    shutdownOffset: kept
-    answers: whenCommitted
-    knownChange: keepsPending
-    olderChange: skipped
-    isrAnswers: afterMetadata
-    createdAndDeleted: ignored
-    snapshotLoad: replaces
-    clearedTopics: existing
-    strayReplicas: deletedFirst
-    secondReassignment: keepsAdding
-    reassignmentEnds: isrKept
-    removedReplicas: stopped
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-    produceRequests: 1
-    consumer: idle
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    ineligibleReplicas: refused
-    highWatermarkOnIsrChange: tried
-    retention: belowHighWatermark
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    uncleanElection: "off"
-    replicaAssignment: rackUnaware
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    duplicateSequence: acknowledged
+  kraft: { isrMemberEpochs: ignored, knownChange: keepsPending, isrAnswers: afterMetadata }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    acks: [ all ], consumer: idle, autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named,
+    producerState: forgotten, unknownFollower: waits }
   start: returning
   inFlight: kept
-  cutLinks: heal
-  prompt:
-    - clients
-    - metadata
-    - fetchResponses
-    - checkpoints
-  budgets:
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 1
-    controlledShutdowns: 0
-    lostTails: 0
-    lostDisks: 1
-    diskFailures: 0
-    slowFollowers: 0
-    records: 1
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    brokersAdded: 0
-    brokersRemoved: 0
-    controllerFailovers: 0
-    controllerCrashes: 1
-    lateAnswers: 0
-    controllerTailLosses: 1
-    controllerDiskLosses: 0
-    failedReplays: 0
-    snapshotsDeleted: 0
-    controllerStops: 0
-    removalTimeouts: 0
-    voterChanges: 1
-    electionTimeouts: 1
-    replicasRemoved: 0
-    lateFencings: 0
-    registrationsRepeated: 0
-    snapshotsLoaded: 0
+  prompt: [ clients, metadata, fetchResponses, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, lostDisks: 1, slowFollowers: 0, records: 1,
+    topicsCreated: 0, topicsDeleted: 0, configsAltered: 0, preferredElections: 0, controllerFailovers: 0 }
 found: { by: exhaustive, states: 975, depth: 10, shortest: true }
-where:
-  partition: orders-0
-  offset: 0
-  record: 1
-  broker: 1
-  isr:
-    - 2
-    - 1
+where: { partition: orders-0, offset: 0, record: 1, broker: 1, isr: [ 2, 1 ] }
 steps:
-  # 1
-  - action: RegisterBroker
+  - action: RegisterBroker # 1
     choice: { broker: 1 }
     changes:
       brokers.1.brokerEpoch: none → 4
@@ -187,8 +45,7 @@ steps:
       controller.sessions: "[2] → [2, 1]"
       followers.1.position: none → 5
       followers.2.position: 3 → 5
-  # 2
-  - action: Produce
+  - action: Produce # 2
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       replicas.2/orders-0.log: "[] → [{epoch: 1, value: 1}]"
@@ -198,8 +55,7 @@ steps:
       budgets.records: 1 → 0
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
       history.origins: "{} → {1: [1]}"
-  # 3
-  - action: HandleFetch
+  - action: HandleFetch # 3
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       replicas.1/orders-0.log: "[] → [{epoch: 1, value: 1}]"
@@ -209,16 +65,14 @@ steps:
       checkpoints.1.orders-0: 0 → 1
       fetchChannels.broker1>broker2.0.offset: 0 → 1
       fetchChannels.broker1>broker2.0.lastFetchedEpoch: none → 1
-  # 4
-  - action: HandleFetch
+  - action: HandleFetch # 4
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       brokers.2.isrUpdates.orders-0: "absent → {unsent: none, inFlight: {change: {topicId: 1, leaderEpoch: 1, partit…"
       replicas.2/orders-0.leadership.pending: "none → {isr: [2, 1]}"
       replicas.2/orders-0.leadership.followers.1: 0 → 1
       controllerChannels.broker2>controller: "+ {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
-  # 5
-  - action: CrashBroker
+  - action: CrashBroker # 5
     choice: { broker: 1 }
     changes:
       brokers.1.status: up → crashed
@@ -237,8 +91,7 @@ steps:
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 1, lastFet…"
       budgets.brokerCrashes: 1 → 0
       followers.1.position: 5 → none
-  # 6
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 6
     choice: { broker: 1 }
     changes:
       metadata.2.brokers: "[1, 2] → [2]"
@@ -247,8 +100,7 @@ steps:
       metadataLog.committed: 5 → 6
       controller.sessions: "[2, 1] → [2]"
       followers.2.position: 5 → 6
-  # 7
-  - action: RestartBrokerWithoutDisk
+  - action: RestartBrokerWithoutDisk # 7
     choice: { broker: 1 }
     changes:
       brokers.1.status: crashed → up
@@ -258,8 +110,7 @@ steps:
       budgets.lostDisks: 1 → 0
       history.lostEpochs: "{} → {1/1/orders-0: 1}"
       history.lossy: "[] → [1]"
-  # 8
-  - action: RegisterBroker
+  - action: RegisterBroker # 8
     choice: { broker: 1 }
     changes:
       brokers.1.brokerEpoch: none → 7
@@ -279,8 +130,7 @@ steps:
       controller.sessions: "[2] → [2, 1]"
       followers.1.position: none → 8
       followers.2.position: 6 → 8
-  # 9
-  - action: HandleAlterPartition
+  - action: HandleAlterPartition # 9
     choice: { broker: 2 }
     changes:
       replicas.{1/orders-0,2/orders-0}.partitionEpoch: 2 → 3

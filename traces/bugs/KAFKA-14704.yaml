@@ -11,262 +11,20 @@
 property: replicas-agree
 says: "KAFKA-14704: A follower that must truncate first adopts its leader's high watermark, so a record that it will delete counts as committed."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    memoryAhead: kept
-    failedTruncation: exits
-    sessionProgress: sessionsFirst
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-    failedLeader: stepsDown
-    leaderShutdown: withoutLock
-    lookingCommitThread: leftRunning
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: highWatermarkFirst
-    divergingBelowLogStart: outOfRange
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    fetcherFailure: onePartition
-    followerSequence: trusted
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    isrShrink: behind
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    minInsyncReplicasLimit: atMostReplicas
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    alterPartitionError: retried
-    isrWriteConflict: compared
-    isrWriteInNewSession: repeated
-    isrWriteLock: released
-    isrWrite: conditional
-    diskFailure: stopsReplica
-    movedReplica: created
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    segmentFlush: withDirectory
-    interruptedLoad: rebuildsIndexes
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    brokerChanges: inOrder
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    repeatedCreation: refused
-    stoppingLeader: informed
-    unsentRequests: cleared
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    uncleanElectionEnabled: elects
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    failedLogCreation: skipsPartition
-    stopReplica: deletesLog
-    waitingAtStoppedReplica: refused
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    unknownRegistration: refused
-    formerRegistration: replaced
-    clusterId: compared
-    shutdownLookup: metadata
-    refusedStart: restarted
-    authenticationFailure: newSession
-    sessionRenewal: mayFail
-    interruptedResignation: complete
-    autoCreateTopics: "on"
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionWrite: unconditional
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    configInLogCreation: refreshed
-    fetchAfterDeletion: whileThreadRuns
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    runningReassignment: replaceable
-    reassignmentEpoch: remembered
-    addedReassignment: left
-    failedReassignment: kept
-    rebalanceInReassignment: continues
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    lastSeenEpoch: unlessNewId
-    unavailableLeader: hidden
-    metadataRecovery: rebootstrap
-    epochBump: onePartition
-    producerState: kept
-    duplicateSequence: acknowledged
-    clientTopicIds: compared
-    fencedLookup: refreshes
-    unknownFollower: refreshes
-    preferredFollowers: inSync
-    undefinedEpochEnd: resets
-    unlistedLeader: tolerated
-    unknownProducer: newEpoch
-  start: restarted
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    divergingResponse: highWatermarkFirst }
   inFlight: kept
-  prompt:
-    - clients
-    - zookeeper
-    - control
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 1
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 2
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ clients, zookeeper, control, checkpoints ]
+  budgets: { cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 2, topicsCreated: 0, topicsDeleted: 0,
+    configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
 found: { by: exhaustive, states: 979, depth: 8, shortest: true }
-where:
-  partition: orders-0
-  offset: 0
-  broker1:
-    epoch: 1
-    value: 2
-  broker2:
-    epoch: 0
-    value: 1
+where: { partition: orders-0, offset: 0, broker1: { epoch: 1, value: 2 }, broker2: { epoch: 0, value: 1 } }
 steps:
-  # 1
-  - action: ExpireSession
+  - action: ExpireSession # 1
     choice: { client: broker2 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000016 → 1000022
@@ -310,8 +68,7 @@ steps:
       servers.1.tree.sessions.1000014: "{client: broker2} → absent"
       servers.1.lastProcessed: 1000020 → 1000023
       …: and 36 more
-  # 2
-  - action: Produce
+  - action: Produce # 2
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 2 → 1
@@ -320,8 +77,7 @@ steps:
       clients.client1.outstanding.producer: "none → {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       counters.records: 0 → 1
       history.origins: "{} → {1: [1]}"
-  # 3
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 3
     choice: { broker: 2, server: 1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000021 → 1000025
@@ -360,15 +116,13 @@ steps:
       fetchChannels.broker2>broker1: "+ {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 1, lastFet…"
       controllers.1.live: "{1: 1000019} → {1: 1000019, 2: 1000025}"
       history.zkCompacted: 1000023 → 1000025
-  # 4
-  - action: RequestMetadata
+  - action: RequestMetadata # 4
     choice: { broker: 1, client: 1 }
     changes:
       clients.client1.metadata.partitions.orders-0.leader: 2 → 1
       clients.client1.metadata.partitions.orders-0.leaderEpoch: 0 → 1
       clients.client1.stale: true → false
-  # 5
-  - action: Produce
+  - action: Produce # 5
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 1 → 0
@@ -378,14 +132,12 @@ steps:
       counters.records: 1 → 2
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 2}]"
       history.origins: "{1: [1]} → {1: [1], 2: [1]}"
-  # 6
-  - action: HandleFetch
+  - action: HandleFetch # 6
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "+ {kind: FetchResponse, partition: orders-0, offset: 1, leaderEpoch: 1,…"
       fetchChannels.broker2>broker1: "− {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 1, lastFet…"
-  # 7
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 7
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       replicas.2/orders-0.highWatermark: 0 → 1

@@ -12,215 +12,22 @@
 property: cluster-heals
 says: "KAFKA-14845: A broker that misses the answer to its registration and then loses its session takes its own node for that of another broker, and runs on without a registration."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 1
-    spareBrokers: 0
-    clients: 0
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 1
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    fetcherFailure: onePartition
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWriteLock: released
-    isrWrite: conditional
-    diskFailure: stopsReplica
-    movedReplica: created
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    repeatedCreation: refused
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    unknownRegistration: refused
-    formerRegistration: replaced
-    clusterId: compared
-    authenticationFailure: newSession
-    sessionRenewal: mayFail
-    interruptedResignation: complete
-    autoCreateTopics: "on"
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    runningReassignment: replaceable
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    metadataRecovery: rebootstrap
-    epochBump: onePartition
-    duplicateSequence: acknowledged
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 1, clients: 0,
+    topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    unavailableLeader: named, producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied,
+    lastSeenEpoch: forgotten, brokerChanges: together, expansionWrite: conditional }
   start: settled
   inFlight: kept
-  prompt:
-    - clients
-    - control
-    - fetches
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 1
-    authenticationFailures: 1
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 0
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ clients, control, fetches, checkpoints ]
+  budgets: { cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0, topicsDeleted: 0,
+    configsAltered: 0, preferredElections: 0, serverCrashes: 0, authenticationFailures: 1, controllerMoves: 0 }
 found: { by: exhaustive, states: 284, depth: 15, shortest: true }
 where: { what: not one controller, controllers: [] }
 steps:
-  # 1
-  - action: ExpireSession
+  - action: ExpireSession # 1
     choice: { client: broker1 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000016 → 1000018
@@ -239,8 +46,7 @@ steps:
       zkChannels.zk1>broker1: "+ {kind: WatchEvent, event: {type: NodeChildrenChanged, path: /brokers/…  + {kind: WatchEvent, event: {type: NodeDeleted, path: /controller…"
       budgets.sessionExpiries: 1 → 0
       history.zkCompacted: 1000017 → 1000018
-  # 2
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 2
     choice: { broker: 1 }
     changes:
       zkClients.broker1.pending: "+ {purpose: {kind: controllerTask, epoch: 1}}"
@@ -248,16 +54,14 @@ steps:
       zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: getChildren, path: /brokers/ids, wa…"
       zkChannels.zk1>broker1: "− {kind: WatchEvent, event: {type: NodeChildrenChanged, path: /brokers/…"
       controllers.1.task: "none → {kind: reading, event: brokers, partitions: [orders-0]}"
-  # 3
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 3
     choice: { broker: 1 }
     changes:
       zkClients.broker1.pending: "+ {purpose: {kind: controllerLookup}}"
       zkClients.broker1.watches.data:/controller: 1000016 → absent
       zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker1: "− {kind: WatchEvent, event: {type: NodeDeleted, path: /controller}}"
-  # 4
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 4
     choice: { broker: 1 }
     changes:
       zkClients.broker1.phase: connected → expired
@@ -273,15 +77,13 @@ steps:
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: getChildren, path: /brokers/ids, wa…  − {kind: Request, operations: [{op: exists, path: /controller, wa…"
       zkChannels.zk1>broker1: "[{kind: Expired}] → []"
       controllers.1: "{epoch: 1, epochVersion: 1, queue: [], task: {kind: reading, event: b… → none"
-  # 5
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 5
     choice: { broker: 1, server: 1 }
     changes:
       zkClients.broker1.phase: expired → connecting
       zkClients.broker1.server: none → 1
       zkChannels.broker1>zk1: "+ {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
-  # 6
-  - action: ServeRequest
+  - action: ServeRequest # 6
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.snapshot.sessions: "{} → {1000019: {client: broker1}}"
@@ -292,8 +94,7 @@ steps:
       zkChannels.broker1>zk1: "− {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
       zkChannels.zk1>broker1: "+ {kind: ConnectResponse, session: 1000019}"
       history.zkCompacted: 1000018 → 1000019
-  # 7
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 7
     choice: { broker: 1 }
     changes:
       zkClients.broker1.phase: connecting → connected
@@ -301,8 +102,7 @@ steps:
       zkClients.broker1.pending: "[] → [{purpose: {kind: register}}]"
       zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: create, path: /brokers/ids/1, data:…"
       zkChannels.zk1>broker1: "− {kind: ConnectResponse, session: 1000019}"
-  # 8
-  - action: ServeRequest
+  - action: ServeRequest # 8
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000018 → 1000020
@@ -316,8 +116,7 @@ steps:
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: create, path: /brokers/ids/1, data:…"
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /brokers/ids/1, version: …"
       history.zkCompacted: 1000019 → 1000020
-  # 9
-  - action: FailAuthentication
+  - action: FailAuthentication # 9
     choice: { broker: 1, connection: lost }
     changes:
       servers.1.connections.broker1: "{session: 1000019, dataWatches: [], childWatches: []} → absent"
@@ -328,15 +127,13 @@ steps:
       zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: true, path: /brokers/ids/1, version: …"
       budgets.authenticationFailures: 1 → 0
 healing:
-  # 1
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 1
     choice: { broker: 1, server: 1 }
     changes:
       zkClients.broker1.phase: expired → connecting
       zkClients.broker1.server: none → 1
       zkChannels.broker1>zk1: "+ {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
-  # 2
-  - action: ServeRequest
+  - action: ServeRequest # 2
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.snapshot.sessions.1000021: "absent → {client: broker1}"
@@ -347,8 +144,7 @@ healing:
       zkChannels.broker1>zk1: "− {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
       zkChannels.zk1>broker1: "+ {kind: ConnectResponse, session: 1000021}"
       history.zkCompacted: 1000020 → 1000021
-  # 3
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 3
     choice: { broker: 1 }
     changes:
       zkClients.broker1.phase: connecting → connected
@@ -356,29 +152,25 @@ healing:
       zkClients.broker1.pending: "[] → [{purpose: {kind: register}}]"
       zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: create, path: /brokers/ids/1, data:…"
       zkChannels.zk1>broker1: "− {kind: ConnectResponse, session: 1000021}"
-  # 4
-  - action: ServeRequest
+  - action: ServeRequest # 4
     choice: { server: 1, client: broker1 }
     changes:
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: create, path: /brokers/ids/1, data:…"
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: false, error: NodeExists, path: /brok…"
-  # 5
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 5
     choice: { broker: 1 }
     changes:
       zkClients.broker1.lastZxidSeen: 0 → 1000021
       zkClients.broker1.pending.0.purpose.kind: register → registrationOwner
       zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: exists, path: /brokers/ids/1, watch…"
       zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: false, error: NodeExists, path: /brok…"
-  # 6
-  - action: ServeRequest
+  - action: ServeRequest # 6
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.connections.broker1.dataWatches: "[] → [/brokers/ids/1]"
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: exists, path: /brokers/ids/1, watch…"
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /brokers/ids/1, data: {br…"
-  # 7
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 7
     choice: { client: broker1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000020 → 1000022
@@ -392,15 +184,13 @@ healing:
       servers.1.connections.broker1.dataWatches: "[/brokers/ids/1] → []"
       zkChannels.zk1>broker1: "+ {kind: WatchEvent, event: {type: NodeDeleted, path: /brokers/ids/1}}"
       history.zkCompacted: 1000021 → 1000022
-  # 8
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 8
     choice: { broker: 1 }
     changes:
       zkClients.broker1.pending: "− {purpose: {kind: registrationOwner}}"
       zkClients.broker1.watches: "{} → {data:/brokers/ids/1: 1000020}"
       zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: true, path: /brokers/ids/1, data: {br…"
-  # 9
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 9
     choice: { broker: 1 }
     changes:
       zkClients.broker1.watches: "{data:/brokers/ids/1: 1000020} → {}"

@@ -12,207 +12,25 @@
 property: in-sync-replicas-hold-acknowledged-records
 says: "KAFKA-1647: A restarted replica whose leader is dead is missing from the next high watermark checkpoint, and later truncates its log to offset 0."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 3
-    spareBrokers: 0
-    clients: 1
-    topics:
-      audit:
-        partitions: 1
-        replicationFactor: 1
-        minInsyncReplicas: 1
-        startIndex: 2
-        exists: true
-      orders:
-        partitions: 1
-        replicationFactor: 3
-        minInsyncReplicas: 2
-        startIndex: 0
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-    produceRequests: 1
-    consumer: idle
-    consumerReplica: leader
-    truncation: highWatermark
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWrite: conditional
-    retention: belowHighWatermark
-    deadLeader: createsNoLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    formerRegistration: replaced
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    duplicateSequence: acknowledged
+  zookeeper: { servers: 1 }
+  kafka: {
+    topics: { audit: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 2, exists: true }, orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 2, startIndex: 0, exists: true } },
+    acks: [ all ], consumer: idle, truncation: highWatermark, autoCreateTopics: "off", offsetReset: earliest,
+    unavailableLeader: named, producerState: forgotten, unknownFollower: waits, deadLeader: createsNoLog,
+    fetchAfterDeletion: applied, lastSeenEpoch: forgotten, brokerChanges: together, repeatedCreation: recognised,
+    unknownRegistration: awaited, expansionWrite: conditional }
   start: settled
   inFlight: kept
-  prompt:
-    - clients
-    - zookeeper
-    - control
-    - fetches
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 1
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 1
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 2
+  prompt: [ clients, zookeeper, control, fetches, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, slowFollowers: 0, records: 1, topicsCreated: 0,
+    topicsDeleted: 0, configsAltered: 0, preferredElections: 0, brokersRemoved: 2, serverCrashes: 0,
+    controllerMoves: 0 }
 found: { by: exhaustive, states: 12901, depth: 9, shortest: true }
-where:
-  partition: orders-0
-  offset: 0
-  record: 1
-  broker: 3
-  isr:
-    - 2
-    - 3
+where: { partition: orders-0, offset: 0, record: 1, broker: 3, isr: [ 2, 3 ] }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 1 → 0
@@ -226,8 +44,7 @@ steps:
       counters.records: 0 → 1
       history.acknowledged.orders-0: "absent → [{topicId: 2, offset: 0, value: 1}]"
       history.origins: "{} → {1: [2]}"
-  # 2
-  - action: CrashBroker
+  - action: CrashBroker # 2
     choice: { broker: 3 }
     changes:
       servers.1.connections.broker3: "{session: 1000019, dataWatches: [/controller], childWatches: [/config… → absent"
@@ -261,14 +78,12 @@ steps:
       replicas.3/orders-0.replicas: "[1, 2, 3] → []"
       replicas.3/orders-0.fetcher: "{state: fetching, awaiting: true} → none"
       fetchChannels.broker3>broker1: "− {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: none, last…"
-  # 3
-  - action: RestartBroker
+  - action: RestartBroker # 3
     choice: { broker: 3 }
     changes:
       zkClients.broker3.alive: false → true
       brokers.3.status: crashed → up
-  # 4
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 4
     choice: { broker: 3, server: 1 }
     changes:
       servers.1.snapshot.sessions.1000026: "absent → {client: broker3}"
@@ -282,8 +97,7 @@ steps:
       zkClients.broker3.lastZxidSeen: 0 → 1000026
       zkClients.broker3.watches: "{} → {data:/brokers/ids/3: 1000022}"
       history.zkCompacted: 1000025 → 1000026
-  # 5
-  - action: RemoveBroker
+  - action: RemoveBroker # 5
     choice: { broker: 1 }
     changes:
       servers.1.connections.broker1: "{session: 1000017, dataWatches: [/brokers/topics/audit, /brokers/topi… → absent"
@@ -321,8 +135,7 @@ steps:
       replicas.1/orders-0.leadership: "{controllerEpoch: 1, isr: [1, 2, 3], pending: none, startOffset: 0, f… → none"
       fetchChannels.broker2>broker1: "− {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: none, last…"
       controllers.1: "{epoch: 1, epochVersion: 1, queue: [], task: none, starting: {}, live… → none"
-  # 6
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 6
     choice: { client: broker3 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000022 → 1000028
@@ -351,8 +164,7 @@ steps:
       brokers.3.registeredSession: none → 1000026
       brokers.3.minInsyncReplicas: "{} → {audit: 1, orders: 2}"
       history.zkCompacted: 1000026 → 1000028
-  # 7
-  - action: RemoveBroker
+  - action: RemoveBroker # 7
     choice: { broker: 2 }
     changes:
       servers.1.connections.broker2: "{session: 1000018, dataWatches: [/controller], childWatches: [/config… → absent"
@@ -382,8 +194,7 @@ steps:
       replicas.2/orders-0.partitionEpoch: 0 → -1
       replicas.2/orders-0.replicas: "[1, 2, 3] → []"
       replicas.2/orders-0.fetcher: "{state: fetching, awaiting: true} → none"
-  # 8
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 8
     choice: { client: broker1 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000023 → 1000030

@@ -11,161 +11,22 @@
 property: acknowledged-records-survive
 says: "KAFKA-16540: Replicas stay eligible as leaders when min.insync.replicas changes, although records can then be acknowledged without them."
 model: kraft
+baseline: defaults-2026
 config:
-  kraft:
-    grain: log
-    controllers: 3
-    spareControllers: 1
-    preVote: "on"
-    preVoteAfterResignation: refused
-    votes: forGoodLogs
-    restartedLeader: resigned
-    electionState: onDisk
-    olderRecords: afterOwn
-    controllerClaim: whenCommitted
-    restartedController: inactive
-    checkQuorum: "on"
-    laterRecords: refused
-    voterChange: oneAtATime
-    newcomerFlush: always
-    soleVoterFlush: afterCommit
-    removedLeader: notCounted
-    removedVoter: waits
-    observerElection: waits
-    lateRemoval: leadsOn
-    addVoterAnswer: atAppend
-    eligibleLeaderReplicas: "on"
-    lastKnownLeader: ifActive
-    elrAfterReassignment: unchanged
-    elrOnMinIsrChange: kept
-    uncleanStop: noticed
-    returnBeforeFencing: cleanedUp
-    registeredAgain: amended
-    isrEligibility: checked
-    isrMemberEpochs: compared
-    followerReadings: once
-    isrShrinkEpoch: kept
-    newIsr: active
-    failoverSessions: unfenced
-    expiredSessions: oneByOne
-    unfencing: atRegistration
-    shutdownOffset: kept
-    answers: whenCommitted
-    knownChange: keepsPending
-    olderChange: skipped
-    isrAnswers: afterMetadata
-    createdAndDeleted: ignored
-    snapshotLoad: replaces
-    clearedTopics: existing
-    strayReplicas: deletedFirst
-    secondReassignment: keepsAdding
-    reassignmentEnds: isrKept
-    removedReplicas: stopped
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 2
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-    produceRequests: 1
-    consumer: idle
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    ineligibleReplicas: refused
-    highWatermarkOnIsrChange: tried
-    retention: belowHighWatermark
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    uncleanElection: "off"
-    replicaAssignment: rackUnaware
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    duplicateSequence: acknowledged
+  kraft: { elrOnMinIsrChange: kept, knownChange: keepsPending, isrAnswers: afterMetadata }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 2, startIndex: 1, exists: true } },
+    acks: [ all ], consumer: idle, autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named,
+    producerState: forgotten, unknownFollower: waits }
   start: settled
   inFlight: kept
-  cutLinks: heal
-  prompt:
-    - clients
-    - control
-    - checkpoints
-  budgets:
-    sessionExpiries: 1
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 1
-    lostTails: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    records: 1
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 1
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    brokersAdded: 0
-    brokersRemoved: 0
-    controllerFailovers: 0
-    controllerCrashes: 1
-    lateAnswers: 0
-    controllerTailLosses: 1
-    controllerDiskLosses: 0
-    failedReplays: 0
-    snapshotsDeleted: 0
-    controllerStops: 0
-    removalTimeouts: 0
-    voterChanges: 1
-    electionTimeouts: 1
-    replicasRemoved: 0
-    lateFencings: 0
-    registrationsRepeated: 0
-    snapshotsLoaded: 0
+  prompt: [ clients, control, checkpoints ]
+  budgets: { cuts: 0, brokerCrashes: 0, controlledShutdowns: 1, slowFollowers: 0, records: 1, topicsCreated: 0,
+    topicsDeleted: 0, preferredElections: 0, controllerFailovers: 0 }
 found: { by: exhaustive, states: 211, depth: 5, shortest: true }
-where:
-  partition: orders-0
-  offset: 0
-  record: 1
-  broker: 2
-  leaderEpoch: 2
+where: { partition: orders-0, offset: 0, record: 1, broker: 2, leaderEpoch: 2 }
 steps:
-  # 1
-  - action: ExpireSession
+  - action: ExpireSession # 1
     choice: { broker: 2 }
     changes:
       replicas.{1/orders-0,2/orders-0}.partitionEpoch: 1 → 2
@@ -177,8 +38,7 @@ steps:
       metadataLog.versions.0.metadata.partitions.orders-0.partitionEpoch: 1 → 2
       metadataLog.committed: 4 → 6
       followers.{1,2}.position: 4 → 6
-  # 2
-  - action: AlterMinInsyncReplicas
+  - action: AlterMinInsyncReplicas # 2
     choice: { topic: orders, minInsyncReplicas: 1 }
     changes:
       brokers.{1,2}.minInsyncReplicas.orders: 2 → 1
@@ -187,8 +47,7 @@ steps:
       metadataLog.versions.0.metadata.topics.orders.minInsyncReplicas: 2 → 1
       metadataLog.committed: 6 → 7
       followers.{1,2}.position: 6 → 7
-  # 3
-  - action: Produce
+  - action: Produce # 3
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       replicas.1/orders-0.log: "[] → [{epoch: 1, value: 1}]"
@@ -198,8 +57,7 @@ steps:
       budgets.records: 1 → 0
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
       history.origins: "{} → {1: [1]}"
-  # 4
-  - action: ShutDownBroker
+  - action: ShutDownBroker # 4
     choice: { broker: 1 }
     changes:
       brokers.1.status: up → crashed

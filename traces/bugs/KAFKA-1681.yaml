@@ -11,195 +11,23 @@
 property: cluster-heals
 says: "KAFKA-1681: A new controller reads which topics must be deleted, but does not start to delete them until another event wakes its deletion thread."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 0
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWrite: conditional
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: left
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    formerRegistration: replaced
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    duplicateSequence: acknowledged
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2, clients: 0,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named, producerState: forgotten,
+    unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten, brokerChanges: together,
+    repeatedCreation: recognised, pendingDeletions: left, unknownRegistration: awaited, expansionWrite: conditional }
   start: settled
   inFlight: kept
-  prompt:
-    - clients
-    - zookeeper
-    - fetches
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 1
-    secondBrokers: 0
-    records: 0
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 1
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ clients, zookeeper, fetches, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
+    configsAltered: 0, preferredElections: 0, serverCrashes: 0 }
 found: { by: exhaustive, states: 9, depth: 3, shortest: true }
 where: { what: a deletion that is not completed, topic: orders }
 steps:
-  # 1
-  - action: DeleteTopic
+  - action: DeleteTopic # 1
     choice: { broker: 1, topic: orders }
     changes:
       servers.1.snapshot.nodes./admin/delete_topics.pzxid: 1000005 → 1000020
@@ -217,8 +45,7 @@ steps:
       controlChannels.broker1>broker2: "+ {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000017, cont…  + {kind: StopReplica, controllerEpoch: 1, brokerEpoch: 1000017, t…"
       controlChannels.broker1>broker1: "+ {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000016, cont…  + {kind: StopReplica, controllerEpoch: 1, brokerEpoch: 1000016, t…"
       history.zkCompacted: 1000019 → 1000020
-  # 2
-  - action: DeleteControllerNode
+  - action: DeleteControllerNode # 2
     choice: {}
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000018 → 1000022
@@ -251,47 +78,39 @@ steps:
       history.zkCompacted: 1000020 → 1000022
       history.unstopped: "[] → [1/orders-0, 2/orders-0]"
 healing:
-  # 1
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 1
     choice: { broker: 1, controller: 1 }
     changes:
       metadata.1.partitions.orders-0: "{topicId: 1, leader: 1, leaderEpoch: 0} → absent"
       controlChannels.broker1>broker1: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000016, cont…"
-  # 2
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 2
     choice: { broker: 2, controller: 1 }
     changes:
       metadata.2.partitions.orders-0: "{topicId: 1, leader: 1, leaderEpoch: 0} → absent"
       controlChannels.broker1>broker2: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000017, cont…"
-  # 3
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 3
     choice: { broker: 1, controller: 1 }
     changes:
       brokers.1.controllerEpoch: 1 → 2
       controlChannels.broker1>broker1: "− {kind: UpdateMetadata, controllerEpoch: 2, brokerEpoch: 1000016, cont…"
-  # 4
-  - action: HandleLeaderAndIsr
+  - action: HandleLeaderAndIsr # 4
     choice: { broker: 1, controller: 1 }
     changes:
       controlChannels.broker1>broker1: "− {kind: LeaderAndIsr, controllerEpoch: 2, brokerEpoch: 1000016, partit…"
-  # 5
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 5
     choice: { broker: 2, controller: 1 }
     changes:
       brokers.2.controllerEpoch: 1 → 2
       controlChannels.broker1>broker2: "− {kind: UpdateMetadata, controllerEpoch: 2, brokerEpoch: 1000017, cont…"
-  # 6
-  - action: HandleLeaderAndIsr
+  - action: HandleLeaderAndIsr # 6
     choice: { broker: 2, controller: 1 }
     changes:
       controlChannels.broker1>broker2: "− {kind: LeaderAndIsr, controllerEpoch: 2, brokerEpoch: 1000017, partit…"
-  # 7
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 7
     choice: { broker: 1, controller: 1 }
     changes:
       controlChannels.broker1>broker1: "− {kind: UpdateMetadata, controllerEpoch: 2, brokerEpoch: 1000016, cont…"
-  # 8
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 8
     choice: { broker: 2, controller: 1 }
     changes:
       controlChannels.broker1>broker2: "− {kind: UpdateMetadata, controllerEpoch: 2, brokerEpoch: 1000017, cont…"

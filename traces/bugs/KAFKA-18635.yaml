@@ -11,179 +11,21 @@
 property: acknowledged-records-survive
 says: "KAFKA-18635: A replica stays eligible as leader after its broker was killed, although it may have lost the end of its log."
 model: kraft
+baseline: defaults-2026
 config:
-  kraft:
-    grain: log
-    controllers: 3
-    spareControllers: 1
-    preVote: "on"
-    preVoteAfterResignation: refused
-    votes: forGoodLogs
-    restartedLeader: resigned
-    electionState: onDisk
-    olderRecords: afterOwn
-    controllerClaim: whenCommitted
-    restartedController: inactive
-    checkQuorum: "on"
-    laterRecords: refused
-    voterChange: oneAtATime
-    voterIdentity: directory
-    newcomerFlush: always
-    snapshotFlush: beforeUse
-    missingSnapshot: refusesStart
-    failedReplay: stops
-    soleVoterFlush: afterCommit
-    removedLeader: notCounted
-    removedVoter: waits
-    observerElection: waits
-    lateRemoval: leadsOn
-    addVoterAnswer: atAppend
-    eligibleLeaderReplicas: "on"
-    lastKnownLeader: ifActive
-    uncleanElectionSetting: obeyed
-    elrAfterReassignment: unchanged
-    elrOnMinIsrChange: cleared
-    uncleanStop: unnoticed
-    returnBeforeFencing: cleanedUp
-    registeredAgain: amended
-    isrEligibility: checked
-    isrMemberEpochs: compared
-    followerReadings: once
-    isrShrinkEpoch: kept
-    newIsr: active
-    failoverSessions: unfenced
-    expiredSessions: oneByOne
-    unfencing: atRegistration
-    shutdownOffset: kept
-    answers: whenCommitted
-    knownChange: dropsPending
-    olderChange: skipped
-    isrAnswers: atOnce
-    createdAndDeleted: ignored
-    snapshotLoad: replaces
-    clearedTopics: existing
-    strayReplicas: deletedFirst
-    fencedFollower: skipped
-    failedDirectory: staysOffline
-    secondReassignment: keepsAdding
-    reassignmentEnds: isrKept
-    removedReplicas: stopped
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 2
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-    produceRequests: 1
-    consumer: idle
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    minInsyncReplicasLimit: atMostReplicas
-    ineligibleReplicas: refused
-    highWatermarkOnIsrChange: tried
-    retention: belowHighWatermark
-    segmentFlush: withDirectory
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    uncleanElection: "off"
-    replicaAssignment: rackUnaware
-    autoCreateTopics: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    unknownFollower: refreshes
-    preferredFollowers: inSync
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    metadataRecovery: rebootstrap
-    unavailableLeader: hidden
-    epochBump: onePartition
-    producerState: kept
-    duplicateSequence: acknowledged
+  kraft: { uncleanStop: unnoticed }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 2, startIndex: 1, exists: true } },
+    acks: [ all ], consumer: idle }
   start: settled
   inFlight: kept
-  cutLinks: heal
-  prompt:
-    - clients
-    - control
-    - fetchResponses
-    - checkpoints
-  budgets:
-    sessionExpiries: 1
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 1
-    controlledShutdowns: 0
-    lostTails: 1
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    records: 1
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    brokersAdded: 0
-    brokersRemoved: 0
-    controllerFailovers: 0
-    controllerCrashes: 1
-    lateAnswers: 0
-    controllerTailLosses: 1
-    controllerDiskLosses: 0
-    failedReplays: 0
-    snapshotsDeleted: 0
-    controllerStops: 0
-    removalTimeouts: 0
-    voterChanges: 1
-    electionTimeouts: 1
-    replicasRemoved: 0
-    lateFencings: 0
-    registrationsRepeated: 0
-    snapshotsLoaded: 0
+  prompt: [ clients, control, fetchResponses, checkpoints ]
+  budgets: { cuts: 0, brokerCrashes: 1, lostTails: 1, slowFollowers: 0, records: 1, topicsCreated: 0, topicsDeleted: 0,
+    configsAltered: 0, preferredElections: 0, controllerFailovers: 0 }
 found: { by: exhaustive, states: 2031, depth: 9, shortest: true }
-where:
-  partition: orders-0
-  offset: 0
-  record: 1
-  broker: 1
-  leaderEpoch: 3
+where: { partition: orders-0, offset: 0, record: 1, broker: 1, leaderEpoch: 3 }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       replicas.1/orders-0.log: "[] → [{epoch: 1, value: 1}]"
@@ -192,16 +34,14 @@ steps:
       counters.records: 0 → 1
       budgets.records: 1 → 0
       history.origins: "{} → {1: [1]}"
-  # 2
-  - action: HandleFetch
+  - action: HandleFetch # 2
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       replicas.2/orders-0.log: "[] → [{epoch: 1, value: 1}]"
       replicas.2/orders-0.epochs: "[] → [{epoch: 1, startOffset: 0}]"
       fetchChannels.broker2>broker1.0.offset: 0 → 1
       fetchChannels.broker2>broker1.0.lastFetchedEpoch: none → 1
-  # 3
-  - action: HandleFetch
+  - action: HandleFetch # 3
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       replicas.1/orders-0.highWatermark: 0 → 1
@@ -210,8 +50,7 @@ steps:
       checkpoints.1.orders-0: 0 → 1
       clients.client1.outstanding.producer: "{kind: Produce, broker: 1, partition: orders-0, value: 1} → none"
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
-  # 4
-  - action: CrashBroker
+  - action: CrashBroker # 4
     choice: { broker: 1 }
     changes:
       brokers.1.status: up → crashed
@@ -230,8 +69,7 @@ steps:
       fetchChannels.broker2>broker1: "− {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 1, lastFet…"
       budgets.brokerCrashes: 1 → 0
       followers.1.position: 4 → none
-  # 5
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 5
     choice: { broker: 1 }
     changes:
       metadata.2.brokers: "[1, 2] → [2]"
@@ -253,8 +91,7 @@ steps:
       metadataLog.committed: 4 → 5
       controller.sessions: "[1, 2] → [2]"
       followers.2.position: 4 → 5
-  # 6
-  - action: RestartBrokerWithoutTail
+  - action: RestartBrokerWithoutTail # 6
     choice: { broker: 1 }
     changes:
       brokers.1.status: crashed → up
@@ -264,8 +101,7 @@ steps:
       budgets.lostTails: 1 → 0
       history.lostEpochs: "{} → {1/1/orders-0: 1}"
       history.lossy: "[] → [1]"
-  # 7
-  - action: RegisterBroker
+  - action: RegisterBroker # 7
     choice: { broker: 1 }
     changes:
       brokers.1.brokerEpoch: none → 6
@@ -290,8 +126,7 @@ steps:
       controller.sessions: "[2] → [2, 1]"
       followers.1.position: none → 7
       followers.2.position: 5 → 7
-  # 8
-  - action: ExpireSession
+  - action: ExpireSession # 8
     choice: { broker: 2 }
     changes:
       metadata.{1,2}.partitions.orders-0.leader: 2 → 1

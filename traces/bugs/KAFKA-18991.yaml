@@ -12,263 +12,20 @@
 property: consumers-read-what-stays
 says: "KAFKA-18991: A follower accepts a late fetch response from an earlier leader epoch, and truncates a record that has since been committed and read."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    memoryAhead: kept
-    failedTruncation: exits
-    sessionProgress: sessionsFirst
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-    failedLeader: stepsDown
-    leaderShutdown: withoutLock
-    lookingCommitThread: leftRunning
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    divergingBelowLogStart: outOfRange
-    lateTruncation: dropped
-    fetchResponseEpoch: ignored
-    fetcherFailure: onePartition
-    followerSequence: trusted
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    isrShrink: behind
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    minInsyncReplicasLimit: atMostReplicas
-    isrChange: zooKeeper
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    alterPartitionError: retried
-    isrWriteConflict: compared
-    isrWriteInNewSession: repeated
-    isrWriteLock: released
-    isrWrite: conditional
-    diskFailure: stopsReplica
-    movedReplica: created
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    segmentFlush: withDirectory
-    interruptedLoad: rebuildsIndexes
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    brokerChanges: inOrder
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    repeatedCreation: refused
-    stoppingLeader: informed
-    unsentRequests: cleared
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    uncleanElectionEnabled: elects
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    failedLogCreation: skipsPartition
-    stopReplica: deletesLog
-    waitingAtStoppedReplica: refused
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    unknownRegistration: refused
-    formerRegistration: replaced
-    clusterId: compared
-    shutdownLookup: metadata
-    refusedStart: restarted
-    authenticationFailure: newSession
-    sessionRenewal: mayFail
-    interruptedResignation: complete
-    autoCreateTopics: "on"
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionWrite: unconditional
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    configInLogCreation: refreshed
-    fetchAfterDeletion: whileThreadRuns
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    runningReassignment: replaceable
-    reassignmentEpoch: remembered
-    addedReassignment: left
-    failedReassignment: kept
-    rebalanceInReassignment: continues
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    lastSeenEpoch: unlessNewId
-    unavailableLeader: hidden
-    metadataRecovery: rebootstrap
-    epochBump: onePartition
-    producerState: kept
-    duplicateSequence: acknowledged
-    clientTopicIds: compared
-    fencedLookup: refreshes
-    unknownFollower: refreshes
-    preferredFollowers: inSync
-    undefinedEpochEnd: resets
-    unlistedLeader: tolerated
-    unknownProducer: newEpoch
-  start: restarted
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    fetchResponseEpoch: ignored, isrChange: zooKeeper }
   inFlight: kept
-  prompt:
-    - clients
-    - zookeeper
-    - control
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 2
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 1
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 2
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
-found:
-  by: exhaustive
-  states: 257310
-  depth: 15
-  shortest: true
-where:
-  partition: orders-0
-  offset: 0
-  read: 1
-  leader: 2
-  now: null
+  prompt: [ clients, zookeeper, control, checkpoints ]
+  budgets: { sessionExpiries: 2, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 1, topicsCreated: 0,
+    topicsDeleted: 0, configsAltered: 0, preferredElections: 2, serverCrashes: 0, controllerMoves: 0 }
+found: { by: exhaustive, states: 257310, depth: 15, shortest: true }
+where: { partition: orders-0, offset: 0, read: 1, leader: 2, now: null }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 1 → 0
@@ -277,14 +34,12 @@ steps:
       clients.client1.outstanding.producer: "none → {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       counters.records: 0 → 1
       history.origins: "{} → {1: [1]}"
-  # 2
-  - action: HandleFetch
+  - action: HandleFetch # 2
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 0, lastFet…"
       fetchChannels.broker2>broker1: "+ {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 0,…"
-  # 3
-  - action: ElectPreferredLeader
+  - action: ElectPreferredLeader # 3
     choice: { broker: 2, partition: orders-0 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leader: 2 → 1
@@ -317,8 +72,7 @@ steps:
       controllers.2.states.orders-0.leaderEpoch: 0 → 1
       controllers.2.states.orders-0.version: 1 → 2
       history.zkCompacted: 1000021 → 1000022
-  # 4
-  - action: ExpireSession
+  - action: ExpireSession # 4
     choice: { client: broker1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000019 → 1000023
@@ -362,14 +116,12 @@ steps:
       checkpoints.2.orders-0: 0 → 1
       controllers.2.live: "{1: 1000019, 2: 1000015} → {2: 1000015}"
       …: and 5 more
-  # 5
-  - action: HandleFetch
+  - action: HandleFetch # 5
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "+ {kind: FetchResponse, partition: orders-0, offset: 1, leaderEpoch: 1,…"
       fetchChannels.broker2>broker1: "[{kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 0… → [{kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 0…"
-  # 6
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 6
     choice: { broker: 1, server: 1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000023 → 1000026
@@ -404,22 +156,19 @@ steps:
       fetchChannels.broker1>broker2: "+ {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 2, lastFet…"
       controllers.2.live: "{2: 1000015} → {1: 1000026, 2: 1000015}"
       history.zkCompacted: 1000024 → 1000026
-  # 7
-  - action: HandleFetch
+  - action: HandleFetch # 7
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "[{kind: FetchResponse, partition: orders-0, offset: 1, leaderEpoch: 1… → [{kind: FetchResponse, partition: orders-0, offset: 1, leaderEpoch: 1…"
       fetchChannels.broker2>broker1: "+ {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 2,…"
-  # 8
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 8
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       replicas.1/orders-0.log: "[] → [{epoch: 0, value: 1}]"
       replicas.1/orders-0.epochs: "[{epoch: 1, startOffset: 0}] → [{epoch: 0, startOffset: 0}]"
       fetchChannels.broker1>broker2: "+ {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 2, lastFet…"
       fetchChannels.broker2>broker1: "− {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 0,…"
-  # 9
-  - action: HandleFetch
+  - action: HandleFetch # 9
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       servers.1.snapshot.nodes./isr_change_notification.pzxid: 1000021 → 1000028
@@ -446,22 +195,19 @@ steps:
       controllers.2.states.orders-0.isr: "[2] → [2, 1]"
       controllers.2.states.orders-0.version: 3 → 4
       history.zkCompacted: 1000026 → 1000028
-  # 10
-  - action: RequestMetadata
+  - action: RequestMetadata # 10
     choice: { broker: 1, client: 1 }
     changes:
       clients.client1.metadata.partitions.orders-0.leaderEpoch: 0 → 2
       clients.client1.stale: true → false
-  # 11
-  - action: Consume
+  - action: Consume # 11
     choice: { client: 1, partition: orders-0 }
     changes:
       clients.client1.positions.orders-0: 0 → 1
       clients.client1.lastEpochs: "{} → {orders-0: 0}"
       history.consumed.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
       history.lastRead.client1/orders-0: "absent → {topicId: 1, offset: 0, value: 1}"
-  # 12
-  - action: ElectPreferredLeader
+  - action: ElectPreferredLeader # 12
     choice: { broker: 2, partition: orders-0 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leader: 2 → 1
@@ -492,8 +238,7 @@ steps:
       controllers.2.states.orders-0.leaderEpoch: 2 → 3
       controllers.2.states.orders-0.version: 4 → 5
       history.zkCompacted: 1000028 → 1000029
-  # 13
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 13
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       replicas.2/orders-0.log: "[{epoch: 0, value: 1}] → []"
@@ -502,8 +247,7 @@ steps:
       checkpoints.2.orders-0: 1 → 0
       fetchChannels.broker1>broker2: "− {kind: FetchResponse, partition: orders-0, offset: 1, leaderEpoch: 1,…"
       fetchChannels.broker2>broker1: "+ {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 3, lastFet…"
-  # 14
-  - action: ExpireSession
+  - action: ExpireSession # 14
     choice: { client: broker1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000026 → 1000030

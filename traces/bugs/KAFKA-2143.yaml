@@ -12,198 +12,24 @@
 property: followers-keep-what-their-leader-has
 says: "KAFKA-2143: A follower deletes its whole log after an out-of-range error, if the leader's log has meanwhile grown to the end of the follower's log."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-    produceRequests: 1
-    consumer: idle
-    consumerReplica: leader
-    truncation: highWatermark
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWrite: conditional
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: startsOver
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    shrunkIsr: toReplicas
-    uncleanElection: "on"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    formerRegistration: replaced
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    duplicateSequence: acknowledged
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    acks: [ all ], consumer: idle, truncation: highWatermark, outOfRange: startsOver, autoCreateTopics: "off",
+    uncleanElection: "on", offsetReset: earliest, unavailableLeader: named, producerState: forgotten,
+    unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten, brokerChanges: together,
+    repeatedCreation: recognised, unknownRegistration: awaited, expansionWrite: conditional }
   start: settled
   inFlight: kept
-  prompt:
-    - clients
-    - zookeeper
-    - control
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 1
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 1
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 3
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ clients, zookeeper, control, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, records: 3, topicsCreated: 0, topicsDeleted: 0,
+    configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
 found: { by: exhaustive, states: 7365, depth: 16, shortest: true }
-where:
-  replica: 2/orders-0
-  offset: 0
-  record: 1
-  leader: 1
-  leaderEpoch: 1
+where: { replica: 2/orders-0, offset: 0, record: 1, leader: 1, leaderEpoch: 1 }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 3 → 2
@@ -212,22 +38,19 @@ steps:
       clients.client1.outstanding.producer: "none → {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       counters.records: 0 → 1
       history.origins: "{} → {1: [1]}"
-  # 2
-  - action: HandleFetch
+  - action: HandleFetch # 2
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: none, last…"
       fetchChannels.broker2>broker1: "+ {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: no…"
-  # 3
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 3
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       replicas.1/orders-0.log: "[] → [{epoch: 0, value: 1}]"
       replicas.1/orders-0.epochs: "[] → [{epoch: 0, startOffset: 0}]"
       fetchChannels.broker1>broker2: "+ {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: none, last…"
       fetchChannels.broker2>broker1: "− {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: no…"
-  # 4
-  - action: ShrinkIsrOfSlowFollower
+  - action: ShrinkIsrOfSlowFollower # 4
     choice: { leader: 2, follower: 1, partition: orders-0 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.isr: "[2, 1] → [2]"
@@ -250,8 +73,7 @@ steps:
       controllers.1.states.orders-0.version: 0 → 1
       history.zkCompacted: 1000019 → 1000020
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
-  # 5
-  - action: Produce
+  - action: Produce # 5
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 2 → 1
@@ -261,8 +83,7 @@ steps:
       counters.records: 1 → 2
       history.acknowledged.orders-0: "+ {topicId: 1, offset: 1, value: 2}"
       history.origins: "{1: [1]} → {1: [1], 2: [1]}"
-  # 6
-  - action: CrashBroker
+  - action: CrashBroker # 6
     choice: { broker: 2 }
     changes:
       servers.1.connections.broker2: "{session: 1000015, dataWatches: [/controller], childWatches: [/config… → absent"
@@ -292,8 +113,7 @@ steps:
       replicas.2/orders-0.replicas: "[2, 1] → []"
       replicas.2/orders-0.leadership: "{controllerEpoch: 1, isr: [2], pending: none, startOffset: 0, followe… → none"
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: none, last…"
-  # 7
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 7
     choice: { client: broker2 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000017 → 1000021
@@ -333,21 +153,18 @@ steps:
       controllers.1.states.orders-0.isr: "[2] → [1]"
       controllers.1.states.orders-0.version: 1 → 2
       history.zkCompacted: 1000020 → 1000022
-  # 8
-  - action: RequestMetadata
+  - action: RequestMetadata # 8
     choice: { broker: 1, client: 1 }
     changes:
       clients.client1.metadata.brokers: "[1, 2] → [1]"
       clients.client1.metadata.partitions.orders-0.leader: 2 → 1
       clients.client1.metadata.partitions.orders-0.leaderEpoch: 0 → 1
-  # 9
-  - action: RestartBroker
+  - action: RestartBroker # 9
     choice: { broker: 2 }
     changes:
       zkClients.broker2.alive: false → true
       brokers.2.status: crashed → up
-  # 10
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 10
     choice: { broker: 2, server: 1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000021 → 1000024
@@ -389,21 +206,18 @@ steps:
       fetchChannels.broker2>broker1: "+ {kind: Fetch, partition: orders-0, offset: 2, leaderEpoch: none, last…"
       controllers.1.live: "{1: 1000016} → {1: 1000016, 2: 1000024}"
       history.zkCompacted: 1000022 → 1000024
-  # 11
-  - action: HandleFetch
+  - action: HandleFetch # 11
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "+ {kind: FetchResponse, partition: orders-0, offset: 2, leaderEpoch: no…"
       fetchChannels.broker2>broker1: "− {kind: Fetch, partition: orders-0, offset: 2, leaderEpoch: none, last…"
-  # 12
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 12
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       replicas.2/orders-0.fetcher.state: fetching → outOfRange
       fetchChannels.broker1>broker2: "− {kind: FetchResponse, partition: orders-0, offset: 2, leaderEpoch: no…"
       fetchChannels.broker2>broker1: "+ {kind: ListOffsets, partition: orders-0, leaderEpoch: none}"
-  # 13
-  - action: Produce
+  - action: Produce # 13
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 1 → 0
@@ -413,14 +227,12 @@ steps:
       counters.records: 2 → 3
       history.acknowledged.orders-0: "+ {topicId: 1, offset: 1, value: 3}"
       history.origins: "{1: [1], 2: [1]} → {1: [1], 2: [1], 3: [1]}"
-  # 14
-  - action: HandleListOffsets
+  - action: HandleListOffsets # 14
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "+ {kind: ListOffsetsResponse, partition: orders-0, leaderEpoch: none, r…"
       fetchChannels.broker2>broker1: "− {kind: ListOffsets, partition: orders-0, leaderEpoch: none}"
-  # 15
-  - action: HandleListOffsetsResponse
+  - action: HandleListOffsetsResponse # 15
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       replicas.2/orders-0.log: "− {epoch: 0, value: 1}  − {epoch: 0, value: 2}"

@@ -11,203 +11,23 @@
 property: cluster-heals
 says: "KAFKA-4443: A new controller sends LeaderAndIsr before the list of live brokers, so a broker that has just started does not follow any leader."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 0
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWrite: conditional
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    failoverRequests: leaderAndIsrFirst
-    failoverReplicas: removed
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    formerRegistration: replaced
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    duplicateSequence: acknowledged
-  start: restarted
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2, clients: 0,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named, producerState: forgotten,
+    unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten, brokerChanges: together,
+    failoverRequests: leaderAndIsrFirst, repeatedCreation: recognised, unknownRegistration: awaited,
+    expansionWrite: conditional }
   inFlight: kept
-  prompt:
-    - clients
-    - zookeeper
-    - control
-    - fetches
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 1
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 1
-    secondBrokers: 0
-    records: 0
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ clients, zookeeper, control, fetches, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, slowFollowers: 0, records: 0, topicsCreated: 0,
+    topicsDeleted: 0, configsAltered: 0, preferredElections: 0, serverCrashes: 0 }
 found: { by: exhaustive, states: 42, depth: 5, shortest: true }
-where:
-  what: a living replica out of sync
-  partition: orders-0
-  broker: 1
-  leader: 2
-  isr:
-    - 2
-    - 1
+where: { what: a living replica out of sync, partition: orders-0, broker: 1, leader: 2, isr: [ 2, 1 ] }
 steps:
-  # 1
-  - action: DeleteControllerNode
+  - action: DeleteControllerNode # 1
     choice: {}
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000016 → 1000022
@@ -247,8 +67,7 @@ steps:
       controllers.1: "none → {epoch: 2, epochVersion: 2, queue: [], task: none, starting: {}, live…"
       controllers.2: "{epoch: 1, epochVersion: 1, queue: [], task: none, starting: {}, live… → none"
       history.zkCompacted: 1000020 → 1000022
-  # 2
-  - action: CrashBroker
+  - action: CrashBroker # 2
     choice: { broker: 1 }
     changes:
       servers.1.connections.broker1: "{session: 1000018, dataWatches: [/brokers/topics/orders, /controller]… → absent"
@@ -284,14 +103,12 @@ steps:
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 0, lastFet…"
       controllers.1: "{epoch: 2, epochVersion: 2, queue: [], task: none, starting: {}, live… → none"
 healing:
-  # 1
-  - action: RestartBroker
+  - action: RestartBroker # 1
     choice: { broker: 1 }
     changes:
       zkClients.broker1.alive: false → true
       brokers.1.status: crashed → up
-  # 2
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 2
     choice: { broker: 1, server: 1 }
     changes:
       servers.1.snapshot.sessions.1000023: "absent → {client: broker1}"
@@ -305,8 +122,7 @@ healing:
       zkClients.broker1.lastZxidSeen: 0 → 1000023
       zkClients.broker1.watches: "{} → {data:/brokers/ids/1: 1000019}"
       history.zkCompacted: 1000022 → 1000023
-  # 3
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 3
     choice: { client: broker1 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000022 → 1000026

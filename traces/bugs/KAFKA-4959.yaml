@@ -11,212 +11,23 @@
 property: cluster-heals
 says: "KAFKA-4959: A controller that resigns while it sends requests over TLS can never take office again, and in the end no broker can."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 0
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    fetcherFailure: onePartition
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWriteLock: released
-    isrWrite: conditional
-    diskFailure: stopsReplica
-    movedReplica: created
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    repeatedCreation: refused
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    formerRegistration: replaced
-    clusterId: compared
-    authenticationFailure: newSession
-    sessionRenewal: mayFail
-    interruptedResignation: barsBroker
-    autoCreateTopics: "on"
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    runningReassignment: replaceable
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    metadataRecovery: rebootstrap
-    epochBump: onePartition
-    duplicateSequence: acknowledged
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2, clients: 0,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    unavailableLeader: named, producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied,
+    lastSeenEpoch: forgotten, brokerChanges: together, unknownRegistration: awaited, interruptedResignation: barsBroker,
+    expansionWrite: conditional }
   start: settled
   inFlight: kept
-  prompt:
-    - clients
-    - zookeeper
-    - fetches
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 1
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 2
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 0
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ clients, zookeeper, fetches, checkpoints ]
+  budgets: { cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0, topicsDeleted: 0,
+    configsAltered: 0, preferredElections: 0, serverCrashes: 0, failedResignations: 2, controllerMoves: 0 }
 found: { by: exhaustive, states: 68, depth: 5, shortest: true }
 where: { what: not one controller, controllers: [] }
 steps:
-  # 1
-  - action: ExpireSession
+  - action: ExpireSession # 1
     choice: { client: broker1 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000018 → 1000021
@@ -260,8 +71,7 @@ steps:
       servers.1.tree.sessions.1000014: "{client: broker1} → absent"
       servers.1.lastProcessed: 1000019 → 1000022
       …: and 26 more
-  # 2
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 2
     choice: { broker: 1, server: 1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000020 → 1000024
@@ -289,8 +99,7 @@ steps:
       controlChannels.broker2>broker1: "+ {kind: UpdateMetadata, controllerEpoch: 2, brokerEpoch: 1000024, cont…  + {kind: LeaderAndIsr, controllerEpoch: 2, brokerEpoch: 1000024, …"
       controlChannels.broker2>broker2: "+ {kind: UpdateMetadata, controllerEpoch: 2, brokerEpoch: 1000017, cont…"
       history.zkCompacted: 1000022 → 1000024
-  # 3
-  - action: FailToResign
+  - action: FailToResign # 3
     choice: { broker: 2 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000021 → 1000026
@@ -334,8 +143,7 @@ steps:
       servers.1.connections.broker2: "{session: 1000015, dataWatches: [/brokers/topics/orders, /controller]… → absent"
       servers.1.connections.broker1.dataWatches: "[/controller] → [/brokers/topics/orders, /controller]"
       …: and 27 more
-  # 4
-  - action: FailToResign
+  - action: FailToResign # 4
     choice: { broker: 1 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000026 → 1000028
@@ -368,8 +176,7 @@ steps:
       controlChannels.broker1>broker1: "[{kind: UpdateMetadata, controllerEpoch: 3, brokerEpoch: 1000024, con… → [{kind: UpdateMetadata, controllerEpoch: 3, brokerEpoch: 1000024, con…"
       history.zkCompacted: 1000027 → 1000028
 healing:
-  # 1
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 1
     choice: { broker: 1, server: 1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000028 → 1000030
@@ -392,8 +199,7 @@ healing:
       brokers.1.brokerEpoch: 1000024 → 1000030
       brokers.1.registeredSession: 1000023 → 1000029
       history.zkCompacted: 1000028 → 1000030
-  # 2
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 2
     choice: { broker: 2, server: 1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000030 → 1000032
@@ -416,18 +222,15 @@ healing:
       brokers.2.brokerEpoch: 1000017 → 1000032
       brokers.2.registeredSession: 1000015 → 1000031
       history.zkCompacted: 1000030 → 1000032
-  # 3
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 3
     choice: { broker: 1, controller: 1 }
     changes:
       controlChannels.broker1>broker1: "− {kind: UpdateMetadata, controllerEpoch: 3, brokerEpoch: 1000024, cont…"
-  # 4
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 4
     choice: { broker: 1, controller: 2 }
     changes:
       controlChannels.broker2>broker1: "− {kind: UpdateMetadata, controllerEpoch: 2, brokerEpoch: 1000024, cont…"
-  # 5
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 5
     choice: { broker: 2, controller: 2 }
     changes:
       controlChannels.broker2>broker2: "− {kind: UpdateMetadata, controllerEpoch: 2, brokerEpoch: 1000017, cont…"

@@ -11,208 +11,24 @@
 property: bootstrap-answers-agree
 says: "KAFKA-532: Brokers cannot distinguish a new controller's requests from those of its predecessor, so they obey an old request that arrives late."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 0
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWrite: conditional
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "off"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    formerRegistration: replaced
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    duplicateSequence: acknowledged
-  start: restarted
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2, clients: 0,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named, producerState: forgotten,
+    unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten, brokerChanges: together,
+    repeatedCreation: recognised, controllerEpochCheck: "off", unknownRegistration: awaited,
+    expansionWrite: conditional }
   inFlight: kept
-  prompt:
-    - clients
-    - zookeeper
-    - fetches
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 1
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 0
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 1
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ clients, zookeeper, fetches, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, slowFollowers: 0, records: 0, topicsCreated: 0,
+    topicsDeleted: 0, configsAltered: 0, serverCrashes: 0, controllerMoves: 0 }
 found: { by: exhaustive, states: 439, depth: 8, shortest: true }
-where:
-  broker: 1
-  answers:
-    brokers:
-      - 1
-      - 2
-    leaders:
-      orders-0: 1@1
-  expected:
-    brokers:
-      - 1
-      - 2
-    leaders:
-      orders-0: 1@2
+where: { broker: 1, answers: { brokers: [ 1, 2 ], leaders: { orders-0: 1@1 } },
+    expected: { brokers: [ 1, 2 ], leaders: { orders-0: 1@2 } } }
 steps:
-  # 1
-  - action: ElectPreferredLeader
+  - action: ElectPreferredLeader # 1
     choice: { broker: 2, partition: orders-0 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leader: 2 → 1
@@ -233,8 +49,7 @@ steps:
       controlChannels.broker2>broker1: "+ {kind: LeaderAndIsr, controllerEpoch: 1, brokerEpoch: 1000019, partit…  + {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000019…"
       controlChannels.broker2>broker2: "+ {kind: LeaderAndIsr, controllerEpoch: 1, brokerEpoch: 1000015, partit…  + {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000015…"
       history.zkCompacted: 1000020 → 1000021
-  # 2
-  - action: HandleLeaderAndIsr
+  - action: HandleLeaderAndIsr # 2
     choice: { broker: 1, controller: 2 }
     changes:
       replicas.1/orders-0.epochs: "[] → [{epoch: 1, startOffset: 0}]"
@@ -244,8 +59,7 @@ steps:
       replicas.1/orders-0.leadership: "none → {controllerEpoch: 1, isr: [2, 1], pending: none, startOffset: 0, foll…"
       replicas.1/orders-0.fetcher: "{state: fetching, awaiting: true} → none"
       controlChannels.broker2>broker1: "− {kind: LeaderAndIsr, controllerEpoch: 1, brokerEpoch: 1000019, partit…"
-  # 3
-  - action: CrashBroker
+  - action: CrashBroker # 3
     choice: { broker: 2 }
     changes:
       servers.1.connections.broker2: "{session: 1000014, dataWatches: [/brokers/topics/orders, /controller]… → absent"
@@ -282,8 +96,7 @@ steps:
       controllers.2: "{epoch: 1, epochVersion: 1, queue: [], task: none, starting: {}, live… → none"
       controlChannels.broker2>broker2: "− {kind: LeaderAndIsr, controllerEpoch: 1, brokerEpoch: 1000015, partit…  − {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000015…"
 healing:
-  # 1
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 1
     choice: { client: broker2 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000016 → 1000023
@@ -327,34 +140,29 @@ healing:
       servers.1.connections.broker1.dataWatches: "[/controller] → [/brokers/topics/orders, /controller]"
       servers.1.connections.broker1.childWatches: "[/config/changes] → [/admin/delete_topics, /brokers/ids, /brokers/topics, /config/changes…"
       …: and 10 more
-  # 2
-  - action: ShrinkIsr
+  - action: ShrinkIsr # 2
     choice: { leader: 1, follower: 2, partition: orders-0 }
     changes:
       brokers.1.isrUpdates.orders-0: "absent → {unsent: {topicId: 1, leaderEpoch: 1, partitionEpoch: 2, isr: [1]}, i…"
       replicas.1/orders-0.leadership.pending: "none → {isr: [1]}"
-  # 3
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 3
     choice: { broker: 1, controller: 1 }
     changes:
       brokers.1.controllerEpoch: 1 → 2
       metadata.1.controller: 2 → 1
       metadata.1.brokers: "[1, 2] → [1]"
       controlChannels.broker1>broker1: "− {kind: UpdateMetadata, controllerEpoch: 2, brokerEpoch: 1000019, cont…"
-  # 4
-  - action: HandleLeaderAndIsr
+  - action: HandleLeaderAndIsr # 4
     choice: { broker: 1, controller: 1 }
     changes:
       controlChannels.broker1>broker1: "− {kind: LeaderAndIsr, controllerEpoch: 2, brokerEpoch: 1000019, partit…"
-  # 5
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 5
     choice: { broker: 1, controller: 1 }
     changes:
       metadata.1.partitions.orders-0.leader: 2 → 1
       metadata.1.partitions.orders-0.leaderEpoch: 0 → 1
       controlChannels.broker1>broker1: "− {kind: UpdateMetadata, controllerEpoch: 2, brokerEpoch: 1000019, cont…"
-  # 6
-  - action: HandleLeaderAndIsr
+  - action: HandleLeaderAndIsr # 6
     choice: { broker: 1, controller: 1 }
     changes:
       replicas.1/orders-0.epochs: "[{epoch: 1, startOffset: 0}] → [{epoch: 2, startOffset: 0}]"
@@ -364,20 +172,17 @@ healing:
       replicas.1/orders-0.leadership.isr: "[2, 1] → [1]"
       replicas.1/orders-0.leadership.pending: "{isr: [1]} → none"
       controlChannels.broker1>broker1: "− {kind: LeaderAndIsr, controllerEpoch: 2, brokerEpoch: 1000019, partit…"
-  # 7
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 7
     choice: { broker: 1, controller: 1 }
     changes:
       metadata.1.partitions.orders-0.leaderEpoch: 1 → 2
       controlChannels.broker1>broker1: "− {kind: UpdateMetadata, controllerEpoch: 2, brokerEpoch: 1000019, cont…"
-  # 8
-  - action: RestartBroker
+  - action: RestartBroker # 8
     choice: { broker: 2 }
     changes:
       zkClients.broker2.alive: false → true
       brokers.2.status: crashed → up
-  # 9
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 9
     choice: { broker: 2, server: 1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000022 → 1000026
@@ -406,21 +211,18 @@ healing:
       controlChannels.broker1>broker2: "+ {kind: UpdateMetadata, controllerEpoch: 2, brokerEpoch: 1000026, cont…  + {kind: LeaderAndIsr, controllerEpoch: 2, brokerEpoch: 1000026, …"
       controlChannels.broker1>broker1: "+ {kind: UpdateMetadata, controllerEpoch: 2, brokerEpoch: 1000019, cont…"
       history.zkCompacted: 1000024 → 1000026
-  # 10
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 10
     choice: { broker: 1, controller: 1 }
     changes:
       metadata.1.brokers: "[1] → [1, 2]"
       controlChannels.broker1>broker1: "− {kind: UpdateMetadata, controllerEpoch: 2, brokerEpoch: 1000019, cont…"
-  # 11
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 11
     choice: { broker: 1, controller: 2 }
     changes:
       metadata.1.controller: 1 → 2
       metadata.1.partitions.orders-0.leaderEpoch: 2 → 1
       controlChannels.broker2>broker1: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000019, cont…"
-  # 12
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 12
     choice: { broker: 2, controller: 1 }
     changes:
       brokers.2.controllerEpoch: 0 → 2
@@ -429,8 +231,7 @@ healing:
       metadata.2.brokers: "[] → [1, 2]"
       metadata.2.partitions.orders-0: "absent → {topicId: 1, leader: 1, leaderEpoch: 2}"
       controlChannels.broker1>broker2: "− {kind: UpdateMetadata, controllerEpoch: 2, brokerEpoch: 1000026, cont…"
-  # 13
-  - action: HandleLeaderAndIsr
+  - action: HandleLeaderAndIsr # 13
     choice: { broker: 2, controller: 1 }
     changes:
       brokers.2.checkpoints: false → true

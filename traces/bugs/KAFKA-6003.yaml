@@ -11,238 +11,22 @@
 property: cluster-heals
 says: "KAFKA-6003: A follower that deletes the records of an idempotent producer before its leader does cannot fetch that producer's next record."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    memoryAhead: kept
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: true
-    producer: idempotent
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: idle
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    divergingBelowLogStart: outOfRange
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    fetcherFailure: onePartition
-    followerSequence: checked
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    isrShrink: behind
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    minInsyncReplicasLimit: atMostReplicas
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWriteInNewSession: repeated
-    isrWriteLock: released
-    isrWrite: conditional
-    diskFailure: stopsReplica
-    movedReplica: created
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    brokerChanges: inOrder
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    repeatedCreation: refused
-    stoppingLeader: informed
-    unsentRequests: cleared
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    failedLogCreation: skipsPartition
-    stopReplica: deletesLog
-    waitingAtStoppedReplica: refused
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    unknownRegistration: refused
-    formerRegistration: replaced
-    clusterId: compared
-    authenticationFailure: newSession
-    sessionRenewal: mayFail
-    interruptedResignation: complete
-    autoCreateTopics: "on"
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionWrite: unconditional
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    runningReassignment: replaceable
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    lastSeenEpoch: unlessNewId
-    unavailableLeader: hidden
-    metadataRecovery: rebootstrap
-    epochBump: onePartition
-    producerState: refused
-    duplicateSequence: acknowledged
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    producer: idempotent, consumer: idle, producerState: refused, unknownFollower: waits, followerSequence: checked,
+    fetchAfterDeletion: applied }
   start: settled
   inFlight: kept
-  prompt:
-    - clients
-    - zookeeper
-    - control
-    - fetches
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 2
-    retentions: 1
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ clients, zookeeper, control, fetches, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 2, retentions: 1,
+    topicsCreated: 0, topicsDeleted: 0, configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
 found: { by: exhaustive, states: 9, depth: 4, shortest: true }
-where:
-  what: a living replica out of sync
-  partition: orders-0
-  broker: 2
-  leader: 1
-  isr:
-    - 1
+where: { what: a living replica out of sync, partition: orders-0, broker: 2, leader: 1, isr: [ 1 ] }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 2 → 1
@@ -257,8 +41,7 @@ steps:
       counters.records: 0 → 1
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
       history.origins: "{} → {1: [1]}"
-  # 2
-  - action: DeleteOldRecord
+  - action: DeleteOldRecord # 2
     choice: { broker: 2, partition: orders-0 }
     changes:
       budgets.retentions: 1 → 0
@@ -266,8 +49,7 @@ steps:
       replicas.2/orders-0.logStart: 0 → 1
       replicas.2/orders-0.epochs: "[{epoch: 0, startOffset: 0}] → [{epoch: 0, startOffset: 1}]"
       history.deletedBelow: "{} → {1/orders-0: 1}"
-  # 3
-  - action: Produce
+  - action: Produce # 3
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 1 → 0
@@ -282,8 +64,7 @@ steps:
       counters.records: 1 → 2
       history.origins: "{1: [1]} → {1: [1], 2: [1]}"
 healing:
-  # 1
-  - action: ShrinkIsr
+  - action: ShrinkIsr # 1
     choice: { leader: 1, follower: 2, partition: orders-0 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.isr: "[1, 2] → [1]"

@@ -10,267 +10,29 @@
 property: allowed-elections-happen
 says: "KAFKA-6835: An administrator allows unclean elections for a topic, and its partition stays without a leader."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    memoryAhead: kept
-    failedTruncation: exits
-    sessionProgress: sessionsFirst
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-    failedLeader: stepsDown
-    leaderShutdown: withoutLock
-    lookingCommitThread: leftRunning
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - "1"
-    produceRequests: 1
-    consumer: idle
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    divergingBelowLogStart: outOfRange
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    fetcherFailure: onePartition
-    followerSequence: trusted
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    isrShrink: behind
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    minInsyncReplicasLimit: atMostReplicas
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    alterPartitionError: retried
-    isrWriteConflict: compared
-    isrWriteInNewSession: repeated
-    isrWriteLock: released
-    isrWrite: conditional
-    diskFailure: stopsReplica
-    movedReplica: created
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    segmentFlush: withDirectory
-    interruptedLoad: rebuildsIndexes
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    brokerChanges: inOrder
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    repeatedCreation: refused
-    stoppingLeader: informed
-    unsentRequests: cleared
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    uncleanElectionEnabled: waits
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    failedLogCreation: skipsPartition
-    stopReplica: deletesLog
-    waitingAtStoppedReplica: refused
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    unknownRegistration: refused
-    formerRegistration: replaced
-    clusterId: compared
-    shutdownLookup: metadata
-    refusedStart: restarted
-    authenticationFailure: newSession
-    sessionRenewal: mayFail
-    interruptedResignation: complete
-    autoCreateTopics: "on"
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionWrite: unconditional
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    configInLogCreation: refreshed
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    runningReassignment: replaceable
-    reassignmentEpoch: remembered
-    addedReassignment: left
-    failedReassignment: kept
-    rebalanceInReassignment: continues
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    lastSeenEpoch: unlessNewId
-    unavailableLeader: hidden
-    metadataRecovery: rebootstrap
-    epochBump: onePartition
-    producerState: kept
-    duplicateSequence: acknowledged
-    clientTopicIds: compared
-    fencedLookup: refreshes
-    unknownFollower: refreshes
-    preferredFollowers: inSync
-    undefinedEpochEnd: resets
-    unlistedLeader: tolerated
-    unknownProducer: newEpoch
-    altersUncleanElection: true
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    acks: [ "1" ], consumer: idle, fetchAfterDeletion: applied, uncleanElectionEnabled: waits,
+    altersUncleanElection: true }
   start: settled
   inFlight: kept
-  prompt:
-    - clients
-    - zookeeper
-    - control
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 1
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 1
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 1
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 1
+  prompt: [ clients, zookeeper, control, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, records: 1, topicsCreated: 0, topicsDeleted: 0,
+    preferredElections: 0, brokersRemoved: 1, serverCrashes: 0, controllerMoves: 0 }
 found: { by: exhaustive, states: 168, depth: 6, shortest: true }
-where:
-  what: a partition without a leader
-  partition: orders-0
-  isr:
-    - 2
-  replicas:
-    - 2
-    - 1
+where: { what: a partition without a leader, partition: orders-0, isr: [ 2 ], replicas: [ 2, 1 ] }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: "1" }
     changes:
       budgets.records: 1 → 0
       replicas.2/orders-0.log: "[] → [{epoch: 0, value: 1}]"
       counters.records: 0 → 1
       history.origins: "{} → {1: [1]}"
-  # 2
-  - action: ShrinkIsrOfSlowFollower
+  - action: ShrinkIsrOfSlowFollower # 2
     choice: { leader: 2, follower: 1, partition: orders-0 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.isr: "[2, 1] → [2]"
@@ -290,8 +52,7 @@ steps:
       controllers.1.states.orders-0.isr: "[2, 1] → [2]"
       controllers.1.states.orders-0.version: 0 → 1
       history.zkCompacted: 1000019 → 1000020
-  # 3
-  - action: RemoveBroker
+  - action: RemoveBroker # 3
     choice: { broker: 2 }
     changes:
       servers.1.connections.broker2: "{session: 1000015, dataWatches: [/controller], childWatches: [/config… → absent"
@@ -321,8 +82,7 @@ steps:
       replicas.2/orders-0.replicas: "[2, 1] → []"
       replicas.2/orders-0.leadership: "{controllerEpoch: 1, isr: [2], pending: none, startOffset: 0, followe… → none"
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 0, lastFet…"
-  # 4
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 4
     choice: { client: broker2 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000017 → 1000021
@@ -351,8 +111,7 @@ steps:
       controllers.1.states.orders-0.leaderEpoch: 0 → 1
       controllers.1.states.orders-0.version: 1 → 2
       history.zkCompacted: 1000020 → 1000022
-  # 5
-  - action: AllowUncleanElection
+  - action: AllowUncleanElection # 5
     choice: { broker: 1, topic: orders }
     changes:
       servers.1.snapshot.nodes./config/changes.pzxid: 1000008 → 1000024

@@ -11,204 +11,24 @@
 property: in-sync-replicas-hold-acknowledged-records
 says: "KAFKA-7164: A follower that missed another leader's epoch does not truncate when its old leader leads again, and joins the ISR without an acknowledged record."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 3
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 3
-        minInsyncReplicas: 1
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: kip279
-    becomeFollower: otherLeader
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: zooKeeper
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWrite: conditional
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    formerRegistration: replaced
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    duplicateSequence: acknowledged
+  zookeeper: { servers: 1 }
+  kafka: {
+    topics: { orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    truncation: kip279, becomeFollower: otherLeader, autoCreateTopics: "off", offsetReset: earliest,
+    unavailableLeader: named, producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied,
+    lastSeenEpoch: forgotten, isrChange: zooKeeper, brokerChanges: together, repeatedCreation: recognised,
+    unknownRegistration: awaited, expansionWrite: conditional }
   start: settled
   inFlight: kept
-  prompt:
-    - clients
-    - zookeeper
-    - control
-    - fetches
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 2
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 2
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 1
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ clients, zookeeper, control, fetches, checkpoints ]
+  budgets: { sessionExpiries: 2, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 2, topicsCreated: 0,
+    topicsDeleted: 0, configsAltered: 0, serverCrashes: 0, controllerMoves: 0 }
 found: { by: exhaustive, states: 10908, depth: 9, shortest: true }
-where:
-  partition: orders-0
-  offset: 0
-  record: 2
-  broker: 1
-  isr:
-    - 3
-    - 2
-    - 1
+where: { partition: orders-0, offset: 0, record: 2, broker: 1, isr: [ 3, 2, 1 ] }
 steps:
-  # 1
-  - action: ExpireSession
+  - action: ExpireSession # 1
     choice: { client: broker1 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000020 → 1000023
@@ -252,8 +72,7 @@ steps:
       servers.1.connections.broker1: "{session: 1000014, dataWatches: [/brokers/topics/orders, /controller]… → absent"
       servers.1.connections.broker2.dataWatches: "[/controller] → [/brokers/topics/orders, /controller]"
       …: and 32 more
-  # 2
-  - action: ExpireSession
+  - action: ExpireSession # 2
     choice: { client: broker2 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000023 → 1000026
@@ -297,8 +116,7 @@ steps:
       servers.1.tree.sessions.1000015: "{client: broker2} → absent"
       servers.1.lastProcessed: 1000024 → 1000027
       …: and 36 more
-  # 3
-  - action: Produce
+  - action: Produce # 3
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 2 → 1
@@ -311,8 +129,7 @@ steps:
       fetchChannels.broker3>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: none, last…"
       counters.records: 0 → 1
       history.origins: "{} → {1: [1]}"
-  # 4
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 4
     choice: { broker: 2, server: 1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000025 → 1000029
@@ -356,16 +173,14 @@ steps:
       metadata.3.brokers: "[3] → [2, 3]"
       replicas.1/orders-0.fetcher.awaiting: true → false
       …: and 18 more
-  # 5
-  - action: RequestMetadata
+  - action: RequestMetadata # 5
     choice: { broker: 2, client: 1 }
     changes:
       clients.client1.metadata.brokers: "[1, 2, 3] → [2, 3]"
       clients.client1.metadata.partitions.orders-0.leader: 2 → 3
       clients.client1.metadata.partitions.orders-0.leaderEpoch: 0 → 2
       clients.client1.stale: true → false
-  # 6
-  - action: Produce
+  - action: Produce # 6
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 1 → 0
@@ -378,8 +193,7 @@ steps:
       counters.records: 1 → 2
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 2}]"
       history.origins: "{1: [1]} → {1: [1], 2: [1]}"
-  # 7
-  - action: ElectPreferredLeader
+  - action: ElectPreferredLeader # 7
     choice: { broker: 3, partition: orders-0 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leader: 3 → 2
@@ -414,8 +228,7 @@ steps:
       controllers.3.states.orders-0.leaderEpoch: 2 → 3
       controllers.3.states.orders-0.version: 3 → 4
       history.zkCompacted: 1000031 → 1000032
-  # 8
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 8
     choice: { broker: 1, server: 1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000029 → 1000034

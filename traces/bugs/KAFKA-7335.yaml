@@ -11,206 +11,23 @@
 property: deleted-topics-stay-deleted
 says: "KAFKA-7335: A broker with old data joins the new cluster of a ZooKeeper that has lost its data, and a new topic gets the records of an old one."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 1
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 1
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: true
-    producer: givesUp
-    acks:
-      - "1"
-    produceRequests: 1
-    consumer: idle
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    fetcherFailure: onePartition
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWriteLock: released
-    isrWrite: conditional
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    repeatedCreation: refused
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    formerRegistration: replaced
-    clusterId: ignored
-    autoCreateTopics: "on"
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "off"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    metadataRecovery: rebootstrap
-    duplicateSequence: acknowledged
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 1,
+    topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    acks: [ "1" ], consumer: idle, offsetReset: earliest, unavailableLeader: named, producerState: forgotten,
+    unknownFollower: waits, fetchAfterDeletion: applied, topicIds: "off", lastSeenEpoch: forgotten,
+    brokerChanges: together, unknownRegistration: awaited, clusterId: ignored, expansionWrite: conditional }
   start: settled
   inFlight: dropped
-  prompt:
-    - clients
-    - zookeeper
-    - control
-    - checkpoints
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 1
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 1
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 1
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 1
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ clients, zookeeper, control, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, slowFollowers: 0, records: 1, topicsDeleted: 0,
+    configsAltered: 0, preferredElections: 0, serverDiskLosses: 1, controllerMoves: 0 }
 found: { by: exhaustive, states: 220, depth: 9, shortest: true }
-where:
-  replica: 1/orders-0
-  topicId: 2
-  record: 1
-  producedTo:
-    - 1
+where: { replica: 1/orders-0, topicId: 2, record: 1, producedTo: [ 1 ] }
 steps:
-  # 1
-  - action: CrashServer
+  - action: CrashServer # 1
     choice: { server: 1 }
     changes:
       servers.1.up: true → false
@@ -238,8 +55,7 @@ steps:
       servers.1.lastProcessed: 1000017 → 0
       servers.1.connections.broker1: "{session: 1000014, dataWatches: [/brokers/topics/orders, /controller]… → absent"
       budgets.serverCrashes: 1 → 0
-  # 2
-  - action: RestartServerWithoutDisk
+  - action: RestartServerWithoutDisk # 2
     choice: { server: 1 }
     changes:
       servers.1.up: false → true
@@ -267,16 +83,14 @@ steps:
       servers.1.snapshot.sessions: "{1000014: {client: broker1}} → {}"
       servers.1.snapshotZxid: 1000017 → 0
       budgets.serverDiskLosses: 1 → 0
-  # 3
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 3
     choice: { leader: 1, voters: [ 1 ] }
     changes:
       servers.1.role: looking → leading
       servers.1.acceptedEpoch: 0 → 1
       servers.1.currentEpoch: 0 → 1
       servers.1.lastProcessed: 0 → 1000000
-  # 4
-  - action: Produce
+  - action: Produce # 4
     choice: { client: 1, partition: orders-0, acks: "1" }
     changes:
       budgets.records: 1 → 0
@@ -285,8 +99,7 @@ steps:
       checkpoints.1.orders-0: 0 → 1
       counters.records: 0 → 1
       history.origins: "{} → {1: [1]}"
-  # 5
-  - action: CrashBroker
+  - action: CrashBroker # 5
     choice: { broker: 1 }
     changes:
       zkClients.broker1.alive: true → false
@@ -320,14 +133,12 @@ steps:
       replicas.1/orders-0.replicas: "[1] → []"
       replicas.1/orders-0.leadership: "{controllerEpoch: 1, isr: [1], pending: none, startOffset: 0, followe… → none"
       controllers.1: "{epoch: 1, epochVersion: 1, queue: [], task: none, starting: {}, live… → none"
-  # 6
-  - action: RestartBroker
+  - action: RestartBroker # 6
     choice: { broker: 1 }
     changes:
       zkClients.broker1.alive: false → true
       brokers.1.status: crashed → up
-  # 7
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 7
     choice: { broker: 1, server: 1 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 0 → 1000015
@@ -371,8 +182,7 @@ steps:
       zkClients.broker1.server: none → 1
       zkClients.broker1.session: none → 1000001
       …: and 14 more
-  # 8
-  - action: CreateTopic
+  - action: CreateTopic # 8
     choice: { broker: 1, topic: orders, startIndex: 0 }
     changes:
       servers.1.snapshot.nodes./brokers/topics.pzxid: 1000004 → 1000016

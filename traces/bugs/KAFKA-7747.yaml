@@ -12,231 +12,22 @@
 property: consumers-notice-truncation
 says: "KAFKA-7747: After an unclean election, a consumer continues at its old offset in the new leader's log, and never learns that it has missed records."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    memoryAhead: kept
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 1
-        exists: true
-    producer: idempotent
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    fetcherFailure: onePartition
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    isrShrink: behind
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    minInsyncReplicasLimit: atMostReplicas
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWriteInNewSession: repeated
-    isrWriteLock: released
-    isrWrite: conditional
-    diskFailure: stopsReplica
-    movedReplica: created
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    brokerChanges: inOrder
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    repeatedCreation: refused
-    stoppingLeader: informed
-    unsentRequests: cleared
-    shrunkIsr: toReplicas
-    uncleanElection: "on"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    unknownRegistration: refused
-    formerRegistration: replaced
-    clusterId: compared
-    authenticationFailure: newSession
-    sessionRenewal: mayFail
-    interruptedResignation: complete
-    autoCreateTopics: "on"
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionWrite: unconditional
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    runningReassignment: replaceable
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: none
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    lastSeenEpoch: unlessNewId
-    unavailableLeader: hidden
-    metadataRecovery: rebootstrap
-    epochBump: onePartition
-    producerState: kept
-    duplicateSequence: acknowledged
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    producer: idempotent, uncleanElection: "on", consumerValidation: none, unknownFollower: waits,
+    fetchAfterDeletion: applied }
   start: settled
   inFlight: kept
-  prompt:
-    - clients
-    - zookeeper
-    - control
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 1
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 1
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 4
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ clients, zookeeper, control, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, topicsCreated: 0, topicsDeleted: 0, configsAltered: 0,
+    preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
 found: { by: exhaustive, states: 2126, depth: 10, shortest: true }
-where:
-  client: client1
-  partition: orders-0
-  offset: 1
-  record: 3
+where: { client: client1, partition: orders-0, offset: 1, record: 3 }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 4 → 3
@@ -247,8 +38,7 @@ steps:
       clients.client1.numbering.partitions: "{} → {orders-0: {epoch: 0, next: 1}}"
       counters.records: 0 → 1
       history.origins: "{} → {1: [1]}"
-  # 2
-  - action: ShrinkIsrOfSlowFollower
+  - action: ShrinkIsrOfSlowFollower # 2
     choice: { leader: 2, follower: 1, partition: orders-0 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.isr: "[2, 1] → [2]"
@@ -272,16 +62,14 @@ steps:
       controllers.1.states.orders-0.version: 0 → 1
       history.zkCompacted: 1000019 → 1000020
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
-  # 3
-  - action: Consume
+  - action: Consume # 3
     choice: { client: 1, partition: orders-0 }
     changes:
       clients.client1.positions.orders-0: 0 → 1
       clients.client1.lastEpochs: "{} → {orders-0: 0}"
       history.consumed.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
       history.lastRead.client1/orders-0: "absent → {topicId: 1, offset: 0, value: 1}"
-  # 4
-  - action: CrashBroker
+  - action: CrashBroker # 4
     choice: { broker: 2 }
     changes:
       servers.1.connections.broker2: "{session: 1000015, dataWatches: [/controller], childWatches: [/config… → absent"
@@ -311,8 +99,7 @@ steps:
       replicas.2/orders-0.replicas: "[2, 1] → []"
       replicas.2/orders-0.leadership: "{controllerEpoch: 1, isr: [2], pending: none, startOffset: 0, followe… → none"
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 0, lastFet…"
-  # 5
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 5
     choice: { client: broker2 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000017 → 1000021
@@ -350,15 +137,13 @@ steps:
       controllers.1.states.orders-0.isr: "[2] → [1]"
       controllers.1.states.orders-0.version: 1 → 2
       history.zkCompacted: 1000020 → 1000022
-  # 6
-  - action: RequestMetadata
+  - action: RequestMetadata # 6
     choice: { broker: 1, client: 1 }
     changes:
       clients.client1.metadata.brokers: "[1, 2] → [1]"
       clients.client1.metadata.partitions.orders-0.leader: 2 → 1
       clients.client1.metadata.partitions.orders-0.leaderEpoch: 0 → 1
-  # 7
-  - action: Produce
+  - action: Produce # 7
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 3 → 2
@@ -369,8 +154,7 @@ steps:
       counters.records: 1 → 2
       history.acknowledged.orders-0: "+ {topicId: 1, offset: 0, value: 2}"
       history.origins: "{1: [1]} → {1: [1], 2: [1]}"
-  # 8
-  - action: Produce
+  - action: Produce # 8
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 2 → 1
@@ -381,8 +165,7 @@ steps:
       counters.records: 2 → 3
       history.acknowledged.orders-0: "+ {topicId: 1, offset: 1, value: 3}"
       history.origins: "{1: [1], 2: [1]} → {1: [1], 2: [1], 3: [1]}"
-  # 9
-  - action: Consume
+  - action: Consume # 9
     choice: { client: 1, partition: orders-0 }
     changes:
       clients.client1.positions.orders-0: 1 → 2

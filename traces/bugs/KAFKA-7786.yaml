@@ -11,265 +11,20 @@
 property: in-sync-replicas-hold-acknowledged-records
 says: "KAFKA-7786: A follower truncates its log because of a late answer from an earlier leader epoch, and so deletes an acknowledged record."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    memoryAhead: kept
-    failedTruncation: exits
-    sessionProgress: sessionsFirst
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-    failedLeader: stepsDown
-    leaderShutdown: withoutLock
-    lookingCommitThread: leftRunning
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: kip320
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    divergingBelowLogStart: outOfRange
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    fetcherFailure: onePartition
-    followerSequence: trusted
-    epochEndResponse: taken
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    isrShrink: behind
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    minInsyncReplicasLimit: atMostReplicas
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    alterPartitionError: retried
-    isrWriteConflict: compared
-    isrWriteInNewSession: repeated
-    isrWriteLock: released
-    isrWrite: conditional
-    diskFailure: stopsReplica
-    movedReplica: created
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    segmentFlush: withDirectory
-    interruptedLoad: rebuildsIndexes
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    brokerChanges: inOrder
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    repeatedCreation: refused
-    stoppingLeader: informed
-    unsentRequests: cleared
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    uncleanElectionEnabled: elects
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    failedLogCreation: skipsPartition
-    stopReplica: deletesLog
-    waitingAtStoppedReplica: refused
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    unknownRegistration: refused
-    formerRegistration: replaced
-    clusterId: compared
-    shutdownLookup: metadata
-    refusedStart: restarted
-    authenticationFailure: newSession
-    sessionRenewal: mayFail
-    interruptedResignation: complete
-    autoCreateTopics: "on"
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionWrite: unconditional
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    configInLogCreation: refreshed
-    fetchAfterDeletion: whileThreadRuns
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    runningReassignment: replaceable
-    reassignmentEpoch: remembered
-    addedReassignment: left
-    failedReassignment: kept
-    rebalanceInReassignment: continues
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    lastSeenEpoch: unlessNewId
-    unavailableLeader: hidden
-    metadataRecovery: rebootstrap
-    epochBump: onePartition
-    producerState: kept
-    duplicateSequence: acknowledged
-    clientTopicIds: compared
-    fencedLookup: refreshes
-    unknownFollower: refreshes
-    preferredFollowers: inSync
-    undefinedEpochEnd: resets
-    unlistedLeader: tolerated
-    unknownProducer: newEpoch
-  start: restarted
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    truncation: kip320, epochEndResponse: taken }
   inFlight: kept
-  prompt:
-    - clients
-    - zookeeper
-    - control
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 1
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 1
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 2
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
-found:
-  by: exhaustive
-  states: 38083
-  depth: 15
-  shortest: true
-where:
-  partition: orders-0
-  offset: 0
-  record: 1
-  broker: 2
-  isr:
-    - 2
-    - 1
+  prompt: [ clients, zookeeper, control, checkpoints ]
+  budgets: { cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 1, topicsCreated: 0, topicsDeleted: 0,
+    configsAltered: 0, preferredElections: 2, serverCrashes: 0, controllerMoves: 0 }
+found: { by: exhaustive, states: 38083, depth: 15, shortest: true }
+where: { partition: orders-0, offset: 0, record: 1, broker: 2, isr: [ 2, 1 ] }
 steps:
-  # 1
-  - action: ElectPreferredLeader
+  - action: ElectPreferredLeader # 1
     choice: { broker: 2, partition: orders-0 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leader: 2 → 1
@@ -300,8 +55,7 @@ steps:
       controllers.2.states.orders-0.leaderEpoch: 0 → 1
       controllers.2.states.orders-0.version: 1 → 2
       history.zkCompacted: 1000020 → 1000021
-  # 2
-  - action: ExpireSession
+  - action: ExpireSession # 2
     choice: { client: broker1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000019 → 1000022
@@ -345,25 +99,21 @@ steps:
       controllers.2.states.orders-0.leader: 1 → 2
       controllers.2.states.orders-0.isr: "[2, 1] → [2]"
       …: and 3 more
-  # 3
-  - action: HandleFetch
+  - action: HandleFetch # 3
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 0, lastFet…"
       fetchChannels.broker2>broker1: "+ {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 0,…"
-  # 4
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 4
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker2>broker1: "[{kind: OffsetsForLeaderEpoch, partition: orders-0, leaderEpoch: 1, e… → [{kind: OffsetsForLeaderEpoch, partition: orders-0, leaderEpoch: 1, e…"
-  # 5
-  - action: HandleOffsetsForLeaderEpoch
+  - action: HandleOffsetsForLeaderEpoch # 5
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "+ {kind: OffsetsForLeaderEpochResponse, partition: orders-0, leaderEpoc…"
       fetchChannels.broker2>broker1: "− {kind: OffsetsForLeaderEpoch, partition: orders-0, leaderEpoch: 1, ep…"
-  # 6
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 6
     choice: { broker: 1, server: 1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000022 → 1000025
@@ -398,22 +148,19 @@ steps:
       fetchChannels.broker1>broker2: "+ {kind: OffsetsForLeaderEpoch, partition: orders-0, leaderEpoch: 2, ep…"
       controllers.2.live: "{2: 1000015} → {1: 1000025, 2: 1000015}"
       history.zkCompacted: 1000023 → 1000025
-  # 7
-  - action: HandleOffsetsForLeaderEpoch
+  - action: HandleOffsetsForLeaderEpoch # 7
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "[{kind: OffsetsForLeaderEpochResponse, partition: orders-0, leaderEpo… → [{kind: OffsetsForLeaderEpochResponse, partition: orders-0, leaderEpo…"
       fetchChannels.broker2>broker1: "+ {kind: OffsetsForLeaderEpochResponse, partition: orders-0, leaderEpoc…"
-  # 8
-  - action: HandleOffsetsForLeaderEpochResponse
+  - action: HandleOffsetsForLeaderEpochResponse # 8
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       replicas.1/orders-0.epochs: "[{epoch: 1, startOffset: 0}] → []"
       replicas.1/orders-0.fetcher.state: truncating → fetching
       fetchChannels.broker1>broker2: "+ {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 2, lastFet…"
       fetchChannels.broker2>broker1: "− {kind: OffsetsForLeaderEpochResponse, partition: orders-0, leaderEpoc…"
-  # 9
-  - action: Produce
+  - action: Produce # 9
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 1 → 0
@@ -423,15 +170,13 @@ steps:
       counters.records: 0 → 1
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
       history.origins: "{} → {1: [1]}"
-  # 10
-  - action: HandleFetch
+  - action: HandleFetch # 10
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       replicas.2/orders-0.leadership.followers.1: none → 0
       fetchChannels.broker1>broker2: "[{kind: OffsetsForLeaderEpochResponse, partition: orders-0, leaderEpo… → [{kind: OffsetsForLeaderEpochResponse, partition: orders-0, leaderEpo…"
       fetchChannels.broker2>broker1: "+ {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 2,…"
-  # 11
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 11
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       replicas.1/orders-0.log: "[] → [{epoch: 2, value: 1}]"
@@ -440,8 +185,7 @@ steps:
       checkpoints.1.orders-0: 0 → 1
       fetchChannels.broker1>broker2: "+ {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 2, lastFet…"
       fetchChannels.broker2>broker1: "− {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 2,…"
-  # 12
-  - action: HandleFetch
+  - action: HandleFetch # 12
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.isr: "[2] → [2, 1]"
@@ -461,8 +205,7 @@ steps:
       controllers.2.states.orders-0.isr: "[2] → [2, 1]"
       controllers.2.states.orders-0.version: 3 → 4
       history.zkCompacted: 1000025 → 1000026
-  # 13
-  - action: ElectPreferredLeader
+  - action: ElectPreferredLeader # 13
     choice: { broker: 2, partition: orders-0 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leader: 2 → 1
@@ -493,8 +236,7 @@ steps:
       controllers.2.states.orders-0.leaderEpoch: 2 → 3
       controllers.2.states.orders-0.version: 4 → 5
       history.zkCompacted: 1000026 → 1000027
-  # 14
-  - action: HandleOffsetsForLeaderEpochResponse
+  - action: HandleOffsetsForLeaderEpochResponse # 14
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       replicas.2/orders-0.log: "[{epoch: 2, value: 1}] → []"

@@ -11,217 +11,30 @@
 property: writes-go-on
 says: "KAFKA-8346: A follower that cannot apply the response for one partition stops fetching all partitions of that leader, until its broker is restarted."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: true
-      payments:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 2
-        startIndex: 0
-        exists: false
-    producer: givesUp
-    acks:
-      - "1"
-    produceRequests: 1
-    consumer: idle
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    fetcherFailure: allOfLeader
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWriteLock: released
-    isrWrite: conditional
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: kept
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    repeatedCreation: refused
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    formerRegistration: replaced
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    metadataRecovery: rebootstrap
-    duplicateSequence: acknowledged
-  start: restarted
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true }, payments: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 2, startIndex: 0, exists: false } },
+    acks: [ "1" ], consumer: idle, highWatermarkBelowLogStart: kept, autoCreateTopics: "off", offsetReset: earliest,
+    unavailableLeader: named, producerState: forgotten, unknownFollower: waits, fetcherFailure: allOfLeader,
+    fetchAfterDeletion: applied, lastSeenEpoch: forgotten, brokerChanges: together, unknownRegistration: awaited,
+    expansionWrite: conditional }
   inFlight: kept
-  prompt:
-    - clients
-    - zookeeper
-    - control
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 1
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 1
-    retentions: 1
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 1
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 1
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
-found:
-  by: exhaustive
-  states: 60449
-  depth: 20
-  shortest: true
+  prompt: [ clients, zookeeper, control, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, records: 1, retentions: 1, topicsDeleted: 0,
+    configsAltered: 0, serverCrashes: 0, controllerMoves: 0 }
+found: { by: exhaustive, states: 60449, depth: 20, shortest: true }
 where: { partition: payments-0, leader: 1, isr: [ 1, 2 ] }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: "1" }
     changes:
       budgets.records: 1 → 0
       replicas.2/orders-0.log: "[] → [{epoch: 0, value: 1}]"
       counters.records: 0 → 1
       history.origins: "{} → {1: [1]}"
-  # 2
-  - action: ShrinkIsrOfSlowFollower
+  - action: ShrinkIsrOfSlowFollower # 2
     choice: { leader: 2, follower: 1, partition: orders-0 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.isr: "[2, 1] → [2]"
@@ -241,8 +54,7 @@ steps:
       controllers.2.states.orders-0.isr: "[2, 1] → [2]"
       controllers.2.states.orders-0.version: 1 → 2
       history.zkCompacted: 1000020 → 1000021
-  # 3
-  - action: CreateTopic
+  - action: CreateTopic # 3
     choice: { broker: 2, topic: payments, startIndex: 0 }
     changes:
       servers.1.snapshot.nodes./brokers/topics.pzxid: 1000012 → 1000022
@@ -280,8 +92,7 @@ steps:
       controllers.2.topics.payments: "absent → {topicId: 2, assignment: [[1, 2]], version: 0}"
       controllers.2.states.payments-0: "absent → {leader: 1, isr: [1, 2], leaderEpoch: 0, controllerEpoch: 1, version:…"
       history.zkCompacted: 1000021 → 1000023
-  # 4
-  - action: DeleteOldRecord
+  - action: DeleteOldRecord # 4
     choice: { broker: 2, partition: orders-0 }
     changes:
       budgets.retentions: 1 → 0
@@ -289,27 +100,23 @@ steps:
       replicas.2/orders-0.logStart: 0 → 1
       replicas.2/orders-0.epochs: "[{epoch: 0, startOffset: 0}] → [{epoch: 0, startOffset: 1}]"
       history.deletedBelow: "{} → {1/orders-0: 1}"
-  # 5
-  - action: HandleFetch
+  - action: HandleFetch # 5
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 0, lastFet…"
       fetchChannels.broker2>broker1: "+ {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 0,…"
-  # 6
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 6
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       replicas.1/orders-0.fetcher.state: fetching → outOfRange
       fetchChannels.broker1>broker2: "+ {kind: ListOffsets, partition: orders-0, leaderEpoch: 0}"
       fetchChannels.broker2>broker1: "[{kind: Fetch, partition: payments-0, offset: 0, leaderEpoch: 0, last… → [{kind: Fetch, partition: payments-0, offset: 0, leaderEpoch: 0, last…"
-  # 7
-  - action: HandleListOffsets
+  - action: HandleListOffsets # 7
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "− {kind: ListOffsets, partition: orders-0, leaderEpoch: 0}"
       fetchChannels.broker2>broker1: "+ {kind: ListOffsetsResponse, partition: orders-0, leaderEpoch: 0, resu…"
-  # 8
-  - action: HandleListOffsetsResponse
+  - action: HandleListOffsetsResponse # 8
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       replicas.1/orders-0.log: "[] → [none]"
@@ -317,8 +124,7 @@ steps:
       replicas.1/orders-0.fetcher.state: outOfRange → fetching
       fetchChannels.broker1>broker2: "+ {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 0, lastFet…"
       fetchChannels.broker2>broker1: "[{kind: Fetch, partition: payments-0, offset: 0, leaderEpoch: 0, last… → [{kind: Fetch, partition: payments-0, offset: 0, leaderEpoch: 0, last…"
-  # 9
-  - action: HandleFetch
+  - action: HandleFetch # 9
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.isr: "[2] → [2, 1]"
@@ -338,8 +144,7 @@ steps:
       controllers.2.states.orders-0.isr: "[2] → [2, 1]"
       controllers.2.states.orders-0.version: 2 → 3
       history.zkCompacted: 1000023 → 1000024
-  # 10
-  - action: ElectPreferredLeader
+  - action: ElectPreferredLeader # 10
     choice: { broker: 2, partition: orders-0 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leader: 2 → 1
@@ -371,8 +176,7 @@ steps:
       controllers.2.states.orders-0.version: 3 → 4
       history.zkCompacted: 1000024 → 1000025
 healing:
-  # 1
-  - action: HandleFetch
+  - action: HandleFetch # 1
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       replicas.1/orders-0.highWatermark: 0 → 1
@@ -380,20 +184,17 @@ healing:
       checkpoints.1.orders-0: 0 → 1
       fetchChannels.broker1>broker2: "+ {kind: FetchResponse, partition: orders-0, offset: 1, leaderEpoch: 1,…"
       fetchChannels.broker2>broker1: "[{kind: Fetch, partition: payments-0, offset: 0, leaderEpoch: 0, last… → [{kind: Fetch, partition: payments-0, offset: 0, leaderEpoch: 0, last…"
-  # 2
-  - action: HandleFetch
+  - action: HandleFetch # 2
     choice: { follower: 2, leader: 1, partition: payments-0 }
     changes:
       replicas.1/payments-0.leadership.followers.2: none → 0
       fetchChannels.broker1>broker2: "+ {kind: FetchResponse, partition: payments-0, offset: 0, leaderEpoch: …"
       fetchChannels.broker2>broker1: "− {kind: Fetch, partition: payments-0, offset: 0, leaderEpoch: 0, lastF…"
-  # 3
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 3
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker2>broker1: "− {kind: FetchResponse, partition: orders-0, offset: 1, leaderEpoch: 0,…"
-  # 4
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 4
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       replicas.2/orders-0.highWatermark: 1 → 0
@@ -401,13 +202,11 @@ healing:
       replicas.{2/orders-0,2/payments-0}.fetcher.awaiting: true → false
       checkpoints.2.orders-0: 1 → 0
       fetchChannels.broker1>broker2: "− {kind: FetchResponse, partition: orders-0, offset: 1, leaderEpoch: 1,…"
-  # 5
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 5
     choice: { follower: 2, leader: 1, partition: payments-0 }
     changes:
       fetchChannels.broker1>broker2: "− {kind: FetchResponse, partition: payments-0, offset: 0, leaderEpoch: …"
-  # 6
-  - action: RequestMetadata
+  - action: RequestMetadata # 6
     choice: { broker: 1, client: 1 }
     changes:
       clients.client1.metadata.partitions.orders-0.leader: 2 → 1

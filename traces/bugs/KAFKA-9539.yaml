@@ -12,201 +12,24 @@
 property: cluster-heals
 says: "KAFKA-9539: A late StopReplica request stops a replica that was added again in the meantime, because the request does not carry a leader epoch."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 0
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 1
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWrite: conditional
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: none
-    brokerRegistration: exclusive
-    formerRegistration: replaced
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    duplicateSequence: acknowledged
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2, clients: 0,
+    topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named, producerState: forgotten,
+    unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten, brokerChanges: together,
+    repeatedCreation: recognised, stopReplicaEpoch: none, unknownRegistration: awaited, expansionWrite: conditional }
   start: settled
   inFlight: kept
-  prompt:
-    - clients
-    - zookeeper
-    - fetches
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 0
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 2
-    stopReplicasResent: 1
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ clients, zookeeper, fetches, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
+    topicsDeleted: 0, configsAltered: 0, preferredElections: 0, reassignments: 2, serverCrashes: 0, controllerMoves: 0,
+    stopReplicasResent: 1 }
 found: { by: exhaustive, states: 372, depth: 11, shortest: true }
-where:
-  what: a living replica out of sync
-  partition: orders-0
-  broker: 1
-  leader: 2
-  isr:
-    - 2
+where: { what: a living replica out of sync, partition: orders-0, broker: 1, leader: 2, isr: [ 2 ] }
 steps:
-  # 1
-  - action: ReassignReplica
+  - action: ReassignReplica # 1
     choice: { broker: 1, partition: orders-0, from: 1, to: 2 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders.data.assignment: "[[1]] → [[2, 1]]"
@@ -238,8 +61,7 @@ steps:
       controlChannels.broker1>broker1: "+ {kind: LeaderAndIsr, controllerEpoch: 1, brokerEpoch: 1000016, partit…  + {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000016…"
       history.zkCompacted: 1000019 → 1000021
       history.reassigned.orders-0: "absent → {topicId: 1, asked: [[2]], added: [2]}"
-  # 2
-  - action: HandleLeaderAndIsr
+  - action: HandleLeaderAndIsr # 2
     choice: { broker: 1, controller: 1 }
     changes:
       replicas.1/orders-0.epochs: "[{epoch: 0, startOffset: 0}] → [{epoch: 1, startOffset: 0}]"
@@ -248,8 +70,7 @@ steps:
       replicas.1/orders-0.replicas: "[1] → [2, 1]"
       replicas.1/orders-0.leadership.followers: "{} → {2: none}"
       controlChannels.broker1>broker1: "− {kind: LeaderAndIsr, controllerEpoch: 1, brokerEpoch: 1000016, partit…"
-  # 3
-  - action: HandleLeaderAndIsr
+  - action: HandleLeaderAndIsr # 3
     choice: { broker: 2, controller: 1 }
     changes:
       brokers.1.isrUpdates.orders-0: "absent → {unsent: {topicId: 1, leaderEpoch: 1, partitionEpoch: 1, isr: [1, 2]}…"
@@ -261,14 +82,12 @@ steps:
       fetchChannels.broker2>broker1: "+ {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 1, lastFet…"
       controlChannels.broker1>broker2: "− {kind: LeaderAndIsr, controllerEpoch: 1, brokerEpoch: 1000017, partit…"
       controllerRequestChannels.broker1>broker1: "+ {kind: AlterPartition, brokerEpoch: 1000016, partition: orders-0, cha…"
-  # 4
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 4
     choice: { broker: 1, controller: 1 }
     changes:
       metadata.1.partitions.orders-0.leaderEpoch: 0 → 1
       controlChannels.broker1>broker1: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000016, cont…"
-  # 5
-  - action: HandleAlterPartition
+  - action: HandleAlterPartition # 5
     choice: { broker: 1, controller: 1 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders.data.assignment: "[[2, 1]] → [[2]]"
@@ -307,21 +126,18 @@ steps:
       controllerRequestChannels.broker1>broker1.0.change: "{topicId: 1, leaderEpoch: 1, partitionEpoch: 1, isr: [1, 2]} → absent"
       controllerRequestChannels.broker1>broker1.0.result: "absent → {leaderEpoch: 1, partitionEpoch: 2, isr: [1, 2]}"
       history.zkCompacted: 1000021 → 1000025
-  # 6
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 6
     choice: { broker: 1, controller: 1 }
     changes:
       metadata.1.partitions.orders-0.leader: 1 → 2
       metadata.1.partitions.orders-0.leaderEpoch: 1 → 2
       controlChannels.broker1>broker1: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000016, cont…"
-  # 7
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 7
     choice: { broker: 1, controller: 1 }
     changes:
       metadata.1.partitions.orders-0.leaderEpoch: 2 → 3
       controlChannels.broker1>broker1: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000016, cont…"
-  # 8
-  - action: ReassignReplica
+  - action: ReassignReplica # 8
     choice: { broker: 1, partition: orders-0, from: 2, to: 1 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders.data.assignment: "[[2]] → [[1, 2]]"
@@ -354,21 +170,18 @@ steps:
       history.zkCompacted: 1000025 → 1000027
       history.reassigned.orders-0.asked: "[[2]] → [[1]]"
       history.reassigned.orders-0.added: "[2] → [2, 1]"
-  # 9
-  - action: ResendStopReplica
+  - action: ResendStopReplica # 9
     choice: { broker: 1, controller: 1 }
     changes:
       budgets.stopReplicasResent: 1 → 0
       lateRequests.1: "+ {kind: StopReplica, controllerEpoch: 1, brokerEpoch: 1000016, topic: …"
 healing:
-  # 1
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 1
     choice: { broker: 2, controller: 1 }
     changes:
       metadata.2.partitions.orders-0.leaderEpoch: 0 → 1
       controlChannels.broker1>broker2: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000017, cont…"
-  # 2
-  - action: HandleLeaderAndIsr
+  - action: HandleLeaderAndIsr # 2
     choice: { broker: 2, controller: 1 }
     changes:
       replicas.2/orders-0.epochs: "[] → [{epoch: 2, startOffset: 0}]"
@@ -379,15 +192,13 @@ healing:
       replicas.2/orders-0.leadership: "none → {controllerEpoch: 1, isr: [1, 2], pending: none, startOffset: 0, foll…"
       replicas.2/orders-0.fetcher: "{state: fetching, awaiting: true} → none"
       controlChannels.broker1>broker2: "− {kind: LeaderAndIsr, controllerEpoch: 1, brokerEpoch: 1000017, partit…"
-  # 3
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 3
     choice: { broker: 2, controller: 1 }
     changes:
       metadata.2.partitions.orders-0.leader: 1 → 2
       metadata.2.partitions.orders-0.leaderEpoch: 1 → 2
       controlChannels.broker1>broker2: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000017, cont…"
-  # 4
-  - action: HandleLeaderAndIsr
+  - action: HandleLeaderAndIsr # 4
     choice: { broker: 2, controller: 1 }
     changes:
       replicas.2/orders-0.epochs: "[{epoch: 2, startOffset: 0}] → [{epoch: 3, startOffset: 0}]"
@@ -395,60 +206,50 @@ healing:
       replicas.2/orders-0.partitionEpoch: 3 → 4
       replicas.2/orders-0.leadership.isr: "[1, 2] → [2]"
       controlChannels.broker1>broker2: "− {kind: LeaderAndIsr, controllerEpoch: 1, brokerEpoch: 1000017, partit…"
-  # 5
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 5
     choice: { broker: 2, controller: 1 }
     changes:
       metadata.2.partitions.orders-0.leaderEpoch: 2 → 3
       controlChannels.broker1>broker2: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000017, cont…"
-  # 6
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 6
     choice: { broker: 2, controller: 1 }
     changes:
       controlChannels.broker1>broker2: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000017, cont…"
-  # 7
-  - action: HandleStopReplica
+  - action: HandleStopReplica # 7
     choice: { broker: 1, controller: 1 }
     changes:
       controlChannels.broker1>broker1: "− {kind: StopReplica, controllerEpoch: 1, brokerEpoch: 1000016, topic: …"
-  # 8
-  - action: HandleStopReplica
+  - action: HandleStopReplica # 8
     choice: { broker: 1, controller: 1 }
     changes:
       replicas.1/orders-0: "{topicId: 1, log: [], logStart: 0, epochs: [{epoch: 1, startOffset: 0… → none"
       fetchChannels.broker2>broker1: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 1, lastFet…"
       controlChannels.broker1>broker1: "− {kind: StopReplica, controllerEpoch: 1, brokerEpoch: 1000016, topic: …"
-  # 9
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 9
     choice: { broker: 1, controller: 1 }
     changes:
       controlChannels.broker1>broker1: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000016, cont…"
-  # 10
-  - action: HandleLeaderAndIsr
+  - action: HandleLeaderAndIsr # 10
     choice: { broker: 1, controller: 1 }
     changes:
       replicas.1/orders-0: "none → {topicId: 1, log: [], logStart: 0, epochs: [], inUse: true, highWater…"
       controlChannels.broker1>broker1: "− {kind: LeaderAndIsr, controllerEpoch: 1, brokerEpoch: 1000016, partit…"
-  # 11
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 11
     choice: { broker: 1, controller: 1 }
     changes:
       metadata.1.partitions.orders-0.leaderEpoch: 3 → 4
       controlChannels.broker1>broker1: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000016, cont…"
-  # 12
-  - action: HandleAlterPartitionResponse
+  - action: HandleAlterPartitionResponse # 12
     choice: { broker: 1, controller: 1 }
     changes:
       brokers.1.isrUpdates.orders-0: "{unsent: {topicId: 1, leaderEpoch: 1, partitionEpoch: 1, isr: [1, 2]}… → absent"
       controllerRequestChannels.broker1>broker1: "− {kind: AlterPartitionResponse, brokerEpoch: 1000016, partition: order…"
-  # 13
-  - action: HandleLateStopReplica
+  - action: HandleLateStopReplica # 13
     choice: { broker: 1 }
     changes:
       replicas.1/orders-0.fetcher: "{state: fetching, awaiting: false} → none"
       lateRequests.1: "− {kind: StopReplica, controllerEpoch: 1, brokerEpoch: 1000016, topic: …"
-  # 14
-  - action: HandleLeaderAndIsr
+  - action: HandleLeaderAndIsr # 14
     choice: { broker: 2, controller: 1 }
     changes:
       replicas.2/orders-0.epochs: "[{epoch: 3, startOffset: 0}] → [{epoch: 4, startOffset: 0}]"
@@ -457,8 +258,7 @@ healing:
       replicas.2/orders-0.replicas: "[2] → [1, 2]"
       replicas.2/orders-0.leadership.followers: "{} → {1: none}"
       controlChannels.broker1>broker2: "− {kind: LeaderAndIsr, controllerEpoch: 1, brokerEpoch: 1000017, partit…"
-  # 15
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 15
     choice: { broker: 2, controller: 1 }
     changes:
       metadata.2.partitions.orders-0.leaderEpoch: 3 → 4

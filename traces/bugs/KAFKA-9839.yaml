@@ -11,201 +11,24 @@
 property: cluster-heals
 says: "KAFKA-9839: A broker that registers again refuses the controller's requests if they carry its new broker epoch before the broker itself knows this epoch."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 0
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWrite: conditional
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: exact
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    formerRegistration: replaced
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    duplicateSequence: acknowledged
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2, clients: 0,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named, producerState: forgotten,
+    unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten, brokerChanges: together,
+    repeatedCreation: recognised, brokerEpochInControlRequests: exact, unknownRegistration: awaited,
+    expansionWrite: conditional }
   start: settled
   inFlight: kept
-  prompt:
-    - clients
-    - control
-    - fetches
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 1
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 0
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ clients, control, fetches, checkpoints ]
+  budgets: { cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0, topicsDeleted: 0,
+    configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
 found: { by: exhaustive, states: 127, depth: 10, shortest: true }
-where:
-  what: a living replica out of sync
-  partition: orders-0
-  broker: 1
-  leader: 2
-  isr:
-    - 2
+where: { what: a living replica out of sync, partition: orders-0, broker: 1, leader: 2, isr: [ 2 ] }
 steps:
-  # 1
-  - action: ExpireSession
+  - action: ExpireSession # 1
     choice: { client: broker1 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000018 → 1000020
@@ -227,8 +50,7 @@ steps:
       budgets.sessionExpiries: 1 → 0
       history.zkCompacted: 1000019 → 1000020
 healing:
-  # 1
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 1
     choice: { broker: 1 }
     changes:
       zkClients.broker1.pending: "+ {purpose: {kind: controllerTask, epoch: 1}}"
@@ -236,16 +58,14 @@ healing:
       zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: getChildren, path: /brokers/ids, wa…"
       zkChannels.zk1>broker1: "− {kind: WatchEvent, event: {type: NodeChildrenChanged, path: /brokers/…"
       controllers.1.task: "none → {kind: reading, event: brokers, partitions: [orders-0]}"
-  # 2
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 2
     choice: { broker: 1 }
     changes:
       zkClients.broker1.pending: "+ {purpose: {kind: controllerLookup}}"
       zkClients.broker1.watches.data:/controller: 1000018 → absent
       zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker1: "− {kind: WatchEvent, event: {type: NodeDeleted, path: /controller}}"
-  # 3
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 3
     choice: { broker: 1 }
     changes:
       zkClients.broker1.phase: connected → expired
@@ -261,15 +81,13 @@ healing:
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: getChildren, path: /brokers/ids, wa…  − {kind: Request, operations: [{op: exists, path: /controller, wa…"
       zkChannels.zk1>broker1: "[{kind: Expired}] → []"
       controllers.1: "{epoch: 1, epochVersion: 1, queue: [], task: {kind: reading, event: b… → none"
-  # 4
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 4
     choice: { broker: 1, server: 1 }
     changes:
       zkClients.broker1.phase: expired → connecting
       zkClients.broker1.server: none → 1
       zkChannels.broker1>zk1: "+ {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
-  # 5
-  - action: ServeRequest
+  - action: ServeRequest # 5
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.snapshot.sessions.1000021: "absent → {client: broker1}"
@@ -280,8 +98,7 @@ healing:
       zkChannels.broker1>zk1: "− {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
       zkChannels.zk1>broker1: "+ {kind: ConnectResponse, session: 1000021}"
       history.zkCompacted: 1000020 → 1000021
-  # 6
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 6
     choice: { broker: 1 }
     changes:
       zkClients.broker1.phase: connecting → connected
@@ -289,23 +106,20 @@ healing:
       zkClients.broker1.pending: "[] → [{purpose: {kind: register}}]"
       zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: create, path: /brokers/ids/1, data:…"
       zkChannels.zk1>broker1: "− {kind: ConnectResponse, session: 1000021}"
-  # 7
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 7
     choice: { broker: 2 }
     changes:
       zkClients.broker2.pending: "+ {purpose: {kind: controllerLookup}}"
       zkClients.broker2.watches.data:/controller: 1000018 → absent
       zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker2: "− {kind: WatchEvent, event: {type: NodeDeleted, path: /controller}}"
-  # 8
-  - action: ServeRequest
+  - action: ServeRequest # 8
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.connections.broker2.dataWatches: "[] → [/controller]"
       zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: false, error: NoNode, path: /controll…"
-  # 9
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 9
     choice: { broker: 2 }
     changes:
       zkClients.broker2.lastZxidSeen: 1000018 → 1000021
@@ -313,8 +127,7 @@ healing:
       zkClients.broker2.watches.exist:/controller: absent → 0
       zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: create, pa…"
       zkChannels.zk1>broker2: "− {kind: Response, results: [{ok: false, error: NoNode, path: /controll…"
-  # 10
-  - action: ServeRequest
+  - action: ServeRequest # 10
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000020 → 1000022
@@ -335,23 +148,20 @@ healing:
       zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: create, pa…"
       zkChannels.zk1>broker2: "+ {kind: WatchEvent, event: {type: NodeCreated, path: /controller}}  + {kind: Response, results: [{ok: true, results: [{ok: true, path: /co…"
       history.zkCompacted: 1000021 → 1000022
-  # 11
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 11
     choice: { broker: 2 }
     changes:
       zkClients.broker2.pending: "+ {purpose: {kind: controllerLookup}}"
       zkClients.broker2.watches.exist:/controller: 0 → absent
       zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker2: "− {kind: WatchEvent, event: {type: NodeCreated, path: /controller}}"
-  # 12
-  - action: ServeRequest
+  - action: ServeRequest # 12
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.connections.broker2.dataWatches: "[] → [/controller]"
       zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, path: /controller, data: {broke…"
-  # 13
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 13
     choice: { broker: 2 }
     changes:
       zkClients.broker2.lastZxidSeen: 1000021 → 1000022
@@ -359,16 +169,14 @@ healing:
       zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: getChildren, path: /brokers/ids, wa…"
       zkChannels.zk1>broker2: "− {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
       controllers.2: "none → {epoch: 2, epochVersion: 2, queue: [], task: {kind: reading, event: f…"
-  # 14
-  - action: ServeRequest
+  - action: ServeRequest # 14
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.connections.broker2.dataWatches: "[/controller] → [/brokers/topics/orders, /controller]"
       servers.1.connections.broker2.childWatches: "[/config/changes] → [/admin/delete_topics, /brokers/ids, /brokers/topics, /config/changes…"
       zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: getChildren, path: /brokers/ids, wa…"
       zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, path: /brokers/ids, children: […"
-  # 15
-  - action: ServeRequest
+  - action: ServeRequest # 15
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000020 → 1000023
@@ -384,15 +192,13 @@ healing:
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /brokers/ids/1, version: …"
       zkChannels.zk1>broker2: "+ {kind: WatchEvent, event: {type: NodeChildrenChanged, path: /brokers/…"
       history.zkCompacted: 1000022 → 1000023
-  # 16
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 16
     choice: { broker: 2 }
     changes:
       zkClients.broker2.pending: "− {purpose: {kind: controllerLookup}}"
       zkClients.broker2.watches.data:/controller: absent → 1000022
       zkChannels.zk1>broker2: "− {kind: Response, results: [{ok: true, path: /controller, data: {broke…"
-  # 17
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 17
     choice: { broker: 2 }
     changes:
       zkClients.broker2.watches.child:/brokers/ids: absent → 1000020
@@ -412,8 +218,7 @@ healing:
       controllers.2.live: "{} → {2: 1000017}"
       controllers.2.topics.orders: "absent → {topicId: 1, assignment: [[1, 2]], version: 0}"
       controllers.2.states.orders-0: "absent → {leader: 1, isr: [1, 2], leaderEpoch: 0, controllerEpoch: 1, version:…"
-  # 18
-  - action: ServeRequest
+  - action: ServeRequest # 18
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leader: 1 → 2
@@ -433,15 +238,13 @@ healing:
       zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
       zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
       history.zkCompacted: 1000023 → 1000024
-  # 19
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 19
     choice: { broker: 2 }
     changes:
       zkClients.broker2.watches.child:/brokers/ids: 1000020 → absent
       zkChannels.zk1>broker2: "− {kind: WatchEvent, event: {type: NodeChildrenChanged, path: /brokers/…"
       controllers.2.queue: "[] → [brokers]"
-  # 20
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 20
     choice: { broker: 2 }
     changes:
       zkClients.broker2.lastZxidSeen: 1000022 → 1000024
@@ -465,15 +268,13 @@ healing:
       controllers.2.states.orders-0.leaderEpoch: 0 → 1
       controllers.2.states.orders-0.controllerEpoch: 1 → 2
       controllers.2.states.orders-0.version: 0 → 1
-  # 21
-  - action: ServeRequest
+  - action: ServeRequest # 21
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.connections.broker2.childWatches: "[/admin/delete_topics, /brokers/topics, /config/changes, /isr_change_… → [/admin/delete_topics, /brokers/ids, /brokers/topics, /config/changes…"
       zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: getChildren, path: /brokers/ids, wa…"
       zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, path: /brokers/ids, children: […"
-  # 22
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 22
     choice: { broker: 2 }
     changes:
       zkClients.broker2.pending: "− {purpose: {kind: controllerTask, epoch: 2}}"
@@ -482,8 +283,7 @@ healing:
       metadata.2.brokers: "[2] → [1, 2]"
       controllers.2.task: "{kind: reading, event: brokers, partitions: [orders-0]} → none"
       controllers.2.live: "{2: 1000017} → {1: 1000023, 2: 1000017}"
-  # 23
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 23
     choice: { broker: 1 }
     changes:
       zkClients.broker1.lastZxidSeen: 0 → 1000023
@@ -492,30 +292,26 @@ healing:
       zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: true, path: /brokers/ids/1, version: …"
       brokers.1.brokerEpoch: 1000016 → 1000023
       brokers.1.registeredSession: 1000014 → 1000021
-  # 24
-  - action: ServeRequest
+  - action: ServeRequest # 24
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.connections.broker1.childWatches: "[] → [/config/changes]"
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: getChildren, path: /config/changes,…"
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /config/changes, children…"
-  # 25
-  - action: ServeRequest
+  - action: ServeRequest # 25
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.connections.broker1.dataWatches: "[] → [/controller]"
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /controller, data: {broke…"
-  # 26
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 26
     choice: { broker: 1 }
     changes:
       zkClients.broker1.lastZxidSeen: 1000023 → 1000024
       zkClients.broker1.pending: "− {purpose: {kind: topicConfigs}}"
       zkClients.broker1.watches: "{} → {child:/config/changes: 1000008}"
       zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: true, path: /config/changes, children…"
-  # 27
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 27
     choice: { broker: 1 }
     changes:
       zkClients.broker1.pending: "− {purpose: {kind: controllerLookup}}"

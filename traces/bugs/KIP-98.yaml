@@ -11,201 +11,22 @@
 property: idempotent-records-appear-once
 says: "KIP-98: If the leader changes before a record is acknowledged, the producer sends the record again, and the new leader appends it a second time."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: true
-    producer: retries
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWrite: conditional
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    formerRegistration: replaced
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    duplicateSequence: acknowledged
-  start: restarted
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    producer: retries, autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named,
+    producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten,
+    brokerChanges: together, repeatedCreation: recognised, unknownRegistration: awaited, expansionWrite: conditional }
   inFlight: kept
-  prompt:
-    - clients
-    - zookeeper
-    - control
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 1
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 1
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ clients, zookeeper, control, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 1, topicsCreated: 0,
+    topicsDeleted: 0, configsAltered: 0, serverCrashes: 0, controllerMoves: 0 }
 found: { by: exhaustive, states: 492, depth: 10, shortest: true }
-where:
-  partition: orders-0
-  broker: 1
-  record: 1
-  offsets:
-    - 0
-    - 1
+where: { partition: orders-0, broker: 1, record: 1, offsets: [ 0, 1 ] }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 1 → 0
@@ -215,22 +36,19 @@ steps:
       clients.client1.batch: "none → {partition: orders-0, value: 1, acks: all, stamp: none, renumbered: f…"
       counters.records: 0 → 1
       history.origins: "{} → {1: [1]}"
-  # 2
-  - action: HandleFetch
+  - action: HandleFetch # 2
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 0, lastFet…"
       fetchChannels.broker2>broker1: "+ {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 0,…"
-  # 3
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 3
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       replicas.1/orders-0.log: "[] → [{epoch: 0, value: 1}]"
       replicas.1/orders-0.epochs: "[] → [{epoch: 0, startOffset: 0}]"
       fetchChannels.broker1>broker2: "+ {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 0, lastFet…"
       fetchChannels.broker2>broker1: "− {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 0,…"
-  # 4
-  - action: ElectPreferredLeader
+  - action: ElectPreferredLeader # 4
     choice: { broker: 2, partition: orders-0 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leader: 2 → 1
@@ -263,22 +81,19 @@ steps:
       controllers.2.states.orders-0.leaderEpoch: 0 → 1
       controllers.2.states.orders-0.version: 1 → 2
       history.zkCompacted: 1000020 → 1000021
-  # 5
-  - action: RequestMetadata
+  - action: RequestMetadata # 5
     choice: { broker: 1, client: 1 }
     changes:
       clients.client1.metadata.partitions.orders-0.leader: 2 → 1
       clients.client1.metadata.partitions.orders-0.leaderEpoch: 0 → 1
       clients.client1.stale: true → false
-  # 6
-  - action: RetryProduce
+  - action: RetryProduce # 6
     choice: { client: 1 }
     changes:
       replicas.1/orders-0.log: "+ {epoch: 1, value: 1}"
       replicas.1/orders-0.leadership.waiting: "+ {client: client1, offset: 1, value: 1}"
       clients.client1.outstanding.producer: "none → {kind: Produce, broker: 1, partition: orders-0, value: 1}"
-  # 7
-  - action: HandleFetch
+  - action: HandleFetch # 7
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       replicas.1/orders-0.highWatermark: 0 → 1
@@ -286,16 +101,14 @@ steps:
       checkpoints.1.orders-0: 0 → 1
       fetchChannels.broker1>broker2: "+ {kind: FetchResponse, partition: orders-0, offset: 1, leaderEpoch: 1,…"
       fetchChannels.broker2>broker1: "− {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 1, lastFet…"
-  # 8
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 8
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       replicas.2/orders-0.log: "+ {epoch: 1, value: 1}"
       replicas.2/orders-0.epochs: "+ {epoch: 1, startOffset: 1}"
       fetchChannels.broker1>broker2: "[{kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 0, lastFe… → [{kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 0, lastFe…"
       fetchChannels.broker2>broker1: "+ {kind: Fetch, partition: orders-0, offset: 2, leaderEpoch: 1, lastFet…"
-  # 9
-  - action: HandleFetch
+  - action: HandleFetch # 9
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       replicas.1/orders-0.highWatermark: 1 → 2

@@ -11,215 +11,23 @@
 property: idempotent-records-appear-once
 says: "LIBRDKAFKA-4953: An idempotent producer raises its epoch for one partition, gives the unacknowledged records of another partition new numbers, and one of them is stored twice."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 1
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 1
-        minInsyncReplicas: 1
-        exists: true
-      payments:
-        partitions: 1
-        replicationFactor: 1
-        minInsyncReplicas: 1
-        exists: true
-    producer: idempotent
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 2
-    consumer: idle
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    fetcherFailure: onePartition
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWriteLock: released
-    isrWrite: conditional
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    repeatedCreation: refused
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    formerRegistration: replaced
-    clusterId: compared
-    autoCreateTopics: "on"
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    metadataRecovery: rebootstrap
-    epochBump: allPartitions
-    duplicateSequence: acknowledged
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 1,
+    topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, exists: true }, payments: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, exists: true } },
+    producer: idempotent, produceRequests: 2, consumer: idle, unavailableLeader: named, epochBump: allPartitions,
+    producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten,
+    brokerChanges: together, unknownRegistration: awaited, expansionWrite: conditional }
   start: settled
   inFlight: dropped
-  prompt:
-    - clients
-    - zookeeper
-    - control
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 1
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 2
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 1
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ clients, zookeeper, control, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 1, brokerCrashes: 0, slowFollowers: 0, records: 2, topicsCreated: 0,
+    configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
 found: { by: exhaustive, states: 1113, depth: 9, shortest: true }
-where:
-  partition: payments-0
-  broker: 1
-  record: 2
-  offsets:
-    - 0
-    - 1
+where: { partition: payments-0, broker: 1, record: 2, offsets: [ 0, 1 ] }
 steps:
-  # 1
-  - action: DeleteTopic
+  - action: DeleteTopic # 1
     choice: { broker: 1, topic: orders }
     changes:
       servers.1.snapshot.nodes./brokers/topics.pzxid: 1000015 → 1000023
@@ -256,14 +64,12 @@ steps:
       controllers.1.states.orders-0: "{leader: 1, isr: [1], leaderEpoch: 0, controllerEpoch: 1, version: 0} → absent"
       history.zkCompacted: 1000021 → 1000023
       history.deletedTopicIds: "[] → [1]"
-  # 2
-  - action: CutLink
+  - action: CutLink # 2
     choice: { from: broker1, to: client1, inFlight: dropped }
     changes:
       links.broker1>client1: true → false
       budgets.cuts: 1 → 0
-  # 3
-  - action: Produce
+  - action: Produce # 3
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 2 → 1
@@ -271,8 +77,7 @@ steps:
       clients.client1.sending.orders-0: "absent → {batch: {partition: orders-0, value: 1, acks: all, stamp: {id: client…"
       clientChannels.broker1>client1: "+ {kind: ProduceResponse, partition: orders-0, value: 1, error: NOT_LEA…"
       counters.records: 0 → 1
-  # 4
-  - action: Produce
+  - action: Produce # 4
     choice: { client: 1, partition: payments-0, acks: all }
     changes:
       budgets.records: 1 → 0
@@ -285,20 +90,17 @@ steps:
       counters.records: 1 → 2
       history.acknowledged.payments-0: "absent → [{topicId: 2, offset: 0, value: 2}]"
       history.origins: "{} → {2: [2]}"
-  # 5
-  - action: RequestTimesOut
+  - action: RequestTimesOut # 5
     choice: { client: 1, partition: payments-0, role: producer }
     changes:
       clients.client1.stale: false → true
       clients.client1.sending.payments-0.request: "{kind: Produce, broker: 1, partition: payments-0, value: 2} → none"
       clientChannels.broker1>client1: "− {kind: ProduceResponse, partition: orders-0, value: 1, error: NOT_LEA…  − {kind: ProduceResponse, partition: payments-0, value: 2, error:…"
-  # 6
-  - action: HealLink
+  - action: HealLink # 6
     choice: { from: broker1, to: client1 }
     changes:
       links.broker1>client1: false → true
-  # 7
-  - action: RequestMetadata
+  - action: RequestMetadata # 7
     choice: { broker: 1, client: 1 }
     changes:
       clients.client1.metadata.partitions.orders-0: "{topicId: 1, leader: 1, leaderEpoch: 0} → absent"
@@ -307,8 +109,7 @@ steps:
       clients.client1.numbering.partitions.orders-0.epoch: 0 → 1
       clients.client1.numbering.partitions.orders-0.next: 1 → 0
       clients.client1.sending.orders-0.batch: "{partition: orders-0, value: 1, acks: all, stamp: {id: client1, epoch… → none"
-  # 8
-  - action: RetryProduce
+  - action: RetryProduce # 8
     choice: { client: 1, partition: payments-0 }
     changes:
       replicas.1/payments-0.log: "+ {epoch: 0, value: 2, producer: {id: client1, epoch: 1, sequence: 0}}"

@@ -10,92 +10,17 @@
 property: acknowledged-writes-survive
 says: "PR-1848: With only the change proposed for ZOOKEEPER-3023, a follower still writes the new epoch before the history, so acknowledged writes can be lost."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: anyQuorum
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: beforeLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 3
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 1
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: exhaustive
-  states: 17133
-  depth: 17
-  shortest: true
+  zookeeper: { grain: server, electors: anyQuorum, election: oracleWithEpoch, newLeaderEpoch: beforeLog,
+    snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten, bootEpoch: fromLog,
+    snapshotAfterTruncation: passedOver }
+  budgets: { serverCrashes: 0, timeouts: 3, transactions: 1, writes: 0 }
+found: { by: exhaustive, states: 17133, depth: 17, shortest: true }
 where: { what: a leader is without it, leader: 2, zxid: 1000003 }
 steps:
-  # 1
-  - action: ProposeWrite
+  - action: ProposeWrite # 1
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -104,29 +29,25 @@ steps:
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: LogTransaction
+  - action: LogTransaction # 2
     choice: { server: 3 }
     changes:
       servers.3.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.3.outstanding.0.acks: "[] → [3]"
       peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 3
-  - action: HandleProposal
+  - action: HandleProposal # 3
     choice: { server: 1 }
     changes:
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 4
-  - action: LogTransaction
+  - action: LogTransaction # 4
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
-  # 5
-  - action: HandleAck
+  - action: HandleAck # 5
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -136,8 +57,7 @@ steps:
       quorumChannels.zk3>zk1: "[] → [{kind: COMMIT, zxid: 1000003}]"
       quorumChannels.zk3>zk2: "+ {kind: COMMIT, zxid: 1000003}"
       history.zkCommitted: "[] → [1000003]"
-  # 6
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 6
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -154,8 +74,7 @@ steps:
       peers.1.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "[{kind: COMMIT, zxid: 1000003}] → []"
       budgets.timeouts: 3 → 2
-  # 7
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 7
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking
@@ -167,8 +86,7 @@ steps:
       peers.2.connection: open → none
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  − {kind: COMMIT, zxid: 1000003}"
       budgets.timeouts: 2 → 1
-  # 8
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 8
     choice: { leader: 1, voters: [ 1, 2 ] }
     changes:
       servers.{1,2}.acceptedEpoch: 1 → 2
@@ -180,39 +98,33 @@ steps:
       peers.2.state: looking → following
       peers.2.leader: none → 1
       peers.2.connection: none → open
-  # 9
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 9
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: promised → synchronising
       quorumChannels.zk1>zk2: "+ {kind: DIFF, zxid: 1000003}  + {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  + {kind: COMMIT, zxid: 1000003}  +…"
-  # 10
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 10
     choice: { server: 2 }
     changes:
       peers.2.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk1>zk2: "− {kind: DIFF, zxid: 1000003}"
-  # 11
-  - action: HandleProposal
+  - action: HandleProposal # 11
     choice: { server: 2 }
     changes:
       peers.2.synchronisation.notLogged: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 12
-  - action: HandleCommit
+  - action: HandleCommit # 12
     choice: { server: 2 }
     changes:
       peers.2.synchronisation.committed: "[] → [1000003]"
       quorumChannels.zk1>zk2: "− {kind: COMMIT, zxid: 1000003}"
-  # 13
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 13
     choice: { server: 2 }
     changes:
       servers.2.currentEpoch: 1 → 2
       peers.2.synchronisation.newLeader: none → [log, acknowledge]
       quorumChannels.zk1>zk2: "[{kind: NEWLEADER, epoch: 2}] → []"
-  # 14
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 14
     choice: { server: 2 }
     changes:
       peers.2.state: following → looking
@@ -221,8 +133,7 @@ steps:
       peers.2.connection: open → none
       peers.2.synchronisation: "{mode: DIFF, notLogged: [{zxid: 1000003, changes: {/shared: {data: no… → none"
       budgets.timeouts: 1 → 0
-  # 15
-  - action: LeaderStepsDown
+  - action: LeaderStepsDown # 15
     choice: { leader: 3 }
     changes:
       servers.3.role: leading → looking
@@ -239,8 +150,7 @@ steps:
       peers.3.lastCommitted: 1000003 → 0
       peers.3.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.3.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 16
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 16
     choice: { leader: 2, voters: [ 2, 3 ] }
     changes:
       servers.2.acceptedEpoch: 2 → 3

@@ -11,25 +11,15 @@
 property: ShouldNotBeTriggered
 says: "ZAB-2: A late follower receives a transaction first with NEWLEADER and then again with PROPOSE, and treats the second one as an error."
 model: zookeeper/published
+baseline: defaults-2026
 config:
-  servers: 3
   maxTransactions: 1
   maxTimeouts: 0
-  maxRestarts: 0
-  proposeTo: newLeaderSent
   redundantPropose: error
-  commitLdZxid: lastCommitted
-  quorum: majority
-  newEpoch: aboveAll
-  initialHistory: mostRecent
-  leaderDelivers: beforeBroadcast
-  tail: dropped
-  proposeGaps: refused
 found: { by: exhaustive, states: 1341, depth: 18, shortest: true }
 where: { what: proposalInconsistent }
 steps:
-  # 1
-  - action: UpdateLeader
+  - action: UpdateLeader # 1
     choice: { server: 1 }
     changes:
       servers.1.state: LOOKING → LEADING
@@ -40,38 +30,33 @@ steps:
       servers.1.ackldRecv: "{} → {1: {connected: true}}"
       leaderOracle: none → 1
       recorder.pc: "[Init] → [UpdateLeader, 1]"
-  # 2
-  - action: FollowLeader
+  - action: FollowLeader # 2
     choice: { server: 2 }
     changes:
       servers.2.state: LOOKING → FOLLOWING
       servers.2.zabState: ELECTION → DISCOVERY
       recorder.pc: "[UpdateLeader, 1] → [FollowLeader, 2]"
-  # 3
-  - action: FollowLeader
+  - action: FollowLeader # 3
     choice: { server: 3 }
     changes:
       servers.3.state: LOOKING → FOLLOWING
       servers.3.zabState: ELECTION → DISCOVERY
       recorder.pc: "[FollowLeader, 2] → [FollowLeader, 3]"
-  # 4
-  - action: ConnectAndFollowerSendCEPOCH
+  - action: ConnectAndFollowerSendCEPOCH # 4
     choice: { server: 1, other: 2 }
     changes:
       servers.1.learners: "[1] → [1, 2]"
       servers.2.connectInfo: none → 1
       msgs.2>1: "[] → [{mtype: CEPOCH, mepoch: 0}]"
       recorder.pc: "[FollowLeader, 3] → [ConnectAndFollowerSendCEPOCH, 1, 2]"
-  # 5
-  - action: ConnectAndFollowerSendCEPOCH
+  - action: ConnectAndFollowerSendCEPOCH # 5
     choice: { server: 1, other: 3 }
     changes:
       servers.1.learners: "[1, 2] → [1, 2, 3]"
       servers.3.connectInfo: none → 1
       msgs.3>1: "[] → [{mtype: CEPOCH, mepoch: 0}]"
       recorder.pc: "[ConnectAndFollowerSendCEPOCH, 1, 2] → [ConnectAndFollowerSendCEPOCH, 1, 3]"
-  # 6
-  - action: LeaderProcessCEPOCH
+  - action: LeaderProcessCEPOCH # 6
     choice: { server: 1, other: 2 }
     changes:
       servers.1.acceptedEpoch: 0 → 1
@@ -80,16 +65,14 @@ steps:
       msgs.2>1: "[{mtype: CEPOCH, mepoch: 0}] → []"
       recorder.maxEpoch: 0 → 1
       recorder.pc: "[ConnectAndFollowerSendCEPOCH, 1, 3] → [LeaderProcessCEPOCH, 1, 2]"
-  # 7
-  - action: LeaderProcessCEPOCH
+  - action: LeaderProcessCEPOCH # 7
     choice: { server: 1, other: 3 }
     changes:
       servers.1.cepochRecv.3: "absent → {connected: true, epoch: 0}"
       msgs.1>3: "[] → [{mtype: NEWEPOCH, mepoch: 1}]"
       msgs.3>1: "[{mtype: CEPOCH, mepoch: 0}] → []"
       recorder.pc: "[LeaderProcessCEPOCH, 1, 2] → [LeaderProcessCEPOCH, 1, 3]"
-  # 8
-  - action: FollowerProcessNEWEPOCH
+  - action: FollowerProcessNEWEPOCH # 8
     choice: { server: 2, other: 1 }
     changes:
       servers.2.zabState: DISCOVERY → SYNCHRONIZATION
@@ -97,8 +80,7 @@ steps:
       msgs.1>2: "[{mtype: NEWEPOCH, mepoch: 1}] → []"
       msgs.2>1: "+ {mtype: ACKEPOCH, mepoch: 0, mhistory: []}"
       recorder.pc: "[LeaderProcessCEPOCH, 1, 3] → [FollowerProcessNEWEPOCH, 2, 1]"
-  # 9
-  - action: FollowerProcessNEWEPOCH
+  - action: FollowerProcessNEWEPOCH # 9
     choice: { server: 3, other: 1 }
     changes:
       servers.3.zabState: DISCOVERY → SYNCHRONIZATION
@@ -106,8 +88,7 @@ steps:
       msgs.1>3: "[{mtype: NEWEPOCH, mepoch: 1}] → []"
       msgs.3>1: "+ {mtype: ACKEPOCH, mepoch: 0, mhistory: []}"
       recorder.pc: "[FollowerProcessNEWEPOCH, 2, 1] → [FollowerProcessNEWEPOCH, 3, 1]"
-  # 10
-  - action: LeaderProcessACKEPOCH
+  - action: LeaderProcessACKEPOCH # 10
     choice: { server: 1, other: 2 }
     changes:
       servers.1.zabState: DISCOVERY → SYNCHRONIZATION
@@ -117,16 +98,14 @@ steps:
       msgs.2>1: "− {mtype: ACKEPOCH, mepoch: 0, mhistory: []}"
       recorder.pc: "[FollowerProcessNEWEPOCH, 3, 1] → [LeaderProcessACKEPOCH, 1, 2]"
       epochLeader: "{} → {1: [1]}"
-  # 11
-  - action: FollowerProcessNEWLEADER
+  - action: FollowerProcessNEWLEADER # 11
     choice: { server: 2, other: 1 }
     changes:
       servers.2.currentEpoch: 0 → 1
       msgs.1>2: "− {mtype: NEWLEADER, mepoch: 1, mhistory: []}"
       msgs.2>1: "[] → [{mtype: ACKLD, mzxid: 0}]"
       recorder.pc: "[LeaderProcessACKEPOCH, 1, 2] → [FollowerProcessNEWLEADER, 2, 1]"
-  # 12
-  - action: LeaderProcessACKLD
+  - action: LeaderProcessACKLD # 12
     choice: { server: 1, other: 2 }
     changes:
       servers.1.zabState: SYNCHRONIZATION → BROADCAST
@@ -134,15 +113,13 @@ steps:
       msgs.1>2: "[] → [{mtype: COMMITLD, mzxid: 0}]"
       msgs.2>1: "[{mtype: ACKLD, mzxid: 0}] → []"
       recorder.pc: "[FollowerProcessNEWLEADER, 2, 1] → [LeaderProcessACKLD, 1, 2]"
-  # 13
-  - action: LeaderProcessRequest
+  - action: LeaderProcessRequest # 13
     choice: { server: 1 }
     changes:
       servers.1.history: "+ {zxid: 1000001, value: 0, ackSid: [1], epoch: 1}"
       recorder.{nTransaction,nClientRequest}: 0 → 1
       recorder.pc: "[LeaderProcessACKLD, 1, 2] → [LeaderProcessRequest, 1]"
-  # 14
-  - action: LeaderProcessACKEPOCH
+  - action: LeaderProcessACKEPOCH # 14
     choice: { server: 1, other: 3 }
     changes:
       servers.1.ackeRecv.3: "absent → {connected: true, peerLastEpoch: 0, peerHistory: []}"
@@ -150,8 +127,7 @@ steps:
       msgs.3>1: "− {mtype: ACKEPOCH, mepoch: 0, mhistory: []}"
       recorder.pc: "[LeaderProcessRequest, 1] → [LeaderProcessACKEPOCH, 1, 3]"
       proposalMsgsLog.1: "[] → [{epoch: 1, zxid: 1000001, data: 0}]"
-  # 15
-  - action: FollowerProcessNEWLEADER
+  - action: FollowerProcessNEWLEADER # 15
     choice: { server: 3, other: 1 }
     changes:
       servers.3.currentEpoch: 0 → 1
@@ -159,15 +135,13 @@ steps:
       msgs.1>3: "− {mtype: NEWLEADER, mepoch: 1, mhistory: [{zxid: 1000001, value: 0, ac…"
       msgs.3>1: "[] → [{mtype: ACKLD, mzxid: 1000001}]"
       recorder.pc: "[LeaderProcessACKEPOCH, 1, 3] → [FollowerProcessNEWLEADER, 3, 1]"
-  # 16
-  - action: LeaderBroadcastPROPOSE
+  - action: LeaderBroadcastPROPOSE # 16
     choice: { server: 1 }
     changes:
       servers.1.sendCounter: 0 → 1
       msgs.{1>2,1>3}: "+ {mtype: PROPOSE, mzxid: 1000001, mdata: 0}"
       recorder.pc: "[FollowerProcessNEWLEADER, 3, 1] → [LeaderBroadcastPROPOSE, 1]"
-  # 17
-  - action: FollowerProcessPROPOSE
+  - action: FollowerProcessPROPOSE # 17
     choice: { server: 3, other: 1 }
     changes:
       msgs.1>3: "− {mtype: PROPOSE, mzxid: 1000001, mdata: 0}"

@@ -11,97 +11,17 @@
 property: servers-agree
 says: "ZOOKEEPER-1046: A server that starts from a snapshot taken during a delete miscounts the changes of the parent node, and can reuse a sequential node's name."
 model: zookeeper
+baseline: defaults-2026
 config:
   servers: 1
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 1
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: counted
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 2
-    snapshots: 1
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: exhaustive
-  states: 78388
-  depth: 23
-  shortest: true
-where:
-  what: one zxid, two trees
-  zxid: 1000004
-  servers:
-    - 1
-    - 2
+  zookeeper: { grain: server, observers: 1, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
+    truncation: toCommitted, earlierAcknowledgements: forgotten, replay: counted }
+  budgets: { nodeChanges: 2, snapshots: 1, writes: 0 }
+found: { by: exhaustive, states: 78388, depth: 23, shortest: true }
+where: { what: "one zxid, two trees", zxid: 1000004, servers: [ 1, 2 ] }
 steps:
-  # 1
-  - action: ProposeNodeChange
+  - action: ProposeNodeChange # 1
     choice: { leader: 1, change: create }
     changes:
       peers.1.outstanding: "+ {txn: {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxi…"
@@ -109,8 +29,7 @@ steps:
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       budgets.nodeChanges: 2 → 1
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: ProposeNodeChange
+  - action: ProposeNodeChange # 2
     choice: { leader: 1, change: delete }
     changes:
       peers.1.outstanding: "+ {txn: {zxid: 1000004, changes: {/nodes: {data: none, version: 0, czxi…"
@@ -118,8 +37,7 @@ steps:
       peers.1.logQueue: "+ {zxid: 1000004, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       budgets.nodeChanges: 1 → 0
       history.quorum.before: "{1000003: 1000002} → {1000003: 1000002, 1000004: 1000003}"
-  # 3
-  - action: LogTransaction
+  - action: LogTransaction # 3
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
@@ -129,8 +47,7 @@ steps:
       peers.1.commitQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       quorumChannels.zk1>zk2: "+ {kind: INFORM, txn: {zxid: 1000003, changes: {/nodes: {data: none, ve…"
       history.zkCommitted: "[] → [1000003]"
-  # 4
-  - action: LogTransaction
+  - action: LogTransaction # 4
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000004, changes: {/nodes: {data: none, version: 0, czxid: 100…"
@@ -140,8 +57,7 @@ steps:
       peers.1.commitQueue: "+ {zxid: 1000004, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       quorumChannels.zk1>zk2: "+ {kind: INFORM, txn: {zxid: 1000004, changes: {/nodes: {data: none, ve…"
       history.zkCommitted: "[1000003] → [1000003, 1000004]"
-  # 5
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 5
     choice: { server: 1 }
     changes:
       servers.1.tree.nodes./nodes.pzxid: 1000002 → 1000003
@@ -150,8 +66,7 @@ steps:
       servers.1.lastProcessed: 1000002 → 1000003
       peers.1.commitQueue: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.1.committedLog: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-  # 6
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 6
     choice: { server: 1 }
     changes:
       servers.1.tree.nodes./nodes.pzxid: 1000003 → 1000004
@@ -160,21 +75,18 @@ steps:
       servers.1.lastProcessed: 1000003 → 1000004
       peers.1.commitQueue: "− {zxid: 1000004, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.1.committedLog: "+ {zxid: 1000004, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-  # 7
-  - action: HandleInform
+  - action: HandleInform # 7
     choice: { server: 2 }
     changes:
       peers.2.logQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.2.commitQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       quorumChannels.zk1>zk2: "− {kind: INFORM, txn: {zxid: 1000003, changes: {/nodes: {data: none, ve…"
-  # 8
-  - action: LogTransaction
+  - action: LogTransaction # 8
     choice: { server: 2 }
     changes:
       servers.2.log: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.2.logQueue: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-  # 9
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 9
     choice: { server: 2 }
     changes:
       servers.2.tree.nodes./nodes.pzxid: 1000002 → 1000003
@@ -183,27 +95,23 @@ steps:
       servers.2.lastProcessed: 1000002 → 1000003
       peers.2.commitQueue: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.2.committedLog: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-  # 10
-  - action: HandleInform
+  - action: HandleInform # 10
     choice: { server: 2 }
     changes:
       peers.2.logQueue: "+ {zxid: 1000004, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.2.commitQueue: "+ {zxid: 1000004, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       quorumChannels.zk1>zk2: "− {kind: INFORM, txn: {zxid: 1000004, changes: {/nodes: {data: none, ve…"
-  # 11
-  - action: LogTransaction
+  - action: LogTransaction # 11
     choice: { server: 2 }
     changes:
       servers.2.log: "+ {zxid: 1000004, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.2.logQueue: "− {zxid: 1000004, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-  # 12
-  - action: BeginSnapshot
+  - action: BeginSnapshot # 12
     choice: { server: 2, pause: afterTheParents }
     changes:
       peers.2.serialisation: "none → {zxid: 1000003, nodes: {/: {data: none, version: 0, czxid: 0, mzxid: …"
       budgets.snapshots: 1 → 0
-  # 13
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 13
     choice: { server: 2 }
     changes:
       servers.2.tree.nodes./nodes.pzxid: 1000003 → 1000004
@@ -212,8 +120,7 @@ steps:
       servers.2.lastProcessed: 1000003 → 1000004
       peers.2.commitQueue: "− {zxid: 1000004, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.2.committedLog: "+ {zxid: 1000004, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-  # 14
-  - action: FinishSnapshot
+  - action: FinishSnapshot # 14
     choice: { server: 2 }
     changes:
       servers.2.snapshot.nodes./nodes.pzxid: 1000002 → 1000003
@@ -221,8 +128,7 @@ steps:
       servers.2.snapshotZxid: 1000002 → 1000003
       servers.2.log: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.2.serialisation: "{zxid: 1000003, nodes: {/: {data: none, version: 0, czxid: 0, mzxid: … → none"
-  # 15
-  - action: CrashServer
+  - action: CrashServer # 15
     choice: { server: 2 }
     changes:
       servers.2.up: true → false
@@ -241,8 +147,7 @@ steps:
       peers.2.connection: open → none
       peers.2.committedLog: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…  − {zxid: 1000004, changes: {/nodes: {data: none, version: 0, czxi…"
       budgets.serverCrashes: 1 → 0
-  # 16
-  - action: RestartServer
+  - action: RestartServer # 16
     choice: { server: 2 }
     changes:
       servers.2.up: false → true
@@ -252,8 +157,7 @@ steps:
       servers.2.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
       servers.2.lastProcessed: 0 → 1000004
       peers.2.committedLog: "+ {zxid: 1000004, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-  # 17
-  - action: FindLeader
+  - action: FindLeader # 17
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: upToDate → promised
@@ -264,35 +168,30 @@ steps:
       peers.2.phase: election → synchronisation
       peers.2.leader: none → 1
       peers.2.connection: none → open
-  # 18
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 18
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: promised → synchronising
       quorumChannels.zk1>zk2: "+ {kind: DIFF, zxid: 1000004}  + {kind: NEWLEADER, epoch: 1}"
-  # 19
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 19
     choice: { server: 2 }
     changes:
       peers.2.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk1>zk2: "− {kind: DIFF, zxid: 1000004}"
-  # 20
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 20
     choice: { server: 2 }
     changes:
       peers.2.synchronisation.newLeader: none → []
       quorumChannels.zk1>zk2: "[{kind: NEWLEADER, epoch: 1}] → []"
       quorumChannels.zk2>zk1: "[] → [{kind: ACK, zxid: 1000000}]"
-  # 21
-  - action: HandleAck
+  - action: HandleAck # 21
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: synchronising → upToDate
       peers.1.learners.2.hasAcknowledged: false → true
       quorumChannels.zk1>zk2: "[] → [{kind: UPTODATE}]"
       quorumChannels.zk2>zk1: "[{kind: ACK, zxid: 1000000}] → []"
-  # 22
-  - action: HandleUpToDate
+  - action: HandleUpToDate # 22
     choice: { server: 2 }
     changes:
       servers.2.role: looking → following

@@ -11,92 +11,16 @@
 property: followers-have-their-leaders-history
 says: "ZOOKEEPER-1154: A follower keeps a transaction that its leader does not have, because the leader sends it only transactions with larger zxids."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: kept
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 2
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 2
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: exhaustive
-  states: 148326
-  depth: 23
-  shortest: true
+  zookeeper: { grain: server, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
+    divergence: kept, truncation: toCommitted, earlierAcknowledgements: forgotten }
+  budgets: { serverCrashes: 0, timeouts: 2, transactions: 2, writes: 0 }
+found: { by: exhaustive, states: 148326, depth: 23, shortest: true }
 where: { server: 3, zxid: 1000003 }
 steps:
-  # 1
-  - action: ProposeWrite
+  - action: ProposeWrite # 1
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -105,8 +29,7 @@ steps:
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 2 → 1
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 2
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -118,8 +41,7 @@ steps:
       peers.1.connection: open → none
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.timeouts: 2 → 1
-  # 3
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 3
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking
@@ -131,8 +53,7 @@ steps:
       peers.2.connection: open → none
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.timeouts: 1 → 0
-  # 4
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 4
     choice: { leader: 2, voters: [ 1, 2 ] }
     changes:
       servers.{1,2}.acceptedEpoch: 1 → 2
@@ -144,28 +65,24 @@ steps:
       peers.2.state: looking → leading
       peers.2.learners.1: "absent → {phase: promised, acceptedEpoch: 1, lastZxid: 1000002, hasPromised: t…"
       peers.2.proposedEpoch: none → 2
-  # 5
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 5
     choice: { leader: 2, learner: 1 }
     changes:
       peers.2.learners.1.phase: promised → synchronising
       quorumChannels.zk2>zk1: "+ {kind: DIFF, zxid: 1000002}  + {kind: NEWLEADER, epoch: 2}"
-  # 6
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 6
     choice: { server: 1 }
     changes:
       peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk2>zk1: "− {kind: DIFF, zxid: 1000002}"
-  # 7
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 7
     choice: { server: 1 }
     changes:
       servers.1.currentEpoch: 1 → 2
       peers.1.synchronisation.newLeader: none → []
       quorumChannels.zk1>zk2: "[] → [{kind: ACK, zxid: 2000000}]"
       quorumChannels.zk2>zk1: "[{kind: NEWLEADER, epoch: 2}] → []"
-  # 8
-  - action: HandleAck
+  - action: HandleAck # 8
     choice: { leader: 2, learner: 1 }
     changes:
       servers.2.role: looking → leading
@@ -179,8 +96,7 @@ steps:
       quorumChannels.zk2>zk1: "[] → [{kind: UPTODATE}]"
       history.quorum.leaders: "{1: [3]} → {1: [3], 2: [2]}"
       history.quorum.before: "{1000003: 1000002} → {1000003: 1000002, 2000000: 1000002}"
-  # 9
-  - action: HandleUpToDate
+  - action: HandleUpToDate # 9
     choice: { server: 1 }
     changes:
       servers.1.role: looking → following
@@ -189,8 +105,7 @@ steps:
       peers.1.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [], toAcknowled… → none"
       quorumChannels.zk1>zk2: "[] → [{kind: ACK, zxid: 2000000}]"
       quorumChannels.zk2>zk1: "[{kind: UPTODATE}] → []"
-  # 10
-  - action: ProposeWrite
+  - action: ProposeWrite # 10
     choice: { leader: 2 }
     changes:
       peers.2.outstanding: "+ {txn: {zxid: 2000001, changes: {/shared: {data: none, version: 1, czx…"
@@ -199,34 +114,29 @@ steps:
       quorumChannels.zk2>zk1: "+ {kind: PROPOSAL, txn: {zxid: 2000001, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before.2000001: absent → 2000000
-  # 11
-  - action: LogTransaction
+  - action: LogTransaction # 11
     choice: { server: 2 }
     changes:
       servers.2.log: "+ {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.2.outstanding.0.acks: "[] → [2]"
       peers.2.logQueue: "− {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 12
-  - action: HandleProposal
+  - action: HandleProposal # 12
     choice: { server: 1 }
     changes:
       peers.1.logQueue: "+ {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "+ {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk2>zk1: "− {kind: PROPOSAL, txn: {zxid: 2000001, changes: {/shared: {data: none,…"
-  # 13
-  - action: LogTransaction
+  - action: LogTransaction # 13
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.logQueue: "− {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk2: "+ {kind: ACK, zxid: 2000001}"
-  # 14
-  - action: HandleAck
+  - action: HandleAck # 14
     choice: { leader: 2, learner: 1 }
     changes:
       quorumChannels.zk1>zk2: "− {kind: ACK, zxid: 2000000}"
-  # 15
-  - action: HandleAck
+  - action: HandleAck # 15
     choice: { leader: 2, learner: 1 }
     changes:
       peers.2.outstanding: "− {txn: {zxid: 2000001, changes: {/shared: {data: none, version: 1, czx…"
@@ -235,8 +145,7 @@ steps:
       quorumChannels.zk1>zk2: "[{kind: ACK, zxid: 2000001}] → []"
       quorumChannels.zk2>zk1: "[] → [{kind: COMMIT, zxid: 2000001}]"
       history.zkCommitted: "[] → [2000001]"
-  # 16
-  - action: LeaderStepsDown
+  - action: LeaderStepsDown # 16
     choice: { leader: 3 }
     changes:
       servers.3.role: leading → looking
@@ -255,8 +164,7 @@ steps:
       peers.3.lastCommitted: 1000000 → 0
       peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.3.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 17
-  - action: FindLeader
+  - action: FindLeader # 17
     choice: { leader: 2, learner: 3 }
     changes:
       servers.3.acceptedEpoch: 1 → 2
@@ -265,32 +173,27 @@ steps:
       peers.3.phase: election → synchronisation
       peers.3.leader: none → 2
       peers.3.connection: none → open
-  # 18
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 18
     choice: { leader: 2, learner: 3 }
     changes:
       peers.2.learners.3.phase: promised → synchronising
       quorumChannels.zk2>zk3: "+ {kind: DIFF, zxid: 2000001}  + {kind: PROPOSAL, txn: {zxid: 2000001, changes: {/shared: {data: none,…  + {kind: COMMIT, zxid: 2000001}  +…"
-  # 19
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 19
     choice: { server: 3 }
     changes:
       peers.3.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk2>zk3: "− {kind: DIFF, zxid: 2000001}"
-  # 20
-  - action: HandleProposal
+  - action: HandleProposal # 20
     choice: { server: 3 }
     changes:
       peers.3.synchronisation.notLogged: "+ {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk2>zk3: "− {kind: PROPOSAL, txn: {zxid: 2000001, changes: {/shared: {data: none,…"
-  # 21
-  - action: HandleCommit
+  - action: HandleCommit # 21
     choice: { server: 3 }
     changes:
       peers.3.synchronisation.committed: "[] → [2000001]"
       quorumChannels.zk2>zk3: "− {kind: COMMIT, zxid: 2000001}"
-  # 22
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 22
     choice: { server: 3 }
     changes:
       servers.3.currentEpoch: 1 → 2

@@ -11,96 +11,16 @@
 property: no-split-brain-in-zookeeper
 says: "ZOOKEEPER-1192: A leader uses its proposed epoch as soon as a quorum is connected, without waiting until a quorum has promised to accept this epoch."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracle
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: none
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 2
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: exhaustive
-  states: 45591
-  depth: 28
-  shortest: true
-where:
-  what: two leaders in an epoch
-  leader: 2
-  epoch: 2
-  rival: 3
+  zookeeper: { grain: server, election: oracle, epochAcknowledgements: none, newLeaderSteps: atOnce,
+    snapshotTransfer: atOnce, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  budgets: { timeouts: 2, writes: 0 }
+found: { by: exhaustive, states: 45591, depth: 28, shortest: true }
+where: { what: two leaders in an epoch, leader: 2, epoch: 2, rival: 3 }
 steps:
-  # 1
-  - action: CrashServer
+  - action: CrashServer # 1
     choice: { server: 3 }
     changes:
       servers.3.up: true → false
@@ -121,8 +41,7 @@ steps:
       peers.3.lastProposed: 1000002 → 0
       peers.3.lastCommitted: 1000000 → 0
       budgets.serverCrashes: 1 → 0
-  # 2
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 2
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -132,8 +51,7 @@ steps:
       peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: lost → none
-  # 3
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 3
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking
@@ -143,22 +61,19 @@ steps:
       peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
       peers.2.leader: 3 → none
       peers.2.connection: lost → none
-  # 4
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 4
     choice: { leader: 2, voters: [ 1, 2 ] }
     changes:
       peers.1.state: looking → following
       peers.{1,2}.phase: election → discovery
       peers.1.leader: none → 2
       peers.2.state: looking → leading
-  # 5
-  - action: ConnectToLeader
+  - action: ConnectToLeader # 5
     choice: { server: 1 }
     changes:
       peers.1.connection: none → open
       quorumChannels.zk1>zk2: "+ {kind: FOLLOWERINFO, acceptedEpoch: 1}"
-  # 6
-  - action: HandleFollowerInfo
+  - action: HandleFollowerInfo # 6
     choice: { leader: 2, learner: 1 }
     changes:
       servers.2.acceptedEpoch: 1 → 2
@@ -168,8 +83,7 @@ steps:
       peers.2.proposedEpoch: none → 2
       quorumChannels.zk1>zk2: "− {kind: FOLLOWERINFO, acceptedEpoch: 1}"
       quorumChannels.zk2>zk1: "[] → [{kind: LEADERINFO, epoch: 2}]"
-  # 7
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 7
     choice: { server: 1 }
     changes:
       peers.1.state: following → looking
@@ -178,8 +92,7 @@ steps:
       peers.1.connection: open → none
       quorumChannels.zk2>zk1: "[{kind: LEADERINFO, epoch: 2}] → []"
       budgets.timeouts: 2 → 1
-  # 8
-  - action: RestartServer
+  - action: RestartServer # 8
     choice: { server: 3 }
     changes:
       servers.3.up: false → true
@@ -188,22 +101,19 @@ steps:
       servers.3.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
       servers.3.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.3.lastProcessed: 0 → 1000002
-  # 9
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 9
     choice: { leader: 3, voters: [ 1, 3 ] }
     changes:
       peers.1.state: looking → following
       peers.{1,3}.phase: election → discovery
       peers.1.leader: none → 3
       peers.3.state: looking → leading
-  # 10
-  - action: ConnectToLeader
+  - action: ConnectToLeader # 10
     choice: { server: 1 }
     changes:
       peers.1.connection: none → open
       quorumChannels.zk1>zk3: "+ {kind: FOLLOWERINFO, acceptedEpoch: 1}"
-  # 11
-  - action: HandleFollowerInfo
+  - action: HandleFollowerInfo # 11
     choice: { leader: 3, learner: 1 }
     changes:
       servers.3.acceptedEpoch: 1 → 2
@@ -213,43 +123,37 @@ steps:
       peers.3.proposedEpoch: none → 2
       quorumChannels.zk1>zk3: "− {kind: FOLLOWERINFO, acceptedEpoch: 1}"
       quorumChannels.zk3>zk1: "[] → [{kind: LEADERINFO, epoch: 2}]"
-  # 12
-  - action: HandleLeaderInfo
+  - action: HandleLeaderInfo # 12
     choice: { server: 1 }
     changes:
       servers.1.acceptedEpoch: 1 → 2
       peers.1.phase: discovery → synchronisation
       quorumChannels.zk1>zk3: "+ {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
       quorumChannels.zk3>zk1: "[{kind: LEADERINFO, epoch: 2}] → []"
-  # 13
-  - action: HandleAckEpoch
+  - action: HandleAckEpoch # 13
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1.phase: informed → promised
       peers.3.learners.1.lastZxid: 0 → 1000002
       quorumChannels.zk1>zk3: "− {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
-  # 14
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 14
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1.phase: promised → synchronising
       quorumChannels.zk3>zk1: "+ {kind: DIFF, zxid: 1000002}  + {kind: NEWLEADER, epoch: 2}"
-  # 15
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 15
     choice: { server: 1 }
     changes:
       peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk3>zk1: "− {kind: DIFF, zxid: 1000002}"
-  # 16
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 16
     choice: { server: 1 }
     changes:
       servers.1.currentEpoch: 1 → 2
       peers.1.synchronisation.newLeader: none → []
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 2000000}]"
       quorumChannels.zk3>zk1: "[{kind: NEWLEADER, epoch: 2}] → []"
-  # 17
-  - action: HandleAck
+  - action: HandleAck # 17
     choice: { leader: 3, learner: 1 }
     changes:
       servers.3.role: looking → leading
@@ -263,8 +167,7 @@ steps:
       quorumChannels.zk3>zk1: "[] → [{kind: UPTODATE}]"
       history.quorum.leaders: "{1: [3]} → {1: [3], 2: [3]}"
       history.quorum.before: "{} → {2000000: 1000002}"
-  # 18
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 18
     choice: { server: 1 }
     changes:
       peers.1.state: following → looking
@@ -274,62 +177,53 @@ steps:
       peers.1.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [], toAcknowled… → none"
       quorumChannels.zk3>zk1: "[{kind: UPTODATE}] → []"
       budgets.timeouts: 1 → 0
-  # 19
-  - action: FindLeader
+  - action: FindLeader # 19
     choice: { leader: 2, learner: 1 }
     changes:
       peers.1.state: looking → following
       peers.1.phase: election → discovery
       peers.1.leader: none → 2
-  # 20
-  - action: ConnectToLeader
+  - action: ConnectToLeader # 20
     choice: { server: 1 }
     changes:
       peers.1.connection: none → open
       peers.2.learners.1: "{phase: informed, acceptedEpoch: 1, lastZxid: 0, hasPromised: false, … → absent"
       quorumChannels.zk1>zk2: "+ {kind: FOLLOWERINFO, acceptedEpoch: 2}"
-  # 21
-  - action: HandleFollowerInfo
+  - action: HandleFollowerInfo # 21
     choice: { leader: 2, learner: 1 }
     changes:
       peers.2.learners.1: "absent → {phase: informed, acceptedEpoch: 2, lastZxid: 0, hasPromised: false, …"
       quorumChannels.zk1>zk2: "− {kind: FOLLOWERINFO, acceptedEpoch: 2}"
       quorumChannels.zk2>zk1: "[] → [{kind: LEADERINFO, epoch: 2}]"
-  # 22
-  - action: HandleLeaderInfo
+  - action: HandleLeaderInfo # 22
     choice: { server: 1 }
     changes:
       peers.1.phase: discovery → synchronisation
       quorumChannels.zk1>zk2: "+ {kind: ACKEPOCH, currentEpoch: none, lastZxid: 1000002}"
       quorumChannels.zk2>zk1: "[{kind: LEADERINFO, epoch: 2}] → []"
-  # 23
-  - action: HandleAckEpoch
+  - action: HandleAckEpoch # 23
     choice: { leader: 2, learner: 1 }
     changes:
       peers.2.learners.1.phase: informed → promised
       peers.2.learners.1.lastZxid: 0 → 1000002
       quorumChannels.zk1>zk2: "− {kind: ACKEPOCH, currentEpoch: none, lastZxid: 1000002}"
-  # 24
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 24
     choice: { leader: 2, learner: 1 }
     changes:
       peers.2.learners.1.phase: promised → synchronising
       quorumChannels.zk2>zk1: "+ {kind: DIFF, zxid: 1000002}  + {kind: NEWLEADER, epoch: 2}"
-  # 25
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 25
     choice: { server: 1 }
     changes:
       peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk2>zk1: "− {kind: DIFF, zxid: 1000002}"
-  # 26
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 26
     choice: { server: 1 }
     changes:
       peers.1.synchronisation.newLeader: none → []
       quorumChannels.zk1>zk2: "[] → [{kind: ACK, zxid: 2000000}]"
       quorumChannels.zk2>zk1: "[{kind: NEWLEADER, epoch: 2}] → []"
-  # 27
-  - action: HandleAck
+  - action: HandleAck # 27
     choice: { leader: 2, learner: 1 }
     changes:
       servers.2.role: looking → leading

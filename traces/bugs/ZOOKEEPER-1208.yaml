@@ -11,95 +11,23 @@
 property: ephemerals-have-a-session
 says: "ZOOKEEPER-1208: If a create request is prepared after the end of its session, it makes an ephemeral node that is never removed."
 model: zookeeper
+baseline: defaults-2026
 config:
   servers: 1
-  clients: 1
   attachedTo: 1
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracle
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: accepted
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 1
-    reads: 0
-    watches: 0
+  zookeeper: { grain: server, election: oracle, truncation: toCommitted, earlierAcknowledgements: forgotten,
+    closingSessions: accepted }
+  budgets: { serverCrashes: 0, writes: 0, closes: 1 }
 found: { by: exhaustive, states: 8, depth: 7, shortest: true }
 where: { server: 1, path: /nodes/client1, session: 1 }
 steps:
-  # 1
-  - action: ClientCloses
+  - action: ClientCloses # 1
     choice: { client: client1 }
     changes:
       zkClients.client1.pending: "[] → [{purpose: close}]"
       zkChannels.client1>zk1: "+ {kind: Request, operations: [{op: closeSession}, {op: create, path: /…"
       budgets.closes: 1 → 0
-  # 2
-  - action: ServeRequest
+  - action: ServeRequest # 2
     choice: { server: 1, client: client1 }
     changes:
       zkChannels.client1>zk1: "− {kind: Request, operations: [{op: closeSession}, {op: create, path: /…"
@@ -109,8 +37,7 @@ steps:
       peers.1.requests.client1: "absent → [{kind: operations, operations: [{op: closeSession}, {op: create, pat…"
       peers.1.owners: "{} → {1: 1}"
       history.quorum.before: "{} → {1000003: 1000002, 1000004: 1000003}"
-  # 3
-  - action: LogTransaction
+  - action: LogTransaction # 3
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {}, session: {id: 1, opened: none}}"
@@ -119,8 +46,7 @@ steps:
       peers.1.logQueue: "− {zxid: 1000003, changes: {}, session: {id: 1, opened: none}}"
       peers.1.commitQueue: "+ {zxid: 1000003, changes: {}, session: {id: 1, opened: none}, answers:…"
       history.zkCommitted: "[] → [1000003]"
-  # 4
-  - action: LogTransaction
+  - action: LogTransaction # 4
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000004, changes: {/nodes: {data: none, version: 0, czxid: 100…"
@@ -129,8 +55,7 @@ steps:
       peers.1.logQueue: "− {zxid: 1000004, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.1.commitQueue: "+ {zxid: 1000004, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       history.zkCommitted: "[1000003] → [1000003, 1000004]"
-  # 5
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 5
     choice: { server: 1 }
     changes:
       servers.1.tree.sessions: "{1: {client: client1}} → {}"
@@ -138,8 +63,7 @@ steps:
       peers.1.commitQueue: "− {zxid: 1000003, changes: {}, session: {id: 1, opened: none}, answers:…"
       peers.1.committedLog: "+ {zxid: 1000003, changes: {}, session: {id: 1, opened: none}}"
       peers.1.requests.client1.0.results: "[] → [{ok: true}]"
-  # 6
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 6
     choice: { server: 1 }
     changes:
       servers.1.tree.nodes./nodes.pzxid: 1000002 → 1000004

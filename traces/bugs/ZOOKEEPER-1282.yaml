@@ -11,92 +11,17 @@
 property: acknowledged-writes-survive
 says: "ZOOKEEPER-1282: A follower that leaves between acknowledging NEWLEADER and storing the new epoch can later elect a leader from an older epoch."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: anyQuorum
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: atUpToDate
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 3
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 1
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: exhaustive
-  states: 25713
-  depth: 18
-  shortest: true
+  zookeeper: { grain: server, electors: anyQuorum, election: oracleWithEpoch, newLeaderEpoch: atUpToDate,
+    newLeaderSteps: atOnce, snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten,
+    bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  budgets: { serverCrashes: 0, timeouts: 3, transactions: 1, writes: 0 }
+found: { by: exhaustive, states: 25713, depth: 18, shortest: true }
 where: { what: a leader is without it, leader: 2, zxid: 1000003 }
 steps:
-  # 1
-  - action: ProposeWrite
+  - action: ProposeWrite # 1
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -105,8 +30,7 @@ steps:
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 2
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -118,8 +42,7 @@ steps:
       peers.1.connection: open → none
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.timeouts: 3 → 2
-  # 3
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 3
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking
@@ -131,8 +54,7 @@ steps:
       peers.2.connection: open → none
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.timeouts: 2 → 1
-  # 4
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 4
     choice: { leader: 2, voters: [ 1, 2 ] }
     changes:
       servers.{1,2}.acceptedEpoch: 1 → 2
@@ -144,27 +66,23 @@ steps:
       peers.2.state: looking → leading
       peers.2.learners.1: "absent → {phase: promised, acceptedEpoch: 1, lastZxid: 1000002, hasPromised: t…"
       peers.2.proposedEpoch: none → 2
-  # 5
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 5
     choice: { leader: 2, learner: 1 }
     changes:
       peers.2.learners.1.phase: promised → synchronising
       quorumChannels.zk2>zk1: "+ {kind: DIFF, zxid: 1000002}  + {kind: NEWLEADER, epoch: 2}"
-  # 6
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 6
     choice: { server: 1 }
     changes:
       peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk2>zk1: "− {kind: DIFF, zxid: 1000002}"
-  # 7
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 7
     choice: { server: 1 }
     changes:
       peers.1.synchronisation.newLeader: none → []
       quorumChannels.zk1>zk2: "[] → [{kind: ACK, zxid: 2000000}]"
       quorumChannels.zk2>zk1: "[{kind: NEWLEADER, epoch: 2}] → []"
-  # 8
-  - action: HandleAck
+  - action: HandleAck # 8
     choice: { leader: 2, learner: 1 }
     changes:
       servers.2.role: looking → leading
@@ -178,8 +96,7 @@ steps:
       quorumChannels.zk2>zk1: "[] → [{kind: UPTODATE}]"
       history.quorum.leaders: "{1: [3]} → {1: [3], 2: [2]}"
       history.quorum.before: "{1000003: 1000002} → {1000003: 1000002, 2000000: 1000002}"
-  # 9
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 9
     choice: { server: 1 }
     changes:
       peers.1.state: following → looking
@@ -189,8 +106,7 @@ steps:
       peers.1.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [], toAcknowled… → none"
       quorumChannels.zk2>zk1: "[{kind: UPTODATE}] → []"
       budgets.timeouts: 1 → 0
-  # 10
-  - action: LeaderStepsDown
+  - action: LeaderStepsDown # 10
     choice: { leader: 3 }
     changes:
       servers.3.role: leading → looking
@@ -209,8 +125,7 @@ steps:
       peers.3.lastCommitted: 1000000 → 0
       peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.3.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 11
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 11
     choice: { leader: 3, voters: [ 1, 3 ] }
     changes:
       servers.1.acceptedEpoch: 2 → 3
@@ -223,32 +138,27 @@ steps:
       peers.3.state: looking → leading
       peers.3.learners.1: "absent → {phase: promised, acceptedEpoch: 2, lastZxid: 1000002, hasPromised: t…"
       peers.3.proposedEpoch: none → 3
-  # 12
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 12
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1.phase: promised → synchronising
       quorumChannels.zk3>zk1: "+ {kind: DIFF, zxid: 1000003}  + {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  + {kind: COMMIT, zxid: 1000003}  +…"
-  # 13
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 13
     choice: { server: 1 }
     changes:
       peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk3>zk1: "− {kind: DIFF, zxid: 1000003}"
-  # 14
-  - action: HandleProposal
+  - action: HandleProposal # 14
     choice: { server: 1 }
     changes:
       peers.1.synchronisation.notLogged: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 15
-  - action: HandleCommit
+  - action: HandleCommit # 15
     choice: { server: 1 }
     changes:
       peers.1.synchronisation.committed: "[] → [1000003]"
       quorumChannels.zk3>zk1: "− {kind: COMMIT, zxid: 1000003}"
-  # 16
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 16
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
@@ -261,8 +171,7 @@ steps:
       peers.1.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 3000000}]"
       quorumChannels.zk3>zk1: "[{kind: NEWLEADER, epoch: 3}] → []"
-  # 17
-  - action: HandleAck
+  - action: HandleAck # 17
     choice: { leader: 3, learner: 1 }
     changes:
       servers.3.role: looking → leading

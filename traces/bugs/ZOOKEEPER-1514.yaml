@@ -11,88 +11,16 @@
 property: leaders-are-voted-for
 says: "ZOOKEEPER-1514: If others name a server as their leader, the server goes back to the earlier election round that they name, and leads there alone."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: ignored
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: dropped
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
+  zookeeper: { grain: server, leaderRound: ignored, lateAnswers: dropped, newLeaderSteps: atOnce,
+    snapshotTransfer: atOnce }
+  budgets: { writes: 0 }
 found: { by: exhaustive, states: 1575, depth: 10, shortest: true }
 where: { what: back, leader: 3, round: 1 }
 steps:
-  # 1
-  - action: CrashServer
+  - action: CrashServer # 1
     choice: { server: 3 }
     changes:
       servers.3.up: true → false
@@ -113,8 +41,7 @@ steps:
       peers.3.lastProposed: 1000002 → 0
       peers.3.lastCommitted: 1000000 → 0
       budgets.serverCrashes: 1 → 0
-  # 2
-  - action: RestartServer
+  - action: RestartServer # 2
     choice: { server: 3 }
     changes:
       servers.3.up: false → true
@@ -127,22 +54,19 @@ steps:
       peers.3.election.vote: "none → {leader: 3, zxid: 1000002, epoch: 1}"
       peers.3.election.received.3: "absent → {state: looking, round: 1, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
       electionChannels.{zk3>zk1,zk3>zk2}: "+ {state: looking, round: 1, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
-  # 3
-  - action: HandleNotification
+  - action: HandleNotification # 3
     choice: { from: 3, to: 1 }
     changes:
       electionChannels.zk1>zk3: "+ {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
       electionChannels.zk3>zk1: "− {state: looking, round: 1, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
-  # 4
-  - action: HandleNotification
+  - action: HandleNotification # 4
     choice: { from: 1, to: 3 }
     changes:
       peers.3.state: looking → leading
       peers.3.phase: election → discovery
       peers.3.election.received.3: "{state: looking, round: 1, vote: {leader: 3, zxid: 1000002, epoch: 1}} → absent"
       electionChannels.zk1>zk3: "− {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
-  # 5
-  - action: LeaderStepsDown
+  - action: LeaderStepsDown # 5
     choice: { leader: 3 }
     changes:
       peers.3.state: leading → looking
@@ -151,26 +75,22 @@ steps:
       peers.3.election.received.3: "absent → {state: looking, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
       electionChannels.zk3>zk1: "+ {state: looking, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
       electionChannels.zk3>zk2.0.round: 1 → 2
-  # 6
-  - action: HandleNotification
+  - action: HandleNotification # 6
     choice: { from: 3, to: 1 }
     changes:
       electionChannels.zk1>zk3: "+ {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
       electionChannels.zk3>zk1: "− {state: looking, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
-  # 7
-  - action: HandleNotification
+  - action: HandleNotification # 7
     choice: { from: 1, to: 3 }
     changes:
       peers.3.election.outOfElection.1: "absent → {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
       electionChannels.zk1>zk3: "− {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
-  # 8
-  - action: HandleNotification
+  - action: HandleNotification # 8
     choice: { from: 3, to: 2 }
     changes:
       electionChannels.zk2>zk3: "+ {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
       electionChannels.zk3>zk2: "− {state: looking, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
-  # 9
-  - action: HandleNotification
+  - action: HandleNotification # 9
     choice: { from: 2, to: 3 }
     changes:
       peers.3.state: looking → leading

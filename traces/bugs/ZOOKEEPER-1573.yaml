@@ -11,94 +11,17 @@
 property: servers-start-from-their-disks
 says: "ZOOKEEPER-1573: A server cannot start from a snapshot taken while a node and its parent were deleted, because it cannot replay the create of that node."
 model: zookeeper
+baseline: defaults-2026
 config:
   servers: 1
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: parentRequired
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 4
-    snapshots: 1
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: exhaustive
-  states: 58328
-  depth: 17
-  shortest: true
-where:
-  server: 1
-  what: /nodes/n0000000000/below is created below a node that is not there
+  zookeeper: { grain: server, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
+    truncation: toCommitted, earlierAcknowledgements: forgotten, replay: parentRequired }
+  budgets: { nodeChanges: 4, snapshots: 1, writes: 0 }
+found: { by: exhaustive, states: 58328, depth: 17, shortest: true }
+where: { server: 1, what: /nodes/n0000000000/below is created below a node that is not there }
 steps:
-  # 1
-  - action: ProposeNodeChange
+  - action: ProposeNodeChange # 1
     choice: { leader: 1, change: create }
     changes:
       peers.1.outstanding: "+ {txn: {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxi…"
@@ -106,8 +29,7 @@ steps:
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       budgets.nodeChanges: 4 → 3
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: ProposeNodeChange
+  - action: ProposeNodeChange # 2
     choice: { leader: 1, change: createBelow }
     changes:
       peers.1.outstanding: "+ {txn: {zxid: 1000004, changes: {/nodes/n0000000000: {data: none, vers…"
@@ -115,8 +37,7 @@ steps:
       peers.1.logQueue: "+ {zxid: 1000004, changes: {/nodes/n0000000000: {data: none, version: 0…"
       budgets.nodeChanges: 3 → 2
       history.quorum.before: "{1000003: 1000002} → {1000003: 1000002, 1000004: 1000003}"
-  # 3
-  - action: ProposeNodeChange
+  - action: ProposeNodeChange # 3
     choice: { leader: 1, change: delete }
     changes:
       peers.1.outstanding: "+ {txn: {zxid: 1000005, changes: {/nodes/n0000000000: {data: none, vers…"
@@ -124,8 +45,7 @@ steps:
       peers.1.logQueue: "+ {zxid: 1000005, changes: {/nodes/n0000000000: {data: none, version: 0…"
       budgets.nodeChanges: 2 → 1
       history.quorum.before.1000005: absent → 1000004
-  # 4
-  - action: ProposeNodeChange
+  - action: ProposeNodeChange # 4
     choice: { leader: 1, change: delete }
     changes:
       peers.1.outstanding: "+ {txn: {zxid: 1000006, changes: {/nodes: {data: none, version: 0, czxi…"
@@ -133,8 +53,7 @@ steps:
       peers.1.logQueue: "+ {zxid: 1000006, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       budgets.nodeChanges: 1 → 0
       history.quorum.before.1000006: absent → 1000005
-  # 5
-  - action: LogTransaction
+  - action: LogTransaction # 5
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
@@ -143,8 +62,7 @@ steps:
       peers.1.logQueue: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.1.commitQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       history.zkCommitted: "[] → [1000003]"
-  # 6
-  - action: LogTransaction
+  - action: LogTransaction # 6
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000004, changes: {/nodes/n0000000000: {data: none, version: 0…"
@@ -153,8 +71,7 @@ steps:
       peers.1.logQueue: "− {zxid: 1000004, changes: {/nodes/n0000000000: {data: none, version: 0…"
       peers.1.commitQueue: "+ {zxid: 1000004, changes: {/nodes/n0000000000: {data: none, version: 0…"
       history.zkCommitted: "[1000003] → [1000003, 1000004]"
-  # 7
-  - action: LogTransaction
+  - action: LogTransaction # 7
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000005, changes: {/nodes/n0000000000: {data: none, version: 0…"
@@ -163,8 +80,7 @@ steps:
       peers.1.logQueue: "− {zxid: 1000005, changes: {/nodes/n0000000000: {data: none, version: 0…"
       peers.1.commitQueue: "+ {zxid: 1000005, changes: {/nodes/n0000000000: {data: none, version: 0…"
       history.zkCommitted: "[1000003, 1000004] → [1000003, 1000004, 1000005]"
-  # 8
-  - action: LogTransaction
+  - action: LogTransaction # 8
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000006, changes: {/nodes: {data: none, version: 0, czxid: 100…"
@@ -173,8 +89,7 @@ steps:
       peers.1.logQueue: "− {zxid: 1000006, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.1.commitQueue: "+ {zxid: 1000006, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       history.zkCommitted: "[1000003, 1000004, 1000005] → [1000003, 1000004, 1000005, 1000006]"
-  # 9
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 9
     choice: { server: 1 }
     changes:
       servers.1.tree.nodes./nodes.pzxid: 1000002 → 1000003
@@ -183,14 +98,12 @@ steps:
       servers.1.lastProcessed: 1000002 → 1000003
       peers.1.commitQueue: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.1.committedLog: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-  # 10
-  - action: BeginSnapshot
+  - action: BeginSnapshot # 10
     choice: { server: 1, pause: atTheBeginning }
     changes:
       peers.1.serialisation: "none → {zxid: 1000003, nodes: {}, listed: [/]}"
       budgets.snapshots: 1 → 0
-  # 11
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 11
     choice: { server: 1 }
     changes:
       servers.1.tree.nodes./nodes/n0000000000.pzxid: 1000003 → 1000004
@@ -199,8 +112,7 @@ steps:
       servers.1.lastProcessed: 1000003 → 1000004
       peers.1.commitQueue: "− {zxid: 1000004, changes: {/nodes/n0000000000: {data: none, version: 0…"
       peers.1.committedLog: "+ {zxid: 1000004, changes: {/nodes/n0000000000: {data: none, version: 0…"
-  # 12
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 12
     choice: { server: 1 }
     changes:
       servers.1.tree.nodes./nodes/n0000000000.pzxid: 1000004 → 1000005
@@ -208,8 +120,7 @@ steps:
       servers.1.lastProcessed: 1000004 → 1000005
       peers.1.commitQueue: "− {zxid: 1000005, changes: {/nodes/n0000000000: {data: none, version: 0…"
       peers.1.committedLog: "+ {zxid: 1000005, changes: {/nodes/n0000000000: {data: none, version: 0…"
-  # 13
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 13
     choice: { server: 1 }
     changes:
       servers.1.tree.nodes./nodes.pzxid: 1000003 → 1000006
@@ -217,8 +128,7 @@ steps:
       servers.1.lastProcessed: 1000005 → 1000006
       peers.1.commitQueue: "− {zxid: 1000006, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.1.committedLog: "+ {zxid: 1000006, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-  # 14
-  - action: FinishSnapshot
+  - action: FinishSnapshot # 14
     choice: { server: 1 }
     changes:
       servers.1.snapshot.nodes./nodes.pzxid: 1000002 → 1000006
@@ -226,8 +136,7 @@ steps:
       servers.1.snapshotZxid: 1000002 → 1000003
       servers.1.log: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.1.serialisation: "{zxid: 1000003, nodes: {}, listed: [/]} → none"
-  # 15
-  - action: CrashServer
+  - action: CrashServer # 15
     choice: { server: 1 }
     changes:
       servers.1.up: true → false
@@ -246,8 +155,7 @@ steps:
       peers.1.lastCommitted: 1000006 → 0
       peers.1.committedLog: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…  − {zxid: 1000004, changes: {/nodes/n0000000000: {data: none, vers…"
       budgets.serverCrashes: 1 → 0
-  # 16
-  - action: RestartServer
+  - action: RestartServer # 16
     choice: { server: 1 }
     changes:
       history.quorum.refusals: "+ {server: 1, what: /nodes/n0000000000/below is created below a node th…"

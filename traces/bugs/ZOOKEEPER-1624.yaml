@@ -11,88 +11,17 @@
 property: sequential-names-are-new
 says: "ZOOKEEPER-1624: A leader that gives up a multi forgets pending changes of the parent node, and gives the next sequential node a name that is already used."
 model: zookeeper
+baseline: defaults-2026
 config:
   servers: 1
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: forgetsParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 3
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
+  zookeeper: { grain: server, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
+    truncation: toCommitted, earlierAcknowledgements: forgotten, multiRollback: forgetsParents }
+  budgets: { serverCrashes: 0, nodeChanges: 3, writes: 0 }
 found: { by: exhaustive, states: 48, depth: 4, shortest: true }
 where: { path: /nodes/n0000000000 }
 steps:
-  # 1
-  - action: ProposeNodeChange
+  - action: ProposeNodeChange # 1
     choice: { leader: 1, change: multi }
     changes:
       peers.1.outstanding: "+ {txn: {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxi…"
@@ -100,14 +29,12 @@ steps:
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       budgets.nodeChanges: 3 → 2
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: ProposeNodeChange
+  - action: ProposeNodeChange # 2
     choice: { leader: 1, change: multi }
     changes:
       peers.1.forgotten: "[] → [/nodes]"
       budgets.nodeChanges: 2 → 1
-  # 3
-  - action: ProposeNodeChange
+  - action: ProposeNodeChange # 3
     choice: { leader: 1, change: create }
     changes:
       budgets.nodeChanges: 1 → 0

@@ -11,90 +11,15 @@
 property: servers-start-from-their-disks
 says: "ZOOKEEPER-1653: A follower that crashes after writing its leader's tree to a snapshot, but before writing the new epoch, refuses to start."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 2
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
+  zookeeper: { grain: server, zxidsPerEpoch: 2, election: oracleWithEpoch, snapshotTransfer: atOnce }
+  budgets: { writes: 0 }
 found: { by: exhaustive, states: 1716, depth: 15, shortest: true }
-where:
-  server: 2
-  what: its last transaction is of a later epoch than it is
+where: { server: 2, what: its last transaction is of a later epoch than it is }
 steps:
-  # 1
-  - action: LeaderStepsDown
+  - action: LeaderStepsDown # 1
     choice: { leader: 3 }
     changes:
       servers.3.role: leading → looking
@@ -107,8 +32,7 @@ steps:
       peers.3.proposedEpoch: 1 → none
       peers.3.lastProposed: 1000002 → 0
       peers.3.lastCommitted: 1000000 → 0
-  # 2
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 2
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -118,8 +42,7 @@ steps:
       peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: lost → none
-  # 3
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 3
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking
@@ -129,8 +52,7 @@ steps:
       peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
       peers.2.leader: 3 → none
       peers.2.connection: lost → none
-  # 4
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 4
     choice: { leader: 3, voters: [ 1, 2, 3 ] }
     changes:
       servers.{1,2,3}.acceptedEpoch: 1 → 2
@@ -143,33 +65,28 @@ steps:
       peers.3.learners.1: "absent → {phase: promised, acceptedEpoch: 1, lastZxid: 1000002, hasPromised: t…"
       peers.3.learners.2: "absent → {phase: promised, acceptedEpoch: 1, lastZxid: 1000002, hasPromised: t…"
       peers.3.proposedEpoch: none → 2
-  # 5
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 5
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1.phase: promised → synchronising
       quorumChannels.zk3>zk1: "+ {kind: DIFF, zxid: 1000002}  + {kind: NEWLEADER, epoch: 2}"
-  # 6
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 6
     choice: { server: 1 }
     changes:
       peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk3>zk1: "− {kind: DIFF, zxid: 1000002}"
-  # 7
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 7
     choice: { server: 1 }
     changes:
       servers.1.currentEpoch: 1 → 2
       peers.1.synchronisation.newLeader: none → [acknowledge]
       quorumChannels.zk3>zk1: "[{kind: NEWLEADER, epoch: 2}] → []"
-  # 8
-  - action: PrepareForNewLeader
+  - action: PrepareForNewLeader # 8
     choice: { server: 1 }
     changes:
       peers.1.synchronisation.newLeader: "[acknowledge] → []"
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 2000000}]"
-  # 9
-  - action: HandleAck
+  - action: HandleAck # 9
     choice: { leader: 3, learner: 1 }
     changes:
       servers.3.role: looking → leading
@@ -183,28 +100,24 @@ steps:
       quorumChannels.zk3>zk1: "[] → [{kind: UPTODATE}]"
       history.quorum.leaders: "{1: [3]} → {1: [3], 2: [3]}"
       history.quorum.before: "{} → {2000000: 1000002}"
-  # 10
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 10
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.learners.2.phase: promised → synchronising
       quorumChannels.zk3>zk2: "+ {kind: SNAP, zxid: 2000000, tree: {nodes: {/: {data: none, version: 0…  + {kind: NEWLEADER, epoch: 2}"
-  # 11
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 11
     choice: { server: 2 }
     changes:
       servers.2.lastProcessed: 1000002 → 2000000
       peers.2.synchronisation: "none → {mode: SNAP, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk3>zk2: "− {kind: SNAP, zxid: 2000000, tree: {nodes: {/: {data: none, version: 0…"
-  # 12
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 12
     choice: { server: 2 }
     changes:
       servers.2.snapshotZxid: 1000002 → 2000000
       peers.2.synchronisation.newLeader: none → [epoch, acknowledge]
       quorumChannels.zk3>zk2: "[{kind: NEWLEADER, epoch: 2}] → []"
-  # 13
-  - action: CrashServer
+  - action: CrashServer # 13
     choice: { server: 2 }
     changes:
       servers.2.up: true → false
@@ -220,8 +133,7 @@ steps:
       peers.2.connection: open → none
       peers.2.synchronisation: "{mode: SNAP, notLogged: [], committed: [], newLeader: [epoch, acknowl… → none"
       budgets.serverCrashes: 1 → 0
-  # 14
-  - action: RestartServer
+  - action: RestartServer # 14
     choice: { server: 2 }
     changes:
       history.quorum.refusals: "+ {server: 2, what: its last transaction is of a later epoch than it is}"

@@ -11,88 +11,16 @@
 property: syncs-are-fresh
 says: "ZOOKEEPER-1675: A replaced leader that does not know this yet answers a sync, so the client's next read misses a write that another leader has committed."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
-  clients: 1
   attachedTo: 3
-  newServers: 0
-  zookeeper:
-    grain: zab
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 2
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 1
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 1
-    watches: 0
+  zookeeper: { grain: zab, election: oracleWithEpoch, newLeaderSteps: atOnce, truncation: toCommitted,
+    earlierAcknowledgements: forgotten }
+  budgets: { serverCrashes: 0, timeouts: 2, transactions: 1, writes: 0, reads: 1 }
 found: { by: exhaustive, states: 4314, depth: 12, shortest: true }
 where: { server: 3, client: client1, zxid: 1000003 }
 steps:
-  # 1
-  - action: ProposeWrite
+  - action: ProposeWrite # 1
     choice: { leader: 3 }
     changes:
       servers.3.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
@@ -101,16 +29,14 @@ steps:
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: HandleProposal
+  - action: HandleProposal # 2
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 3
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 3
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -127,8 +53,7 @@ steps:
       peers.1.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 1000003}] → []"
       budgets.timeouts: 2 → 1
-  # 4
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 4
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking
@@ -140,8 +65,7 @@ steps:
       peers.2.connection: open → none
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.timeouts: 1 → 0
-  # 5
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 5
     choice: { leader: 1, voters: [ 1, 2 ] }
     changes:
       servers.{1,2}.acceptedEpoch: 1 → 2
@@ -153,14 +77,12 @@ steps:
       peers.2.state: looking → following
       peers.2.leader: none → 1
       peers.2.connection: none → open
-  # 6
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 6
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: promised → synchronising
       quorumChannels.zk1>zk2: "+ {kind: HISTORY, snapshot: {nodes: {/: {data: none, version: 0, czxid:…  + {kind: NEWLEADER, epoch: 2}"
-  # 7
-  - action: HandleHistory
+  - action: HandleHistory # 7
     choice: { server: 2 }
     changes:
       servers.2.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
@@ -170,16 +92,14 @@ steps:
       peers.2.synchronisation: "none → {mode: HISTORY, notLogged: [], committed: [], newLeader: none, toAckn…"
       peers.2.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk2: "− {kind: HISTORY, snapshot: {nodes: {/: {data: none, version: 0, czxid:…"
-  # 8
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 8
     choice: { server: 2 }
     changes:
       servers.2.currentEpoch: 1 → 2
       peers.2.synchronisation.newLeader: none → []
       quorumChannels.zk1>zk2: "[{kind: NEWLEADER, epoch: 2}] → []"
       quorumChannels.zk2>zk1: "[] → [{kind: ACK, zxid: 2000000}]"
-  # 9
-  - action: HandleAck
+  - action: HandleAck # 9
     choice: { leader: 1, learner: 2 }
     changes:
       servers.1.role: looking → leading
@@ -194,15 +114,13 @@ steps:
       history.zkCommitted: "[] → [1000003]"
       history.quorum.leaders: "{1: [3]} → {1: [3], 2: [1]}"
       history.quorum.before: "{1000003: 1000002} → {1000003: 1000002, 2000000: 1000003}"
-  # 10
-  - action: ClientReads
+  - action: ClientReads # 10
     choice: { client: client1 }
     changes:
       zkClients.client1.pending: "[] → [{purpose: ClientReads}]"
       zkChannels.client1>zk3: "+ {kind: Request, operations: [{op: sync}, {op: getData, path: /shared}…"
       budgets.reads: 1 → 0
-  # 11
-  - action: ServeRequest
+  - action: ServeRequest # 11
     choice: { server: 3, client: client1 }
     changes:
       zkChannels.client1>zk3: "− {kind: Request, operations: [{op: sync}, {op: getData, path: /shared}…"

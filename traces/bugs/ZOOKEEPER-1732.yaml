@@ -11,92 +11,15 @@
 property: trees-converge
 says: "ZOOKEEPER-1732: A server cannot join an ensemble that has a leader and a quorum, because its members name different election rounds for the same leader."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: whole
-    voteRefresh: onceServing
-    lateAnswers: dropped
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: exhaustive
-  states: 130219
-  depth: 47
-  shortest: true
+  zookeeper: { grain: server, sameVotes: whole, lateAnswers: dropped, newLeaderSteps: atOnce, snapshotTransfer: atOnce }
+  budgets: { writes: 0 }
+found: { by: exhaustive, states: 130219, depth: 47, shortest: true }
 where: { what: not serving, server: 2 }
 steps:
-  # 1
-  - action: CrashServer
+  - action: CrashServer # 1
     choice: { server: 3 }
     changes:
       servers.3.up: true → false
@@ -118,8 +41,7 @@ steps:
       peers.3.lastCommitted: 1000000 → 0
       budgets.serverCrashes: 1 → 0
 healing:
-  # 1
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 1
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -132,14 +54,12 @@ healing:
       peers.1.leader: 3 → none
       peers.1.connection: lost → none
       electionChannels.{zk1>zk2,zk1>zk3}: "+ {state: looking, round: 2, vote: {leader: 1, zxid: 1000002, epoch: 1}}"
-  # 2
-  - action: HandleNotification
+  - action: HandleNotification # 2
     choice: { from: 1, to: 2 }
     changes:
       electionChannels.zk1>zk2: "− {state: looking, round: 2, vote: {leader: 1, zxid: 1000002, epoch: 1}}"
       electionChannels.zk2>zk1: "+ {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
-  # 3
-  - action: RestartServer
+  - action: RestartServer # 3
     choice: { server: 3 }
     changes:
       servers.3.up: false → true
@@ -152,34 +72,29 @@ healing:
       peers.3.election.vote: "none → {leader: 3, zxid: 1000002, epoch: 1}"
       peers.3.election.received.3: "absent → {state: looking, round: 1, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
       electionChannels.{zk3>zk1,zk3>zk2}: "+ {state: looking, round: 1, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
-  # 4
-  - action: HandleNotification
+  - action: HandleNotification # 4
     choice: { from: 3, to: 2 }
     changes:
       electionChannels.zk2>zk3: "+ {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
       electionChannels.zk3>zk2: "− {state: looking, round: 1, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
-  # 5
-  - action: HandleNotification
+  - action: HandleNotification # 5
     choice: { from: 2, to: 3 }
     changes:
       peers.3.state: looking → leading
       peers.3.phase: election → discovery
       peers.3.election.received.3: "{state: looking, round: 1, vote: {leader: 3, zxid: 1000002, epoch: 1}} → absent"
       electionChannels.zk2>zk3: "− {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
-  # 6
-  - action: HandleNotification
+  - action: HandleNotification # 6
     choice: { from: 1, to: 3 }
     changes:
       electionChannels.zk1>zk3: "− {state: looking, round: 2, vote: {leader: 1, zxid: 1000002, epoch: 1}}"
       electionChannels.zk3>zk1.0.state: looking → leading
-  # 7
-  - action: HandleNotification
+  - action: HandleNotification # 7
     choice: { from: 3, to: 1 }
     changes:
       peers.1.election.outOfElection.3: "absent → {state: leading, round: 1, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
       electionChannels.zk3>zk1: "− {state: leading, round: 1, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
-  # 8
-  - action: LeaderStepsDown
+  - action: LeaderStepsDown # 8
     choice: { leader: 3 }
     changes:
       peers.3.state: leading → looking
@@ -187,8 +102,7 @@ healing:
       peers.3.election.round: 1 → 2
       peers.3.election.received.3: "absent → {state: looking, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
       electionChannels.{zk3>zk1,zk3>zk2}: "+ {state: looking, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
-  # 9
-  - action: HandleNotification
+  - action: HandleNotification # 9
     choice: { from: 2, to: 1 }
     changes:
       peers.1.state: looking → following
@@ -199,14 +113,12 @@ healing:
       peers.1.election.outOfElection.3: "{state: leading, round: 1, vote: {leader: 3, zxid: 1000002, epoch: 1}} → absent"
       peers.1.leader: none → 3
       electionChannels.zk2>zk1: "− {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
-  # 10
-  - action: HandleNotification
+  - action: HandleNotification # 10
     choice: { from: 3, to: 1 }
     changes:
       electionChannels.zk1>zk3: "+ {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
       electionChannels.zk3>zk1: "− {state: looking, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
-  # 11
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 11
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking
@@ -219,8 +131,7 @@ healing:
       peers.2.leader: 3 → none
       peers.2.connection: lost → none
       electionChannels.{zk2>zk1,zk2>zk3}: "+ {state: looking, round: 2, vote: {leader: 2, zxid: 1000002, epoch: 1}}"
-  # 12
-  - action: HandleNotification
+  - action: HandleNotification # 12
     choice: { from: 3, to: 2 }
     changes:
       peers.2.election.vote.leader: 2 → 3
@@ -229,15 +140,13 @@ healing:
       peers.2.election.isDecided: false → true
       electionChannels.{zk2>zk1,zk2>zk3}.0.vote.leader: 2 → 3
       electionChannels.zk3>zk2: "− {state: looking, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
-  # 13
-  - action: HandleNotification
+  - action: HandleNotification # 13
     choice: { from: 2, to: 3 }
     changes:
       peers.3.election.received.2: "absent → {state: looking, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
       peers.3.election.isDecided: false → true
       electionChannels.zk2>zk3: "− {state: looking, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
-  # 14
-  - action: ConcludeElection
+  - action: ConcludeElection # 14
     choice: { server: 3 }
     changes:
       peers.3.state: looking → leading
@@ -246,14 +155,12 @@ healing:
       peers.3.election.received.3: "{state: looking, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 1}} → absent"
       peers.3.election.isDecided: true → false
       electionChannels.zk1>zk3: "− {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
-  # 15
-  - action: ConnectToLeader
+  - action: ConnectToLeader # 15
     choice: { server: 1 }
     changes:
       peers.1.connection: none → open
       quorumChannels.zk1>zk3: "+ {kind: FOLLOWERINFO, acceptedEpoch: 1}"
-  # 16
-  - action: HandleFollowerInfo
+  - action: HandleFollowerInfo # 16
     choice: { leader: 3, learner: 1 }
     changes:
       servers.3.acceptedEpoch: 1 → 2
@@ -261,16 +168,14 @@ healing:
       peers.3.proposedEpoch: none → 2
       quorumChannels.zk1>zk3: "− {kind: FOLLOWERINFO, acceptedEpoch: 1}"
       quorumChannels.zk3>zk1: "[] → [{kind: LEADERINFO, epoch: 2}]"
-  # 17
-  - action: HandleLeaderInfo
+  - action: HandleLeaderInfo # 17
     choice: { server: 1 }
     changes:
       servers.1.acceptedEpoch: 1 → 2
       peers.1.phase: discovery → synchronisation
       quorumChannels.zk1>zk3: "+ {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
       quorumChannels.zk3>zk1: "[{kind: LEADERINFO, epoch: 2}] → []"
-  # 18
-  - action: HandleAckEpoch
+  - action: HandleAckEpoch # 18
     choice: { leader: 3, learner: 1 }
     changes:
       servers.3.currentEpoch: 1 → 2
@@ -279,28 +184,24 @@ healing:
       peers.3.learners.1.lastZxid: 0 → 1000002
       peers.3.learners.1.hasPromised: false → true
       quorumChannels.zk1>zk3: "− {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
-  # 19
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 19
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1.phase: promised → synchronising
       quorumChannels.zk3>zk1: "+ {kind: DIFF, zxid: 1000002}  + {kind: NEWLEADER, epoch: 2}"
-  # 20
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 20
     choice: { server: 1 }
     changes:
       peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk3>zk1: "− {kind: DIFF, zxid: 1000002}"
-  # 21
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 21
     choice: { server: 1 }
     changes:
       servers.1.currentEpoch: 1 → 2
       peers.1.synchronisation.newLeader: none → []
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 2000000}]"
       quorumChannels.zk3>zk1: "[{kind: NEWLEADER, epoch: 2}] → []"
-  # 22
-  - action: HandleAck
+  - action: HandleAck # 22
     choice: { leader: 3, learner: 1 }
     changes:
       servers.3.role: looking → leading
@@ -315,19 +216,16 @@ healing:
       quorumChannels.zk3>zk1: "[] → [{kind: UPTODATE}]"
       history.quorum.leaders: "{1: [3]} → {1: [3], 2: [3]}"
       history.quorum.before: "{} → {2000000: 1000002}"
-  # 23
-  - action: ResendNotification
+  - action: ResendNotification # 23
     choice: { from: 2, to: 3 }
     changes:
       electionChannels.zk2>zk3: "+ {state: looking, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
-  # 24
-  - action: HandleNotification
+  - action: HandleNotification # 24
     choice: { from: 2, to: 3 }
     changes:
       electionChannels.zk2>zk3: "− {state: looking, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
       electionChannels.zk3>zk2: "+ {state: leading, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 2}}"
-  # 25
-  - action: HandleNotification
+  - action: HandleNotification # 25
     choice: { from: 3, to: 2 }
     changes:
       peers.2.election.received.3.state: looking → leading
@@ -335,8 +233,7 @@ healing:
       peers.2.election.outOfElection.3: "absent → {state: leading, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 2}}"
       peers.2.election.isDecided: true → false
       electionChannels.zk3>zk2: "− {state: leading, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 2}}"
-  # 26
-  - action: HandleUpToDate
+  - action: HandleUpToDate # 26
     choice: { server: 1 }
     changes:
       servers.1.role: looking → following
@@ -346,20 +243,17 @@ healing:
       peers.1.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [], toAcknowled… → none"
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 2000000}]"
       quorumChannels.zk3>zk1: "[{kind: UPTODATE}] → []"
-  # 27
-  - action: HandleNotification
+  - action: HandleNotification # 27
     choice: { from: 2, to: 1 }
     changes:
       electionChannels.zk1>zk2: "+ {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
       electionChannels.zk2>zk1: "− {state: looking, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
-  # 28
-  - action: HandleNotification
+  - action: HandleNotification # 28
     choice: { from: 1, to: 2 }
     changes:
       peers.2.election.outOfElection.1: "absent → {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
       electionChannels.zk1>zk2: "− {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
-  # 29
-  - action: HandleAck
+  - action: HandleAck # 29
     choice: { leader: 3, learner: 1 }
     changes:
       quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 2000000}] → []"

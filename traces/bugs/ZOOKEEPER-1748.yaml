@@ -10,94 +10,15 @@
 property: majorities-have-a-leader
 says: "ZOOKEEPER-1748: A firewall forgets the idle connection for votes between two servers. Both keep using it, so they elect no leader when they need one."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: dropped
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    staleConnections: 1
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
+  zookeeper: { grain: server, lateAnswers: dropped, newLeaderSteps: atOnce, snapshotTransfer: atOnce }
+  budgets: { staleConnections: 1, writes: 0 }
 found: { by: exhaustive, states: 22, depth: 3, shortest: true }
 where: { what: a majority without a leader }
 steps:
-  # 1
-  - action: CrashServer
+  - action: CrashServer # 1
     choice: { server: 3 }
     changes:
       servers.3.up: true → false
@@ -118,15 +39,13 @@ steps:
       peers.3.lastProposed: 1000002 → 0
       peers.3.lastCommitted: 1000000 → 0
       budgets.serverCrashes: 1 → 0
-  # 2
-  - action: LoseVoteConnection
+  - action: LoseVoteConnection # 2
     choice: { server: 1, other: 2 }
     changes:
       links.zk1 votes>zk2 votes: true → false
       budgets.staleConnections: 1 → 0
 healing:
-  # 1
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 1
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -139,8 +58,7 @@ healing:
       peers.1.leader: 3 → none
       peers.1.connection: lost → none
       electionChannels.{zk1>zk2,zk1>zk3}: "+ {state: looking, round: 2, vote: {leader: 1, zxid: 1000002, epoch: 1}}"
-  # 2
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 2
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking

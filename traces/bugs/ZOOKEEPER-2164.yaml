@@ -10,93 +10,16 @@
 property: trees-converge
 says: "ZOOKEEPER-2164: A server that restarts cannot rejoin its ensemble if the servers know their own addresses as 0.0.0.0."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: dropped
-    electionConnections: toWildcard
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
+  zookeeper: { grain: server, lateAnswers: dropped, electionConnections: toWildcard, newLeaderSteps: atOnce,
+    snapshotTransfer: atOnce }
+  budgets: { writes: 0 }
 found: { by: exhaustive, states: 4, depth: 2, shortest: true }
 where: { what: not serving, server: 1 }
 steps:
-  # 1
-  - action: CrashServer
+  - action: CrashServer # 1
     choice: { server: 1 }
     changes:
       servers.1.up: true → false
@@ -115,8 +38,7 @@ steps:
       peers.1.connection: open → none
       budgets.serverCrashes: 1 → 0
 healing:
-  # 1
-  - action: RestartServer
+  - action: RestartServer # 1
     choice: { server: 1 }
     changes:
       servers.1.up: false → true

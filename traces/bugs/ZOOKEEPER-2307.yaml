@@ -11,94 +11,16 @@
 property: servers-start-from-their-disks
 says: "ZOOKEEPER-2307: A server that fails to write its accepted epoch uses this epoch anyway, and refuses to start after its next crash."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 2
-    election: oracle
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: memoryFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 1
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: exhaustive
-  states: 20912
-  depth: 22
-  shortest: true
-where:
-  server: 2
-  what: it is of a later epoch than it has accepted
+  zookeeper: { grain: server, zxidsPerEpoch: 2, election: oracle, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
+    epochFiles: memoryFirst, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  budgets: { epochWriteFailures: 1, writes: 0 }
+found: { by: exhaustive, states: 20912, depth: 22, shortest: true }
+where: { server: 2, what: it is of a later epoch than it has accepted }
 steps:
-  # 1
-  - action: LeaderStepsDown
+  - action: LeaderStepsDown # 1
     choice: { leader: 3 }
     changes:
       servers.3.role: leading → looking
@@ -111,8 +33,7 @@ steps:
       peers.3.proposedEpoch: 1 → none
       peers.3.lastProposed: 1000002 → 0
       peers.3.lastCommitted: 1000000 → 0
-  # 2
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 2
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -122,8 +43,7 @@ steps:
       peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: lost → none
-  # 3
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 3
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking
@@ -133,28 +53,24 @@ steps:
       peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
       peers.2.leader: 3 → none
       peers.2.connection: lost → none
-  # 4
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 4
     choice: { leader: 3, voters: [ 1, 2, 3 ] }
     changes:
       peers.{1,2}.state: looking → following
       peers.{1,2,3}.phase: election → discovery
       peers.{1,2}.leader: none → 3
       peers.3.state: looking → leading
-  # 5
-  - action: ConnectToLeader
+  - action: ConnectToLeader # 5
     choice: { server: 1 }
     changes:
       peers.1.connection: none → open
       quorumChannels.zk1>zk3: "+ {kind: FOLLOWERINFO, acceptedEpoch: 1}"
-  # 6
-  - action: ConnectToLeader
+  - action: ConnectToLeader # 6
     choice: { server: 2 }
     changes:
       peers.2.connection: none → open
       quorumChannels.zk2>zk3: "+ {kind: FOLLOWERINFO, acceptedEpoch: 1}"
-  # 7
-  - action: HandleFollowerInfo
+  - action: HandleFollowerInfo # 7
     choice: { leader: 3, learner: 1 }
     changes:
       servers.3.acceptedEpoch: 1 → 2
@@ -162,23 +78,20 @@ steps:
       peers.3.proposedEpoch: none → 2
       quorumChannels.zk1>zk3: "− {kind: FOLLOWERINFO, acceptedEpoch: 1}"
       quorumChannels.zk3>zk1: "[] → [{kind: LEADERINFO, epoch: 2}]"
-  # 8
-  - action: HandleFollowerInfo
+  - action: HandleFollowerInfo # 8
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.learners.2: "absent → {phase: informed, acceptedEpoch: 1, lastZxid: 0, hasPromised: false, …"
       quorumChannels.zk2>zk3: "− {kind: FOLLOWERINFO, acceptedEpoch: 1}"
       quorumChannels.zk3>zk2: "[] → [{kind: LEADERINFO, epoch: 2}]"
-  # 9
-  - action: HandleLeaderInfo
+  - action: HandleLeaderInfo # 9
     choice: { server: 1 }
     changes:
       servers.1.acceptedEpoch: 1 → 2
       peers.1.phase: discovery → synchronisation
       quorumChannels.zk1>zk3: "+ {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
       quorumChannels.zk3>zk1: "[{kind: LEADERINFO, epoch: 2}] → []"
-  # 10
-  - action: HandleAckEpoch
+  - action: HandleAckEpoch # 10
     choice: { leader: 3, learner: 1 }
     changes:
       servers.3.currentEpoch: 1 → 2
@@ -187,8 +100,7 @@ steps:
       peers.3.learners.1.lastZxid: 0 → 1000002
       peers.3.learners.1.hasPromised: false → true
       quorumChannels.zk1>zk3: "− {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
-  # 11
-  - action: FailToWriteEpoch
+  - action: FailToWriteEpoch # 11
     choice: { server: 2 }
     changes:
       servers.2.acceptedEpoch: 1 → 2
@@ -199,63 +111,54 @@ steps:
       peers.2.acceptedOnDisk: none → 1
       quorumChannels.zk3>zk2: "[{kind: LEADERINFO, epoch: 2}] → []"
       budgets.epochWriteFailures: 1 → 0
-  # 12
-  - action: FindLeader
+  - action: FindLeader # 12
     choice: { leader: 3, learner: 2 }
     changes:
       peers.2.state: looking → following
       peers.2.phase: election → discovery
       peers.2.leader: none → 3
-  # 13
-  - action: ConnectToLeader
+  - action: ConnectToLeader # 13
     choice: { server: 2 }
     changes:
       peers.2.connection: none → open
       peers.3.learners.2: "{phase: informed, acceptedEpoch: 1, lastZxid: 0, hasPromised: false, … → absent"
       quorumChannels.zk2>zk3: "+ {kind: FOLLOWERINFO, acceptedEpoch: 2}"
-  # 14
-  - action: HandleFollowerInfo
+  - action: HandleFollowerInfo # 14
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.learners.2: "absent → {phase: informed, acceptedEpoch: 2, lastZxid: 0, hasPromised: false, …"
       quorumChannels.zk2>zk3: "− {kind: FOLLOWERINFO, acceptedEpoch: 2}"
       quorumChannels.zk3>zk2: "[] → [{kind: LEADERINFO, epoch: 2}]"
-  # 15
-  - action: HandleLeaderInfo
+  - action: HandleLeaderInfo # 15
     choice: { server: 2 }
     changes:
       peers.2.phase: discovery → synchronisation
       quorumChannels.zk2>zk3: "+ {kind: ACKEPOCH, currentEpoch: none, lastZxid: 1000002}"
       quorumChannels.zk3>zk2: "[{kind: LEADERINFO, epoch: 2}] → []"
-  # 16
-  - action: HandleAckEpoch
+  - action: HandleAckEpoch # 16
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.learners.2.phase: informed → promised
       peers.3.learners.2.lastZxid: 0 → 1000002
       quorumChannels.zk2>zk3: "− {kind: ACKEPOCH, currentEpoch: none, lastZxid: 1000002}"
-  # 17
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 17
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.learners.2.phase: promised → synchronising
       quorumChannels.zk3>zk2: "+ {kind: DIFF, zxid: 1000002}  + {kind: NEWLEADER, epoch: 2}"
-  # 18
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 18
     choice: { server: 2 }
     changes:
       peers.2.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk3>zk2: "− {kind: DIFF, zxid: 1000002}"
-  # 19
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 19
     choice: { server: 2 }
     changes:
       servers.2.currentEpoch: 1 → 2
       peers.2.synchronisation.newLeader: none → []
       quorumChannels.zk2>zk3: "[] → [{kind: ACK, zxid: 2000000}]"
       quorumChannels.zk3>zk2: "[{kind: NEWLEADER, epoch: 2}] → []"
-  # 20
-  - action: CrashServer
+  - action: CrashServer # 20
     choice: { server: 2 }
     changes:
       servers.2.up: true → false
@@ -272,8 +175,7 @@ steps:
       peers.2.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [], toAcknowled… → none"
       quorumChannels.zk2>zk3: "[{kind: ACK, zxid: 2000000}] → []"
       budgets.serverCrashes: 1 → 0
-  # 21
-  - action: RestartServer
+  - action: RestartServer # 21
     choice: { server: 2 }
     changes:
       history.quorum.refusals: "+ {server: 2, what: it is of a later epoch than it has accepted}"

@@ -11,93 +11,17 @@
 property: servers-agree
 says: "ZOOKEEPER-2325: A server whose snapshots are all missing or empty starts from its log alone, and serves a tree that lacks everything from before the log."
 model: zookeeper
+baseline: defaults-2026
 config:
   servers: 1
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 1
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: startsEmpty
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 1
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 1
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
+  zookeeper: { grain: server, observers: 1, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
+    truncation: toCommitted, earlierAcknowledgements: forgotten, missingSnapshot: startsEmpty }
+  budgets: { transactions: 1, serverSnapshotLosses: 1, writes: 0 }
 found: { by: exhaustive, states: 311, depth: 14, shortest: true }
-where:
-  what: one zxid, two trees
-  zxid: 1000003
-  servers:
-    - 1
-    - 2
+where: { what: "one zxid, two trees", zxid: 1000003, servers: [ 1, 2 ] }
 steps:
-  # 1
-  - action: ProposeWrite
+  - action: ProposeWrite # 1
     choice: { leader: 1 }
     changes:
       peers.1.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -105,8 +29,7 @@ steps:
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: LogTransaction
+  - action: LogTransaction # 2
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
@@ -116,8 +39,7 @@ steps:
       peers.1.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk2: "+ {kind: INFORM, txn: {zxid: 1000003, changes: {/shared: {data: none, v…"
       history.zkCommitted: "[] → [1000003]"
-  # 3
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 3
     choice: { server: 1 }
     changes:
       servers.1.tree.nodes./shared.version: 0 → 1
@@ -125,21 +47,18 @@ steps:
       servers.1.lastProcessed: 1000002 → 1000003
       peers.1.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 4
-  - action: HandleInform
+  - action: HandleInform # 4
     choice: { server: 2 }
     changes:
       peers.2.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.2.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk2: "− {kind: INFORM, txn: {zxid: 1000003, changes: {/shared: {data: none, v…"
-  # 5
-  - action: LogTransaction
+  - action: LogTransaction # 5
     choice: { server: 2 }
     changes:
       servers.2.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.2.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 6
-  - action: CrashServer
+  - action: CrashServer # 6
     choice: { server: 2 }
     changes:
       servers.2.up: true → false
@@ -158,8 +77,7 @@ steps:
       peers.2.connection: open → none
       peers.2.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       budgets.serverCrashes: 1 → 0
-  # 7
-  - action: RestartServerWithoutSnapshots
+  - action: RestartServerWithoutSnapshots # 7
     choice: { server: 2 }
     changes:
       servers.2.up: false → true
@@ -172,8 +90,7 @@ steps:
       servers.2.lastProcessed: 0 → 1000003
       peers.2.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       budgets.serverSnapshotLosses: 1 → 0
-  # 8
-  - action: FindLeader
+  - action: FindLeader # 8
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: upToDate → promised
@@ -184,35 +101,30 @@ steps:
       peers.2.phase: election → synchronisation
       peers.2.leader: none → 1
       peers.2.connection: none → open
-  # 9
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 9
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: promised → synchronising
       quorumChannels.zk1>zk2: "+ {kind: DIFF, zxid: 1000003}  + {kind: NEWLEADER, epoch: 1}"
-  # 10
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 10
     choice: { server: 2 }
     changes:
       peers.2.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk1>zk2: "− {kind: DIFF, zxid: 1000003}"
-  # 11
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 11
     choice: { server: 2 }
     changes:
       peers.2.synchronisation.newLeader: none → []
       quorumChannels.zk1>zk2: "[{kind: NEWLEADER, epoch: 1}] → []"
       quorumChannels.zk2>zk1: "[] → [{kind: ACK, zxid: 1000000}]"
-  # 12
-  - action: HandleAck
+  - action: HandleAck # 12
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: synchronising → upToDate
       peers.1.learners.2.hasAcknowledged: false → true
       quorumChannels.zk1>zk2: "[] → [{kind: UPTODATE}]"
       quorumChannels.zk2>zk1: "[{kind: ACK, zxid: 1000000}] → []"
-  # 13
-  - action: HandleUpToDate
+  - action: HandleUpToDate # 13
     choice: { server: 2 }
     changes:
       servers.2.role: looking → following

@@ -11,93 +11,16 @@
 property: servers-agree
 says: "ZOOKEEPER-2355: A follower that is interrupted while it is synchronised counts missing transactions as applied, so an ephemeral node can stay in its tree for ever."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    syncedTransactions: remembered
-    differenceZxid: atOnce
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 2
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 1
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
+  zookeeper: { grain: server, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
+    truncation: toCommitted, earlierAcknowledgements: forgotten, differenceZxid: atOnce }
+  budgets: { serverCrashes: 0, timeouts: 2, transactions: 1, writes: 0 }
 found: { by: exhaustive, states: 7310, depth: 18, shortest: true }
-where:
-  what: one zxid, two trees
-  zxid: 1000003
-  servers:
-    - 2
-    - 3
+where: { what: "one zxid, two trees", zxid: 1000003, servers: [ 2, 3 ] }
 steps:
-  # 1
-  - action: ProposeWrite
+  - action: ProposeWrite # 1
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -106,29 +29,25 @@ steps:
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: LogTransaction
+  - action: LogTransaction # 2
     choice: { server: 3 }
     changes:
       servers.3.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.3.outstanding.0.acks: "[] → [3]"
       peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 3
-  - action: HandleProposal
+  - action: HandleProposal # 3
     choice: { server: 1 }
     changes:
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 4
-  - action: LogTransaction
+  - action: LogTransaction # 4
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
-  # 5
-  - action: HandleAck
+  - action: HandleAck # 5
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -138,8 +57,7 @@ steps:
       quorumChannels.zk3>zk1: "[] → [{kind: COMMIT, zxid: 1000003}]"
       quorumChannels.zk3>zk2: "+ {kind: COMMIT, zxid: 1000003}"
       history.zkCommitted: "[] → [1000003]"
-  # 6
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 6
     choice: { server: 3 }
     changes:
       servers.3.tree.nodes./shared.version: 0 → 1
@@ -147,8 +65,7 @@ steps:
       servers.3.lastProcessed: 1000002 → 1000003
       peers.3.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.3.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 7
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 7
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking
@@ -160,8 +77,7 @@ steps:
       peers.2.connection: open → none
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  − {kind: COMMIT, zxid: 1000003}"
       budgets.timeouts: 2 → 1
-  # 8
-  - action: FindLeader
+  - action: FindLeader # 8
     choice: { leader: 3, learner: 2 }
     changes:
       peers.2.state: looking → following
@@ -171,21 +87,18 @@ steps:
       peers.3.learners.2.phase: upToDate → promised
       peers.3.learners.2.acceptedEpoch: 0 → 1
       peers.3.learners.2.hasAcknowledged: true → false
-  # 9
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 9
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.learners.2.phase: promised → synchronising
       quorumChannels.zk3>zk2: "+ {kind: DIFF, zxid: 1000003}  + {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  + {kind: COMMIT, zxid: 1000003}  +…"
-  # 10
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 10
     choice: { server: 2 }
     changes:
       servers.2.lastProcessed: 1000002 → 1000003
       peers.2.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk3>zk2: "− {kind: DIFF, zxid: 1000003}"
-  # 11
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 11
     choice: { server: 2 }
     changes:
       peers.2.state: following → looking
@@ -195,8 +108,7 @@ steps:
       peers.2.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl… → none"
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  − {kind: COMMIT, zxid: 1000003}  − {kind: NEWLEADER, epoch: 1}"
       budgets.timeouts: 1 → 0
-  # 12
-  - action: FindLeader
+  - action: FindLeader # 12
     choice: { leader: 3, learner: 2 }
     changes:
       peers.2.state: looking → following
@@ -205,35 +117,30 @@ steps:
       peers.2.connection: none → open
       peers.3.learners.2.phase: synchronising → promised
       peers.3.learners.2.lastZxid: 1000002 → 1000003
-  # 13
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 13
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.learners.2.phase: promised → synchronising
       quorumChannels.zk3>zk2: "+ {kind: DIFF, zxid: 1000003}  + {kind: NEWLEADER, epoch: 1}"
-  # 14
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 14
     choice: { server: 2 }
     changes:
       peers.2.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk3>zk2: "− {kind: DIFF, zxid: 1000003}"
-  # 15
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 15
     choice: { server: 2 }
     changes:
       peers.2.synchronisation.newLeader: none → []
       quorumChannels.zk2>zk3: "[] → [{kind: ACK, zxid: 1000000}]"
       quorumChannels.zk3>zk2: "[{kind: NEWLEADER, epoch: 1}] → []"
-  # 16
-  - action: HandleAck
+  - action: HandleAck # 16
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.learners.2.phase: synchronising → upToDate
       peers.3.learners.2.hasAcknowledged: false → true
       quorumChannels.zk2>zk3: "[{kind: ACK, zxid: 1000000}] → []"
       quorumChannels.zk3>zk2: "[] → [{kind: UPTODATE}]"
-  # 17
-  - action: HandleUpToDate
+  - action: HandleUpToDate # 17
     choice: { server: 2 }
     changes:
       servers.2.role: looking → following

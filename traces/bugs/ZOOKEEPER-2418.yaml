@@ -11,104 +11,18 @@
 property: servers-agree
 says: "ZOOKEEPER-2418: A leader with a slow disk synchronises a learner from its log and its memory, and leaves out the transactions between them."
 model: zookeeper
+baseline: defaults-2026
 config:
   servers: 2
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 1
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    groups:
-      - - 1
-        - 2
-    weights:
-      "1": 2
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    logGap: missed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 1
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 1
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 2
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: exhaustive
-  states: 27819
-  depth: 22
-  shortest: true
-where:
-  what: a transaction is missing
-  zxid: 1000003
-  servers:
-    - 2
-    - 3
+  zookeeper: { grain: server, observers: 1, groups: [ [ 1, 2 ] ], weights: { "1": 2 }, election: oracleWithEpoch,
+    newLeaderSteps: atOnce, snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten,
+    logGap: missed, commitLogCount: 1 }
+  budgets: { serverCrashes: 0, timeouts: 1, transactions: 2, writes: 0 }
+found: { by: exhaustive, states: 27819, depth: 22, shortest: true }
+where: { what: a transaction is missing, zxid: 1000003, servers: [ 2, 3 ] }
 steps:
-  # 1
-  - action: ProposeWrite
+  - action: ProposeWrite # 1
     choice: { leader: 2 }
     changes:
       peers.2.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -117,8 +31,7 @@ steps:
       quorumChannels.zk2>zk1: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 2 → 1
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: ProposeWrite
+  - action: ProposeWrite # 2
     choice: { leader: 2 }
     changes:
       peers.2.outstanding: "+ {txn: {zxid: 1000004, changes: {/shared: {data: none, version: 2, czx…"
@@ -127,36 +40,31 @@ steps:
       quorumChannels.zk2>zk1: "+ {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{1000003: 1000002} → {1000003: 1000002, 1000004: 1000003}"
-  # 3
-  - action: HandleProposal
+  - action: HandleProposal # 3
     choice: { server: 1 }
     changes:
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk2>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 4
-  - action: LogTransaction
+  - action: LogTransaction # 4
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk2: "[] → [{kind: ACK, zxid: 1000003}]"
-  # 5
-  - action: HandleProposal
+  - action: HandleProposal # 5
     choice: { server: 1 }
     changes:
       peers.1.logQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       peers.1.pending: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       quorumChannels.zk2>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
-  # 6
-  - action: LogTransaction
+  - action: LogTransaction # 6
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       peers.1.logQueue: "− {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       quorumChannels.zk1>zk2: "+ {kind: ACK, zxid: 1000004}"
-  # 7
-  - action: HandleAck
+  - action: HandleAck # 7
     choice: { leader: 2, learner: 1 }
     changes:
       peers.2.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -166,8 +74,7 @@ steps:
       quorumChannels.zk2>zk1: "[] → [{kind: COMMIT, zxid: 1000003}]"
       quorumChannels.zk2>zk3: "+ {kind: INFORM, txn: {zxid: 1000003, changes: {/shared: {data: none, v…"
       history.zkCommitted: "[] → [1000003]"
-  # 8
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 8
     choice: { server: 2 }
     changes:
       servers.2.tree.nodes./shared.version: 0 → 1
@@ -175,8 +82,7 @@ steps:
       servers.2.lastProcessed: 1000002 → 1000003
       peers.2.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.2.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 9
-  - action: HandleAck
+  - action: HandleAck # 9
     choice: { leader: 2, learner: 1 }
     changes:
       peers.2.outstanding: "− {txn: {zxid: 1000004, changes: {/shared: {data: none, version: 2, czx…"
@@ -186,8 +92,7 @@ steps:
       quorumChannels.zk2>zk1: "+ {kind: COMMIT, zxid: 1000004}"
       quorumChannels.zk2>zk3: "+ {kind: INFORM, txn: {zxid: 1000004, changes: {/shared: {data: none, v…"
       history.zkCommitted: "[1000003] → [1000003, 1000004]"
-  # 10
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 10
     choice: { server: 2 }
     changes:
       servers.2.tree.nodes./shared.version: 1 → 2
@@ -197,8 +102,7 @@ steps:
       peers.2.committedLog.0.zxid: 1000003 → 1000004
       peers.2.committedLog.0.changes./shared.version: 1 → 2
       peers.2.committedLog.0.changes./shared.mzxid: 1000003 → 1000004
-  # 11
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 11
     choice: { server: 3 }
     changes:
       servers.3.role: following → looking
@@ -210,8 +114,7 @@ steps:
       peers.3.connection: open → none
       quorumChannels.zk2>zk3: "− {kind: INFORM, txn: {zxid: 1000003, changes: {/shared: {data: none, v…  − {kind: INFORM, txn: {zxid: 1000004, changes: {/shared: {data: n…"
       budgets.timeouts: 1 → 0
-  # 12
-  - action: FindLeader
+  - action: FindLeader # 12
     choice: { leader: 2, learner: 3 }
     changes:
       peers.2.learners.3.phase: upToDate → promised
@@ -221,53 +124,45 @@ steps:
       peers.3.phase: election → synchronisation
       peers.3.leader: none → 2
       peers.3.connection: none → open
-  # 13
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 13
     choice: { leader: 2, learner: 3 }
     changes:
       peers.2.learners.3.phase: promised → synchronising
       quorumChannels.zk2>zk3: "+ {kind: DIFF, zxid: 1000004}  + {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…  + {kind: COMMIT, zxid: 1000004}  +…"
-  # 14
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 14
     choice: { server: 3 }
     changes:
       peers.3.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk2>zk3: "− {kind: DIFF, zxid: 1000004}"
-  # 15
-  - action: LogTransaction
+  - action: LogTransaction # 15
     choice: { server: 2 }
     changes:
       servers.2.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.2.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 16
-  - action: HandleProposal
+  - action: HandleProposal # 16
     choice: { server: 3 }
     changes:
       peers.3.synchronisation.notLogged: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       quorumChannels.zk2>zk3: "− {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
-  # 17
-  - action: HandleCommit
+  - action: HandleCommit # 17
     choice: { server: 3 }
     changes:
       peers.3.synchronisation.committed: "[] → [1000004]"
       quorumChannels.zk2>zk3: "− {kind: COMMIT, zxid: 1000004}"
-  # 18
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 18
     choice: { server: 3 }
     changes:
       peers.3.synchronisation.newLeader: none → []
       quorumChannels.zk2>zk3: "[{kind: NEWLEADER, epoch: 1}] → []"
       quorumChannels.zk3>zk2: "[] → [{kind: ACK, zxid: 1000000}]"
-  # 19
-  - action: HandleAck
+  - action: HandleAck # 19
     choice: { leader: 2, learner: 3 }
     changes:
       peers.2.learners.3.phase: synchronising → upToDate
       peers.2.learners.3.hasAcknowledged: false → true
       quorumChannels.zk2>zk3: "[] → [{kind: UPTODATE}]"
       quorumChannels.zk3>zk2: "[{kind: ACK, zxid: 1000000}] → []"
-  # 20
-  - action: HandleUpToDate
+  - action: HandleUpToDate # 20
     choice: { server: 3 }
     changes:
       servers.3.role: looking → following
@@ -278,8 +173,7 @@ steps:
       peers.3.commitQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       quorumChannels.zk2>zk3: "[{kind: UPTODATE}] → []"
       quorumChannels.zk3>zk2: "[] → [{kind: ACK, zxid: 1000000}]"
-  # 21
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 21
     choice: { server: 3 }
     changes:
       servers.3.tree.nodes./shared.version: 0 → 2

@@ -11,99 +11,18 @@
 property: servers-agree
 says: "ZOOKEEPER-2872: A learner acknowledges its leader's snapshot before the snapshot is on disk, so after a power failure it starts with a gap in its history."
 model: zookeeper
+baseline: defaults-2026
 config:
   servers: 1
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 1
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 1
-    snapCount: 1
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: unsynced
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 1
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 3
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 1
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: exhaustive
-  states: 45781
-  depth: 28
-  shortest: true
-where:
-  what: a transaction is missing
-  zxid: 1000004
-  servers:
-    - 1
-    - 2
+  zookeeper: { grain: server, observers: 1, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
+    truncation: toCommitted, earlierAcknowledgements: forgotten, commitLogCount: 1, snapCount: 1,
+    learnerSnapshot: unsynced }
+  budgets: { timeouts: 1, transactions: 3, serverSnapshotLosses: 1, writes: 0 }
+found: { by: exhaustive, states: 45781, depth: 28, shortest: true }
+where: { what: a transaction is missing, zxid: 1000004, servers: [ 1, 2 ] }
 steps:
-  # 1
-  - action: ProposeWrite
+  - action: ProposeWrite # 1
     choice: { leader: 1 }
     changes:
       peers.1.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -111,8 +30,7 @@ steps:
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       budgets.transactions: 3 → 2
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: ProposeWrite
+  - action: ProposeWrite # 2
     choice: { leader: 1 }
     changes:
       peers.1.outstanding: "+ {txn: {zxid: 1000004, changes: {/shared: {data: none, version: 2, czx…"
@@ -120,8 +38,7 @@ steps:
       peers.1.logQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       budgets.transactions: 2 → 1
       history.quorum.before: "{1000003: 1000002} → {1000003: 1000002, 1000004: 1000003}"
-  # 3
-  - action: ProposeWrite
+  - action: ProposeWrite # 3
     choice: { leader: 1 }
     changes:
       peers.1.outstanding: "+ {txn: {zxid: 1000005, changes: {/shared: {data: none, version: 3, czx…"
@@ -129,8 +46,7 @@ steps:
       peers.1.logQueue: "+ {zxid: 1000005, changes: {/shared: {data: none, version: 3, czxid: 10…"
       budgets.transactions: 1 → 0
       history.quorum.before.1000005: absent → 1000004
-  # 4
-  - action: LogTransaction
+  - action: LogTransaction # 4
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
@@ -140,8 +56,7 @@ steps:
       peers.1.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk2: "+ {kind: INFORM, txn: {zxid: 1000003, changes: {/shared: {data: none, v…"
       history.zkCommitted: "[] → [1000003]"
-  # 5
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 5
     choice: { server: 1 }
     changes:
       servers.1.tree.nodes./shared.version: 0 → 1
@@ -149,8 +64,7 @@ steps:
       servers.1.lastProcessed: 1000002 → 1000003
       peers.1.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 6
-  - action: LogTransaction
+  - action: LogTransaction # 6
     choice: { server: 1 }
     changes:
       servers.1.snapshot.nodes./shared.version: 0 → 1
@@ -165,8 +79,7 @@ steps:
       peers.1.commitQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       quorumChannels.zk1>zk2: "+ {kind: INFORM, txn: {zxid: 1000004, changes: {/shared: {data: none, v…"
       history.zkCommitted: "[1000003] → [1000003, 1000004]"
-  # 7
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 7
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking
@@ -178,8 +91,7 @@ steps:
       peers.2.connection: open → none
       quorumChannels.zk1>zk2: "− {kind: INFORM, txn: {zxid: 1000003, changes: {/shared: {data: none, v…  − {kind: INFORM, txn: {zxid: 1000004, changes: {/shared: {data: n…"
       budgets.timeouts: 1 → 0
-  # 8
-  - action: FindLeader
+  - action: FindLeader # 8
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: upToDate → promised
@@ -189,14 +101,12 @@ steps:
       peers.2.phase: election → synchronisation
       peers.2.leader: none → 1
       peers.2.connection: none → open
-  # 9
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 9
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: promised → synchronising
       quorumChannels.zk1>zk2: "+ {kind: SNAP, zxid: 1000003, tree: {nodes: {/: {data: none, version: 0…  + {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data:…"
-  # 10
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 10
     choice: { server: 2 }
     changes:
       servers.2.tree.nodes./shared.version: 0 → 1
@@ -204,8 +114,7 @@ steps:
       servers.2.lastProcessed: 1000002 → 1000003
       peers.2.synchronisation: "none → {mode: SNAP, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk1>zk2: "− {kind: SNAP, zxid: 1000003, tree: {nodes: {/: {data: none, version: 0…"
-  # 11
-  - action: LogTransaction
+  - action: LogTransaction # 11
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000005, changes: {/shared: {data: none, version: 3, czxid: 10…"
@@ -215,8 +124,7 @@ steps:
       peers.1.commitQueue: "+ {zxid: 1000005, changes: {/shared: {data: none, version: 3, czxid: 10…"
       quorumChannels.zk1>zk2: "+ {kind: INFORM, txn: {zxid: 1000005, changes: {/shared: {data: none, v…"
       history.zkCommitted: "[1000003, 1000004] → [1000003, 1000004, 1000005]"
-  # 12
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 12
     choice: { server: 1 }
     changes:
       servers.1.tree.nodes./shared.version: 1 → 2
@@ -226,14 +134,12 @@ steps:
       peers.1.committedLog.0.zxid: 1000003 → 1000004
       peers.1.committedLog.0.changes./shared.version: 1 → 2
       peers.1.committedLog.0.changes./shared.mzxid: 1000003 → 1000004
-  # 13
-  - action: HandleProposal
+  - action: HandleProposal # 13
     choice: { server: 2 }
     changes:
       peers.2.synchronisation.notLogged: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       quorumChannels.zk1>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
-  # 14
-  - action: HandleCommit
+  - action: HandleCommit # 14
     choice: { server: 2 }
     changes:
       servers.2.tree.nodes./shared.version: 1 → 2
@@ -242,8 +148,7 @@ steps:
       peers.2.synchronisation.notLogged: "− {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       peers.2.committedLog: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       quorumChannels.zk1>zk2: "− {kind: COMMIT, zxid: 1000004}"
-  # 15
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 15
     choice: { server: 2 }
     changes:
       servers.2.snapshot.nodes./shared.version: 0 → 2
@@ -253,23 +158,20 @@ steps:
       peers.2.withoutSnapshot: "none → {snapshot: {nodes: {/: {data: none, version: 0, czxid: 0, mzxid: 0, p…"
       quorumChannels.zk1>zk2: "− {kind: NEWLEADER, epoch: 1}"
       quorumChannels.zk2>zk1: "[] → [{kind: ACK, zxid: 1000000}]"
-  # 16
-  - action: HandleInform
+  - action: HandleInform # 16
     choice: { server: 2 }
     changes:
       peers.2.synchronisation.notLogged: "+ {zxid: 1000005, changes: {/shared: {data: none, version: 3, czxid: 10…"
       peers.2.synchronisation.committed: "[] → [1000005]"
       quorumChannels.zk1>zk2: "− {kind: INFORM, txn: {zxid: 1000005, changes: {/shared: {data: none, v…"
-  # 17
-  - action: HandleAck
+  - action: HandleAck # 17
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: synchronising → upToDate
       peers.1.learners.2.hasAcknowledged: false → true
       quorumChannels.zk1>zk2: "[] → [{kind: UPTODATE}]"
       quorumChannels.zk2>zk1: "[{kind: ACK, zxid: 1000000}] → []"
-  # 18
-  - action: HandleUpToDate
+  - action: HandleUpToDate # 18
     choice: { server: 2 }
     changes:
       servers.2.role: looking → following
@@ -280,14 +182,12 @@ steps:
       peers.2.commitQueue: "+ {zxid: 1000005, changes: {/shared: {data: none, version: 3, czxid: 10…"
       quorumChannels.zk1>zk2: "[{kind: UPTODATE}] → []"
       quorumChannels.zk2>zk1: "[] → [{kind: ACK, zxid: 1000000}]"
-  # 19
-  - action: LogTransaction
+  - action: LogTransaction # 19
     choice: { server: 2 }
     changes:
       servers.2.log: "+ {zxid: 1000005, changes: {/shared: {data: none, version: 3, czxid: 10…"
       peers.2.logQueue: "− {zxid: 1000005, changes: {/shared: {data: none, version: 3, czxid: 10…"
-  # 20
-  - action: CrashServer
+  - action: CrashServer # 20
     choice: { server: 2 }
     changes:
       servers.2.up: true → false
@@ -307,8 +207,7 @@ steps:
       peers.2.committedLog: "− {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       quorumChannels.zk2>zk1: "[{kind: ACK, zxid: 1000000}] → []"
       budgets.serverCrashes: 1 → 0
-  # 21
-  - action: RestartServerWithoutLeadersSnapshot
+  - action: RestartServerWithoutLeadersSnapshot # 21
     choice: { server: 2 }
     changes:
       servers.2.up: false → true
@@ -323,8 +222,7 @@ steps:
       peers.2.committedLog: "+ {zxid: 1000005, changes: {/shared: {data: none, version: 3, czxid: 10…"
       peers.2.withoutSnapshot: "{snapshot: {nodes: {/: {data: none, version: 0, czxid: 0, mzxid: 0, p… → none"
       budgets.serverSnapshotLosses: 1 → 0
-  # 22
-  - action: FindLeader
+  - action: FindLeader # 22
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: upToDate → promised
@@ -334,35 +232,30 @@ steps:
       peers.2.phase: election → synchronisation
       peers.2.leader: none → 1
       peers.2.connection: none → open
-  # 23
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 23
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: promised → synchronising
       quorumChannels.zk1>zk2: "+ {kind: DIFF, zxid: 1000005}  + {kind: NEWLEADER, epoch: 1}"
-  # 24
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 24
     choice: { server: 2 }
     changes:
       peers.2.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk1>zk2: "− {kind: DIFF, zxid: 1000005}"
-  # 25
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 25
     choice: { server: 2 }
     changes:
       peers.2.synchronisation.newLeader: none → []
       quorumChannels.zk1>zk2: "[{kind: NEWLEADER, epoch: 1}] → []"
       quorumChannels.zk2>zk1: "[] → [{kind: ACK, zxid: 1000000}]"
-  # 26
-  - action: HandleAck
+  - action: HandleAck # 26
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: synchronising → upToDate
       peers.1.learners.2.hasAcknowledged: false → true
       quorumChannels.zk1>zk2: "[] → [{kind: UPTODATE}]"
       quorumChannels.zk2>zk1: "[{kind: ACK, zxid: 1000000}] → []"
-  # 27
-  - action: HandleUpToDate
+  - action: HandleUpToDate # 27
     choice: { server: 2 }
     changes:
       servers.2.role: looking → following

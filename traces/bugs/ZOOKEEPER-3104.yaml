@@ -11,97 +11,16 @@
 property: servers-agree
 says: "ZOOKEEPER-3104: If a leader applies a transaction while it sends its tree, the follower has this transaction only in memory, and under an older zxid."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: beforeSnapshot
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 1
-    snapCount: 1
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 1
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 2
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: exhaustive
-  states: 82589
-  depth: 25
-  shortest: true
-where:
-  what: one zxid, two trees
-  zxid: 1000003
-  servers:
-    - 1
-    - 2
+  zookeeper: { grain: server, election: oracleWithEpoch, newLeaderSteps: atOnce, newLeaderOrder: beforeSnapshot,
+    truncation: toCommitted, earlierAcknowledgements: forgotten, commitLogCount: 1, snapCount: 1 }
+  budgets: { serverCrashes: 0, timeouts: 1, transactions: 2, writes: 0 }
+found: { by: exhaustive, states: 82589, depth: 25, shortest: true }
+where: { what: "one zxid, two trees", zxid: 1000003, servers: [ 1, 2 ] }
 steps:
-  # 1
-  - action: ProposeWrite
+  - action: ProposeWrite # 1
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -110,8 +29,7 @@ steps:
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 2 → 1
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: ProposeWrite
+  - action: ProposeWrite # 2
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000004, changes: {/shared: {data: none, version: 2, czx…"
@@ -120,43 +38,37 @@ steps:
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{1000003: 1000002} → {1000003: 1000002, 1000004: 1000003}"
-  # 3
-  - action: LogTransaction
+  - action: LogTransaction # 3
     choice: { server: 3 }
     changes:
       servers.3.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.3.outstanding.0.acks: "[] → [3]"
       peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 4
-  - action: HandleProposal
+  - action: HandleProposal # 4
     choice: { server: 1 }
     changes:
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 5
-  - action: LogTransaction
+  - action: LogTransaction # 5
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
-  # 6
-  - action: HandleProposal
+  - action: HandleProposal # 6
     choice: { server: 1 }
     changes:
       peers.1.logQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       peers.1.pending: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
-  # 7
-  - action: LogTransaction
+  - action: LogTransaction # 7
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       peers.1.logQueue: "− {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       quorumChannels.zk1>zk3: "+ {kind: ACK, zxid: 1000004}"
-  # 8
-  - action: HandleAck
+  - action: HandleAck # 8
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -166,8 +78,7 @@ steps:
       quorumChannels.zk3>zk1: "[] → [{kind: COMMIT, zxid: 1000003}]"
       quorumChannels.zk3>zk2: "+ {kind: COMMIT, zxid: 1000003}"
       history.zkCommitted: "[] → [1000003]"
-  # 9
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 9
     choice: { server: 3 }
     changes:
       servers.3.tree.nodes./shared.version: 0 → 1
@@ -175,8 +86,7 @@ steps:
       servers.3.lastProcessed: 1000002 → 1000003
       peers.3.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.3.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 10
-  - action: LogTransaction
+  - action: LogTransaction # 10
     choice: { server: 3 }
     changes:
       servers.3.snapshot.nodes./shared.version: 0 → 1
@@ -187,15 +97,13 @@ steps:
       servers.3.log.0.changes./shared.mzxid: 1000003 → 1000004
       peers.3.outstanding.0.acks: "[] → [3]"
       peers.3.logQueue: "− {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-  # 11
-  - action: HandleCommit
+  - action: HandleCommit # 11
     choice: { server: 1 }
     changes:
       peers.1.pending: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "[{kind: COMMIT, zxid: 1000003}] → []"
-  # 12
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 12
     choice: { server: 1 }
     changes:
       servers.1.tree.nodes./shared.version: 0 → 1
@@ -203,8 +111,7 @@ steps:
       servers.1.lastProcessed: 1000002 → 1000003
       peers.1.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 13
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 13
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking
@@ -216,8 +123,7 @@ steps:
       peers.2.connection: open → none
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  − {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data:…"
       budgets.timeouts: 1 → 0
-  # 14
-  - action: FindLeader
+  - action: FindLeader # 14
     choice: { leader: 3, learner: 2 }
     changes:
       peers.2.state: looking → following
@@ -227,14 +133,12 @@ steps:
       peers.3.learners.2.phase: upToDate → promised
       peers.3.learners.2.acceptedEpoch: 0 → 1
       peers.3.learners.2.hasAcknowledged: true → false
-  # 15
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 15
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.learners.2.phase: promised → serialising
       peers.3.learners.2.snapshot: "none → {zxid: 1000003, queued: [{kind: PROPOSAL, txn: {zxid: 1000004, change…"
-  # 16
-  - action: HandleAck
+  - action: HandleAck # 16
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.2.snapshot.queued: "+ {kind: COMMIT, zxid: 1000004}"
@@ -244,8 +148,7 @@ steps:
       quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 1000004}] → []"
       quorumChannels.zk3>zk1: "[] → [{kind: COMMIT, zxid: 1000004}]"
       history.zkCommitted: "[1000003] → [1000003, 1000004]"
-  # 17
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 17
     choice: { server: 3 }
     changes:
       servers.3.tree.nodes./shared.version: 1 → 2
@@ -255,15 +158,13 @@ steps:
       peers.3.committedLog.0.zxid: 1000003 → 1000004
       peers.3.committedLog.0.changes./shared.version: 1 → 2
       peers.3.committedLog.0.changes./shared.mzxid: 1000003 → 1000004
-  # 18
-  - action: SendSnapshot
+  - action: SendSnapshot # 18
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.learners.2.phase: serialising → synchronising
       peers.3.learners.2.snapshot: "{zxid: 1000003, queued: [{kind: PROPOSAL, txn: {zxid: 1000004, change… → none"
       quorumChannels.zk3>zk2: "+ {kind: SNAP, zxid: 1000003, tree: {nodes: {/: {data: none, version: 0…  + {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data:…"
-  # 19
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 19
     choice: { server: 2 }
     changes:
       servers.2.tree.nodes./shared.version: 0 → 2
@@ -271,14 +172,12 @@ steps:
       servers.2.lastProcessed: 1000002 → 1000003
       peers.2.synchronisation: "none → {mode: SNAP, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk3>zk2: "− {kind: SNAP, zxid: 1000003, tree: {nodes: {/: {data: none, version: 0…"
-  # 20
-  - action: HandleProposal
+  - action: HandleProposal # 20
     choice: { server: 2 }
     changes:
       peers.2.synchronisation.notLogged: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
-  # 21
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 21
     choice: { server: 2 }
     changes:
       servers.2.snapshot.nodes./shared.version: 0 → 2
@@ -287,22 +186,19 @@ steps:
       peers.2.synchronisation.newLeader: none → []
       quorumChannels.zk2>zk3: "[] → [{kind: ACK, zxid: 1000000}]"
       quorumChannels.zk3>zk2: "− {kind: NEWLEADER, epoch: 1}"
-  # 22
-  - action: HandleCommit
+  - action: HandleCommit # 22
     choice: { server: 2 }
     changes:
       peers.2.synchronisation.committed: "[] → [1000004]"
       quorumChannels.zk3>zk2: "[{kind: COMMIT, zxid: 1000004}] → []"
-  # 23
-  - action: HandleAck
+  - action: HandleAck # 23
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.learners.2.phase: synchronising → upToDate
       peers.3.learners.2.hasAcknowledged: false → true
       quorumChannels.zk2>zk3: "[{kind: ACK, zxid: 1000000}] → []"
       quorumChannels.zk3>zk2: "[] → [{kind: UPTODATE}]"
-  # 24
-  - action: HandleUpToDate
+  - action: HandleUpToDate # 24
     choice: { server: 2 }
     changes:
       servers.2.role: looking → following

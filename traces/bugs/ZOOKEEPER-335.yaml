@@ -11,92 +11,15 @@
 property: no-split-brain-in-zookeeper
 says: "ZOOKEEPER-335: A server does not store which epoch it has accepted, so after a restart it accepts the same epoch from another leader."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracle
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: fromLog
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 2
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
+  zookeeper: { grain: server, election: oracle, epochs: fromLog, newLeaderSteps: atOnce, snapshotTransfer: atOnce }
+  budgets: { serverCrashes: 2, writes: 0 }
 found: { by: exhaustive, states: 9008, depth: 25, shortest: true }
-where:
-  what: two leaders in an epoch
-  leader: 3
-  epoch: 2
-  rival: 2
+where: { what: two leaders in an epoch, leader: 3, epoch: 2, rival: 2 }
 steps:
-  # 1
-  - action: CrashServer
+  - action: CrashServer # 1
     choice: { server: 3 }
     changes:
       servers.3.up: true → false
@@ -117,8 +40,7 @@ steps:
       peers.3.lastProposed: 1000002 → 0
       peers.3.lastCommitted: 1000000 → 0
       budgets.serverCrashes: 2 → 1
-  # 2
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 2
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -128,8 +50,7 @@ steps:
       peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: lost → none
-  # 3
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 3
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking
@@ -139,22 +60,19 @@ steps:
       peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
       peers.2.leader: 3 → none
       peers.2.connection: lost → none
-  # 4
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 4
     choice: { leader: 2, voters: [ 1, 2 ] }
     changes:
       peers.1.state: looking → following
       peers.{1,2}.phase: election → discovery
       peers.1.leader: none → 2
       peers.2.state: looking → leading
-  # 5
-  - action: ConnectToLeader
+  - action: ConnectToLeader # 5
     choice: { server: 1 }
     changes:
       peers.1.connection: none → open
       quorumChannels.zk1>zk2: "+ {kind: FOLLOWERINFO, acceptedEpoch: 1}"
-  # 6
-  - action: HandleFollowerInfo
+  - action: HandleFollowerInfo # 6
     choice: { leader: 2, learner: 1 }
     changes:
       servers.2.acceptedEpoch: 1 → 2
@@ -162,16 +80,14 @@ steps:
       peers.2.proposedEpoch: none → 2
       quorumChannels.zk1>zk2: "− {kind: FOLLOWERINFO, acceptedEpoch: 1}"
       quorumChannels.zk2>zk1: "[] → [{kind: LEADERINFO, epoch: 2}]"
-  # 7
-  - action: HandleLeaderInfo
+  - action: HandleLeaderInfo # 7
     choice: { server: 1 }
     changes:
       servers.1.acceptedEpoch: 1 → 2
       peers.1.phase: discovery → synchronisation
       quorumChannels.zk1>zk2: "+ {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
       quorumChannels.zk2>zk1: "[{kind: LEADERINFO, epoch: 2}] → []"
-  # 8
-  - action: HandleAckEpoch
+  - action: HandleAckEpoch # 8
     choice: { leader: 2, learner: 1 }
     changes:
       servers.2.currentEpoch: 1 → 2
@@ -180,28 +96,24 @@ steps:
       peers.2.learners.1.lastZxid: 0 → 1000002
       peers.2.learners.1.hasPromised: false → true
       quorumChannels.zk1>zk2: "− {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
-  # 9
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 9
     choice: { leader: 2, learner: 1 }
     changes:
       peers.2.learners.1.phase: promised → synchronising
       quorumChannels.zk2>zk1: "+ {kind: DIFF, zxid: 1000002}  + {kind: NEWLEADER, epoch: 2}"
-  # 10
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 10
     choice: { server: 1 }
     changes:
       peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk2>zk1: "− {kind: DIFF, zxid: 1000002}"
-  # 11
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 11
     choice: { server: 1 }
     changes:
       servers.1.currentEpoch: 1 → 2
       peers.1.synchronisation.newLeader: none → []
       quorumChannels.zk1>zk2: "[] → [{kind: ACK, zxid: 2000000}]"
       quorumChannels.zk2>zk1: "[{kind: NEWLEADER, epoch: 2}] → []"
-  # 12
-  - action: HandleAck
+  - action: HandleAck # 12
     choice: { leader: 2, learner: 1 }
     changes:
       servers.2.role: looking → leading
@@ -215,8 +127,7 @@ steps:
       quorumChannels.zk2>zk1: "[] → [{kind: UPTODATE}]"
       history.quorum.leaders: "{1: [3]} → {1: [3], 2: [2]}"
       history.quorum.before: "{} → {2000000: 1000002}"
-  # 13
-  - action: CrashServer
+  - action: CrashServer # 13
     choice: { server: 1 }
     changes:
       servers.1.up: true → false
@@ -233,8 +144,7 @@ steps:
       peers.1.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [], toAcknowled… → none"
       quorumChannels.zk2>zk1: "[{kind: UPTODATE}] → []"
       budgets.serverCrashes: 1 → 0
-  # 14
-  - action: RestartServer
+  - action: RestartServer # 14
     choice: { server: 1 }
     changes:
       servers.1.up: false → true
@@ -245,8 +155,7 @@ steps:
       servers.1.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
       servers.1.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.1.lastProcessed: 0 → 1000002
-  # 15
-  - action: RestartServer
+  - action: RestartServer # 15
     choice: { server: 3 }
     changes:
       servers.3.up: false → true
@@ -255,22 +164,19 @@ steps:
       servers.3.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
       servers.3.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.3.lastProcessed: 0 → 1000002
-  # 16
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 16
     choice: { leader: 3, voters: [ 1, 3 ] }
     changes:
       peers.1.state: looking → following
       peers.{1,3}.phase: election → discovery
       peers.1.leader: none → 3
       peers.3.state: looking → leading
-  # 17
-  - action: ConnectToLeader
+  - action: ConnectToLeader # 17
     choice: { server: 1 }
     changes:
       peers.1.connection: none → open
       quorumChannels.zk1>zk3: "+ {kind: FOLLOWERINFO, acceptedEpoch: 1}"
-  # 18
-  - action: HandleFollowerInfo
+  - action: HandleFollowerInfo # 18
     choice: { leader: 3, learner: 1 }
     changes:
       servers.3.acceptedEpoch: 1 → 2
@@ -278,16 +184,14 @@ steps:
       peers.3.proposedEpoch: none → 2
       quorumChannels.zk1>zk3: "− {kind: FOLLOWERINFO, acceptedEpoch: 1}"
       quorumChannels.zk3>zk1: "[] → [{kind: LEADERINFO, epoch: 2}]"
-  # 19
-  - action: HandleLeaderInfo
+  - action: HandleLeaderInfo # 19
     choice: { server: 1 }
     changes:
       servers.1.acceptedEpoch: 1 → 2
       peers.1.phase: discovery → synchronisation
       quorumChannels.zk1>zk3: "+ {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
       quorumChannels.zk3>zk1: "[{kind: LEADERINFO, epoch: 2}] → []"
-  # 20
-  - action: HandleAckEpoch
+  - action: HandleAckEpoch # 20
     choice: { leader: 3, learner: 1 }
     changes:
       servers.3.currentEpoch: 1 → 2
@@ -296,28 +200,24 @@ steps:
       peers.3.learners.1.lastZxid: 0 → 1000002
       peers.3.learners.1.hasPromised: false → true
       quorumChannels.zk1>zk3: "− {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
-  # 21
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 21
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1.phase: promised → synchronising
       quorumChannels.zk3>zk1: "+ {kind: DIFF, zxid: 1000002}  + {kind: NEWLEADER, epoch: 2}"
-  # 22
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 22
     choice: { server: 1 }
     changes:
       peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk3>zk1: "− {kind: DIFF, zxid: 1000002}"
-  # 23
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 23
     choice: { server: 1 }
     changes:
       servers.1.currentEpoch: 1 → 2
       peers.1.synchronisation.newLeader: none → []
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 2000000}]"
       quorumChannels.zk3>zk1: "[{kind: NEWLEADER, epoch: 2}] → []"
-  # 24
-  - action: HandleAck
+  - action: HandleAck # 24
     choice: { leader: 3, learner: 1 }
     changes:
       servers.3.role: looking → leading

@@ -10,106 +10,23 @@
 property: majorities-have-a-leader
 says: "ZOOKEEPER-3756: While one server does not answer, the others do not hear each other's votes, and no leader is elected."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: dropped
-    electionConnections: oneAfterAnother
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  sites:
-    leader:
-      processes:
-        - zk3
-      cuts: 1
-      failures: 0
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
+  zookeeper: { grain: server, lateAnswers: dropped, electionConnections: oneAfterAnother, newLeaderSteps: atOnce,
+    snapshotTransfer: atOnce }
+  sites: { leader: { processes: [ zk3 ], cuts: 1, failures: 0 } }
+  budgets: { serverCrashes: 0, writes: 0 }
 found: { by: exhaustive, states: 2, depth: 2, shortest: true }
 where: { what: a majority without a leader }
 steps:
-  # 1
-  - action: CutSite
+  - action: CutSite # 1
     choice: { site: leader }
     changes:
       links.{zk1>zk3,zk2>zk3,zk3>zk1,zk3>zk2}: true → false
       budgets.cuts of leader: 1 → 0
 healing:
-  # 1
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 1
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -122,8 +39,7 @@ healing:
       peers.1.leader: 3 → none
       peers.1.connection: open → none
       electionChannels.{zk1>zk2,zk1>zk3}: "+ {state: looking, round: 2, vote: {leader: 1, zxid: 1000002, epoch: 1}}"
-  # 2
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 2
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking
@@ -136,8 +52,7 @@ healing:
       peers.2.leader: 3 → none
       peers.2.connection: open → none
       electionChannels.{zk2>zk1,zk2>zk3}: "+ {state: looking, round: 2, vote: {leader: 2, zxid: 1000002, epoch: 1}}"
-  # 3
-  - action: LeaderStepsDown
+  - action: LeaderStepsDown # 3
     choice: { leader: 3 }
     changes:
       servers.3.role: leading → looking

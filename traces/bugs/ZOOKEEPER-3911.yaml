@@ -11,88 +11,17 @@
 property: acknowledged-writes-survive
 says: "ZOOKEEPER-3911: A follower acknowledges NEWLEADER before it has logged the earlier transactions, so these count as committed although they are on only one disk."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: none
-    newLeaderEpoch: beforeLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 2
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 1
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
+  zookeeper: { grain: server, election: oracleWithEpoch, newLeaderLog: none, newLeaderEpoch: beforeLog,
+    newLeaderSteps: atOnce, snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten,
+    bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  budgets: { serverCrashes: 2, transactions: 1, writes: 0 }
 found: { by: exhaustive, states: 8645, depth: 13, shortest: true }
 where: { what: not on a majority, zxid: 1000003, holders: 1 }
 steps:
-  # 1
-  - action: ProposeWrite
+  - action: ProposeWrite # 1
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -101,15 +30,13 @@ steps:
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: LogTransaction
+  - action: LogTransaction # 2
     choice: { server: 3 }
     changes:
       servers.3.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.3.outstanding.0.acks: "[] → [3]"
       peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 3
-  - action: CrashServer
+  - action: CrashServer # 3
     choice: { server: 3 }
     changes:
       servers.3.up: true → false
@@ -132,8 +59,7 @@ steps:
       peers.3.lastCommitted: 1000000 → 0
       quorumChannels.{zk3>zk1,zk3>zk2}: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.serverCrashes: 2 → 1
-  # 4
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 4
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -143,8 +69,7 @@ steps:
       peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: lost → none
-  # 5
-  - action: RestartServer
+  - action: RestartServer # 5
     choice: { server: 3 }
     changes:
       servers.3.up: false → true
@@ -154,8 +79,7 @@ steps:
       servers.3.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.3.lastProcessed: 0 → 1000003
       peers.3.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 6
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 6
     choice: { leader: 3, voters: [ 1, 3 ] }
     changes:
       servers.{1,3}.acceptedEpoch: 1 → 2
@@ -167,40 +91,34 @@ steps:
       peers.3.state: looking → leading
       peers.3.learners.1: "absent → {phase: promised, acceptedEpoch: 1, lastZxid: 1000002, hasPromised: t…"
       peers.3.proposedEpoch: none → 2
-  # 7
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 7
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1.phase: promised → synchronising
       quorumChannels.zk3>zk1: "+ {kind: DIFF, zxid: 1000003}  + {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  + {kind: COMMIT, zxid: 1000003}  +…"
-  # 8
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 8
     choice: { server: 1 }
     changes:
       peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk3>zk1: "− {kind: DIFF, zxid: 1000003}"
-  # 9
-  - action: HandleProposal
+  - action: HandleProposal # 9
     choice: { server: 1 }
     changes:
       peers.1.synchronisation.notLogged: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 10
-  - action: HandleCommit
+  - action: HandleCommit # 10
     choice: { server: 1 }
     changes:
       peers.1.synchronisation.committed: "[] → [1000003]"
       quorumChannels.zk3>zk1: "− {kind: COMMIT, zxid: 1000003}"
-  # 11
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 11
     choice: { server: 1 }
     changes:
       servers.1.currentEpoch: 1 → 2
       peers.1.synchronisation.newLeader: none → []
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 2000000}]"
       quorumChannels.zk3>zk1: "[{kind: NEWLEADER, epoch: 2}] → []"
-  # 12
-  - action: HandleAck
+  - action: HandleAck # 12
     choice: { leader: 3, learner: 1 }
     changes:
       servers.3.role: looking → leading

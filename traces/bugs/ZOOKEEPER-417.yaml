@@ -11,108 +11,33 @@
 property: writes-keep-their-order
 says: "ZOOKEEPER-417: If a server forwards a write late, after its client has moved to another server, the old write can replace the client's newer one."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
-  clients: 1
   attachedTo: 1
-  newServers: 0
-  zookeeper:
-    grain: zab
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: unchecked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 1
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 2
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
+  zookeeper: { grain: zab, election: oracleWithEpoch, newLeaderSteps: atOnce, truncation: toCommitted,
+    earlierAcknowledgements: forgotten, sessionOwner: unchecked }
+  budgets: { serverCrashes: 0, cuts: 1, writes: 2 }
 found: { by: exhaustive, states: 1412, depth: 11, shortest: true }
 where: { server: 3, client: client1, zxid: 1000004 }
 steps:
-  # 1
-  - action: ClientWrites
+  - action: ClientWrites # 1
     choice: { client: client1 }
     changes:
       zkClients.client1.pending: "[] → [{purpose: ClientWrites}]"
       zkChannels.client1>zk1: "+ {kind: Request, operations: [{op: setData, path: /shared, data: {by: …"
       budgets.writes: 2 → 1
-  # 2
-  - action: ServeRequest
+  - action: ServeRequest # 2
     choice: { server: 1, client: client1 }
     changes:
       zkChannels.client1>zk1: "− {kind: Request, operations: [{op: setData, path: /shared, data: {by: …"
       peers.1.requests.client1: "absent → [{kind: operations, operations: [{op: setData, path: /shared, data: {…"
       quorumChannels.zk1>zk3: "+ {kind: REQUEST, client: client1, asked: {session: 1, operation: {op: …"
-  # 3
-  - action: CutLink
+  - action: CutLink # 3
     choice: { from: zk1, to: client1, inFlight: dropped }
     changes:
       links.zk1>client1: true → false
       budgets.cuts: 1 → 0
-  # 4
-  - action: ClientDisconnects
+  - action: ClientDisconnects # 4
     choice: { client: client1 }
     changes:
       servers.1.connections.client1: "{session: 1, dataWatches: [], childWatches: []} → absent"
@@ -120,36 +45,31 @@ steps:
       zkClients.client1.server: 1 → none
       zkClients.client1.pending: "[{purpose: ClientWrites}] → []"
       peers.1.requests.client1.0.isAbandoned: false → true
-  # 5
-  - action: ClientConnects
+  - action: ClientConnects # 5
     choice: { client: client1, server: 3 }
     changes:
       zkClients.client1.phase: disconnected → connecting
       zkClients.client1.server: none → 3
       zkChannels.client1>zk3: "+ {kind: ConnectRequest, session: 1, lastZxidSeen: 0, watches: []}"
-  # 6
-  - action: ServeRequest
+  - action: ServeRequest # 6
     choice: { server: 3, client: client1 }
     changes:
       servers.3.connections.client1: "absent → {session: 1, dataWatches: [], childWatches: []}"
       zkChannels.client1>zk3: "− {kind: ConnectRequest, session: 1, lastZxidSeen: 0, watches: []}"
       zkChannels.zk3>client1: "+ {kind: ConnectResponse, session: 1}"
       peers.3.owners: "{} → {1: 3}"
-  # 7
-  - action: ClientReceives
+  - action: ClientReceives # 7
     choice: { client: client1 }
     changes:
       zkClients.client1.phase: connecting → connected
       zkChannels.zk3>client1: "− {kind: ConnectResponse, session: 1}"
-  # 8
-  - action: ClientWrites
+  - action: ClientWrites # 8
     choice: { client: client1 }
     changes:
       zkClients.client1.pending: "[] → [{purpose: ClientWrites}]"
       zkChannels.client1>zk3: "+ {kind: Request, operations: [{op: setData, path: /shared, data: {by: …"
       budgets.writes: 1 → 0
-  # 9
-  - action: ServeRequest
+  - action: ServeRequest # 9
     choice: { server: 3, client: client1 }
     changes:
       servers.3.log: "+ {zxid: 1000003, changes: {/shared: {data: {by: client1, left: 0}, ver…"
@@ -159,8 +79,7 @@ steps:
       peers.3.requests.client1: "absent → [{kind: operations, operations: [{op: setData, path: /shared, data: {…"
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: {by: …"
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 10
-  - action: HandleRequest
+  - action: HandleRequest # 10
     choice: { leader: 3, learner: 1 }
     changes:
       servers.3.log: "+ {zxid: 1000004, changes: {/shared: {data: {by: client1, left: 1}, ver…"

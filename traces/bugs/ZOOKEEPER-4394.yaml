@@ -11,88 +11,16 @@
 property: messages-are-legal
 says: "ZOOKEEPER-4394: A follower that acknowledges NEWLEADER forgets the earlier proposals, so it fails when one of them is committed, and possibly every time that it returns."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: queued
-    newLeaderEpoch: beforeLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 1
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
+  zookeeper: { grain: server, election: oracleWithEpoch, newLeaderLog: queued, newLeaderEpoch: beforeLog,
+    newLeaderSteps: atOnce, snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten }
+  budgets: { transactions: 1, writes: 0 }
 found: { by: exhaustive, states: 2197, depth: 14, shortest: true }
 where: { server: 2, what: a COMMIT without a proposal }
 steps:
-  # 1
-  - action: ProposeWrite
+  - action: ProposeWrite # 1
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -101,29 +29,25 @@ steps:
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: LogTransaction
+  - action: LogTransaction # 2
     choice: { server: 3 }
     changes:
       servers.3.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.3.outstanding.0.acks: "[] → [3]"
       peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 3
-  - action: HandleProposal
+  - action: HandleProposal # 3
     choice: { server: 1 }
     changes:
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 4
-  - action: LogTransaction
+  - action: LogTransaction # 4
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
-  # 5
-  - action: CrashServer
+  - action: CrashServer # 5
     choice: { server: 2 }
     changes:
       servers.2.up: true → false
@@ -142,8 +66,7 @@ steps:
       peers.2.connection: open → none
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.serverCrashes: 1 → 0
-  # 6
-  - action: RestartServer
+  - action: RestartServer # 6
     choice: { server: 2 }
     changes:
       servers.2.up: false → true
@@ -152,8 +75,7 @@ steps:
       servers.2.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
       servers.2.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.2.lastProcessed: 0 → 1000002
-  # 7
-  - action: FindLeader
+  - action: FindLeader # 7
     choice: { leader: 3, learner: 2 }
     changes:
       peers.2.state: looking → following
@@ -163,26 +85,22 @@ steps:
       peers.3.learners.2.phase: upToDate → promised
       peers.3.learners.2.acceptedEpoch: 0 → 1
       peers.3.learners.2.hasAcknowledged: true → false
-  # 8
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 8
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.learners.2.phase: promised → synchronising
       quorumChannels.zk3>zk2: "+ {kind: DIFF, zxid: 1000002}  + {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  + {kind: NEWLEADER, epoch: 1}"
-  # 9
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 9
     choice: { server: 2 }
     changes:
       peers.2.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk3>zk2: "− {kind: DIFF, zxid: 1000002}"
-  # 10
-  - action: HandleProposal
+  - action: HandleProposal # 10
     choice: { server: 2 }
     changes:
       peers.2.synchronisation.notLogged: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 11
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 11
     choice: { server: 2 }
     changes:
       peers.2.synchronisation.notLogged: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
@@ -191,8 +109,7 @@ steps:
       peers.2.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk2>zk3: "[] → [{kind: ACK, zxid: 1000000}]"
       quorumChannels.zk3>zk2: "[{kind: NEWLEADER, epoch: 1}] → []"
-  # 12
-  - action: HandleAck
+  - action: HandleAck # 12
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -201,8 +118,7 @@ steps:
       quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 1000003}] → []"
       quorumChannels.{zk3>zk1,zk3>zk2}: "[] → [{kind: COMMIT, zxid: 1000003}]"
       history.zkCommitted: "[] → [1000003]"
-  # 13
-  - action: HandleCommit
+  - action: HandleCommit # 13
     choice: { server: 2 }
     changes:
       servers.2.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"

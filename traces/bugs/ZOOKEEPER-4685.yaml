@@ -11,90 +11,16 @@
 property: messages-are-legal
 says: "ZOOKEEPER-4685: A follower's log thread acknowledges a transaction before the follower has acknowledged NEWLEADER, so the leader closes the connection."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: queued
-    newLeaderEpoch: beforeLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 1
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
+  zookeeper: { grain: server, election: oracleWithEpoch, newLeaderLog: queued, newLeaderEpoch: beforeLog,
+    snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten }
+  budgets: { transactions: 1, writes: 0 }
 found: { by: exhaustive, states: 1514, depth: 12, shortest: true }
-where:
-  server: 3
-  what: an acknowledgement before that of NEWLEADER
+where: { server: 3, what: an acknowledgement before that of NEWLEADER }
 steps:
-  # 1
-  - action: ProposeWrite
+  - action: ProposeWrite # 1
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -103,8 +29,7 @@ steps:
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: CrashServer
+  - action: CrashServer # 2
     choice: { server: 1 }
     changes:
       servers.1.up: true → false
@@ -123,8 +48,7 @@ steps:
       peers.1.connection: open → none
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.serverCrashes: 1 → 0
-  # 3
-  - action: RestartServer
+  - action: RestartServer # 3
     choice: { server: 1 }
     changes:
       servers.1.up: false → true
@@ -133,8 +57,7 @@ steps:
       servers.1.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
       servers.1.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.1.lastProcessed: 0 → 1000002
-  # 4
-  - action: FindLeader
+  - action: FindLeader # 4
     choice: { leader: 3, learner: 1 }
     changes:
       peers.1.state: looking → following
@@ -144,47 +67,40 @@ steps:
       peers.3.learners.1.phase: upToDate → promised
       peers.3.learners.1.acceptedEpoch: 0 → 1
       peers.3.learners.1.hasAcknowledged: true → false
-  # 5
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 5
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1.phase: promised → synchronising
       quorumChannels.zk3>zk1: "+ {kind: DIFF, zxid: 1000002}  + {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  + {kind: NEWLEADER, epoch: 1}"
-  # 6
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 6
     choice: { server: 1 }
     changes:
       peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk3>zk1: "− {kind: DIFF, zxid: 1000002}"
-  # 7
-  - action: HandleProposal
+  - action: HandleProposal # 7
     choice: { server: 1 }
     changes:
       peers.1.synchronisation.notLogged: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 8
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 8
     choice: { server: 1 }
     changes:
       peers.1.synchronisation.newLeader: none → [log, acknowledge]
       quorumChannels.zk3>zk1: "[{kind: NEWLEADER, epoch: 1}] → []"
-  # 9
-  - action: PrepareForNewLeader
+  - action: PrepareForNewLeader # 9
     choice: { server: 1 }
     changes:
       peers.1.synchronisation.notLogged: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.synchronisation.newLeader: "[log, acknowledge] → [acknowledge]"
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 10
-  - action: LogTransaction
+  - action: LogTransaction # 10
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
-  # 11
-  - action: HandleAck
+  - action: HandleAck # 11
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1.phase: synchronising → upToDate

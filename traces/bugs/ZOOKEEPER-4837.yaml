@@ -11,97 +11,16 @@
 property: servers-agree
 says: "ZOOKEEPER-4837: A server that has truncated its log loads a snapshot that is newer than the truncation point, and so keeps the truncated transaction."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: anyQuorum
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 3
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 1
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: exhaustive
-  states: 36233
-  depth: 20
-  shortest: true
-where:
-  what: one zxid, two trees
-  zxid: 1000002
-  servers:
-    - 1
-    - 3
+  zookeeper: { grain: server, electors: anyQuorum, election: oracleWithEpoch, newLeaderSteps: atOnce,
+    snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten }
+  budgets: { serverCrashes: 0, timeouts: 3, transactions: 1, writes: 0 }
+found: { by: exhaustive, states: 36233, depth: 20, shortest: true }
+where: { what: "one zxid, two trees", zxid: 1000002, servers: [ 1, 3 ] }
 steps:
-  # 1
-  - action: ProposeWrite
+  - action: ProposeWrite # 1
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -110,8 +29,7 @@ steps:
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 2
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -123,8 +41,7 @@ steps:
       peers.1.connection: open → none
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.timeouts: 3 → 2
-  # 3
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 3
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking
@@ -136,8 +53,7 @@ steps:
       peers.2.connection: open → none
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.timeouts: 2 → 1
-  # 4
-  - action: LeaderStepsDown
+  - action: LeaderStepsDown # 4
     choice: { leader: 3 }
     changes:
       servers.3.role: leading → looking
@@ -156,8 +72,7 @@ steps:
       peers.3.lastCommitted: 1000000 → 0
       peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.3.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 5
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 5
     choice: { leader: 3, voters: [ 1, 3 ] }
     changes:
       servers.{1,3}.acceptedEpoch: 1 → 2
@@ -170,8 +85,7 @@ steps:
       peers.3.learners.1: "absent → {phase: promised, acceptedEpoch: 1, lastZxid: 1000002, hasPromised: t…"
       peers.3.proposedEpoch: none → 2
       peers.3.newerSnapshot: "none → {zxid: 1000003, tree: {nodes: {/: {data: none, version: 0, czxid: 0, …"
-  # 6
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 6
     choice: { server: 1 }
     changes:
       peers.1.state: following → looking
@@ -179,8 +93,7 @@ steps:
       peers.1.leader: 3 → none
       peers.1.connection: open → none
       budgets.timeouts: 1 → 0
-  # 7
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 7
     choice: { leader: 2, voters: [ 1, 2 ] }
     changes:
       servers.1.acceptedEpoch: 2 → 3
@@ -193,36 +106,31 @@ steps:
       peers.2.state: looking → leading
       peers.2.learners.1: "absent → {phase: promised, acceptedEpoch: 2, lastZxid: 1000002, hasPromised: t…"
       peers.2.proposedEpoch: none → 3
-  # 8
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 8
     choice: { leader: 2, learner: 1 }
     changes:
       peers.2.learners.1.phase: promised → synchronising
       quorumChannels.zk2>zk1: "+ {kind: DIFF, zxid: 1000002}  + {kind: NEWLEADER, epoch: 3}"
-  # 9
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 9
     choice: { server: 1 }
     changes:
       peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk2>zk1: "− {kind: DIFF, zxid: 1000002}"
-  # 10
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 10
     choice: { server: 1 }
     changes:
       servers.1.currentEpoch: 1 → 3
       peers.1.synchronisation.newLeader: none → []
       quorumChannels.zk1>zk2: "[] → [{kind: ACK, zxid: 3000000}]"
       quorumChannels.zk2>zk1: "[{kind: NEWLEADER, epoch: 3}] → []"
-  # 11
-  - action: LeaderStepsDown
+  - action: LeaderStepsDown # 11
     choice: { leader: 3 }
     changes:
       peers.3.state: leading → looking
       peers.3.phase: synchronisation → election
       peers.3.learners.1: "{phase: promised, acceptedEpoch: 1, lastZxid: 1000002, hasPromised: t… → absent"
       peers.3.proposedEpoch: 2 → none
-  # 12
-  - action: FindLeader
+  - action: FindLeader # 12
     choice: { leader: 2, learner: 3 }
     changes:
       servers.3.acceptedEpoch: 2 → 3
@@ -231,14 +139,12 @@ steps:
       peers.3.phase: election → synchronisation
       peers.3.leader: none → 2
       peers.3.connection: none → open
-  # 13
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 13
     choice: { leader: 2, learner: 3 }
     changes:
       peers.2.learners.3.phase: promised → synchronising
       quorumChannels.zk2>zk3: "+ {kind: TRUNC, zxid: 1000002}  + {kind: NEWLEADER, epoch: 3}"
-  # 14
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 14
     choice: { server: 3 }
     changes:
       servers.3.log: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
@@ -246,8 +152,7 @@ steps:
       peers.3.synchronisation: "none → {mode: TRUNC, notLogged: [], committed: [], newLeader: none, toAcknow…"
       peers.3.committedLog: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk2>zk3: "− {kind: TRUNC, zxid: 1000002}"
-  # 15
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 15
     choice: { server: 3 }
     changes:
       servers.3.currentEpoch: 2 → 3
@@ -256,8 +161,7 @@ steps:
       peers.3.synchronisation.newLeader: none → []
       quorumChannels.zk2>zk3: "[{kind: NEWLEADER, epoch: 3}] → []"
       quorumChannels.zk3>zk2: "[] → [{kind: ACK, zxid: 3000000}]"
-  # 16
-  - action: HandleAck
+  - action: HandleAck # 16
     choice: { leader: 2, learner: 1 }
     changes:
       servers.2.role: looking → leading
@@ -271,8 +175,7 @@ steps:
       quorumChannels.zk2>zk1: "[] → [{kind: UPTODATE}]"
       history.quorum.leaders: "{1: [3]} → {1: [3], 3: [2]}"
       history.quorum.before: "{1000003: 1000002} → {1000003: 1000002, 3000000: 1000002}"
-  # 17
-  - action: HandleUpToDate
+  - action: HandleUpToDate # 17
     choice: { server: 1 }
     changes:
       servers.1.role: looking → following
@@ -281,16 +184,14 @@ steps:
       peers.1.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [], toAcknowled… → none"
       quorumChannels.zk1>zk2: "[] → [{kind: ACK, zxid: 3000000}]"
       quorumChannels.zk2>zk1: "[{kind: UPTODATE}] → []"
-  # 18
-  - action: HandleAck
+  - action: HandleAck # 18
     choice: { leader: 2, learner: 3 }
     changes:
       peers.2.learners.3.phase: synchronising → upToDate
       peers.2.learners.3.hasAcknowledged: false → true
       quorumChannels.zk2>zk3: "[] → [{kind: UPTODATE}]"
       quorumChannels.zk3>zk2: "[{kind: ACK, zxid: 3000000}] → []"
-  # 19
-  - action: HandleUpToDate
+  - action: HandleUpToDate # 19
     choice: { server: 3 }
     changes:
       servers.3.role: looking → following

@@ -11,96 +11,16 @@
 property: applied-transactions-are-logged
 says: "ZOOKEEPER-4882: A server whose disk was full for a moment has a gap in its log. After its next restart, it lacks a committed transaction."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    memoryAhead: kept
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    diskErrors: 1
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 1
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
+  zookeeper: { grain: server, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
+    truncation: toCommitted, earlierAcknowledgements: forgotten }
+  budgets: { serverCrashes: 0, diskErrors: 1, transactions: 1, writes: 0 }
 found: { by: exhaustive, states: 1115, depth: 16, shortest: true }
 where: { server: 2, zxid: 1000003 }
 steps:
-  # 1
-  - action: ProposeWrite
+  - action: ProposeWrite # 1
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -109,36 +29,31 @@ steps:
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: LogTransaction
+  - action: LogTransaction # 2
     choice: { server: 3 }
     changes:
       servers.3.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.3.outstanding.0.acks: "[] → [3]"
       peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 3
-  - action: HandleProposal
+  - action: HandleProposal # 3
     choice: { server: 1 }
     changes:
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 4
-  - action: LogTransaction
+  - action: LogTransaction # 4
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
-  # 5
-  - action: HandleProposal
+  - action: HandleProposal # 5
     choice: { server: 2 }
     changes:
       peers.2.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.2.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 6
-  - action: HandleAck
+  - action: HandleAck # 6
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -147,15 +62,13 @@ steps:
       quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 1000003}] → []"
       quorumChannels.{zk3>zk1,zk3>zk2}: "[] → [{kind: COMMIT, zxid: 1000003}]"
       history.zkCommitted: "[] → [1000003]"
-  # 7
-  - action: HandleCommit
+  - action: HandleCommit # 7
     choice: { server: 2 }
     changes:
       peers.2.pending: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.2.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk2: "[{kind: COMMIT, zxid: 1000003}] → []"
-  # 8
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 8
     choice: { server: 2 }
     changes:
       servers.2.tree.nodes./shared.version: 0 → 1
@@ -163,8 +76,7 @@ steps:
       servers.2.lastProcessed: 1000002 → 1000003
       peers.2.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.2.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 9
-  - action: FailToLog
+  - action: FailToLog # 9
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking
@@ -176,8 +88,7 @@ steps:
       peers.2.connection: open → none
       peers.2.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       budgets.diskErrors: 1 → 0
-  # 10
-  - action: FindLeader
+  - action: FindLeader # 10
     choice: { leader: 3, learner: 2 }
     changes:
       peers.2.state: looking → following
@@ -188,35 +99,30 @@ steps:
       peers.3.learners.2.acceptedEpoch: 0 → 1
       peers.3.learners.2.lastZxid: 1000002 → 1000003
       peers.3.learners.2.hasAcknowledged: true → false
-  # 11
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 11
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.learners.2.phase: promised → synchronising
       quorumChannels.zk3>zk2: "+ {kind: DIFF, zxid: 1000003}  + {kind: NEWLEADER, epoch: 1}"
-  # 12
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 12
     choice: { server: 2 }
     changes:
       peers.2.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk3>zk2: "− {kind: DIFF, zxid: 1000003}"
-  # 13
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 13
     choice: { server: 2 }
     changes:
       peers.2.synchronisation.newLeader: none → []
       quorumChannels.zk2>zk3: "[] → [{kind: ACK, zxid: 1000000}]"
       quorumChannels.zk3>zk2: "[{kind: NEWLEADER, epoch: 1}] → []"
-  # 14
-  - action: HandleAck
+  - action: HandleAck # 14
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.learners.2.phase: synchronising → upToDate
       peers.3.learners.2.hasAcknowledged: false → true
       quorumChannels.zk2>zk3: "[{kind: ACK, zxid: 1000000}] → []"
       quorumChannels.zk3>zk2: "[] → [{kind: UPTODATE}]"
-  # 15
-  - action: HandleUpToDate
+  - action: HandleUpToDate # 15
     choice: { server: 2 }
     changes:
       servers.2.role: looking → following

@@ -11,92 +11,16 @@
 property: remembered-transactions-have-no-gaps
 says: "ZOOKEEPER-4925: A follower does not remember the transactions that it applied during synchronisation, so as a leader it can send others a history with a gap."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    syncedTransactions: notRemembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 1
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 2
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: exhaustive
-  states: 28325
-  depth: 21
-  shortest: true
+  zookeeper: { grain: server, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
+    truncation: toCommitted, earlierAcknowledgements: forgotten, syncedTransactions: notRemembered }
+  budgets: { serverCrashes: 0, timeouts: 1, transactions: 2, writes: 0 }
+found: { by: exhaustive, states: 28325, depth: 21, shortest: true }
 where: { server: 2, zxid: 1000004 }
 steps:
-  # 1
-  - action: ProposeWrite
+  - action: ProposeWrite # 1
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -105,8 +29,7 @@ steps:
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 2 → 1
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: ProposeWrite
+  - action: ProposeWrite # 2
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000004, changes: {/shared: {data: none, version: 2, czx…"
@@ -115,57 +38,49 @@ steps:
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{1000003: 1000002} → {1000003: 1000002, 1000004: 1000003}"
-  # 3
-  - action: LogTransaction
+  - action: LogTransaction # 3
     choice: { server: 3 }
     changes:
       servers.3.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.3.outstanding.0.acks: "[] → [3]"
       peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 4
-  - action: LogTransaction
+  - action: LogTransaction # 4
     choice: { server: 3 }
     changes:
       servers.3.log: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       peers.3.outstanding.1.acks: "[] → [3]"
       peers.3.logQueue: "− {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-  # 5
-  - action: HandleProposal
+  - action: HandleProposal # 5
     choice: { server: 1 }
     changes:
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 6
-  - action: LogTransaction
+  - action: LogTransaction # 6
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
-  # 7
-  - action: HandleProposal
+  - action: HandleProposal # 7
     choice: { server: 1 }
     changes:
       peers.1.logQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       peers.1.pending: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
-  # 8
-  - action: LogTransaction
+  - action: LogTransaction # 8
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       peers.1.logQueue: "− {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       quorumChannels.zk1>zk3: "+ {kind: ACK, zxid: 1000004}"
-  # 9
-  - action: HandleProposal
+  - action: HandleProposal # 9
     choice: { server: 2 }
     changes:
       peers.2.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.2.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 10
-  - action: HandleAck
+  - action: HandleAck # 10
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -175,8 +90,7 @@ steps:
       quorumChannels.zk3>zk1: "[] → [{kind: COMMIT, zxid: 1000003}]"
       quorumChannels.zk3>zk2: "+ {kind: COMMIT, zxid: 1000003}"
       history.zkCommitted: "[] → [1000003]"
-  # 11
-  - action: HandleAck
+  - action: HandleAck # 11
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.outstanding: "− {txn: {zxid: 1000004, changes: {/shared: {data: none, version: 2, czx…"
@@ -185,8 +99,7 @@ steps:
       quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 1000004}] → []"
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: COMMIT, zxid: 1000004}"
       history.zkCommitted: "[1000003] → [1000003, 1000004]"
-  # 12
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 12
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking
@@ -205,8 +118,7 @@ steps:
       peers.2.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…  − {kind: COMMIT, zxid: 1000003}  − {kind: COMMIT, zxid: 1000004}"
       budgets.timeouts: 1 → 0
-  # 13
-  - action: FindLeader
+  - action: FindLeader # 13
     choice: { leader: 3, learner: 2 }
     changes:
       peers.2.state: looking → following
@@ -217,32 +129,27 @@ steps:
       peers.3.learners.2.acceptedEpoch: 0 → 1
       peers.3.learners.2.lastZxid: 1000002 → 1000003
       peers.3.learners.2.hasAcknowledged: true → false
-  # 14
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 14
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.learners.2.phase: promised → synchronising
       quorumChannels.zk3>zk2: "+ {kind: DIFF, zxid: 1000004}  + {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…  + {kind: COMMIT, zxid: 1000004}  +…"
-  # 15
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 15
     choice: { server: 2 }
     changes:
       peers.2.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk3>zk2: "− {kind: DIFF, zxid: 1000004}"
-  # 16
-  - action: HandleProposal
+  - action: HandleProposal # 16
     choice: { server: 2 }
     changes:
       peers.2.synchronisation.notLogged: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
-  # 17
-  - action: HandleCommit
+  - action: HandleCommit # 17
     choice: { server: 2 }
     changes:
       peers.2.synchronisation.committed: "[] → [1000004]"
       quorumChannels.zk3>zk2: "− {kind: COMMIT, zxid: 1000004}"
-  # 18
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 18
     choice: { server: 2 }
     changes:
       servers.2.log: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
@@ -254,16 +161,14 @@ steps:
       peers.2.synchronisation.newLeader: none → []
       quorumChannels.zk2>zk3: "[] → [{kind: ACK, zxid: 1000000}]"
       quorumChannels.zk3>zk2: "[{kind: NEWLEADER, epoch: 1}] → []"
-  # 19
-  - action: HandleAck
+  - action: HandleAck # 19
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.learners.2.phase: synchronising → upToDate
       peers.3.learners.2.hasAcknowledged: false → true
       quorumChannels.zk2>zk3: "[{kind: ACK, zxid: 1000000}] → []"
       quorumChannels.zk3>zk2: "[] → [{kind: UPTODATE}]"
-  # 20
-  - action: HandleUpToDate
+  - action: HandleUpToDate # 20
     choice: { server: 2 }
     changes:
       servers.2.role: looking → following

@@ -11,92 +11,16 @@
 property: no-split-brain-in-zookeeper
 says: "ZOOKEEPER-582: A server with a snapshot but no later log starts again with old epoch numbers, so its new writes count as older than the snapshot."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: fromLog
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: log
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 2
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
+  zookeeper: { grain: server, election: oracleWithEpoch, epochs: fromLog, newLeaderSteps: atOnce,
+    snapshotTransfer: atOnce, lastZxid: log }
+  budgets: { serverCrashes: 2, writes: 0 }
 found: { by: exhaustive, states: 454, depth: 10, shortest: true }
-where:
-  what: two leaders in an epoch
-  leader: 2
-  epoch: 1
-  rival: 3
+where: { what: two leaders in an epoch, leader: 2, epoch: 1, rival: 3 }
 steps:
-  # 1
-  - action: CrashServer
+  - action: CrashServer # 1
     choice: { server: 1 }
     changes:
       servers.1.up: true → false
@@ -114,8 +38,7 @@ steps:
       peers.1.leader: 3 → none
       peers.1.connection: open → none
       budgets.serverCrashes: 2 → 1
-  # 2
-  - action: CrashServer
+  - action: CrashServer # 2
     choice: { server: 2 }
     changes:
       servers.2.up: true → false
@@ -133,8 +56,7 @@ steps:
       peers.2.leader: 3 → none
       peers.2.connection: open → none
       budgets.serverCrashes: 1 → 0
-  # 3
-  - action: RestartServer
+  - action: RestartServer # 3
     choice: { server: 1 }
     changes:
       servers.1.up: false → true
@@ -145,8 +67,7 @@ steps:
       servers.1.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
       servers.1.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.1.lastProcessed: 0 → 1000002
-  # 4
-  - action: RestartServer
+  - action: RestartServer # 4
     choice: { server: 2 }
     changes:
       servers.2.up: false → true
@@ -157,8 +78,7 @@ steps:
       servers.2.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
       servers.2.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.2.lastProcessed: 0 → 1000002
-  # 5
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 5
     choice: { leader: 2, voters: [ 1, 2 ] }
     changes:
       servers.{1,2}.acceptedEpoch: 0 → 1
@@ -170,28 +90,24 @@ steps:
       peers.2.state: looking → leading
       peers.2.learners.1: "absent → {phase: promised, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t…"
       peers.2.proposedEpoch: none → 1
-  # 6
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 6
     choice: { leader: 2, learner: 1 }
     changes:
       peers.2.learners.1.phase: promised → synchronising
       quorumChannels.zk2>zk1: "+ {kind: DIFF, zxid: 1000002}  + {kind: NEWLEADER, epoch: 1}"
-  # 7
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 7
     choice: { server: 1 }
     changes:
       peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk2>zk1: "− {kind: DIFF, zxid: 1000002}"
-  # 8
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 8
     choice: { server: 1 }
     changes:
       servers.1.currentEpoch: 0 → 1
       peers.1.synchronisation.newLeader: none → []
       quorumChannels.zk1>zk2: "[] → [{kind: ACK, zxid: 1000000}]"
       quorumChannels.zk2>zk1: "[{kind: NEWLEADER, epoch: 1}] → []"
-  # 9
-  - action: HandleAck
+  - action: HandleAck # 9
     choice: { leader: 2, learner: 1 }
     changes:
       servers.2.role: looking → leading

@@ -11,88 +11,16 @@
 property: leaders-are-voted-for
 says: "ZOOKEEPER-975: A server ends its election as soon as every server has sent it a vote, and becomes the leader although only it voted for itself."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: everybody
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: dropped
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
+  zookeeper: { grain: server, electionEnd: everybody, lateAnswers: dropped, newLeaderSteps: atOnce,
+    snapshotTransfer: atOnce }
+  budgets: { writes: 0 }
 found: { by: exhaustive, states: 240, depth: 8, shortest: true }
 where: { what: a minority, leader: 3, round: 2, voters: 1 }
 steps:
-  # 1
-  - action: CrashServer
+  - action: CrashServer # 1
     choice: { server: 3 }
     changes:
       servers.3.up: true → false
@@ -113,8 +41,7 @@ steps:
       peers.3.lastProposed: 1000002 → 0
       peers.3.lastCommitted: 1000000 → 0
       budgets.serverCrashes: 1 → 0
-  # 2
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 2
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -127,8 +54,7 @@ steps:
       peers.1.leader: 3 → none
       peers.1.connection: lost → none
       electionChannels.{zk1>zk2,zk1>zk3}: "+ {state: looking, round: 2, vote: {leader: 1, zxid: 1000002, epoch: 1}}"
-  # 3
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 3
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking
@@ -141,8 +67,7 @@ steps:
       peers.2.leader: 3 → none
       peers.2.connection: lost → none
       electionChannels.{zk2>zk1,zk2>zk3}: "+ {state: looking, round: 2, vote: {leader: 2, zxid: 1000002, epoch: 1}}"
-  # 4
-  - action: RestartServer
+  - action: RestartServer # 4
     choice: { server: 3 }
     changes:
       servers.3.up: false → true
@@ -155,8 +80,7 @@ steps:
       peers.3.election.vote: "none → {leader: 3, zxid: 1000002, epoch: 1}"
       peers.3.election.received.3: "absent → {state: looking, round: 1, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
       electionChannels.{zk3>zk1,zk3>zk2}: "+ {state: looking, round: 1, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
-  # 5
-  - action: HandleNotification
+  - action: HandleNotification # 5
     choice: { from: 1, to: 3 }
     changes:
       peers.3.election.round: 1 → 2
@@ -164,15 +88,13 @@ steps:
       peers.3.election.received.1: "absent → {state: looking, round: 2, vote: {leader: 1, zxid: 1000002, epoch: 1}}"
       electionChannels.zk1>zk3: "− {state: looking, round: 2, vote: {leader: 1, zxid: 1000002, epoch: 1}}"
       electionChannels.{zk3>zk1,zk3>zk2}.0.round: 1 → 2
-  # 6
-  - action: HandleNotification
+  - action: HandleNotification # 6
     choice: { from: 2, to: 3 }
     changes:
       peers.3.election.received.2: "absent → {state: looking, round: 2, vote: {leader: 2, zxid: 1000002, epoch: 1}}"
       peers.3.election.isDecided: false → true
       electionChannels.zk2>zk3: "− {state: looking, round: 2, vote: {leader: 2, zxid: 1000002, epoch: 1}}"
-  # 7
-  - action: ConcludeElection
+  - action: ConcludeElection # 7
     choice: { server: 3 }
     changes:
       peers.3.state: looking → leading

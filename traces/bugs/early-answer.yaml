@@ -12,166 +12,28 @@
 property: acknowledged-records-survive
 says: "early-answer: A leader that has not yet read a larger min.insync.replicas acknowledges a record that an eligible leader replica lacks."
 model: kraft
+baseline: defaults-2026
 config:
-  kraft:
-    grain: log
-    controllers: 3
-    spareControllers: 1
-    preVote: "on"
-    preVoteAfterResignation: refused
-    votes: forGoodLogs
-    restartedLeader: resigned
-    electionState: onDisk
-    olderRecords: afterOwn
-    controllerClaim: whenCommitted
-    restartedController: inactive
-    checkQuorum: "on"
-    laterRecords: refused
-    voterChange: oneAtATime
-    newcomerFlush: always
-    soleVoterFlush: afterCommit
-    removedLeader: notCounted
-    removedVoter: waits
-    observerElection: waits
-    lateRemoval: leadsOn
-    addVoterAnswer: atAppend
-    eligibleLeaderReplicas: "on"
-    lastKnownLeader: ifActive
-    elrAfterReassignment: unchanged
-    elrOnMinIsrChange: cleared
-    uncleanStop: noticed
-    returnBeforeFencing: cleanedUp
-    registeredAgain: amended
-    isrEligibility: checked
-    isrMemberEpochs: compared
-    followerReadings: once
-    isrShrinkEpoch: kept
-    newIsr: active
-    failoverSessions: unfenced
-    expiredSessions: oneByOne
-    unfencing: atRegistration
-    shutdownOffset: kept
-    answers: whenCommitted
-    knownChange: keepsPending
-    olderChange: skipped
-    isrAnswers: atOnce
-    createdAndDeleted: ignored
-    snapshotLoad: replaces
-    clearedTopics: existing
-    strayReplicas: deletedFirst
-    secondReassignment: keepsAdding
-    reassignmentEnds: isrKept
-    removedReplicas: stopped
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-    produceRequests: 1
-    consumer: idle
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    ineligibleReplicas: refused
-    highWatermarkOnIsrChange: tried
-    retention: belowHighWatermark
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    uncleanElection: "off"
-    replicaAssignment: rackUnaware
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    duplicateSequence: acknowledged
+  kraft: { knownChange: keepsPending }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    acks: [ all ], consumer: idle, autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named,
+    producerState: forgotten, unknownFollower: waits }
   start: settled
   inFlight: kept
-  cutLinks: heal
-  prompt:
-    - clients
-    - checkpoints
-  budgets:
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 1
-    lostTails: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 1
-    records: 1
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 1
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    brokersAdded: 0
-    brokersRemoved: 0
-    controllerFailovers: 0
-    controllerCrashes: 0
-    lateAnswers: 0
-    controllerTailLosses: 0
-    controllerDiskLosses: 0
-    failedReplays: 0
-    snapshotsDeleted: 0
-    controllerStops: 0
-    removalTimeouts: 0
-    voterChanges: 0
-    electionTimeouts: 0
-    replicasRemoved: 0
-    lateFencings: 0
-    registrationsRepeated: 0
-    snapshotsLoaded: 0
+  prompt: [ clients, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, controlledShutdowns: 1, records: 1, topicsCreated: 0,
+    topicsDeleted: 0, preferredElections: 0, controllerFailovers: 0, controllerCrashes: 0, controllerTailLosses: 0,
+    voterChanges: 0, electionTimeouts: 0 }
 found: { by: exhaustive, states: 1665, depth: 9, shortest: true }
-where:
-  partition: orders-0
-  offset: 0
-  record: 1
-  broker: 2
-  leaderEpoch: 2
+where: { partition: orders-0, offset: 0, record: 1, broker: 2, leaderEpoch: 2 }
 steps:
-  # 1
-  - action: ShutDownBroker
+  - action: ShutDownBroker # 1
     choice: { broker: 1 }
     changes:
       brokers.1.shutdown: "none → {attempts: 0, asked: none}"
       budgets.controlledShutdowns: 1 → 0
-  # 2
-  - action: Produce
+  - action: Produce # 2
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       replicas.1/orders-0.log: "[] → [{epoch: 1, value: 1}]"
@@ -180,40 +42,34 @@ steps:
       counters.records: 0 → 1
       budgets.records: 1 → 0
       history.origins: "{} → {1: [1]}"
-  # 3
-  - action: ShrinkIsrOfSlowFollower
+  - action: ShrinkIsrOfSlowFollower # 3
     choice: { leader: 1, follower: 2, partition: orders-0 }
     changes:
       brokers.1.isrUpdates.orders-0: "absent → {unsent: none, inFlight: {change: {topicId: 1, leaderEpoch: 1, partit…"
       replicas.1/orders-0.leadership.pending: "none → {isr: [1]}"
       budgets.slowFollowers: 1 → 0
       controllerChannels.broker1>controller: "+ {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
-  # 4
-  - action: AlterMinInsyncReplicas
+  - action: AlterMinInsyncReplicas # 4
     choice: { topic: orders, minInsyncReplicas: 2 }
     changes:
       budgets.configsAltered: 1 → 0
       metadataLog.versions: "+ {offset: 5, metadata: {brokers: {1: {epoch: 1, isFenced: false, isSto…"
-  # 5
-  - action: HandleAlterPartition
+  - action: HandleAlterPartition # 5
     choice: { broker: 1 }
     changes:
       metadataLog.versions: "+ {offset: 6, metadata: {brokers: {1: {epoch: 1, isFenced: false, isSto…"
       controllerChannels.broker1>controller: "− {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
       controllerChannels.controller>broker1: "+ {kind: AlterPartitionResponse, brokerEpoch: 1, partition: orders-0, r…"
-  # 6
-  - action: SendHeartbeat
+  - action: SendHeartbeat # 6
     choice: { broker: 1 }
     changes:
       metadataLog.versions: "+ {offset: 7, metadata: {brokers: {1: {epoch: 1, isFenced: false, isSto…"
       controller.stopping: "{} → {1: 7}"
-  # 7
-  - action: CommitMetadata
+  - action: CommitMetadata # 7
     choice: {}
     changes:
       metadataLog.committed: 4 → 7
-  # 8
-  - action: HandleAlterPartitionResponse
+  - action: HandleAlterPartitionResponse # 8
     choice: { broker: 1 }
     changes:
       brokers.1.isrUpdates.orders-0: "{unsent: none, inFlight: {change: {topicId: 1, leaderEpoch: 1, partit… → absent"

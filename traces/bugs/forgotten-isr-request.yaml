@@ -12,161 +12,21 @@
 property: acknowledged-records-survive
 says: "forgotten-isr-request: A leader that reads an ISR change that it already knows forgets its next ISR request, although the controller can still grant that request."
 model: kraft
+baseline: defaults-2026
 config:
-  kraft:
-    grain: log
-    controllers: 3
-    spareControllers: 1
-    preVote: "on"
-    preVoteAfterResignation: refused
-    votes: forGoodLogs
-    restartedLeader: resigned
-    electionState: onDisk
-    olderRecords: afterOwn
-    controllerClaim: whenCommitted
-    restartedController: inactive
-    checkQuorum: "on"
-    laterRecords: refused
-    voterChange: oneAtATime
-    newcomerFlush: always
-    soleVoterFlush: afterCommit
-    removedLeader: notCounted
-    removedVoter: waits
-    observerElection: waits
-    lateRemoval: leadsOn
-    addVoterAnswer: atAppend
-    eligibleLeaderReplicas: "on"
-    lastKnownLeader: ifActive
-    elrAfterReassignment: unchanged
-    elrOnMinIsrChange: cleared
-    uncleanStop: noticed
-    returnBeforeFencing: cleanedUp
-    registeredAgain: amended
-    isrEligibility: checked
-    isrMemberEpochs: compared
-    followerReadings: once
-    isrShrinkEpoch: kept
-    newIsr: active
-    failoverSessions: unfenced
-    expiredSessions: oneByOne
-    unfencing: atRegistration
-    shutdownOffset: kept
-    answers: whenCommitted
-    knownChange: dropsPending
-    olderChange: skipped
-    isrAnswers: afterMetadata
-    createdAndDeleted: ignored
-    snapshotLoad: replaces
-    clearedTopics: existing
-    strayReplicas: deletedFirst
-    secondReassignment: keepsAdding
-    reassignmentEnds: isrKept
-    removedReplicas: stopped
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-    produceRequests: 1
-    consumer: idle
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    ineligibleReplicas: refused
-    highWatermarkOnIsrChange: tried
-    retention: belowHighWatermark
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    uncleanElection: "off"
-    replicaAssignment: rackUnaware
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    duplicateSequence: acknowledged
-  start: restarted
+  kraft: { isrAnswers: afterMetadata }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    acks: [ all ], consumer: idle, autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named,
+    producerState: forgotten, unknownFollower: waits }
   inFlight: kept
-  cutLinks: heal
-  prompt:
-    - clients
-    - fetchResponses
-    - checkpoints
-  budgets:
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 1
-    records: 2
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 1
-    uncleanElections: 0
-    reassignments: 0
-    brokersAdded: 0
-    brokersRemoved: 0
-    controllerFailovers: 0
-    controllerCrashes: 1
-    lateAnswers: 0
-    controllerTailLosses: 1
-    controllerDiskLosses: 0
-    failedReplays: 0
-    snapshotsDeleted: 0
-    controllerStops: 0
-    removalTimeouts: 0
-    voterChanges: 1
-    electionTimeouts: 1
-    replicasRemoved: 0
-    lateFencings: 0
-    registrationsRepeated: 0
-    snapshotsLoaded: 0
+  prompt: [ clients, fetchResponses, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, records: 2, topicsCreated: 0, topicsDeleted: 0,
+    configsAltered: 0, controllerFailovers: 0 }
 found: { by: exhaustive, states: 3575, depth: 13, shortest: true }
-where:
-  partition: orders-0
-  offset: 1
-  record: 2
-  broker: 1
-  leaderEpoch: 2
+where: { partition: orders-0, offset: 1, record: 2, broker: 1, leaderEpoch: 2 }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       replicas.2/orders-0.log: "[] → [{epoch: 1, value: 1}]"
@@ -175,36 +35,31 @@ steps:
       counters.records: 0 → 1
       budgets.records: 2 → 1
       history.origins: "{} → {1: [1]}"
-  # 2
-  - action: HandleFetch
+  - action: HandleFetch # 2
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       replicas.1/orders-0.log: "[] → [{epoch: 1, value: 1}]"
       replicas.1/orders-0.epochs: "[] → [{epoch: 1, startOffset: 0}]"
       fetchChannels.broker1>broker2.0.offset: 0 → 1
       fetchChannels.broker1>broker2.0.lastFetchedEpoch: none → 1
-  # 3
-  - action: ShrinkIsrOfSlowFollower
+  - action: ShrinkIsrOfSlowFollower # 3
     choice: { leader: 2, follower: 1, partition: orders-0 }
     changes:
       brokers.2.isrUpdates.orders-0: "absent → {unsent: none, inFlight: {change: {topicId: 1, leaderEpoch: 1, partit…"
       replicas.2/orders-0.leadership.pending: "none → {isr: [2]}"
       budgets.slowFollowers: 1 → 0
       controllerChannels.broker2>controller: "+ {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
-  # 4
-  - action: HandleAlterPartition
+  - action: HandleAlterPartition # 4
     choice: { broker: 2 }
     changes:
       metadataLog.versions: "+ {offset: 7, metadata: {brokers: {1: {epoch: 4, isFenced: false, isSto…"
       controllerChannels.broker2>controller: "− {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
       controllerChannels.controller>broker2: "+ {kind: AlterPartitionResponse, brokerEpoch: 1, partition: orders-0, r…"
-  # 5
-  - action: CommitMetadata
+  - action: CommitMetadata # 5
     choice: {}
     changes:
       metadataLog.committed: 6 → 7
-  # 6
-  - action: HandleAlterPartitionResponse
+  - action: HandleAlterPartitionResponse # 6
     choice: { broker: 2 }
     changes:
       brokers.2.isrUpdates.orders-0: "{unsent: none, inFlight: {change: {topicId: 1, leaderEpoch: 1, partit… → absent"
@@ -217,8 +72,7 @@ steps:
       clients.client1.outstanding.producer: "{kind: Produce, broker: 2, partition: orders-0, value: 1} → none"
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
       controllerChannels.controller>broker2: "− {kind: AlterPartitionResponse, brokerEpoch: 1, partition: orders-0, r…"
-  # 7
-  - action: HandleFetch
+  - action: HandleFetch # 7
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       brokers.2.isrUpdates.orders-0: "absent → {unsent: none, inFlight: {change: {topicId: 1, leaderEpoch: 1, partit…"
@@ -227,21 +81,18 @@ steps:
       replicas.2/orders-0.leadership.followers.1: 0 → 1
       checkpoints.1.orders-0: 0 → 1
       controllerChannels.broker2>controller: "+ {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
-  # 8
-  - action: ReadMetadata
+  - action: ReadMetadata # 8
     choice: { broker: 2, upTo: newest }
     changes:
       replicas.2/orders-0.leadership.pending: "{isr: [2, 1]} → none"
       followers.2.position: 6 → 7
-  # 9
-  - action: HandleAlterPartition
+  - action: HandleAlterPartition # 9
     choice: { broker: 2 }
     changes:
       metadataLog.versions: "+ {offset: 8, metadata: {brokers: {1: {epoch: 4, isFenced: false, isSto…"
       controllerChannels.broker2>controller: "− {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
       controllerChannels.controller>broker2: "+ {kind: AlterPartitionResponse, brokerEpoch: 1, partition: orders-0, r…"
-  # 10
-  - action: Produce
+  - action: Produce # 10
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       replicas.2/orders-0.log: "+ {epoch: 1, value: 2}"
@@ -251,14 +102,12 @@ steps:
       budgets.records: 1 → 0
       history.acknowledged.orders-0: "+ {topicId: 1, offset: 1, value: 2}"
       history.origins: "{1: [1]} → {1: [1], 2: [1]}"
-  # 11
-  - action: ElectPreferredLeader
+  - action: ElectPreferredLeader # 11
     choice: { partition: orders-0 }
     changes:
       budgets.preferredElections: 1 → 0
       metadataLog.versions: "+ {offset: 9, metadata: {brokers: {1: {epoch: 4, isFenced: false, isSto…"
-  # 12
-  - action: CommitMetadata
+  - action: CommitMetadata # 12
     choice: {}
     changes:
       metadataLog.committed: 7 → 9

@@ -12,205 +12,23 @@
 property: leaders-know-their-isr
 says: "lost-isr-answer: A controller that loses the answer to its write of an ISR takes its own write for that of another process, and the leader never learns its ISR."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-    produceRequests: 1
-    consumer: idle
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWriteLock: released
-    isrWrite: conditional
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    repeatedCreation: refused
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    formerRegistration: replaced
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    latestOffset: epochStart
-    metadataEpoch: compared
-    metadataRecovery: rebootstrap
-    duplicateSequence: acknowledged
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    acks: [ all ], consumer: idle, autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named,
+    producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten,
+    brokerChanges: together, unknownRegistration: awaited, expansionWrite: conditional }
   start: settled
   inFlight: dropped
-  prompt:
-    - clients
-    - control
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 1
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 1
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 1
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ clients, control, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 1, brokerCrashes: 0, records: 1, topicsCreated: 0, topicsDeleted: 0,
+    configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
 found: { by: exhaustive, states: 391, depth: 6, shortest: true }
-where:
-  what: a leader with an old ISR
-  partition: orders-0
-  leader: 2
-  known:
-    - 2
-    - 1
-  isr:
-    - 2
+where: { what: a leader with an old ISR, partition: orders-0, leader: 2, known: [ 2, 1 ], isr: [ 2 ] }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 1 → 0
@@ -219,8 +37,7 @@ steps:
       clients.client1.outstanding.producer: "none → {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       counters.records: 0 → 1
       history.origins: "{} → {1: [1]}"
-  # 2
-  - action: ShrinkIsrOfSlowFollower
+  - action: ShrinkIsrOfSlowFollower # 2
     choice: { leader: 2, follower: 1, partition: orders-0 }
     changes:
       zkClients.broker1.pending: "+ {purpose: {kind: controllerTask, epoch: 1}}"
@@ -229,15 +46,13 @@ steps:
       brokers.2.isrUpdates.orders-0: "absent → {unsent: {topicId: 1, leaderEpoch: 0, partitionEpoch: 0, isr: [2]}, i…"
       replicas.2/orders-0.leadership.pending: "none → {isr: [2]}"
       controllers.1.task: "none → {kind: altering, asked: {broker: 2, brokerEpoch: 1000017, partition: …"
-  # 3
-  - action: CutLink
+  - action: CutLink # 3
     choice: { from: zk1, to: broker1, inFlight: dropped }
     changes:
       links.zk1>broker1: true → false
       budgets.cuts: 1 → 0
 healing:
-  # 1
-  - action: ServeRequest
+  - action: ServeRequest # 1
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.isr: "[2, 1] → [2]"
@@ -251,8 +66,7 @@ healing:
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
       history.zkCompacted: 1000019 → 1000020
-  # 2
-  - action: DisconnectFromZooKeeper
+  - action: DisconnectFromZooKeeper # 2
     choice: { broker: 1 }
     changes:
       servers.1.connections.broker1: "{session: 1000014, dataWatches: [/brokers/topics/orders, /controller]… → absent"
@@ -260,22 +74,19 @@ healing:
       zkClients.broker1.server: 1 → none
       zkClients.broker1.pending: "− {purpose: {kind: controllerTask, epoch: 1}}"
       zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
-  # 3
-  - action: HandleFetch
+  - action: HandleFetch # 3
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 0, lastFet…"
       fetchChannels.broker2>broker1: "+ {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 0,…"
-  # 4
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 4
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       replicas.1/orders-0.log: "[] → [{epoch: 0, value: 1}]"
       replicas.1/orders-0.epochs: "[] → [{epoch: 0, startOffset: 0}]"
       fetchChannels.broker1>broker2: "+ {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 0, lastFet…"
       fetchChannels.broker2>broker1: "− {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 0,…"
-  # 5
-  - action: HandleFetch
+  - action: HandleFetch # 5
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       replicas.2/orders-0.highWatermark: 0 → 1
@@ -286,86 +97,73 @@ healing:
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 0, lastFet…"
       fetchChannels.broker2>broker1: "+ {kind: FetchResponse, partition: orders-0, offset: 1, leaderEpoch: 0,…"
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
-  # 6
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 6
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "+ {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 0, lastFet…"
       fetchChannels.broker2>broker1: "− {kind: FetchResponse, partition: orders-0, offset: 1, leaderEpoch: 0,…"
-  # 7
-  - action: HandleFetch
+  - action: HandleFetch # 7
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 0, lastFet…"
       fetchChannels.broker2>broker1: "+ {kind: FetchResponse, partition: orders-0, offset: 1, leaderEpoch: 0,…"
-  # 8
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 8
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       replicas.1/orders-0.highWatermark: 0 → 1
       checkpoints.1.orders-0: 0 → 1
       fetchChannels.broker1>broker2: "+ {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 0, lastFet…"
       fetchChannels.broker2>broker1: "− {kind: FetchResponse, partition: orders-0, offset: 1, leaderEpoch: 0,…"
-  # 9
-  - action: HealLink
+  - action: HealLink # 9
     choice: { from: zk1, to: broker1 }
     changes:
       links.zk1>broker1: false → true
-  # 10
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 10
     choice: { broker: 1, server: 1 }
     changes:
       zkClients.broker1.phase: disconnected → connecting
       zkClients.broker1.server: none → 1
       zkChannels.broker1>zk1: "+ {kind: ConnectRequest, session: 1000014, lastZxidSeen: 1000019, watch…"
-  # 11
-  - action: ServeRequest
+  - action: ServeRequest # 11
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.connections.broker1: "absent → {session: 1000014, dataWatches: [/brokers/topics/orders, /controller]…"
       zkChannels.broker1>zk1: "− {kind: ConnectRequest, session: 1000014, lastZxidSeen: 1000019, watch…"
       zkChannels.zk1>broker1: "+ {kind: ConnectResponse, session: 1000014}"
-  # 12
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 12
     choice: { broker: 1 }
     changes:
       zkClients.broker1.phase: connecting → connected
       zkClients.broker1.pending: "+ {purpose: {kind: topicConfigs}}  + {purpose: {kind: controllerLookup}}  + {purpose: {kind: controllerTask, epoch: 1}}"
       zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: getChildren, path: /config/changes,…  + {kind: Request, operations: [{op: exists, path: /controller, wa…"
       zkChannels.zk1>broker1: "− {kind: ConnectResponse, session: 1000014}"
-  # 13
-  - action: ServeRequest
+  - action: ServeRequest # 13
     choice: { server: 1, client: broker1 }
     changes:
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: getChildren, path: /config/changes,…"
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /config/changes, children…"
-  # 14
-  - action: ServeRequest
+  - action: ServeRequest # 14
     choice: { server: 1, client: broker1 }
     changes:
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /controller, data: {broke…"
-  # 15
-  - action: ServeRequest
+  - action: ServeRequest # 15
     choice: { server: 1, client: broker1 }
     changes:
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: false, error: BadVersion, path: /brok…"
-  # 16
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 16
     choice: { broker: 1 }
     changes:
       zkClients.broker1.lastZxidSeen: 1000019 → 1000020
       zkClients.broker1.pending: "− {purpose: {kind: topicConfigs}}"
       zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: true, path: /config/changes, children…"
-  # 17
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 17
     choice: { broker: 1 }
     changes:
       zkClients.broker1.pending: "− {purpose: {kind: controllerLookup}}"
       zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: true, path: /controller, data: {broke…"
-  # 18
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 18
     choice: { broker: 1 }
     changes:
       zkClients.broker1.pending: "− {purpose: {kind: controllerTask, epoch: 1}}"

@@ -11,94 +11,16 @@
 property: servers-start-from-their-disks
 says: "refused-boot: A follower that crashes after logging transactions of a new epoch, but before writing the epoch, refuses to start, even with the fix for ZOOKEEPER-1653."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 2
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: fromSnapshot
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 1
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: exhaustive
-  states: 30830
-  depth: 24
-  shortest: true
-where:
-  server: 2
-  what: its last transaction is of a later epoch than it is
+  zookeeper: { grain: server, zxidsPerEpoch: 2, election: oracleWithEpoch, snapshotTransfer: atOnce,
+    truncation: toCommitted, earlierAcknowledgements: forgotten, bootEpoch: fromSnapshot }
+  budgets: { transactions: 1, writes: 0 }
+found: { by: exhaustive, states: 30830, depth: 24, shortest: true }
+where: { server: 2, what: its last transaction is of a later epoch than it is }
 steps:
-  # 1
-  - action: LeaderStepsDown
+  - action: LeaderStepsDown # 1
     choice: { leader: 3 }
     changes:
       servers.3.role: leading → looking
@@ -111,8 +33,7 @@ steps:
       peers.3.proposedEpoch: 1 → none
       peers.3.lastProposed: 1000002 → 0
       peers.3.lastCommitted: 1000000 → 0
-  # 2
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 2
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -122,8 +43,7 @@ steps:
       peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: lost → none
-  # 3
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 3
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking
@@ -133,8 +53,7 @@ steps:
       peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
       peers.2.leader: 3 → none
       peers.2.connection: lost → none
-  # 4
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 4
     choice: { leader: 3, voters: [ 1, 2, 3 ] }
     changes:
       servers.{1,2,3}.acceptedEpoch: 1 → 2
@@ -147,33 +66,28 @@ steps:
       peers.3.learners.1: "absent → {phase: promised, acceptedEpoch: 1, lastZxid: 1000002, hasPromised: t…"
       peers.3.learners.2: "absent → {phase: promised, acceptedEpoch: 1, lastZxid: 1000002, hasPromised: t…"
       peers.3.proposedEpoch: none → 2
-  # 5
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 5
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1.phase: promised → synchronising
       quorumChannels.zk3>zk1: "+ {kind: DIFF, zxid: 1000002}  + {kind: NEWLEADER, epoch: 2}"
-  # 6
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 6
     choice: { server: 1 }
     changes:
       peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk3>zk1: "− {kind: DIFF, zxid: 1000002}"
-  # 7
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 7
     choice: { server: 1 }
     changes:
       servers.1.currentEpoch: 1 → 2
       peers.1.synchronisation.newLeader: none → [acknowledge]
       quorumChannels.zk3>zk1: "[{kind: NEWLEADER, epoch: 2}] → []"
-  # 8
-  - action: PrepareForNewLeader
+  - action: PrepareForNewLeader # 8
     choice: { server: 1 }
     changes:
       peers.1.synchronisation.newLeader: "[acknowledge] → []"
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 2000000}]"
-  # 9
-  - action: HandleAck
+  - action: HandleAck # 9
     choice: { leader: 3, learner: 1 }
     changes:
       servers.3.role: looking → leading
@@ -187,8 +101,7 @@ steps:
       quorumChannels.zk3>zk1: "[] → [{kind: UPTODATE}]"
       history.quorum.leaders: "{1: [3]} → {1: [3], 2: [3]}"
       history.quorum.before: "{} → {2000000: 1000002}"
-  # 10
-  - action: HandleUpToDate
+  - action: HandleUpToDate # 10
     choice: { server: 1 }
     changes:
       servers.1.role: looking → following
@@ -197,8 +110,7 @@ steps:
       peers.1.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [], toAcknowled… → none"
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 2000000}]"
       quorumChannels.zk3>zk1: "[{kind: UPTODATE}] → []"
-  # 11
-  - action: ProposeWrite
+  - action: ProposeWrite # 11
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 2000001, changes: {/shared: {data: none, version: 1, czx…"
@@ -207,34 +119,29 @@ steps:
       quorumChannels.zk3>zk1: "+ {kind: PROPOSAL, txn: {zxid: 2000001, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{2000000: 1000002} → {2000000: 1000002, 2000001: 2000000}"
-  # 12
-  - action: LogTransaction
+  - action: LogTransaction # 12
     choice: { server: 3 }
     changes:
       servers.3.log: "+ {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.3.outstanding.0.acks: "[] → [3]"
       peers.3.logQueue: "− {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 13
-  - action: HandleProposal
+  - action: HandleProposal # 13
     choice: { server: 1 }
     changes:
       peers.1.logQueue: "+ {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "+ {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 2000001, changes: {/shared: {data: none,…"
-  # 14
-  - action: LogTransaction
+  - action: LogTransaction # 14
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.logQueue: "− {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk3: "+ {kind: ACK, zxid: 2000001}"
-  # 15
-  - action: HandleAck
+  - action: HandleAck # 15
     choice: { leader: 3, learner: 1 }
     changes:
       quorumChannels.zk1>zk3: "− {kind: ACK, zxid: 2000000}"
-  # 16
-  - action: HandleAck
+  - action: HandleAck # 16
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.outstanding: "− {txn: {zxid: 2000001, changes: {/shared: {data: none, version: 1, czx…"
@@ -243,32 +150,27 @@ steps:
       quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 2000001}] → []"
       quorumChannels.zk3>zk1: "[] → [{kind: COMMIT, zxid: 2000001}]"
       history.zkCommitted: "[] → [2000001]"
-  # 17
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 17
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.learners.2.phase: promised → synchronising
       quorumChannels.zk3>zk2: "+ {kind: DIFF, zxid: 2000001}  + {kind: PROPOSAL, txn: {zxid: 2000001, changes: {/shared: {data: none,…  + {kind: COMMIT, zxid: 2000001}  +…"
-  # 18
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 18
     choice: { server: 2 }
     changes:
       peers.2.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk3>zk2: "− {kind: DIFF, zxid: 2000001}"
-  # 19
-  - action: HandleProposal
+  - action: HandleProposal # 19
     choice: { server: 2 }
     changes:
       peers.2.synchronisation.notLogged: "+ {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 2000001, changes: {/shared: {data: none,…"
-  # 20
-  - action: HandleCommit
+  - action: HandleCommit # 20
     choice: { server: 2 }
     changes:
       peers.2.synchronisation.committed: "[] → [2000001]"
       quorumChannels.zk3>zk2: "− {kind: COMMIT, zxid: 2000001}"
-  # 21
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 21
     choice: { server: 2 }
     changes:
       servers.2.log: "+ {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
@@ -280,8 +182,7 @@ steps:
       peers.2.synchronisation.newLeader: none → [epoch, acknowledge]
       peers.2.committedLog: "+ {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk2: "[{kind: NEWLEADER, epoch: 2}] → []"
-  # 22
-  - action: CrashServer
+  - action: CrashServer # 22
     choice: { server: 2 }
     changes:
       servers.2.up: true → false
@@ -298,8 +199,7 @@ steps:
       peers.2.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [epoch, acknowl… → none"
       peers.2.committedLog: "− {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
       budgets.serverCrashes: 1 → 0
-  # 23
-  - action: RestartServer
+  - action: RestartServer # 23
     choice: { server: 2 }
     changes:
       history.quorum.refusals: "+ {server: 2, what: its last transaction is of a later epoch than it is}"

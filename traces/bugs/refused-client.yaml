@@ -11,92 +11,16 @@
 property: up-to-date-servers-take-every-client
 says: "refused-client: After an election, a client that has read from the new leader is refused by every follower until the first transaction of the epoch."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
-  clients: 1
   attachedTo: 3
-  newServers: 0
-  zookeeper:
-    grain: zab
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 1
+  zookeeper: { grain: zab, election: oracleWithEpoch, newLeaderSteps: atOnce, truncation: toCommitted,
+    earlierAcknowledgements: forgotten }
+  budgets: { writes: 0, watches: 1 }
 found: { by: exhaustive, states: 2052, depth: 16, shortest: true }
-where:
-  client: client1
-  seen: 2000000
-  server: 2
-  lastProcessed: 1000002
+where: { client: client1, seen: 2000000, server: 2, lastProcessed: 1000002 }
 steps:
-  # 1
-  - action: CrashServer
+  - action: CrashServer # 1
     choice: { server: 3 }
     changes:
       servers.3.up: true → false
@@ -119,8 +43,7 @@ steps:
       peers.3.lastProposed: 1000002 → 0
       peers.3.lastCommitted: 1000000 → 0
       budgets.serverCrashes: 1 → 0
-  # 2
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 2
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -130,8 +53,7 @@ steps:
       peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: lost → none
-  # 3
-  - action: RestartServer
+  - action: RestartServer # 3
     choice: { server: 3 }
     changes:
       servers.3.up: false → true
@@ -141,8 +63,7 @@ steps:
       servers.3.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.3.tree.sessions: "{} → {1: {client: client1}}"
       servers.3.lastProcessed: 0 → 1000002
-  # 4
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 4
     choice: { leader: 3, voters: [ 1, 3 ] }
     changes:
       servers.{1,3}.acceptedEpoch: 1 → 2
@@ -154,28 +75,24 @@ steps:
       peers.3.state: looking → leading
       peers.3.learners.1: "absent → {phase: promised, acceptedEpoch: 1, lastZxid: 1000002, hasPromised: t…"
       peers.3.proposedEpoch: none → 2
-  # 5
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 5
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1.phase: promised → synchronising
       quorumChannels.zk3>zk1: "+ {kind: HISTORY, snapshot: {nodes: {/: {data: none, version: 0, czxid:…  + {kind: NEWLEADER, epoch: 2}"
-  # 6
-  - action: HandleHistory
+  - action: HandleHistory # 6
     choice: { server: 1 }
     changes:
       peers.1.synchronisation: "none → {mode: HISTORY, notLogged: [], committed: [], newLeader: none, toAckn…"
       quorumChannels.zk3>zk1: "− {kind: HISTORY, snapshot: {nodes: {/: {data: none, version: 0, czxid:…"
-  # 7
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 7
     choice: { server: 1 }
     changes:
       servers.1.currentEpoch: 1 → 2
       peers.1.synchronisation.newLeader: none → []
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 2000000}]"
       quorumChannels.zk3>zk1: "[{kind: NEWLEADER, epoch: 2}] → []"
-  # 8
-  - action: HandleAck
+  - action: HandleAck # 8
     choice: { leader: 3, learner: 1 }
     changes:
       servers.3.role: looking → leading
@@ -189,50 +106,43 @@ steps:
       quorumChannels.zk3>zk1: "[] → [{kind: UPTODATE}]"
       history.quorum.leaders: "{1: [3]} → {1: [3], 2: [3]}"
       history.quorum.before: "{} → {2000000: 1000002}"
-  # 9
-  - action: ClientDisconnects
+  - action: ClientDisconnects # 9
     choice: { client: client1 }
     changes:
       zkClients.client1.phase: connected → disconnected
       zkClients.client1.server: 3 → none
-  # 10
-  - action: ClientConnects
+  - action: ClientConnects # 10
     choice: { client: client1, server: 3 }
     changes:
       zkClients.client1.phase: disconnected → connecting
       zkClients.client1.server: none → 3
       zkChannels.client1>zk3: "+ {kind: ConnectRequest, session: 1, lastZxidSeen: 0, watches: []}"
-  # 11
-  - action: ServeRequest
+  - action: ServeRequest # 11
     choice: { server: 3, client: client1 }
     changes:
       servers.3.connections.client1: "absent → {session: 1, dataWatches: [], childWatches: []}"
       zkChannels.client1>zk3: "− {kind: ConnectRequest, session: 1, lastZxidSeen: 0, watches: []}"
       zkChannels.zk3>client1: "+ {kind: ConnectResponse, session: 1}"
       peers.3.owners: "{} → {1: 3}"
-  # 12
-  - action: ClientReceives
+  - action: ClientReceives # 12
     choice: { client: client1 }
     changes:
       zkClients.client1.phase: connecting → connected
       zkChannels.zk3>client1: "− {kind: ConnectResponse, session: 1}"
-  # 13
-  - action: ClientWatches
+  - action: ClientWatches # 13
     choice: { client: client1 }
     changes:
       zkClients.client1.pending: "[] → [{purpose: ClientWatches}]"
       zkChannels.client1>zk3: "+ {kind: Request, operations: [{op: getData, path: /shared, watch: true…"
       budgets.watches: 1 → 0
-  # 14
-  - action: ServeRequest
+  - action: ServeRequest # 14
     choice: { server: 3, client: client1 }
     changes:
       servers.3.connections.client1.dataWatches: "[] → [/shared]"
       servers.3.connections.client1.childWatches: "[] → [/nodes]"
       zkChannels.client1>zk3: "− {kind: Request, operations: [{op: getData, path: /shared, watch: true…"
       zkChannels.zk3>client1: "+ {kind: Response, results: [{ok: true, path: /shared, data: none, vers…"
-  # 15
-  - action: ClientReceives
+  - action: ClientReceives # 15
     choice: { client: client1 }
     changes:
       zkClients.client1.lastZxidSeen: 0 → 2000000

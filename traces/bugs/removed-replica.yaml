@@ -11,179 +11,20 @@
 property: acknowledged-records-survive
 says: "removed-replica: A replica stays eligible after a reassignment has removed it, so it can lead with an empty log if its broker gets the partition back."
 model: kraft
+baseline: defaults-2026
 config:
-  kraft:
-    grain: log
-    controllers: 3
-    spareControllers: 1
-    preVote: "on"
-    preVoteAfterResignation: refused
-    votes: forGoodLogs
-    restartedLeader: resigned
-    electionState: onDisk
-    olderRecords: afterOwn
-    controllerClaim: whenCommitted
-    restartedController: inactive
-    checkQuorum: "on"
-    laterRecords: refused
-    voterChange: oneAtATime
-    voterIdentity: directory
-    newcomerFlush: always
-    snapshotFlush: beforeUse
-    missingSnapshot: refusesStart
-    failedReplay: stops
-    soleVoterFlush: afterCommit
-    removedLeader: notCounted
-    removedVoter: waits
-    observerElection: waits
-    lateRemoval: leadsOn
-    addVoterAnswer: atAppend
-    eligibleLeaderReplicas: "on"
-    lastKnownLeader: ifActive
-    uncleanElectionSetting: obeyed
-    elrAfterReassignment: unchanged
-    elrOnMinIsrChange: cleared
-    uncleanStop: noticed
-    returnBeforeFencing: cleanedUp
-    registeredAgain: amended
-    isrEligibility: checked
-    isrMemberEpochs: compared
-    followerReadings: once
-    isrShrinkEpoch: kept
-    newIsr: active
-    failoverSessions: unfenced
-    expiredSessions: oneByOne
-    unfencing: atRegistration
-    shutdownOffset: kept
-    answers: whenCommitted
-    knownChange: dropsPending
-    olderChange: skipped
-    isrAnswers: atOnce
-    createdAndDeleted: ignored
-    snapshotLoad: replaces
-    clearedTopics: existing
-    strayReplicas: deletedFirst
-    fencedFollower: skipped
-    failedDirectory: staysOffline
-    secondReassignment: keepsAdding
-    reassignmentEnds: isrKept
-    removedReplicas: stopped
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 1
-        minInsyncReplicas: 2
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-    produceRequests: 1
-    consumer: idle
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    minInsyncReplicasLimit: atMostReplicas
-    ineligibleReplicas: refused
-    highWatermarkOnIsrChange: tried
-    retention: belowHighWatermark
-    segmentFlush: withDirectory
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    uncleanElection: "off"
-    replicaAssignment: rackUnaware
-    autoCreateTopics: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    unknownFollower: refreshes
-    preferredFollowers: inSync
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    metadataRecovery: rebootstrap
-    unavailableLeader: hidden
-    epochBump: onePartition
-    producerState: kept
-    duplicateSequence: acknowledged
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 2, startIndex: 1, exists: true } },
+    acks: [ all ], consumer: idle }
   start: settled
   inFlight: kept
-  cutLinks: heal
-  prompt:
-    - clients
-    - control
-    - fetches
-    - checkpoints
-  budgets:
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 1
-    controlledShutdowns: 0
-    lostTails: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    records: 1
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 2
-    brokersAdded: 0
-    brokersRemoved: 0
-    controllerFailovers: 0
-    controllerCrashes: 1
-    lateAnswers: 0
-    controllerTailLosses: 1
-    controllerDiskLosses: 0
-    failedReplays: 0
-    snapshotsDeleted: 0
-    controllerStops: 0
-    removalTimeouts: 0
-    voterChanges: 1
-    electionTimeouts: 1
-    replicasRemoved: 0
-    lateFencings: 0
-    registrationsRepeated: 0
-    snapshotsLoaded: 0
+  prompt: [ clients, control, fetches, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, slowFollowers: 0, records: 1, topicsCreated: 0,
+    topicsDeleted: 0, configsAltered: 0, preferredElections: 0, reassignments: 2, controllerFailovers: 0 }
 found: { by: exhaustive, states: 144, depth: 6, shortest: true }
-where:
-  partition: orders-0
-  offset: 0
-  record: 1
-  broker: 2
-  leaderEpoch: 4
+where: { partition: orders-0, offset: 0, record: 1, broker: 2, leaderEpoch: 4 }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       replicas.2/orders-0.log: "[] → [{epoch: 1, value: 1}]"
@@ -193,8 +34,7 @@ steps:
       budgets.records: 1 → 0
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
       history.origins: "{} → {1: [1]}"
-  # 2
-  - action: ReassignReplica
+  - action: ReassignReplica # 2
     choice: { partition: orders-0, from: 2, to: 1 }
     changes:
       metadata.{1,2}.partitions.orders-0.leader: 2 → 1
@@ -213,8 +53,7 @@ steps:
       metadataLog.versions.0.metadata.partitions.orders-0.partitionEpoch: 1 → 3
       metadataLog.committed: 4 → 6
       followers.{1,2}.position: 4 → 6
-  # 3
-  - action: CrashBroker
+  - action: CrashBroker # 3
     choice: { broker: 1 }
     changes:
       brokers.1.status: up → crashed
@@ -232,8 +71,7 @@ steps:
       replicas.1/orders-0.leadership: "{controllerEpoch: 0, isr: [1], pending: none, startOffset: 1, followe… → none"
       budgets.brokerCrashes: 1 → 0
       followers.1.position: 6 → none
-  # 4
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 4
     choice: { broker: 1 }
     changes:
       metadata.2.brokers: "[1, 2] → [2]"
@@ -250,8 +88,7 @@ steps:
       metadataLog.committed: 6 → 7
       controller.sessions: "[1, 2] → [2]"
       followers.2.position: 6 → 7
-  # 5
-  - action: ReassignReplica
+  - action: ReassignReplica # 5
     choice: { partition: orders-0, from: 1, to: 2 }
     changes:
       metadata.2.partitions.orders-0.leader: none → 2

@@ -11,90 +11,16 @@
 property: acknowledged-writes-survive
 says: "stale-acknowledgement: A leader still counts a follower's acknowledgement of a proposal that the follower has truncated, so it can commit a write that only it has."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 1
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
+  zookeeper: { grain: server, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
+    truncation: toCommitted }
+  budgets: { transactions: 1, writes: 0 }
 found: { by: exhaustive, states: 1110, depth: 11, shortest: true }
 where: { what: not on a majority, zxid: 1000003, holders: 1 }
 steps:
-  # 1
-  - action: ProposeWrite
+  - action: ProposeWrite # 1
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -103,28 +29,24 @@ steps:
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: HandleProposal
+  - action: HandleProposal # 2
     choice: { server: 1 }
     changes:
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 3
-  - action: LogTransaction
+  - action: LogTransaction # 3
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
-  # 4
-  - action: HandleAck
+  - action: HandleAck # 4
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.outstanding.0.acks: "[] → [1]"
       quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 1000003}] → []"
-  # 5
-  - action: CrashServer
+  - action: CrashServer # 5
     choice: { server: 1 }
     changes:
       servers.1.up: true → false
@@ -143,8 +65,7 @@ steps:
       peers.1.connection: open → none
       peers.1.pending: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       budgets.serverCrashes: 1 → 0
-  # 6
-  - action: RestartServer
+  - action: RestartServer # 6
     choice: { server: 1 }
     changes:
       servers.1.up: false → true
@@ -154,8 +75,7 @@ steps:
       servers.1.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.1.lastProcessed: 0 → 1000003
       peers.1.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 7
-  - action: FindLeader
+  - action: FindLeader # 7
     choice: { leader: 3, learner: 1 }
     changes:
       peers.1.state: looking → following
@@ -166,14 +86,12 @@ steps:
       peers.3.learners.1.acceptedEpoch: 0 → 1
       peers.3.learners.1.lastZxid: 1000002 → 1000003
       peers.3.learners.1.hasAcknowledged: true → false
-  # 8
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 8
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1.phase: promised → synchronising
       quorumChannels.zk3>zk1: "+ {kind: TRUNC, zxid: 1000002}  + {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  + {kind: NEWLEADER, epoch: 1}"
-  # 9
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 9
     choice: { server: 1 }
     changes:
       servers.1.log: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
@@ -183,8 +101,7 @@ steps:
       peers.1.synchronisation: "none → {mode: TRUNC, notLogged: [], committed: [], newLeader: none, toAcknow…"
       peers.1.committedLog: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: TRUNC, zxid: 1000002}"
-  # 10
-  - action: LogTransaction
+  - action: LogTransaction # 10
     choice: { server: 3 }
     changes:
       servers.3.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"

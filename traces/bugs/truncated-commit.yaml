@@ -11,94 +11,16 @@
 property: acknowledged-writes-survive
 says: "truncated-commit: A leader makes a follower truncate transactions that are already committed, because the leader itself has not applied them yet."
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: forgotten
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 2
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 1
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: exhaustive
-  states: 15627
-  depth: 15
-  shortest: true
+  zookeeper: { grain: server, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
+    earlierAcknowledgements: forgotten, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  budgets: { serverCrashes: 2, transactions: 1, writes: 0 }
+found: { by: exhaustive, states: 15627, depth: 15, shortest: true }
 where: { what: a leader is without it, leader: 2, zxid: 1000003 }
 steps:
-  # 1
-  - action: ProposeWrite
+  - action: ProposeWrite # 1
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -107,29 +29,25 @@ steps:
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: LogTransaction
+  - action: LogTransaction # 2
     choice: { server: 3 }
     changes:
       servers.3.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.3.outstanding.0.acks: "[] → [3]"
       peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 3
-  - action: HandleProposal
+  - action: HandleProposal # 3
     choice: { server: 1 }
     changes:
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 4
-  - action: LogTransaction
+  - action: LogTransaction # 4
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
-  # 5
-  - action: HandleAck
+  - action: HandleAck # 5
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -139,8 +57,7 @@ steps:
       quorumChannels.zk3>zk1: "[] → [{kind: COMMIT, zxid: 1000003}]"
       quorumChannels.zk3>zk2: "+ {kind: COMMIT, zxid: 1000003}"
       history.zkCommitted: "[] → [1000003]"
-  # 6
-  - action: CrashServer
+  - action: CrashServer # 6
     choice: { server: 1 }
     changes:
       servers.1.up: true → false
@@ -160,8 +77,7 @@ steps:
       peers.1.pending: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "[{kind: COMMIT, zxid: 1000003}] → []"
       budgets.serverCrashes: 2 → 1
-  # 7
-  - action: RestartServer
+  - action: RestartServer # 7
     choice: { server: 1 }
     changes:
       servers.1.up: false → true
@@ -171,8 +87,7 @@ steps:
       servers.1.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.1.lastProcessed: 0 → 1000003
       peers.1.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 8
-  - action: FindLeader
+  - action: FindLeader # 8
     choice: { leader: 3, learner: 1 }
     changes:
       peers.1.state: looking → following
@@ -183,14 +98,12 @@ steps:
       peers.3.learners.1.acceptedEpoch: 0 → 1
       peers.3.learners.1.lastZxid: 1000002 → 1000003
       peers.3.learners.1.hasAcknowledged: true → false
-  # 9
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 9
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1.phase: promised → synchronising
       quorumChannels.zk3>zk1: "+ {kind: TRUNC, zxid: 1000002}  + {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  + {kind: COMMIT, zxid: 1000003}  …"
-  # 10
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 10
     choice: { server: 1 }
     changes:
       servers.1.log: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
@@ -200,8 +113,7 @@ steps:
       peers.1.synchronisation: "none → {mode: TRUNC, notLogged: [], committed: [], newLeader: none, toAcknow…"
       peers.1.committedLog: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: TRUNC, zxid: 1000002}"
-  # 11
-  - action: CrashServer
+  - action: CrashServer # 11
     choice: { server: 3 }
     changes:
       servers.3.up: true → false
@@ -225,8 +137,7 @@ steps:
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  − {kind: COMMIT, zxid: 1000003}  − {kind: NEWLEADER, epoch: 1}"
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  − {kind: COMMIT, zxid: 1000003}"
       budgets.serverCrashes: 1 → 0
-  # 12
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 12
     choice: { server: 1 }
     changes:
       peers.1.state: following → looking
@@ -234,8 +145,7 @@ steps:
       peers.1.leader: 3 → none
       peers.1.connection: lost → none
       peers.1.synchronisation: "{mode: TRUNC, notLogged: [], committed: [], newLeader: none, toAcknow… → none"
-  # 13
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 13
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking
@@ -245,8 +155,7 @@ steps:
       peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
       peers.2.leader: 3 → none
       peers.2.connection: lost → none
-  # 14
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 14
     choice: { leader: 2, voters: [ 1, 2 ] }
     changes:
       servers.{1,2}.acceptedEpoch: 1 → 2

@@ -11,226 +11,28 @@
 property: cluster-heals
 says: "undone-reassignment: Partitions are added to a topic just when one of its replicas is moved. The old assignment is written back, and names a broker that has deleted its replica."
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    epochFiles: fileFirst
-    bootEpoch: refused
-    snapshotAfterTruncation: loaded
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 0
-    topics:
-      orders:
-        partitions: 1
-        expandsTo: 2
-        replicationFactor: 1
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    fetcherFailure: onePartition
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWriteLock: released
-    isrWrite: conditional
-    diskFailure: stopsReplica
-    movedReplica: created
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    repeatedCreation: refused
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    formerRegistration: replaced
-    clusterId: compared
-    authenticationFailure: newSession
-    sessionRenewal: mayFail
-    autoCreateTopics: "on"
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionWrite: unconditional
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    runningReassignment: replaceable
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    metadataRecovery: rebootstrap
-    epochBump: onePartition
-    duplicateSequence: acknowledged
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2, clients: 0,
+    topics: { orders: { partitions: 1, expandsTo: 2, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    unavailableLeader: named, producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied,
+    lastSeenEpoch: forgotten, brokerChanges: together, unknownRegistration: awaited }
   start: settled
   inFlight: dropped
-  prompt:
-    - control
-    - fetches
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    interruptedLoads: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 1
-    secondBrokers: 0
-    records: 0
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 1
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 1
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
+  prompt: [ control, fetches, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
+    topicsDeleted: 0, topicsExpanded: 1, configsAltered: 0, preferredElections: 0, reassignments: 1, serverCrashes: 0 }
 found: { by: exhaustive, states: 245, depth: 7, shortest: true }
-where:
-  what: a stray replica
-  partition: orders-0
-  broker: 2
-  replicas:
-    - 1
+where: { what: a stray replica, partition: orders-0, broker: 2, replicas: [ 1 ] }
 steps:
-  # 1
-  - action: ExpandTopic
+  - action: ExpandTopic # 1
     choice: { broker: 1, topic: orders }
     changes:
       zkClients.broker1.pending: "+ {purpose: {kind: expansion, topic: orders}}"
       zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: getData, path: /brokers/topics/orde…"
       budgets.topicsExpanded: 1 → 0
-  # 2
-  - action: ReassignReplica
+  - action: ReassignReplica # 2
     choice: { broker: 1, partition: orders-0, from: 1, to: 2 }
     changes:
       zkClients.broker1.pending: "+ {purpose: {kind: controllerTask, epoch: 1}}"
@@ -239,8 +41,7 @@ steps:
       controllers.1.task: "none → {kind: assigning, partition: orders-0, assignment: {replicas: [2, 1],…"
       controllers.1.reassignments.orders-0: "absent → {kind: asked, target: [2]}"
       history.reassigned.orders-0: "absent → {topicId: 1, asked: [[1], [2]], added: [2]}"
-  # 3
-  - action: DeleteControllerNode
+  - action: DeleteControllerNode # 3
     choice: {}
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000018 → 1000020
@@ -255,14 +56,12 @@ steps:
       budgets.controllerMoves: 1 → 0
       history.zkCompacted: 1000019 → 1000020
 healing:
-  # 1
-  - action: ServeRequest
+  - action: ServeRequest # 1
     choice: { server: 1, client: broker1 }
     changes:
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: getData, path: /brokers/topics/orde…"
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /brokers/topics/orders, d…"
-  # 2
-  - action: ServeRequest
+  - action: ServeRequest # 2
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders.data.assignment: "[[1]] → [[2, 1]]"
@@ -279,31 +78,27 @@ healing:
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
       zkChannels.zk1>broker1: "+ {kind: WatchEvent, event: {type: NodeDataChanged, path: /brokers/topi…  + {kind: Response, results: [{ok: true, results: [{ok: true, path…"
       history.zkCompacted: 1000020 → 1000021
-  # 3
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 3
     choice: { broker: 1 }
     changes:
       zkClients.broker1.pending: "+ {purpose: {kind: controllerLookup}}"
       zkClients.broker1.watches.data:/controller: 1000018 → absent
       zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker1: "− {kind: WatchEvent, event: {type: NodeDeleted, path: /controller}}"
-  # 4
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 4
     choice: { broker: 1 }
     changes:
       zkClients.broker1.lastZxidSeen: 1000019 → 1000020
       zkClients.broker1.pending: "− {purpose: {kind: expansion, topic: orders}}  + {purpose: {kind: administration}}"
       zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: setData, path: /brokers/topics/orde…"
       zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: true, path: /brokers/topics/orders, d…"
-  # 5
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 5
     choice: { broker: 1 }
     changes:
       zkClients.broker1.watches.data:/brokers/topics/orders: 1000012 → absent
       zkChannels.zk1>broker1: "− {kind: WatchEvent, event: {type: NodeDataChanged, path: /brokers/topi…"
       controllers.1.queue: "[] → [topics]"
-  # 6
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 6
     choice: { broker: 1 }
     changes:
       zkClients.broker1.lastZxidSeen: 1000020 → 1000021
@@ -320,23 +115,20 @@ healing:
       controllers.1.topics.orders.reassignments: "absent → {0: {adding: [2], removing: [1]}}"
       controllers.1.reassignments.orders-0: "{kind: asked, target: [2]} → {kind: deciding}"
       history.reassigned.orders-0.asked: "[[1], [2]] → [[2]]"
-  # 7
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 7
     choice: { broker: 2 }
     changes:
       zkClients.broker2.pending: "+ {purpose: {kind: controllerLookup}}"
       zkClients.broker2.watches.data:/controller: 1000018 → absent
       zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker2: "− {kind: WatchEvent, event: {type: NodeDeleted, path: /controller}}"
-  # 8
-  - action: ServeRequest
+  - action: ServeRequest # 8
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.connections.broker2.dataWatches: "[] → [/controller]"
       zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: false, error: NoNode, path: /controll…"
-  # 9
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 9
     choice: { broker: 2 }
     changes:
       zkClients.broker2.lastZxidSeen: 1000018 → 1000021
@@ -344,8 +136,7 @@ healing:
       zkClients.broker2.watches.exist:/controller: absent → 0
       zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: create, pa…"
       zkChannels.zk1>broker2: "− {kind: Response, results: [{ok: false, error: NoNode, path: /controll…"
-  # 10
-  - action: ServeRequest
+  - action: ServeRequest # 10
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000020 → 1000022
@@ -366,15 +157,13 @@ healing:
       zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: create, pa…"
       zkChannels.zk1>broker2: "+ {kind: WatchEvent, event: {type: NodeCreated, path: /controller}}  + {kind: Response, results: [{ok: true, results: [{ok: true, path: /co…"
       history.zkCompacted: 1000021 → 1000022
-  # 11
-  - action: ServeRequest
+  - action: ServeRequest # 11
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.connections.broker1.dataWatches: "[] → [/controller]"
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /controller, data: {broke…"
-  # 12
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 12
     choice: { broker: 1 }
     changes:
       zkClients.broker1.lastZxidSeen: 1000021 → 1000022
@@ -382,23 +171,20 @@ healing:
       zkClients.broker1.watches.data:/controller: absent → 1000022
       zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: true, path: /controller, data: {broke…"
       controllers.1: "{epoch: 1, epochVersion: 1, queue: [topics], task: {kind: reassigning… → none"
-  # 13
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 13
     choice: { broker: 2 }
     changes:
       zkClients.broker2.pending: "+ {purpose: {kind: controllerLookup}}"
       zkClients.broker2.watches.exist:/controller: 0 → absent
       zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker2: "− {kind: WatchEvent, event: {type: NodeCreated, path: /controller}}"
-  # 14
-  - action: ServeRequest
+  - action: ServeRequest # 14
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.connections.broker2.dataWatches: "[] → [/controller]"
       zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, path: /controller, data: {broke…"
-  # 15
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 15
     choice: { broker: 2 }
     changes:
       zkClients.broker2.lastZxidSeen: 1000021 → 1000022
@@ -406,23 +192,20 @@ healing:
       zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: getChildren, path: /brokers/ids, wa…"
       zkChannels.zk1>broker2: "− {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
       controllers.2: "none → {epoch: 2, epochVersion: 2, queue: [], task: {kind: reading, event: f…"
-  # 16
-  - action: ServeRequest
+  - action: ServeRequest # 16
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.connections.broker2.dataWatches: "[/controller] → [/brokers/topics/orders, /controller]"
       servers.1.connections.broker2.childWatches: "[/config/changes] → [/admin/delete_topics, /brokers/ids, /brokers/topics, /config/changes…"
       zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: getChildren, path: /brokers/ids, wa…"
       zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, path: /brokers/ids, children: […"
-  # 17
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 17
     choice: { broker: 2 }
     changes:
       zkClients.broker2.pending: "− {purpose: {kind: controllerLookup}}"
       zkClients.broker2.watches.data:/controller: absent → 1000022
       zkChannels.zk1>broker2: "− {kind: Response, results: [{ok: true, path: /controller, data: {broke…"
-  # 18
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 18
     choice: { broker: 2 }
     changes:
       zkClients.broker2.watches.child:/brokers/ids: absent → 1000017
@@ -446,8 +229,7 @@ healing:
       controllers.2.topics.orders: "absent → {topicId: 1, assignment: [[2, 1]], reassignments: {0: {adding: [2], r…"
       controllers.2.states.orders-0: "absent → {leader: 1, isr: [1], leaderEpoch: 0, controllerEpoch: 1, version: 0}"
       controllers.2.reassignments: "{} → {orders-0: {kind: deciding}}"
-  # 19
-  - action: ServeRequest
+  - action: ServeRequest # 19
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leaderEpoch: 0 → 1
@@ -463,8 +245,7 @@ healing:
       zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
       zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
       history.zkCompacted: 1000022 → 1000023
-  # 20
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 20
     choice: { broker: 2 }
     changes:
       zkClients.broker2.lastZxidSeen: 1000022 → 1000023
@@ -487,16 +268,14 @@ healing:
       controllers.2.states.orders-0.controllerEpoch: 1 → 2
       controllers.2.states.orders-0.version: 0 → 1
       controllers.2.reassignments.orders-0.kind: deciding → waiting
-  # 21
-  - action: RetryAlterPartition
+  - action: RetryAlterPartition # 21
     choice: { broker: 1, partition: orders-0 }
     changes:
       zkClients.broker2.pending: "+ {purpose: {kind: controllerTask, epoch: 2}}"
       zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
       brokers.1.isrUpdates.orders-0.inFlight: "none → {change: {topicId: 1, leaderEpoch: 1, partitionEpoch: 1, isr: [1, 2]}…"
       controllers.2.task: "none → {kind: altering, asked: {broker: 1, brokerEpoch: 1000016, partition: …"
-  # 22
-  - action: ServeRequest
+  - action: ServeRequest # 22
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.isr: "[1] → [1, 2]"
@@ -510,8 +289,7 @@ healing:
       zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
       zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
       history.zkCompacted: 1000023 → 1000024
-  # 23
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 23
     choice: { broker: 2 }
     changes:
       zkClients.broker2.lastZxidSeen: 1000023 → 1000024
@@ -527,8 +305,7 @@ healing:
       controllers.2.task.to: "absent → {kind: removing, replicas: [1]}"
       controllers.2.states.orders-0.isr: "[1] → [1, 2]"
       controllers.2.states.orders-0.version: 1 → 2
-  # 24
-  - action: ServeRequest
+  - action: ServeRequest # 24
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leader: 1 → 2
@@ -544,8 +321,7 @@ healing:
       zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
       zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
       history.zkCompacted: 1000024 → 1000025
-  # 25
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 25
     choice: { broker: 2 }
     changes:
       zkClients.broker2.lastZxidSeen: 1000024 → 1000025
@@ -569,8 +345,7 @@ healing:
       controllers.2.states.orders-0.leaderEpoch: 1 → 2
       controllers.2.states.orders-0.version: 2 → 3
       controllers.2.reassignments.orders-0: "{kind: waiting} → {kind: removing, replicas: [1]}"
-  # 26
-  - action: ServeRequest
+  - action: ServeRequest # 26
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.isr: "[1, 2] → [2]"
@@ -586,8 +361,7 @@ healing:
       zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
       zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
       history.zkCompacted: 1000025 → 1000026
-  # 27
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 27
     choice: { broker: 2 }
     changes:
       zkClients.broker2.lastZxidSeen: 1000025 → 1000026
@@ -609,8 +383,7 @@ healing:
       controllers.2.states.orders-0.leaderEpoch: 2 → 3
       controllers.2.states.orders-0.version: 3 → 4
       controllers.2.reassignments.orders-0: "{kind: removing, replicas: [1]} → {kind: storing}"
-  # 28
-  - action: ServeRequest
+  - action: ServeRequest # 28
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders.data.assignment: "[[2, 1]] → [[2]]"
@@ -627,8 +400,7 @@ healing:
       zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
       zkChannels.zk1>broker2: "+ {kind: WatchEvent, event: {type: NodeDataChanged, path: /brokers/topi…  + {kind: Response, results: [{ok: true, results: [{ok: true, path…"
       history.zkCompacted: 1000026 → 1000027
-  # 29
-  - action: ServeRequest
+  - action: ServeRequest # 29
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders.data.assignment: "[[2]] → [[1], [2]]"
@@ -642,34 +414,29 @@ healing:
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: setData, path: /brokers/topics/orde…"
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /brokers/topics/orders, d…"
       history.zkCompacted: 1000027 → 1000028
-  # 30
-  - action: ServeRequest
+  - action: ServeRequest # 30
     choice: { server: 1, client: broker1 }
     changes:
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: false, error: BadVersion, path: /cont…"
-  # 31
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 31
     choice: { broker: 1 }
     changes:
       zkClients.broker1.lastZxidSeen: 1000022 → 1000028
       zkClients.broker1.pending: "− {purpose: {kind: administration}}"
       zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: true, path: /brokers/topics/orders, d…"
-  # 32
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 32
     choice: { broker: 1 }
     changes:
       zkClients.broker1.pending: "− {purpose: {kind: controllerTask, epoch: 1}}"
       zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: false, error: BadVersion, path: /cont…"
-  # 33
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 33
     choice: { broker: 2 }
     changes:
       zkClients.broker2.watches.data:/brokers/topics/orders: 1000021 → absent
       zkChannels.zk1>broker2: "− {kind: WatchEvent, event: {type: NodeDataChanged, path: /brokers/topi…"
       controllers.2.queue: "[] → [topics]"
-  # 34
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 34
     choice: { broker: 2 }
     changes:
       zkClients.broker2.lastZxidSeen: 1000026 → 1000027
@@ -684,15 +451,13 @@ healing:
       controllers.2.task.partitions: absent → [orders-0, orders-1]
       controllers.2.topics.orders.version: 1 → 2
       controllers.2.reassignments: "{orders-0: {kind: storing}} → {}"
-  # 35
-  - action: ServeRequest
+  - action: ServeRequest # 35
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.connections.broker2.dataWatches: "[/controller] → [/brokers/topics/orders, /controller]"
       zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: getChildren, path: /brokers/topics,…"
       zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, path: /brokers/topics, children…"
-  # 36
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 36
     choice: { broker: 2 }
     changes:
       zkClients.broker2.lastZxidSeen: 1000027 → 1000028
@@ -705,8 +470,7 @@ healing:
       controllers.2.task.transitions: "absent → [{partition: orders-1, next: {leader: 2, isr: [2], leaderEpoch: 0, co…"
       controllers.2.topics.orders.assignment: "[[2]] → [[2], [2]]"
       controllers.2.topics.orders.version: 2 → 3
-  # 37
-  - action: ServeRequest
+  - action: ServeRequest # 37
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions.pzxid: 1000019 → 1000029
@@ -722,8 +486,7 @@ healing:
       zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
       zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
       history.zkCompacted: 1000028 → 1000029
-  # 38
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 38
     choice: { broker: 2 }
     changes:
       zkClients.broker2.lastZxidSeen: 1000028 → 1000029

@@ -5,239 +5,22 @@
 property: bootstrap-answers-agree
 says: "Once faults stop, every broker gives a new client the same complete list of brokers and partition leaders. With ZooKeeper, a new partition is not judged if the controller has created its state without knowing it (leaderless-partition). Wrong here: a broker that starts gets no metadata"
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    memoryAhead: kept
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 3
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    fetcherFailure: onePartition
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    isrShrink: behind
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    minInsyncReplicasLimit: atMostReplicas
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWriteInNewSession: repeated
-    isrWriteLock: released
-    isrWrite: conditional
-    diskFailure: stopsReplica
-    movedReplica: created
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    brokerChanges: inOrder
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    repeatedCreation: refused
-    stoppingLeader: informed
-    unsentRequests: cleared
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: none
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    unknownRegistration: refused
-    formerRegistration: replaced
-    clusterId: compared
-    authenticationFailure: newSession
-    sessionRenewal: mayFail
-    interruptedResignation: complete
-    autoCreateTopics: "on"
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionWrite: conditional
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    runningReassignment: replaceable
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    lastSeenEpoch: unlessNewId
-    unavailableLeader: hidden
-    metadataRecovery: rebootstrap
-    epochBump: onePartition
-    producerState: kept
-    duplicateSequence: acknowledged
+  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  kafka: {
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    unknownFollower: waits, fetchAfterDeletion: applied, startupMetadata: none, expansionWrite: conditional }
   start: settled
   inFlight: kept
-  prompt:
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedRenewals: 0
-    failedResignations: 0
-    cuts: 0
-    brokerCrashes: 1
-    controlledShutdowns: 0
-    lostTails: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 0
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
-found:
-  by: random
-  seed: 1
-  path: "1:0:0"
-  runs: 2
-  steps: 40
-  shrunkFrom: 40
-  shortest: true
-where:
-  broker: 2
-  answers:
-    brokers: []
-    leaders: {}
-  expected:
-    brokers:
-      - 1
-      - 2
-      - 3
-    leaders:
-      orders-0: 1@1
+  prompt: [ checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, slowFollowers: 0, records: 0, topicsCreated: 0,
+    topicsDeleted: 0, configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
+found: { by: random, seed: 1, path: "1:0:0", runs: 2, steps: 40, shrunkFrom: 40, shortest: true }
+where: { broker: 2, answers: { brokers: [], leaders: {} },
+    expected: { brokers: [ 1, 2, 3 ], leaders: { orders-0: 1@1 } } }
 steps:
-  # 1
-  - action: CrashBroker
+  - action: CrashBroker # 1
     choice: { broker: 2 }
     changes:
       servers.1.connections.broker2: "{session: 1000015, dataWatches: [/controller], childWatches: [/config… → absent"
@@ -267,8 +50,7 @@ steps:
       replicas.2/orders-0.leadership: "{controllerEpoch: 1, isr: [2, 1], pending: none, startOffset: 0, foll… → none"
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 0, lastFet…"
 healing:
-  # 1
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 1
     choice: { client: broker2 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000019 → 1000022
@@ -282,8 +64,7 @@ healing:
       servers.1.connections.broker1.childWatches: "[/admin/delete_topics, /brokers/ids, /brokers/topics, /config/changes… → [/admin/delete_topics, /brokers/topics, /config/changes, /isr_change_…"
       zkChannels.zk1>broker1: "+ {kind: WatchEvent, event: {type: NodeChildrenChanged, path: /brokers/…"
       history.zkCompacted: 1000021 → 1000022
-  # 2
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 2
     choice: { broker: 1 }
     changes:
       zkClients.broker1.pending: "+ {purpose: {kind: controllerTask, epoch: 1}}"
@@ -291,28 +72,24 @@ healing:
       zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: getChildren, path: /brokers/ids, wa…"
       zkChannels.zk1>broker1: "− {kind: WatchEvent, event: {type: NodeChildrenChanged, path: /brokers/…"
       controllers.1.task: "none → {kind: reading, event: brokers, partitions: [orders-0]}"
-  # 3
-  - action: ServeRequest
+  - action: ServeRequest # 3
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.connections.broker1.childWatches: "[/admin/delete_topics, /brokers/topics, /config/changes, /isr_change_… → [/admin/delete_topics, /brokers/ids, /brokers/topics, /config/changes…"
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: getChildren, path: /brokers/ids, wa…"
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /brokers/ids, children: […"
-  # 4
-  - action: RestartBroker
+  - action: RestartBroker # 4
     choice: { broker: 2 }
     changes:
       zkClients.broker2.alive: false → true
       brokers.2.status: crashed → up
-  # 5
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 5
     choice: { broker: 2, server: 1 }
     changes:
       zkClients.broker2.phase: disconnected → connecting
       zkClients.broker2.server: none → 1
       zkChannels.broker2>zk1: "+ {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
-  # 6
-  - action: ServeRequest
+  - action: ServeRequest # 6
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.snapshot.sessions.1000023: "absent → {client: broker2}"
@@ -323,8 +100,7 @@ healing:
       zkChannels.broker2>zk1: "− {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
       zkChannels.zk1>broker2: "+ {kind: ConnectResponse, session: 1000023}"
       history.zkCompacted: 1000022 → 1000023
-  # 7
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 7
     choice: { broker: 2 }
     changes:
       zkClients.broker2.phase: connecting → connected
@@ -332,25 +108,21 @@ healing:
       zkClients.broker2.pending: "[] → [{purpose: {kind: register}}]"
       zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: create, path: /brokers/ids/2, data:…"
       zkChannels.zk1>broker2: "− {kind: ConnectResponse, session: 1000023}"
-  # 8
-  - action: RetryFetch
+  - action: RetryFetch # 8
     choice: { follower: 1, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "+ {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 0, lastFet…"
-  # 9
-  - action: HandleFetch
+  - action: HandleFetch # 9
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 0, lastFet…"
       fetchChannels.broker2>broker1: "+ {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 0,…"
-  # 10
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 10
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       replicas.1/orders-0.fetcher.awaiting: true → false
       fetchChannels.broker2>broker1: "− {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 0,…"
-  # 11
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 11
     choice: { broker: 1 }
     changes:
       zkClients.broker1.lastZxidSeen: 1000021 → 1000022
@@ -364,20 +136,17 @@ healing:
       controllers.1.live: "{1: 1000017, 2: 1000018, 3: 1000019} → {1: 1000017, 3: 1000019}"
       controlChannels.broker1>broker3: "+ {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000019, cont…"
       controlChannels.broker1>broker1: "+ {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000017, cont…"
-  # 12
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 12
     choice: { broker: 1, controller: 1 }
     changes:
       metadata.1.brokers: "[1, 2, 3] → [1, 3]"
       controlChannels.broker1>broker1: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000017, cont…"
-  # 13
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 13
     choice: { broker: 3, controller: 1 }
     changes:
       metadata.3.brokers: "[1, 2, 3] → [1, 3]"
       controlChannels.broker1>broker3: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000019, cont…"
-  # 14
-  - action: ServeRequest
+  - action: ServeRequest # 14
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leader: 2 → 1
@@ -395,8 +164,7 @@ healing:
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
       history.zkCompacted: 1000023 → 1000024
-  # 15
-  - action: ServeRequest
+  - action: ServeRequest # 15
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000022 → 1000025
@@ -412,8 +180,7 @@ healing:
       zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: create, path: /brokers/ids/2, data:…"
       zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, path: /brokers/ids/2, version: …"
       history.zkCompacted: 1000024 → 1000025
-  # 16
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 16
     choice: { broker: 2 }
     changes:
       zkClients.broker2.lastZxidSeen: 0 → 1000025
@@ -422,39 +189,33 @@ healing:
       zkChannels.zk1>broker2: "− {kind: Response, results: [{ok: true, path: /brokers/ids/2, version: …"
       brokers.2.brokerEpoch: none → 1000025
       brokers.2.registeredSession: none → 1000023
-  # 17
-  - action: Consume
+  - action: Consume # 17
     choice: { client: 1, partition: orders-0 }
     changes:
       clients.client1.outstanding.consumer: "none → {kind: Fetch, broker: 2, partition: orders-0, offset: 0}"
       clientChannels.client1>broker2: "+ {kind: ConsumerFetch, partition: orders-0, offset: 0, leaderEpoch: 0}"
-  # 18
-  - action: HandleConsumerFetch
+  - action: HandleConsumerFetch # 18
     choice: { broker: 2, client: 1 }
     changes:
       clientChannels.broker2>client1: "+ {kind: ConsumerFetchResponse, partition: orders-0, offset: 0, result:…"
       clientChannels.client1>broker2: "− {kind: ConsumerFetch, partition: orders-0, offset: 0, leaderEpoch: 0}"
-  # 19
-  - action: HandleConsumerFetchResponse
+  - action: HandleConsumerFetchResponse # 19
     choice: { broker: 2, client: 1 }
     changes:
       clients.client1.stale: false → true
       clients.client1.outstanding.consumer: "{kind: Fetch, broker: 2, partition: orders-0, offset: 0} → none"
       clientChannels.broker2>client1: "− {kind: ConsumerFetchResponse, partition: orders-0, offset: 0, result:…"
-  # 20
-  - action: RequestMetadata
+  - action: RequestMetadata # 20
     choice: { broker: 1, client: 1 }
     changes:
       clients.client1.outstanding.producer: "none → {kind: Metadata, broker: 1}"
       clientChannels.client1>broker1: "[] → [{kind: Metadata}]"
-  # 21
-  - action: HandleMetadata
+  - action: HandleMetadata # 21
     choice: { broker: 1, client: 1 }
     changes:
       clientChannels.broker1>client1: "+ {kind: MetadataResponse, metadata: {brokers: [1, 3], partitions: {ord…"
       clientChannels.client1>broker1: "[{kind: Metadata}] → []"
-  # 22
-  - action: HandleMetadataResponse
+  - action: HandleMetadataResponse # 22
     choice: { broker: 1, client: 1 }
     changes:
       clients.client1.metadata.brokers: "[1, 2, 3] → [1, 3]"
@@ -462,8 +223,7 @@ healing:
       clients.client1.stale: true → false
       clients.client1.outstanding.producer: "{kind: Metadata, broker: 1} → none"
       clientChannels.broker1>client1: "− {kind: MetadataResponse, metadata: {brokers: [1, 3], partitions: {ord…"
-  # 23
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 23
     choice: { broker: 1 }
     changes:
       zkClients.broker1.lastZxidSeen: 1000022 → 1000024
@@ -476,8 +236,7 @@ healing:
       controllers.1.states.orders-0.version: 0 → 1
       controlChannels.broker1>broker3: "+ {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000019, cont…"
       controlChannels.broker1>broker1: "+ {kind: LeaderAndIsr, controllerEpoch: 1, brokerEpoch: 1000017, partit…  + {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000017…"
-  # 24
-  - action: HandleLeaderAndIsr
+  - action: HandleLeaderAndIsr # 24
     choice: { broker: 1, controller: 1 }
     changes:
       replicas.1/orders-0.epochs: "[] → [{epoch: 1, startOffset: 0}]"
@@ -487,57 +246,49 @@ healing:
       replicas.1/orders-0.leadership: "none → {controllerEpoch: 1, isr: [1], pending: none, startOffset: 0, followe…"
       replicas.1/orders-0.fetcher: "{state: fetching, awaiting: false} → none"
       controlChannels.broker1>broker1: "− {kind: LeaderAndIsr, controllerEpoch: 1, brokerEpoch: 1000017, partit…"
-  # 25
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 25
     choice: { broker: 1, controller: 1 }
     changes:
       metadata.1.partitions.orders-0.leader: 2 → 1
       metadata.1.partitions.orders-0.leaderEpoch: 0 → 1
       controlChannels.broker1>broker1: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000017, cont…"
-  # 26
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 26
     choice: { broker: 3, controller: 1 }
     changes:
       metadata.3.partitions.orders-0.leader: 2 → 1
       metadata.3.partitions.orders-0.leaderEpoch: 0 → 1
       controlChannels.broker1>broker3: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000019, cont…"
-  # 27
-  - action: RequestMetadata
+  - action: RequestMetadata # 27
     choice: { broker: 3, client: 1 }
     changes:
       clients.client1.outstanding.producer: "none → {kind: Metadata, broker: 3}"
       clientChannels.client1>broker3: "[] → [{kind: Metadata}]"
-  # 28
-  - action: HandleMetadata
+  - action: HandleMetadata # 28
     choice: { broker: 3, client: 1 }
     changes:
       clientChannels.broker3>client1: "+ {kind: MetadataResponse, metadata: {brokers: [1, 3], partitions: {ord…"
       clientChannels.client1>broker3: "[{kind: Metadata}] → []"
-  # 29
-  - action: HandleMetadataResponse
+  - action: HandleMetadataResponse # 29
     choice: { broker: 3, client: 1 }
     changes:
       clients.client1.metadata.partitions.orders-0.leader: none → 1
       clients.client1.metadata.partitions.orders-0.leaderEpoch: 0 → 1
       clients.client1.outstanding.producer: "{kind: Metadata, broker: 3} → none"
       clientChannels.broker3>client1: "− {kind: MetadataResponse, metadata: {brokers: [1, 3], partitions: {ord…"
-  # 30
-  - action: ServeRequest
+  - action: ServeRequest # 30
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.connections.broker2.childWatches: "[] → [/config/changes]"
       zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: getChildren, path: /config/changes,…"
       zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, path: /config/changes, children…"
-  # 31
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 31
     choice: { broker: 2 }
     changes:
       zkClients.broker2.pending: "− {purpose: {kind: topicConfigs}}"
       zkClients.broker2.watches: "{} → {child:/config/changes: 1000008}"
       zkChannels.zk1>broker2: "− {kind: Response, results: [{ok: true, path: /config/changes, children…"
       brokers.2.minInsyncReplicas: "{} → {orders: 1}"
-  # 32
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 32
     choice: { broker: 1 }
     changes:
       zkClients.broker1.pending: "+ {purpose: {kind: controllerTask, epoch: 1}}"
@@ -545,29 +296,25 @@ healing:
       zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: getChildren, path: /brokers/ids, wa…"
       zkChannels.zk1>broker1: "− {kind: WatchEvent, event: {type: NodeChildrenChanged, path: /brokers/…"
       controllers.1.task: "none → {kind: reading, event: brokers, partitions: [orders-0]}"
-  # 33
-  - action: ServeRequest
+  - action: ServeRequest # 33
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.connections.broker1.childWatches: "[/admin/delete_topics, /brokers/topics, /config/changes, /isr_change_… → [/admin/delete_topics, /brokers/ids, /brokers/topics, /config/changes…"
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: getChildren, path: /brokers/ids, wa…"
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /brokers/ids, children: […"
-  # 34
-  - action: ServeRequest
+  - action: ServeRequest # 34
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.connections.broker2.dataWatches: "[] → [/controller]"
       zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, path: /controller, data: {broke…"
-  # 35
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 35
     choice: { broker: 2 }
     changes:
       zkClients.broker2.pending: "− {purpose: {kind: controllerLookup}}"
       zkClients.broker2.watches.data:/controller: absent → 1000020
       zkChannels.zk1>broker2: "− {kind: Response, results: [{ok: true, path: /controller, data: {broke…"
-  # 36
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 36
     choice: { broker: 1 }
     changes:
       zkClients.broker1.lastZxidSeen: 1000024 → 1000025
@@ -579,22 +326,19 @@ healing:
       controlChannels.broker1>broker2: "+ {kind: LeaderAndIsr, controllerEpoch: 1, brokerEpoch: 1000025, partit…"
       controlChannels.broker1>broker3: "+ {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000019, cont…"
       controlChannels.broker1>broker1: "+ {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000017, cont…"
-  # 37
-  - action: HandleLeaderAndIsr
+  - action: HandleLeaderAndIsr # 37
     choice: { broker: 2, controller: 1 }
     changes:
       brokers.2.controllerEpoch: 0 → 1
       brokers.2.checkpoints: false → true
       replicas.2/orders-0.inUse: false → true
       controlChannels.broker1>broker2: "− {kind: LeaderAndIsr, controllerEpoch: 1, brokerEpoch: 1000025, partit…"
-  # 38
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 38
     choice: { broker: 1, controller: 1 }
     changes:
       metadata.1.brokers: "[1, 3] → [1, 2, 3]"
       controlChannels.broker1>broker1: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000017, cont…"
-  # 39
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 39
     choice: { broker: 3, controller: 1 }
     changes:
       metadata.3.brokers: "[1, 3] → [1, 2, 3]"

@@ -5,256 +5,45 @@
 property: consumers-read-what-stays
 says: "After a consumer has read a record, every later read at the same offset returns the same record, unless a replica in the ISR has lost records from its disk. Wrong here: consumers read to the end of the leader's log"
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 3
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    fetcherFailure: onePartition
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    isrShrink: behind
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWriteLock: released
-    isrWrite: conditional
-    diskFailure: stopsReplica
-    movedReplica: created
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    brokerChanges: inOrder
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    repeatedCreation: recognised
-    unsentRequests: cleared
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    unknownRegistration: refused
-    formerRegistration: replaced
-    clusterId: compared
-    authenticationFailure: newSession
-    sessionRenewal: mayFail
-    interruptedResignation: complete
-    autoCreateTopics: "on"
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionWrite: conditional
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    runningReassignment: replaceable
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: logEnd
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    lastSeenEpoch: unlessNewId
-    metadataRecovery: rebootstrap
-    epochBump: onePartition
-    producerState: kept
-    duplicateSequence: acknowledged
-  start: restarted
+  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  kafka: {
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    consumerReads: logEnd, unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied,
+    repeatedCreation: recognised, expansionWrite: conditional }
   inFlight: kept
-  prompt:
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedRenewals: 0
-    failedResignations: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 1
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 1
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
-found:
-  by: random
-  seed: 1
-  path: "23:0:0"
-  runs: 59
-  steps: 1390
-  shrunkFrom: 11
-  shortest: true
-where:
-  partition: orders-0
-  offset: 0
-  read: 1
-  leader: 1
-  now: null
+  prompt: [ checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 1, topicsCreated: 0,
+    topicsDeleted: 0, configsAltered: 0, serverCrashes: 0, controllerMoves: 0 }
+found: { by: random, seed: 1, path: "23:0:0", runs: 59, steps: 1390, shrunkFrom: 11, shortest: true }
+where: { partition: orders-0, offset: 0, read: 1, leader: 1, now: null }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 1 → 0
       clients.client1.outstanding.producer: "none → {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       clientChannels.client1>broker2: "+ {kind: Produce, partition: orders-0, value: 1, acks: all}"
       counters.records: 0 → 1
-  # 2
-  - action: HandleProduce
+  - action: HandleProduce # 2
     choice: { broker: 2, client: 1 }
     changes:
       replicas.2/orders-0.log: "[] → [{epoch: 0, value: 1}]"
       replicas.2/orders-0.leadership.waiting: "+ {client: client1, offset: 0, value: 1}"
       clientChannels.client1>broker2: "− {kind: Produce, partition: orders-0, value: 1, acks: all}"
       history.origins: "{} → {1: [1]}"
-  # 3
-  - action: Consume
+  - action: Consume # 3
     choice: { client: 1, partition: orders-0 }
     changes:
       clients.client1.outstanding.consumer: "none → {kind: Fetch, broker: 2, partition: orders-0, offset: 0}"
       clientChannels.client1>broker2: "+ {kind: ConsumerFetch, partition: orders-0, offset: 0, leaderEpoch: 0}"
-  # 4
-  - action: HandleConsumerFetch
+  - action: HandleConsumerFetch # 4
     choice: { broker: 2, client: 1 }
     changes:
       clientChannels.broker2>client1: "+ {kind: ConsumerFetchResponse, partition: orders-0, offset: 0, result:…"
       clientChannels.client1>broker2: "− {kind: ConsumerFetch, partition: orders-0, offset: 0, leaderEpoch: 0}"
-  # 5
-  - action: HandleConsumerFetchResponse
+  - action: HandleConsumerFetchResponse # 5
     choice: { broker: 2, client: 1 }
     changes:
       clients.client1.outstanding.consumer: "{kind: Fetch, broker: 2, partition: orders-0, offset: 0} → none"
@@ -263,16 +52,14 @@ steps:
       clientChannels.broker2>client1: "− {kind: ConsumerFetchResponse, partition: orders-0, offset: 0, result:…"
       history.consumed.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
       history.lastRead.client1/orders-0: "absent → {topicId: 1, offset: 0, value: 1}"
-  # 6
-  - action: ElectPreferredLeader
+  - action: ElectPreferredLeader # 6
     choice: { broker: 2, partition: orders-0 }
     changes:
       zkClients.broker2.pending: "+ {purpose: {kind: controllerTask, epoch: 1}}"
       zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
       budgets.preferredElections: 1 → 0
       controllers.2.task: "none → {kind: writing, transitions: [{partition: orders-0, next: {leader: 1,…"
-  # 7
-  - action: ServeRequest
+  - action: ServeRequest # 7
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leader: 2 → 1

@@ -5,232 +5,22 @@
 property: deleted-topics-stay-deleted
 says: "A deleted topic stays deleted, and a new topic of the same name has none of its records. Wrong here: a deletion does not wait for dead brokers, and topics have no id"
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    fetcherFailure: onePartition
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    isrShrink: behind
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWriteLock: released
-    isrWrite: conditional
-    diskFailure: stopsReplica
-    movedReplica: created
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    brokerChanges: inOrder
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    repeatedCreation: recognised
-    unsentRequests: cleared
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    unknownRegistration: refused
-    formerRegistration: replaced
-    clusterId: compared
-    authenticationFailure: newSession
-    sessionRenewal: mayFail
-    interruptedResignation: complete
-    autoCreateTopics: "on"
-    replicaAssignment: rackUnaware
-    topicDeletion: liveReplicas
-    topicExpansion: asked
-    expansionWrite: conditional
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "off"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    runningReassignment: replaceable
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    lastSeenEpoch: unlessNewId
-    metadataRecovery: rebootstrap
-    epochBump: onePartition
-    producerState: kept
-    duplicateSequence: acknowledged
+  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied, topicIds: "off",
+    repeatedCreation: recognised, topicDeletion: liveReplicas, expansionWrite: conditional }
   start: settled
   inFlight: kept
-  prompt:
-    - clients
-    - zookeeper
-    - control
-    - fetches
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedRenewals: 0
-    failedResignations: 0
-    cuts: 0
-    brokerCrashes: 1
-    controlledShutdowns: 0
-    lostTails: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 1
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 1
-    missingTopicsCreated: 0
-    topicsDeleted: 1
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
-found:
-  by: random
-  seed: 1
-  path: "188:0:0"
-  runs: 689
-  steps: 6330
-  shrunkFrom: 10
-  shortest: true
-where:
-  replica: 1/orders-0
-  topicId: 2
-  record: 1
-  producedTo:
-    - 1
+  prompt: [ clients, zookeeper, control, fetches, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, slowFollowers: 0, records: 1, configsAltered: 0,
+    preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
+found: { by: random, seed: 1, path: "188:0:0", runs: 689, steps: 6330, shrunkFrom: 10, shortest: true }
+where: { replica: 1/orders-0, topicId: 2, record: 1, producedTo: [ 1 ] }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 1 → 0
@@ -244,8 +34,7 @@ steps:
       counters.records: 0 → 1
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
       history.origins: "{} → {1: [1]}"
-  # 2
-  - action: CrashBroker
+  - action: CrashBroker # 2
     choice: { broker: 1 }
     changes:
       servers.1.connections.broker1: "{session: 1000014, dataWatches: [/brokers/topics/orders, /controller]… → absent"
@@ -281,8 +70,7 @@ steps:
       replicas.1/orders-0.fetcher: "{state: fetching, awaiting: true} → none"
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 0, lastFet…"
       controllers.1: "{epoch: 1, epochVersion: 1, queue: [], task: none, starting: {}, live… → none"
-  # 3
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 3
     choice: { client: broker1 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000018 → 1000021
@@ -326,8 +114,7 @@ steps:
       servers.1.connections.broker2.dataWatches: "[/controller] → [/brokers/topics/orders, /controller]"
       servers.1.connections.broker2.childWatches: "[/config/changes] → [/admin/delete_topics, /brokers/ids, /brokers/topics, /config/changes…"
       …: and 19 more
-  # 4
-  - action: DeleteTopic
+  - action: DeleteTopic # 4
     choice: { broker: 2, topic: orders }
     changes:
       servers.1.snapshot.nodes./brokers/topics.pzxid: 1000012 → 1000024
@@ -363,14 +150,12 @@ steps:
       controllers.2.states.orders-0: "{leader: 2, isr: [2], leaderEpoch: 1, controllerEpoch: 2, version: 1} → absent"
       history.zkCompacted: 1000022 → 1000024
       history.deletedTopicIds: "[] → [1]"
-  # 5
-  - action: RestartBroker
+  - action: RestartBroker # 5
     choice: { broker: 1 }
     changes:
       zkClients.broker1.alive: false → true
       brokers.1.status: crashed → up
-  # 6
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 6
     choice: { broker: 1, server: 1 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000020 → 1000026
@@ -401,8 +186,7 @@ steps:
       metadata.2.brokers: "[2] → [1, 2]"
       controllers.2.live: "{2: 1000017} → {1: 1000026, 2: 1000017}"
       history.zkCompacted: 1000024 → 1000026
-  # 7
-  - action: CreateTopic
+  - action: CreateTopic # 7
     choice: { broker: 2, topic: orders, startIndex: 0 }
     changes:
       servers.1.snapshot.nodes./brokers/topics.pzxid: 1000024 → 1000027

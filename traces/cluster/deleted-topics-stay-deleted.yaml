@@ -5,251 +5,42 @@
 property: deleted-topics-stay-deleted
 says: "A deleted topic stays deleted, and a new topic of the same name has none of its records. Wrong here: brokers keep the logs of deleted topics, and topics have no id"
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 3
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    fetcherFailure: onePartition
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    isrShrink: behind
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWriteLock: released
-    isrWrite: conditional
-    diskFailure: stopsReplica
-    movedReplica: created
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    brokerChanges: inOrder
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    repeatedCreation: recognised
-    unsentRequests: cleared
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: keepsLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    unknownRegistration: refused
-    formerRegistration: replaced
-    clusterId: compared
-    authenticationFailure: newSession
-    sessionRenewal: mayFail
-    interruptedResignation: complete
-    autoCreateTopics: "on"
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionWrite: conditional
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "off"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    runningReassignment: replaceable
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    lastSeenEpoch: unlessNewId
-    metadataRecovery: rebootstrap
-    epochBump: onePartition
-    producerState: kept
-    duplicateSequence: acknowledged
+  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  kafka: {
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied, topicIds: "off",
+    repeatedCreation: recognised, stopReplica: keepsLog, expansionWrite: conditional }
   start: settled
   inFlight: kept
-  prompt:
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedRenewals: 0
-    failedResignations: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 1
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 1
-    missingTopicsCreated: 0
-    topicsDeleted: 1
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
-found:
-  by: random
-  seed: 1
-  path: "2:0:0"
-  runs: 23
-  steps: 781
-  shrunkFrom: 41
-  searchedTo: 24
-where:
-  replica: 2/orders-0
-  topicId: 2
-  record: 1
-  producedTo:
-    - 1
+  prompt: [ checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 1, configsAltered: 0,
+    preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
+found: { by: random, seed: 1, path: "2:0:0", runs: 23, steps: 781, shrunkFrom: 41, searchedTo: 24 }
+where: { replica: 2/orders-0, topicId: 2, record: 1, producedTo: [ 1 ] }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 1 → 0
       clients.client1.outstanding.producer: "none → {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       clientChannels.client1>broker2: "+ {kind: Produce, partition: orders-0, value: 1, acks: all}"
       counters.records: 0 → 1
-  # 2
-  - action: HandleProduce
+  - action: HandleProduce # 2
     choice: { broker: 2, client: 1 }
     changes:
       replicas.2/orders-0.log: "[] → [{epoch: 0, value: 1}]"
       replicas.2/orders-0.leadership.waiting: "+ {client: client1, offset: 0, value: 1}"
       clientChannels.client1>broker2: "− {kind: Produce, partition: orders-0, value: 1, acks: all}"
       history.origins: "{} → {1: [1]}"
-  # 3
-  - action: DeleteTopic
+  - action: DeleteTopic # 3
     choice: { broker: 1, topic: orders }
     changes:
       zkClients.broker1.pending: "[] → [{purpose: {kind: administration}}]"
       zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: create, path: /admin/delete_topics/…"
       budgets.topicsDeleted: 1 → 0
-  # 4
-  - action: ServeRequest
+  - action: ServeRequest # 4
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.snapshot.nodes./admin/delete_topics.pzxid: 1000005 → 1000022
@@ -264,8 +55,7 @@ steps:
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: create, path: /admin/delete_topics/…"
       zkChannels.zk1>broker1: "+ {kind: WatchEvent, event: {type: NodeChildrenChanged, path: /admin/de…  + {kind: Response, results: [{ok: true, path: /admin/delete_topic…"
       history.zkCompacted: 1000021 → 1000022
-  # 5
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 5
     choice: { broker: 1 }
     changes:
       zkClients.broker1.pending: "+ {purpose: {kind: controllerTask, epoch: 1}}"
@@ -273,22 +63,19 @@ steps:
       zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: getChildren, path: /admin/delete_to…"
       zkChannels.zk1>broker1: "− {kind: WatchEvent, event: {type: NodeChildrenChanged, path: /admin/de…"
       controllers.1.task: "none → {kind: reading, event: deletions, partitions: [orders-0]}"
-  # 6
-  - action: ServeRequest
+  - action: ServeRequest # 6
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.connections.broker1.childWatches: "[/brokers/ids, /brokers/topics, /config/changes, /isr_change_notifica… → [/admin/delete_topics, /brokers/ids, /brokers/topics, /config/changes…"
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: getChildren, path: /admin/delete_to…"
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /admin/delete_topics, chi…"
-  # 7
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 7
     choice: { broker: 1 }
     changes:
       zkClients.broker1.lastZxidSeen: 1000021 → 1000022
       zkClients.broker1.pending: "− {purpose: {kind: administration}}"
       zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: true, path: /admin/delete_topics/orde…"
-  # 8
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 8
     choice: { broker: 1 }
     changes:
       zkClients.broker1.pending: "− {purpose: {kind: controllerTask, epoch: 1}}"
@@ -299,20 +86,17 @@ steps:
       controlChannels.broker1>broker2: "+ {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000018, cont…  + {kind: StopReplica, controllerEpoch: 1, brokerEpoch: 1000018, t…"
       controlChannels.broker1>broker3: "+ {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000019, cont…"
       controlChannels.broker1>broker1: "+ {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000017, cont…  + {kind: StopReplica, controllerEpoch: 1, brokerEpoch: 1000017, t…"
-  # 9
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 9
     choice: { broker: 2, controller: 1 }
     changes:
       metadata.2.partitions.orders-0: "{topicId: 1, leader: 2, leaderEpoch: 0} → absent"
       controlChannels.broker1>broker2: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000018, cont…"
-  # 10
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 10
     choice: { broker: 1, controller: 1 }
     changes:
       metadata.1.partitions.orders-0: "{topicId: 1, leader: 2, leaderEpoch: 0} → absent"
       controlChannels.broker1>broker1: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000017, cont…"
-  # 11
-  - action: HandleStopReplica
+  - action: HandleStopReplica # 11
     choice: { broker: 2, controller: 1 }
     changes:
       brokers.2.minInsyncReplicas: "{orders: 1} → {}"
@@ -325,8 +109,7 @@ steps:
       clientChannels.broker2>client1: "+ {kind: ProduceResponse, partition: orders-0, value: 1, error: NOT_LEA…"
       controlChannels.broker1>broker2: "− {kind: StopReplica, controllerEpoch: 1, brokerEpoch: 1000018, topic: …"
       controlChannels.broker2>broker1: "+ {kind: StopReplicaResponse, topic: orders, topicId: 1, controllerEpoc…"
-  # 12
-  - action: HandleStopReplica
+  - action: HandleStopReplica # 12
     choice: { broker: 1, controller: 1 }
     changes:
       brokers.1.minInsyncReplicas: "{orders: 1} → {}"
@@ -339,14 +122,12 @@ steps:
       controlChannels.broker1>broker1.0.kind: StopReplica → StopReplicaResponse
       controlChannels.broker1>broker1.0.brokerEpoch: 1000017 → absent
       controlChannels.broker1>broker1.0.partitions: "[{partition: orders-0, leaderEpoch: -2, deletePartition: true}] → absent"
-  # 13
-  - action: HandleStopReplicaResponse
+  - action: HandleStopReplicaResponse # 13
     choice: { broker: 2, controller: 1 }
     changes:
       controllers.1.deletions.orders: "[1, 2] → [1]"
       controlChannels.broker2>broker1: "− {kind: StopReplicaResponse, topic: orders, topicId: 1, controllerEpoc…"
-  # 14
-  - action: HandleStopReplicaResponse
+  - action: HandleStopReplicaResponse # 14
     choice: { broker: 1, controller: 1 }
     changes:
       zkClients.broker1.pending: "+ {purpose: {kind: controllerTask, epoch: 1}}"
@@ -354,8 +135,7 @@ steps:
       controllers.1.task: "none → {kind: deleting, topic: orders}"
       controllers.1.deletions.orders: "[1] → []"
       controlChannels.broker1>broker1: "− {kind: StopReplicaResponse, topic: orders, topicId: 1, controllerEpoc…"
-  # 15
-  - action: ServeRequest
+  - action: ServeRequest # 15
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.snapshot.nodes./brokers/topics.pzxid: 1000012 → 1000023
@@ -383,28 +163,24 @@ steps:
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
       zkChannels.zk1>broker1: "+ {kind: WatchEvent, event: {type: NodeChildrenChanged, path: /admin/de…  + {kind: WatchEvent, event: {type: NodeChildrenChanged, path: /br…"
       history.zkCompacted: 1000022 → 1000023
-  # 16
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 16
     choice: { broker: 1 }
     changes:
       zkClients.broker1.watches.child:/admin/delete_topics: 1000022 → absent
       zkChannels.zk1>broker1: "− {kind: WatchEvent, event: {type: NodeChildrenChanged, path: /admin/de…"
       controllers.1.queue: "[] → [deletions]"
-  # 17
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 17
     choice: { broker: 1 }
     changes:
       zkClients.broker1.watches.child:/brokers/topics: 1000012 → absent
       zkChannels.zk1>broker1: "− {kind: WatchEvent, event: {type: NodeChildrenChanged, path: /brokers/…"
       controllers.1.queue: "[deletions] → [deletions, topics]"
-  # 18
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 18
     choice: { broker: 1 }
     changes:
       zkClients.broker1.watches.data:/brokers/topics/orders: 1000012 → absent
       zkChannels.zk1>broker1: "− {kind: WatchEvent, event: {type: NodeDeleted, path: /brokers/topics/o…"
-  # 19
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 19
     choice: { broker: 1 }
     changes:
       zkClients.broker1.lastZxidSeen: 1000022 → 1000023
@@ -419,23 +195,20 @@ steps:
       controllers.1.states.orders-0: "{leader: 2, isr: [2, 1], leaderEpoch: 0, controllerEpoch: 1, version:… → absent"
       controllers.1.deletions: "{orders: []} → {}"
       history.deletedTopicIds: "[] → [1]"
-  # 20
-  - action: CreateTopic
+  - action: CreateTopic # 20
     choice: { broker: 1, topic: orders, startIndex: 0 }
     changes:
       zkClients.broker1.pending: "+ {purpose: {kind: administration}}"
       zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: create, pa…"
       budgets.topicsCreated: 1 → 0
       counters.topicIds: 1 → 2
-  # 21
-  - action: ServeRequest
+  - action: ServeRequest # 21
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.connections.broker1.childWatches: "[/brokers/ids, /config/changes, /isr_change_notification] → [/admin/delete_topics, /brokers/ids, /config/changes, /isr_change_not…"
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: getChildren, path: /admin/delete_to…"
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /admin/delete_topics, chi…"
-  # 22
-  - action: ServeRequest
+  - action: ServeRequest # 22
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.snapshot.nodes./brokers/topics.pzxid: 1000023 → 1000024
@@ -457,8 +230,7 @@ steps:
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: create, pa…"
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
       history.zkCompacted: 1000023 → 1000024
-  # 23
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 23
     choice: { broker: 1 }
     changes:
       zkClients.broker1.pending: "− {purpose: {kind: controllerTask, epoch: 1}}  + {purpose: {kind: controllerTask, epoch: 1}}"
@@ -467,23 +239,20 @@ steps:
       zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: true, path: /admin/delete_topics, chi…"
       controllers.1.queue: "[topics] → []"
       controllers.1.task.event: deletions → topics
-  # 24
-  - action: ServeRequest
+  - action: ServeRequest # 24
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.connections.broker1.dataWatches: "[/controller] → [/brokers/topics/orders, /controller]"
       servers.1.connections.broker1.childWatches: "[/admin/delete_topics, /brokers/ids, /config/changes, /isr_change_not… → [/admin/delete_topics, /brokers/ids, /brokers/topics, /config/changes…"
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: getChildren, path: /brokers/topics,…"
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /brokers/topics, children…"
-  # 25
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 25
     choice: { broker: 1 }
     changes:
       zkClients.broker1.lastZxidSeen: 1000023 → 1000024
       zkClients.broker1.pending: "− {purpose: {kind: administration}}"
       zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
-  # 26
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 26
     choice: { broker: 1 }
     changes:
       zkClients.broker1.watches.child:/brokers/topics: absent → 1000024
@@ -495,8 +264,7 @@ steps:
       controllers.1.task.partitions: "[orders-0] → absent"
       controllers.1.task.transitions: "absent → [{partition: orders-0, next: {leader: 1, isr: [1, 2], leaderEpoch: 0,…"
       controllers.1.topics.orders: "absent → {topicId: 2, assignment: [[1, 2]], version: 0}"
-  # 27
-  - action: ServeRequest
+  - action: ServeRequest # 27
     choice: { server: 1, client: broker1 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions.pzxid: 1000024 → 1000025
@@ -512,8 +280,7 @@ steps:
       zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
       zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
       history.zkCompacted: 1000024 → 1000025
-  # 28
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 28
     choice: { broker: 1 }
     changes:
       zkClients.broker1.lastZxidSeen: 1000024 → 1000025
@@ -524,8 +291,7 @@ steps:
       controlChannels.broker1>broker2: "+ {kind: LeaderAndIsr, controllerEpoch: 1, brokerEpoch: 1000018, partit…  + {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000018…"
       controlChannels.broker1>broker3: "+ {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000019, cont…"
       controlChannels.broker1>broker1: "+ {kind: LeaderAndIsr, controllerEpoch: 1, brokerEpoch: 1000017, partit…  + {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000017…"
-  # 29
-  - action: HandleLeaderAndIsr
+  - action: HandleLeaderAndIsr # 29
     choice: { broker: 2, controller: 1 }
     changes:
       replicas.2/orders-0.topicId: 1 → 2

@@ -5,228 +5,22 @@
 property: isr-within-replicas
 says: "The ISR is never empty and contains only replicas. The leader is in the ISR. No two replicas of a partition are on the same broker. Wrong here: a dead leader that nobody can replace leaves the ISR and stays the leader"
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 3
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    fetcherFailure: onePartition
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    isrShrink: behind
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWriteLock: released
-    isrWrite: conditional
-    diskFailure: stopsReplica
-    movedReplica: created
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    brokerChanges: inOrder
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    repeatedCreation: recognised
-    unsentRequests: cleared
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: kept
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    unknownRegistration: refused
-    formerRegistration: replaced
-    clusterId: compared
-    authenticationFailure: newSession
-    sessionRenewal: mayFail
-    interruptedResignation: complete
-    autoCreateTopics: "on"
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionWrite: conditional
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    runningReassignment: replaceable
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    lastSeenEpoch: unlessNewId
-    metadataRecovery: rebootstrap
-    epochBump: onePartition
-    producerState: kept
-    duplicateSequence: acknowledged
+  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  kafka: {
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied, repeatedCreation: recognised,
+    offlineLeader: kept, expansionWrite: conditional }
   start: settled
   inFlight: kept
-  prompt:
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedRenewals: 0
-    failedResignations: 0
-    cuts: 0
-    brokerCrashes: 2
-    controlledShutdowns: 0
-    lostTails: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 0
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
-found:
-  by: random
-  seed: 1
-  path: "12:0:0"
-  runs: 133
-  steps: 4787
-  shrunkFrom: 25
-  shortest: true
-where:
-  partition: orders-0
-  leader: 2
-  isr:
-    - 1
-  what: a leader outside the ISR
+  prompt: [ checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, slowFollowers: 0, records: 0, topicsCreated: 0, topicsDeleted: 0,
+    configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
+found: { by: random, seed: 1, path: "12:0:0", runs: 133, steps: 4787, shrunkFrom: 25, shortest: true }
+where: { partition: orders-0, leader: 2, isr: [ 1 ], what: a leader outside the ISR }
 steps:
-  # 1
-  - action: CrashBroker
+  - action: CrashBroker # 1
     choice: { broker: 1 }
     changes:
       servers.1.connections.broker1: "{session: 1000014, dataWatches: [/brokers/topics/orders, /controller]… → absent"
@@ -261,8 +55,7 @@ steps:
       replicas.1/orders-0.fetcher: "{state: fetching, awaiting: true} → none"
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 0, lastFet…"
       controllers.1: "{epoch: 1, epochVersion: 1, queue: [], task: none, starting: {}, live… → none"
-  # 2
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 2
     choice: { client: broker1 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000020 → 1000022
@@ -281,8 +74,7 @@ steps:
       servers.1.connections.broker3.dataWatches: "[/controller] → []"
       zkChannels.{zk1>broker2,zk1>broker3}: "+ {kind: WatchEvent, event: {type: NodeDeleted, path: /controller}}"
       history.zkCompacted: 1000021 → 1000022
-  # 3
-  - action: CrashBroker
+  - action: CrashBroker # 3
     choice: { broker: 2 }
     changes:
       servers.1.connections.broker2: "{session: 1000015, dataWatches: [], childWatches: [/config/changes]} → absent"
@@ -311,16 +103,14 @@ steps:
       replicas.2/orders-0.partitionEpoch: 0 → -1
       replicas.2/orders-0.replicas: "[2, 1] → []"
       replicas.2/orders-0.leadership: "{controllerEpoch: 1, isr: [2, 1], pending: none, startOffset: 0, foll… → none"
-  # 4
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 4
     choice: { broker: 3 }
     changes:
       zkClients.broker3.pending: "+ {purpose: {kind: controllerLookup}}"
       zkClients.broker3.watches.data:/controller: 1000020 → absent
       zkChannels.broker3>zk1: "+ {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker3: "− {kind: WatchEvent, event: {type: NodeDeleted, path: /controller}}"
-  # 5
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 5
     choice: { client: broker2 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000022 → 1000023
@@ -332,15 +122,13 @@ steps:
       servers.1.tree.sessions.1000015: "{client: broker2} → absent"
       servers.1.lastProcessed: 1000022 → 1000023
       history.zkCompacted: 1000022 → 1000023
-  # 6
-  - action: ServeRequest
+  - action: ServeRequest # 6
     choice: { server: 1, client: broker3 }
     changes:
       servers.1.connections.broker3.dataWatches: "[] → [/controller]"
       zkChannels.broker3>zk1: "− {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker3: "+ {kind: Response, results: [{ok: false, error: NoNode, path: /controll…"
-  # 7
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 7
     choice: { broker: 3 }
     changes:
       zkClients.broker3.lastZxidSeen: 1000020 → 1000023
@@ -348,8 +136,7 @@ steps:
       zkClients.broker3.watches.exist:/controller: absent → 0
       zkChannels.broker3>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: create, pa…"
       zkChannels.zk1>broker3: "− {kind: Response, results: [{ok: false, error: NoNode, path: /controll…"
-  # 8
-  - action: ServeRequest
+  - action: ServeRequest # 8
     choice: { server: 1, client: broker3 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000022 → 1000024
@@ -370,23 +157,20 @@ steps:
       zkChannels.broker3>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: create, pa…"
       zkChannels.zk1>broker3: "+ {kind: WatchEvent, event: {type: NodeCreated, path: /controller}}  + {kind: Response, results: [{ok: true, results: [{ok: true, path: /co…"
       history.zkCompacted: 1000023 → 1000024
-  # 9
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 9
     choice: { broker: 3 }
     changes:
       zkClients.broker3.pending: "+ {purpose: {kind: controllerLookup}}"
       zkClients.broker3.watches.exist:/controller: 0 → absent
       zkChannels.broker3>zk1: "+ {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker3: "− {kind: WatchEvent, event: {type: NodeCreated, path: /controller}}"
-  # 10
-  - action: ServeRequest
+  - action: ServeRequest # 10
     choice: { server: 1, client: broker3 }
     changes:
       servers.1.connections.broker3.dataWatches: "[] → [/controller]"
       zkChannels.broker3>zk1: "− {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker3: "+ {kind: Response, results: [{ok: true, path: /controller, data: {broke…"
-  # 11
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 11
     choice: { broker: 3 }
     changes:
       zkClients.broker3.lastZxidSeen: 1000023 → 1000024
@@ -394,23 +178,20 @@ steps:
       zkChannels.broker3>zk1: "+ {kind: Request, operations: [{op: getChildren, path: /brokers/ids, wa…"
       zkChannels.zk1>broker3: "− {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
       controllers.3: "none → {epoch: 2, epochVersion: 2, queue: [], task: {kind: reading, event: f…"
-  # 12
-  - action: ServeRequest
+  - action: ServeRequest # 12
     choice: { server: 1, client: broker3 }
     changes:
       servers.1.connections.broker3.dataWatches: "[/controller] → [/brokers/topics/orders, /controller]"
       servers.1.connections.broker3.childWatches: "[/config/changes] → [/admin/delete_topics, /brokers/ids, /brokers/topics, /config/changes…"
       zkChannels.broker3>zk1: "− {kind: Request, operations: [{op: getChildren, path: /brokers/ids, wa…"
       zkChannels.zk1>broker3: "+ {kind: Response, results: [{ok: true, path: /brokers/ids, children: […"
-  # 13
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 13
     choice: { broker: 3 }
     changes:
       zkClients.broker3.pending: "− {purpose: {kind: controllerLookup}}"
       zkClients.broker3.watches.data:/controller: absent → 1000024
       zkChannels.zk1>broker3: "− {kind: Response, results: [{ok: true, path: /controller, data: {broke…"
-  # 14
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 14
     choice: { broker: 3 }
     changes:
       zkClients.broker3.watches.child:/brokers/ids: absent → 1000023
@@ -428,8 +209,7 @@ steps:
       controllers.3.topics.orders: "absent → {topicId: 1, assignment: [[2, 1]], version: 0}"
       controllers.3.states.orders-0: "absent → {leader: 2, isr: [2, 1], leaderEpoch: 0, controllerEpoch: 1, version:…"
       controlChannels.broker3>broker3: "+ {kind: UpdateMetadata, controllerEpoch: 2, brokerEpoch: 1000019, cont…  + {kind: UpdateMetadata, controllerEpoch: 2, brokerEpoch: 1000019…"
-  # 15
-  - action: ServeRequest
+  - action: ServeRequest # 15
     choice: { server: 1, client: broker3 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.isr: "[2, 1] → [1]"

@@ -5,262 +5,29 @@
 property: records-keep-their-order
 says: "Below a leader's high watermark, the records of a single producer are in the order in which it first sent them. Second copies do not count, nor do logs that retention has shortened. This holds unless a replica in the ISR has lost records from its disk. Wrong here: a producer without idempotence has two requests under way for one partition, and sends them again"
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    memoryAhead: kept
-    failedTruncation: exits
-    sessionProgress: sessionsFirst
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-    failedLeader: stepsDown
-    leaderShutdown: withoutLock
-    lookingCommitThread: leftRunning
-  kafka:
-    brokers: 1
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 1
-        minInsyncReplicas: 1
-        startIndex: 1
-        exists: true
-    producer: retries
-    acks:
-      - all
-    produceRequests: 2
-    pipelining: true
-    consumer: idle
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    divergingBelowLogStart: outOfRange
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    fetcherFailure: onePartition
-    followerSequence: trusted
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    isrShrink: behind
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    minInsyncReplicasLimit: atMostReplicas
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWriteInNewSession: repeated
-    isrWriteLock: released
-    isrWrite: conditional
-    diskFailure: stopsReplica
-    movedReplica: created
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    brokerChanges: inOrder
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    repeatedCreation: refused
-    stoppingLeader: informed
-    unsentRequests: cleared
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "on"
-    controlRetry: untilAnswered
-    failedLogCreation: skipsPartition
-    stopReplica: deletesLog
-    waitingAtStoppedReplica: refused
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    unknownRegistration: refused
-    formerRegistration: replaced
-    clusterId: compared
-    shutdownLookup: metadata
-    refusedStart: restarted
-    authenticationFailure: newSession
-    sessionRenewal: mayFail
-    interruptedResignation: complete
-    autoCreateTopics: "on"
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionWrite: conditional
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    runningReassignment: replaceable
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    lastSeenEpoch: unlessNewId
-    unavailableLeader: hidden
-    metadataRecovery: rebootstrap
-    epochBump: onePartition
-    producerState: kept
-    duplicateSequence: acknowledged
-    clientTopicIds: compared
-    fencedLookup: refreshes
-    unknownFollower: refreshes
-    preferredFollowers: inSync
-    undefinedEpochEnd: resets
-    unlistedLeader: tolerated
-    unknownProducer: newEpoch
+  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  kafka: { brokers: 1,
+    topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    producer: retries, acks: [ all ], produceRequests: 2, pipelining: true, consumer: idle, fetchAfterDeletion: applied,
+    expansionWrite: conditional }
   start: settled
   inFlight: kept
-  prompt:
-    - zookeeper
-    - control
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedLogCreations: 0
-    failedRenewals: 0
-    failedResignations: 0
-    failedEvents: 0
-    cuts: 0
-    brokerCrashes: 1
-    controlledShutdowns: 0
-    lostTails: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 2
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
-found:
-  by: random
-  seed: 1
-  path: "81:0:0"
-  runs: 329
-  steps: 2750
-  shrunkFrom: 14
-  shortest: true
-where:
-  partition: orders-0
-  broker: 1
-  record: 1
-  offset: 1
-  after: 2
+  prompt: [ zookeeper, control, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, slowFollowers: 0, records: 2, topicsCreated: 0,
+    topicsDeleted: 0, configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
+found: { by: random, seed: 1, path: "81:0:0", runs: 329, steps: 2750, shrunkFrom: 14, shortest: true }
+where: { partition: orders-0, broker: 1, record: 1, offset: 1, after: 2 }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 2 → 1
       clients.client1.pipeline: "absent → {batches: [{partition: orders-0, value: 1, acks: all, stamp: none, re…"
       clientChannels.client1>broker1: "+ {kind: Produce, partition: orders-0, value: 1, acks: all}"
       counters.records: 0 → 1
-  # 2
-  - action: Produce
+  - action: Produce # 2
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 1 → 0
@@ -268,8 +35,7 @@ steps:
       clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: orders-0, value: 2}"
       clientChannels.client1>broker1: "+ {kind: Produce, partition: orders-0, value: 2, acks: all}"
       counters.records: 1 → 2
-  # 3
-  - action: CrashBroker
+  - action: CrashBroker # 3
     choice: { broker: 1 }
     changes:
       servers.1.connections.broker1: "{session: 1000014, dataWatches: [/brokers/topics/orders, /controller]… → absent"
@@ -304,15 +70,13 @@ steps:
       replicas.1/orders-0.leadership: "{controllerEpoch: 1, isr: [1], pending: none, startOffset: 0, followe… → none"
       clientChannels.client1>broker1: "− {kind: Produce, partition: orders-0, value: 1, acks: all}  − {kind: Produce, partition: orders-0, value: 2, acks: all}"
       controllers.1: "{epoch: 1, epochVersion: 1, queue: [], task: none, starting: {}, live… → none"
-  # 4
-  - action: ConnectionTimesOut
+  - action: ConnectionTimesOut # 4
     choice: { broker: 1, client: 1 }
     changes:
       clients.client1.stale: false → true
       clients.client1.pipeline.batches: "− {partition: orders-0, value: 1, acks: all, stamp: none, renumbered: f…  + {partition: orders-0, value: 1, acks: all, stamp: none, renumbe…"
       clients.client1.pipeline.requests: "− {kind: Produce, broker: 1, partition: orders-0, value: 1}  − {kind: Produce, broker: 1, partition: orders-0, value: 2}"
-  # 5
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 5
     choice: { client: broker1 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000016 → 1000018
@@ -328,14 +92,12 @@ steps:
       servers.1.tree.sessions: "{1000014: {client: broker1}} → {}"
       servers.1.lastProcessed: 1000017 → 1000018
       history.zkCompacted: 1000017 → 1000018
-  # 6
-  - action: RestartBroker
+  - action: RestartBroker # 6
     choice: { broker: 1 }
     changes:
       zkClients.broker1.alive: false → true
       brokers.1.status: crashed → up
-  # 7
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 7
     choice: { broker: 1, server: 1 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000018 → 1000021
@@ -379,39 +141,33 @@ steps:
       brokers.1.checkpoints: false → true
       brokers.1.minInsyncReplicas: "{} → {orders: 1}"
       …: and 11 more
-  # 8
-  - action: RequestMetadata
+  - action: RequestMetadata # 8
     choice: { broker: 1, client: 1 }
     changes:
       clients.client1.outstanding.producer: "none → {kind: Metadata, broker: 1}"
       clientChannels.client1>broker1: "[] → [{kind: Metadata}]"
-  # 9
-  - action: HandleMetadata
+  - action: HandleMetadata # 9
     choice: { broker: 1, client: 1 }
     changes:
       clientChannels.broker1>client1: "+ {kind: MetadataResponse, metadata: {brokers: [1], partitions: {orders…"
       clientChannels.client1>broker1: "[{kind: Metadata}] → []"
-  # 10
-  - action: HandleMetadataResponse
+  - action: HandleMetadataResponse # 10
     choice: { broker: 1, client: 1 }
     changes:
       clients.client1.stale: true → false
       clients.client1.outstanding.producer: "{kind: Metadata, broker: 1} → none"
       clientChannels.broker1>client1: "− {kind: MetadataResponse, metadata: {brokers: [1], partitions: {orders…"
-  # 11
-  - action: RetryProduce
+  - action: RetryProduce # 11
     choice: { client: 1, partition: orders-0 }
     changes:
       clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: orders-0, value: 2}"
       clientChannels.client1>broker1: "+ {kind: Produce, partition: orders-0, value: 2, acks: all}"
-  # 12
-  - action: RetryProduce
+  - action: RetryProduce # 12
     choice: { client: 1, partition: orders-0 }
     changes:
       clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: orders-0, value: 1}"
       clientChannels.client1>broker1: "+ {kind: Produce, partition: orders-0, value: 1, acks: all}"
-  # 13
-  - action: HandleProduce
+  - action: HandleProduce # 13
     choice: { broker: 1, client: 1 }
     changes:
       replicas.1/orders-0.log: "[] → [{epoch: 0, value: 2}]"
@@ -421,8 +177,7 @@ steps:
       clientChannels.client1>broker1: "− {kind: Produce, partition: orders-0, value: 2, acks: all}"
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 2}]"
       history.origins: "{} → {2: [1]}"
-  # 14
-  - action: HandleProduce
+  - action: HandleProduce # 14
     choice: { broker: 1, client: 1 }
     changes:
       replicas.1/orders-0.log: "+ {epoch: 0, value: 1}"

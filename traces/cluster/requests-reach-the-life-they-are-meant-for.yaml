@@ -5,231 +5,28 @@
 property: requests-reach-the-life-they-are-meant-for
 says: "After a broker has registered again, it does not obey requests that the controller sent for its earlier registration. Wrong here: brokers do not check the broker epoch in control requests (before KIP-380)"
 model: cluster
+baseline: defaults-2026
 config:
-  zookeeper:
-    servers: 1
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  kafka:
-    brokers: 3
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    fetcherFailure: onePartition
-    epochEndResponse: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    isrShrink: behind
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    isrChange: alterPartition
-    alterPartitionAhead: notController
-    alterPartitionBehind: recognized
-    alterPartitionConflict: refused
-    ineligibleReplicas: refused
-    brokerEpochInAlterPartition: notSent
-    pendingIsrOnLeaderAndIsr: answeredFirst
-    highWatermarkOnIsrChange: tried
-    isrWriteConflict: compared
-    isrWriteLock: released
-    isrWrite: conditional
-    diskFailure: stopsReplica
-    movedReplica: created
-    retention: belowHighWatermark
-    deadLeader: createsLog
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    controllerResignation: replaced
-    laterReigns: listen
-    controllerEpoch: elected
-    controllerWriteFencing: "on"
-    bounceDetection: "on"
-    brokerChanges: inOrder
-    failoverRequests: metadataFirst
-    failoverReplicas: removed
-    repeatedCreation: recognised
-    unsentRequests: cleared
-    shrunkIsr: toReplicas
-    uncleanElection: "off"
-    electionEpoch: raised
-    offlineLeader: cleared
-    brokerNews: always
-    emptyMetadata: sent
-    pendingDeletions: takenUp
-    offlineIsr: lastMember
-    startupMetadata: full
-    controllerEpochCheck: "on"
-    brokerEpochInControlRequests: "off"
-    controlRetry: untilAnswered
-    stopReplica: deletesLog
-    stopReplicaEpoch: notBelow
-    brokerRegistration: exclusive
-    unknownRegistration: refused
-    formerRegistration: replaced
-    clusterId: compared
-    authenticationFailure: newSession
-    sessionRenewal: mayFail
-    interruptedResignation: complete
-    autoCreateTopics: "on"
-    replicaAssignment: rackUnaware
-    topicDeletion: allReplicas
-    topicExpansion: asked
-    expansionWrite: conditional
-    expansionInDeletion: undone
-    statelessReplicas: deletable
-    topicIds: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    runningReassignment: replaceable
-    reassignmentEpoch: remembered
-    resignation: forgetsReassignments
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    lastSeenEpoch: unlessNewId
-    metadataRecovery: rebootstrap
-    epochBump: onePartition
-    producerState: kept
-    duplicateSequence: acknowledged
-  start: restarted
+  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  kafka: {
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied, repeatedCreation: recognised,
+    brokerEpochInControlRequests: "off", expansionWrite: conditional }
   inFlight: kept
-  prompt:
-    - checkpoints
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    timeouts: 0
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedRenewals: 0
-    failedResignations: 0
-    cuts: 0
-    brokerCrashes: 1
-    controlledShutdowns: 0
-    lostTails: 0
-    lostDisks: 0
-    diskFailures: 0
-    slowFollowers: 0
-    controllerMoves: 0
-    secondBrokers: 0
-    records: 0
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 1
-    uncleanElections: 0
-    reassignments: 0
-    stopReplicasResent: 0
-    brokersAdded: 0
-    brokersRemoved: 0
-found:
-  by: random
-  seed: 1
-  path: "6:0:0"
-  runs: 30
-  steps: 1017
-  shrunkFrom: 42
-  shortest: true
+  prompt: [ checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, slowFollowers: 0, records: 0, topicsCreated: 0,
+    topicsDeleted: 0, configsAltered: 0, serverCrashes: 0, controllerMoves: 0 }
+found: { by: random, seed: 1, path: "6:0:0", runs: 30, steps: 1017, shrunkFrom: 42, shortest: true }
 where: { broker: 3, request: UpdateMetadata, sentTo: 1000017 }
 steps:
-  # 1
-  - action: ElectPreferredLeader
+  - action: ElectPreferredLeader # 1
     choice: { broker: 2, partition: orders-0 }
     changes:
       zkClients.broker2.pending: "+ {purpose: {kind: controllerTask, epoch: 1}}"
       zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
       budgets.preferredElections: 1 → 0
       controllers.2.task: "none → {kind: writing, transitions: [{partition: orders-0, next: {leader: 1,…"
-  # 2
-  - action: ServeRequest
+  - action: ServeRequest # 2
     choice: { server: 1, client: broker2 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leader: 2 → 1
@@ -245,8 +42,7 @@ steps:
       zkChannels.broker2>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
       zkChannels.zk1>broker2: "+ {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
       history.zkCompacted: 1000022 → 1000023
-  # 3
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 3
     choice: { broker: 2 }
     changes:
       zkClients.broker2.lastZxidSeen: 1000022 → 1000023
@@ -259,8 +55,7 @@ steps:
       controlChannels.broker2>broker1: "+ {kind: LeaderAndIsr, controllerEpoch: 1, brokerEpoch: 1000021, partit…  + {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000021…"
       controlChannels.broker2>broker3: "+ {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000017, cont…"
       controlChannels.broker2>broker2: "+ {kind: LeaderAndIsr, controllerEpoch: 1, brokerEpoch: 1000016, partit…  + {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000016…"
-  # 4
-  - action: CrashBroker
+  - action: CrashBroker # 4
     choice: { broker: 3 }
     changes:
       servers.1.connections.broker3: "{session: 1000015, dataWatches: [/controller], childWatches: [/config… → absent"
@@ -281,8 +76,7 @@ steps:
       metadata.3.controller: 2 → none
       metadata.3.brokers: "[1, 2, 3] → []"
       metadata.3.partitions.orders-0: "{topicId: 1, leader: 2, leaderEpoch: 0} → absent"
-  # 5
-  - action: ExpireLostSession
+  - action: ExpireLostSession # 5
     choice: { client: broker3 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000021 → 1000024
@@ -296,21 +90,18 @@ steps:
       servers.1.connections.broker2.childWatches: "[/admin/delete_topics, /brokers/ids, /brokers/topics, /config/changes… → [/admin/delete_topics, /brokers/topics, /config/changes, /isr_change_…"
       zkChannels.zk1>broker2: "+ {kind: WatchEvent, event: {type: NodeChildrenChanged, path: /brokers/…"
       history.zkCompacted: 1000023 → 1000024
-  # 6
-  - action: RestartBroker
+  - action: RestartBroker # 6
     choice: { broker: 3 }
     changes:
       zkClients.broker3.alive: false → true
       brokers.3.status: crashed → up
-  # 7
-  - action: ConnectToZooKeeper
+  - action: ConnectToZooKeeper # 7
     choice: { broker: 3, server: 1 }
     changes:
       zkClients.broker3.phase: disconnected → connecting
       zkClients.broker3.server: none → 1
       zkChannels.broker3>zk1: "+ {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
-  # 8
-  - action: ServeRequest
+  - action: ServeRequest # 8
     choice: { server: 1, client: broker3 }
     changes:
       servers.1.snapshot.sessions.1000025: "absent → {client: broker3}"
@@ -321,8 +112,7 @@ steps:
       zkChannels.broker3>zk1: "− {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
       zkChannels.zk1>broker3: "+ {kind: ConnectResponse, session: 1000025}"
       history.zkCompacted: 1000024 → 1000025
-  # 9
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 9
     choice: { broker: 3 }
     changes:
       zkClients.broker3.phase: connecting → connected
@@ -330,8 +120,7 @@ steps:
       zkClients.broker3.pending: "[] → [{purpose: {kind: register}}]"
       zkChannels.broker3>zk1: "+ {kind: Request, operations: [{op: create, path: /brokers/ids/3, data:…"
       zkChannels.zk1>broker3: "− {kind: ConnectResponse, session: 1000025}"
-  # 10
-  - action: ServeRequest
+  - action: ServeRequest # 10
     choice: { server: 1, client: broker3 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000024 → 1000026
@@ -345,8 +134,7 @@ steps:
       zkChannels.broker3>zk1: "− {kind: Request, operations: [{op: create, path: /brokers/ids/3, data:…"
       zkChannels.zk1>broker3: "+ {kind: Response, results: [{ok: true, path: /brokers/ids/3, version: …"
       history.zkCompacted: 1000025 → 1000026
-  # 11
-  - action: HandleZooKeeper
+  - action: HandleZooKeeper # 11
     choice: { broker: 3 }
     changes:
       zkClients.broker3.lastZxidSeen: 0 → 1000026
@@ -355,8 +143,7 @@ steps:
       zkChannels.zk1>broker3: "− {kind: Response, results: [{ok: true, path: /brokers/ids/3, version: …"
       brokers.3.brokerEpoch: none → 1000026
       brokers.3.registeredSession: none → 1000025
-  # 12
-  - action: HandleUpdateMetadata
+  - action: HandleUpdateMetadata # 12
     choice: { broker: 3, controller: 2 }
     changes:
       brokers.3.controllerEpoch: 0 → 1

@@ -5,160 +5,22 @@
 property: acknowledged-records-survive
 says: "A record acknowledged with acks=all is in the log of every later leader, unless a replica in the ISR has lost it from its disk. Wrong here: a leader forgets the ISR that it has asked for when it reads of the last change"
 model: kraft
+baseline: defaults-2026
 config:
-  kraft:
-    grain: log
-    controllers: 3
-    spareControllers: 1
-    preVote: "on"
-    preVoteAfterResignation: granted
-    votes: forGoodLogs
-    restartedLeader: resigned
-    electionState: onDisk
-    olderRecords: afterOwn
-    controllerClaim: whenCommitted
-    restartedController: inactive
-    checkQuorum: "on"
-    laterRecords: refused
-    voterChange: oneAtATime
-    newcomerFlush: always
-    snapshotFlush: beforeUse
-    soleVoterFlush: beforeCommit
-    removedLeader: notCounted
-    removedVoter: stands
-    observerElection: waits
-    lateRemoval: resigns
-    addVoterAnswer: atAppend
-    eligibleLeaderReplicas: "on"
-    lastKnownLeader: ifActive
-    uncleanElectionSetting: obeyed
-    elrAfterReassignment: onlyReplicas
-    elrOnMinIsrChange: cleared
-    uncleanStop: noticed
-    returnBeforeFencing: cleanedUp
-    registeredAgain: amended
-    isrEligibility: checked
-    isrMemberEpochs: compared
-    followerReadings: once
-    isrShrinkEpoch: kept
-    newIsr: active
-    failoverSessions: unfenced
-    expiredSessions: oneByOne
-    unfencing: atRegistration
-    shutdownOffset: kept
-    answers: whenCommitted
-    knownChange: dropsPending
-    olderChange: skipped
-    isrAnswers: afterMetadata
-    createdAndDeleted: ignored
-    snapshotLoad: replaces
-    clearedTopics: existing
-    strayReplicas: deletedFirst
-    secondReassignment: replaces
-    reassignmentEnds: isrKept
-    removedReplicas: stopped
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 0
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-    produceRequests: 1
-    consumer: idle
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    ineligibleReplicas: refused
-    highWatermarkOnIsrChange: tried
-    retention: belowHighWatermark
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    uncleanElection: "off"
-    replicaAssignment: rackUnaware
-    autoCreateTopics: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    epochBump: onePartition
-    producerState: kept
-    duplicateSequence: acknowledged
-  start: restarted
+  kraft: { preVoteAfterResignation: granted, soleVoterFlush: beforeCommit, removedVoter: stands, lateRemoval: resigns,
+    elrAfterReassignment: onlyReplicas, isrAnswers: afterMetadata, secondReassignment: replaces }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    acks: [ all ], consumer: idle, unavailableLeader: named, unknownFollower: waits }
   inFlight: kept
-  cutLinks: heal
-  prompt:
-    - clients
-    - checkpoints
-  budgets:
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedRenewals: 0
-    failedResignations: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    lostDisks: 0
-    slowFollowers: 1
-    records: 2
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 1
-    uncleanElections: 0
-    reassignments: 0
-    brokersAdded: 0
-    brokersRemoved: 0
-    controllerFailovers: 0
-    controllerCrashes: 0
-    lateAnswers: 0
-    controllerTailLosses: 0
-    controllerStops: 0
-    removalTimeouts: 0
-    voterChanges: 0
-    electionTimeouts: 0
-    replicasRemoved: 0
-    lateFencings: 0
-    registrationsRepeated: 0
-    snapshotsLoaded: 0
+  prompt: [ clients, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, records: 2, topicsCreated: 0, topicsDeleted: 0,
+    configsAltered: 0, controllerFailovers: 0, controllerCrashes: 0, controllerTailLosses: 0, voterChanges: 0,
+    electionTimeouts: 0 }
 found: { by: exhaustive, states: 8022, depth: 14, shortest: true }
-where:
-  partition: orders-0
-  offset: 1
-  record: 2
-  broker: 1
-  leaderEpoch: 2
+where: { partition: orders-0, offset: 1, record: 2, broker: 1, leaderEpoch: 2 }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       replicas.2/orders-0.log: "[] → [{epoch: 1, value: 1}]"
@@ -167,42 +29,36 @@ steps:
       counters.records: 0 → 1
       budgets.records: 2 → 1
       history.origins: "{} → {1: [1]}"
-  # 2
-  - action: HandleFetch
+  - action: HandleFetch # 2
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 1, lastFet…"
       fetchChannels.broker2>broker1: "+ {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 1,…"
-  # 3
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 3
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       replicas.1/orders-0.log: "[] → [{epoch: 1, value: 1}]"
       replicas.1/orders-0.epochs: "[] → [{epoch: 1, startOffset: 0}]"
       fetchChannels.broker1>broker2: "+ {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 1, lastFet…"
       fetchChannels.broker2>broker1: "− {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 1,…"
-  # 4
-  - action: ShrinkIsrOfSlowFollower
+  - action: ShrinkIsrOfSlowFollower # 4
     choice: { leader: 2, follower: 1, partition: orders-0 }
     changes:
       brokers.2.isrUpdates.orders-0: "absent → {unsent: none, inFlight: {change: {topicId: 1, leaderEpoch: 1, partit…"
       replicas.2/orders-0.leadership.pending: "none → {isr: [2]}"
       budgets.slowFollowers: 1 → 0
       controllerChannels.broker2>controller: "+ {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
-  # 5
-  - action: HandleAlterPartition
+  - action: HandleAlterPartition # 5
     choice: { broker: 2 }
     changes:
       metadataLog.versions: "+ {offset: 7, metadata: {brokers: {1: {epoch: 4, isFenced: false, isSto…"
       controllerChannels.broker2>controller: "− {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
       controllerChannels.controller>broker2: "+ {kind: AlterPartitionResponse, brokerEpoch: 1, partition: orders-0, r…"
-  # 6
-  - action: CommitMetadata
+  - action: CommitMetadata # 6
     choice: {}
     changes:
       metadataLog.committed: 6 → 7
-  # 7
-  - action: HandleAlterPartitionResponse
+  - action: HandleAlterPartitionResponse # 7
     choice: { broker: 2 }
     changes:
       brokers.2.isrUpdates.orders-0: "{unsent: none, inFlight: {change: {topicId: 1, leaderEpoch: 1, partit… → absent"
@@ -215,8 +71,7 @@ steps:
       clients.client1.outstanding.producer: "{kind: Produce, broker: 2, partition: orders-0, value: 1} → none"
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
       controllerChannels.controller>broker2: "− {kind: AlterPartitionResponse, brokerEpoch: 1, partition: orders-0, r…"
-  # 8
-  - action: HandleFetch
+  - action: HandleFetch # 8
     choice: { follower: 1, leader: 2, partition: orders-0 }
     changes:
       brokers.2.isrUpdates.orders-0: "absent → {unsent: none, inFlight: {change: {topicId: 1, leaderEpoch: 1, partit…"
@@ -225,21 +80,18 @@ steps:
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 1, lastFet…"
       fetchChannels.broker2>broker1: "+ {kind: FetchResponse, partition: orders-0, offset: 1, leaderEpoch: 1,…"
       controllerChannels.broker2>controller: "+ {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
-  # 9
-  - action: ReadMetadata
+  - action: ReadMetadata # 9
     choice: { broker: 2, upTo: newest }
     changes:
       replicas.2/orders-0.leadership.pending: "{isr: [2, 1]} → none"
       followers.2.position: 6 → 7
-  # 10
-  - action: HandleAlterPartition
+  - action: HandleAlterPartition # 10
     choice: { broker: 2 }
     changes:
       metadataLog.versions: "+ {offset: 8, metadata: {brokers: {1: {epoch: 4, isFenced: false, isSto…"
       controllerChannels.broker2>controller: "− {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
       controllerChannels.controller>broker2: "+ {kind: AlterPartitionResponse, brokerEpoch: 1, partition: orders-0, r…"
-  # 11
-  - action: Produce
+  - action: Produce # 11
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       replicas.2/orders-0.log: "+ {epoch: 1, value: 2}"
@@ -249,14 +101,12 @@ steps:
       budgets.records: 1 → 0
       history.acknowledged.orders-0: "+ {topicId: 1, offset: 1, value: 2}"
       history.origins: "{1: [1]} → {1: [1], 2: [1]}"
-  # 12
-  - action: ElectPreferredLeader
+  - action: ElectPreferredLeader # 12
     choice: { partition: orders-0 }
     changes:
       budgets.preferredElections: 1 → 0
       metadataLog.versions: "+ {offset: 9, metadata: {brokers: {1: {epoch: 4, isFenced: false, isSto…"
-  # 13
-  - action: CommitMetadata
+  - action: CommitMetadata # 13
     choice: {}
     changes:
       metadataLog.committed: 7 → 9

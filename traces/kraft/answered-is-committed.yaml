@@ -5,198 +5,51 @@
 property: answered-is-committed
 says: "A change that a controller has confirmed stays in the metadata log. No broker has a registration or an ISR that is not committed. Wrong here: the controller answers before a majority has its records"
 model: kraft
+baseline: defaults-2026
 config:
-  kraft:
-    grain: log
-    controllers: 3
-    spareControllers: 1
-    preVote: "on"
-    preVoteAfterResignation: granted
-    votes: forGoodLogs
-    restartedLeader: resigned
-    electionState: onDisk
-    olderRecords: afterOwn
-    controllerClaim: whenCommitted
-    restartedController: inactive
-    checkQuorum: "on"
-    laterRecords: refused
-    voterChange: oneAtATime
-    newcomerFlush: always
-    snapshotFlush: beforeUse
-    soleVoterFlush: beforeCommit
-    removedLeader: notCounted
-    removedVoter: stands
-    observerElection: waits
-    lateRemoval: resigns
-    addVoterAnswer: atAppend
-    eligibleLeaderReplicas: "on"
-    lastKnownLeader: ifActive
-    uncleanElectionSetting: obeyed
-    elrAfterReassignment: onlyReplicas
-    elrOnMinIsrChange: cleared
-    uncleanStop: noticed
-    returnBeforeFencing: cleanedUp
-    registeredAgain: amended
-    isrEligibility: checked
-    isrMemberEpochs: compared
-    followerReadings: once
-    isrShrinkEpoch: kept
-    newIsr: active
-    failoverSessions: unfenced
-    expiredSessions: oneByOne
-    unfencing: atRegistration
-    shutdownOffset: kept
-    answers: atOnce
-    knownChange: keepsPending
-    olderChange: skipped
-    isrAnswers: afterMetadata
-    createdAndDeleted: ignored
-    snapshotLoad: replaces
-    clearedTopics: existing
-    strayReplicas: deletedFirst
-    secondReassignment: replaces
-    reassignmentEnds: isrKept
-    removedReplicas: stopped
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    ineligibleReplicas: refused
-    highWatermarkOnIsrChange: tried
-    retention: belowHighWatermark
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    uncleanElection: "off"
-    replicaAssignment: rackUnaware
-    autoCreateTopics: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    epochBump: onePartition
-    producerState: kept
-    duplicateSequence: acknowledged
+  kraft: { preVoteAfterResignation: granted, soleVoterFlush: beforeCommit, removedVoter: stands, lateRemoval: resigns,
+    elrAfterReassignment: onlyReplicas, answers: atOnce, knownChange: keepsPending, isrAnswers: afterMetadata,
+    secondReassignment: replaces }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    unavailableLeader: named, unknownFollower: waits }
   start: settled
   inFlight: kept
-  cutLinks: heal
-  prompt:
-    - checkpoints
-  budgets:
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedRenewals: 0
-    failedResignations: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    lostDisks: 0
-    slowFollowers: 1
-    records: 1
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    brokersAdded: 0
-    brokersRemoved: 0
-    controllerFailovers: 1
-    controllerCrashes: 0
-    lateAnswers: 0
-    controllerTailLosses: 0
-    controllerStops: 0
-    removalTimeouts: 0
-    voterChanges: 0
-    electionTimeouts: 0
-    replicasRemoved: 0
-    lateFencings: 0
-    registrationsRepeated: 0
-    snapshotsLoaded: 0
-found:
-  by: random
-  seed: 1
-  path: "5:0:0"
-  runs: 35
-  steps: 335
-  shrunkFrom: 6
-  shortest: true
-where:
-  partition: orders-0
-  broker: 1
-  partitionEpoch: 4
-  committed: 3
+  prompt: [ checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, records: 1, topicsCreated: 0, topicsDeleted: 0,
+    configsAltered: 0, preferredElections: 0, controllerCrashes: 0, controllerTailLosses: 0, voterChanges: 0,
+    electionTimeouts: 0 }
+found: { by: random, seed: 1, path: "5:0:0", runs: 35, steps: 335, shrunkFrom: 6, shortest: true }
+where: { partition: orders-0, broker: 1, partitionEpoch: 4, committed: 3 }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       clients.client1.outstanding.producer: "none → {kind: Produce, broker: 1, partition: orders-0, value: 1}"
       clientChannels.client1>broker1: "+ {kind: Produce, partition: orders-0, value: 1, acks: all}"
       counters.records: 0 → 1
       budgets.records: 1 → 0
-  # 2
-  - action: HandleProduce
+  - action: HandleProduce # 2
     choice: { broker: 1, client: 1 }
     changes:
       replicas.1/orders-0.log: "[] → [{epoch: 1, value: 1}]"
       replicas.1/orders-0.leadership.waiting: "+ {client: client1, offset: 0, value: 1}"
       clientChannels.client1>broker1: "− {kind: Produce, partition: orders-0, value: 1, acks: all}"
       history.origins: "{} → {1: [1]}"
-  # 3
-  - action: ShrinkIsrOfSlowFollower
+  - action: ShrinkIsrOfSlowFollower # 3
     choice: { leader: 1, follower: 2, partition: orders-0 }
     changes:
       brokers.1.isrUpdates.orders-0: "absent → {unsent: none, inFlight: {change: {topicId: 1, leaderEpoch: 1, partit…"
       replicas.1/orders-0.leadership.pending: "none → {isr: [1]}"
       budgets.slowFollowers: 1 → 0
       controllerChannels.broker1>controller: "+ {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
-  # 4
-  - action: HandleAlterPartition
+  - action: HandleAlterPartition # 4
     choice: { broker: 1 }
     changes:
       metadataLog.versions: "+ {offset: 7, metadata: {brokers: {1: {epoch: 1, isFenced: false, isSto…"
       controllerChannels.broker1>controller: "− {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
       controllerChannels.controller>broker1: "+ {kind: AlterPartitionResponse, brokerEpoch: 1, partition: orders-0, r…"
-  # 5
-  - action: HandleAlterPartitionResponse
+  - action: HandleAlterPartitionResponse # 5
     choice: { broker: 1 }
     changes:
       brokers.1.isrUpdates.orders-0: "{unsent: none, inFlight: {change: {topicId: 1, leaderEpoch: 1, partit… → absent"

@@ -5,213 +5,67 @@
 property: isr-members-are-live
 says: "No broker joins an ISR, or is made a leader, while it is fenced or shutting down. Wrong here: the controller accepts an ISR with a fenced broker (before KAFKA-13916)"
 model: kraft
+baseline: defaults-2026
 config:
-  kraft:
-    grain: log
-    controllers: 3
-    spareControllers: 1
-    preVote: "on"
-    preVoteAfterResignation: granted
-    votes: forGoodLogs
-    restartedLeader: resigned
-    electionState: onDisk
-    olderRecords: afterOwn
-    controllerClaim: whenCommitted
-    restartedController: inactive
-    checkQuorum: "on"
-    laterRecords: refused
-    voterChange: oneAtATime
-    newcomerFlush: always
-    snapshotFlush: beforeUse
-    soleVoterFlush: beforeCommit
-    removedLeader: notCounted
-    removedVoter: stands
-    observerElection: waits
-    lateRemoval: resigns
-    addVoterAnswer: atAppend
-    eligibleLeaderReplicas: "on"
-    lastKnownLeader: ifActive
-    uncleanElectionSetting: obeyed
-    elrAfterReassignment: onlyReplicas
-    elrOnMinIsrChange: cleared
-    uncleanStop: noticed
-    returnBeforeFencing: cleanedUp
-    registeredAgain: amended
-    isrEligibility: unchecked
-    isrMemberEpochs: compared
-    followerReadings: once
-    isrShrinkEpoch: kept
-    newIsr: active
-    failoverSessions: unfenced
-    expiredSessions: oneByOne
-    unfencing: atRegistration
-    shutdownOffset: kept
-    answers: whenCommitted
-    knownChange: keepsPending
-    olderChange: skipped
-    isrAnswers: afterMetadata
-    createdAndDeleted: ignored
-    snapshotLoad: replaces
-    clearedTopics: existing
-    strayReplicas: deletedFirst
-    secondReassignment: replaces
-    reassignmentEnds: isrKept
-    removedReplicas: stopped
-  kafka:
-    brokers: 2
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 2
-        minInsyncReplicas: 1
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: reads
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    ineligibleReplicas: refused
-    highWatermarkOnIsrChange: tried
-    retention: belowHighWatermark
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    uncleanElection: "off"
-    replicaAssignment: rackUnaware
-    autoCreateTopics: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    epochBump: onePartition
-    producerState: kept
-    duplicateSequence: acknowledged
+  kraft: { preVoteAfterResignation: granted, soleVoterFlush: beforeCommit, removedVoter: stands, lateRemoval: resigns,
+    elrAfterReassignment: onlyReplicas, isrEligibility: unchecked, knownChange: keepsPending, isrAnswers: afterMetadata,
+    secondReassignment: replaces }
+  kafka: { brokers: 2,
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    unavailableLeader: named, unknownFollower: waits }
   start: settled
   inFlight: kept
-  cutLinks: heal
-  prompt:
-    - checkpoints
-  budgets:
-    sessionExpiries: 1
-    authenticationFailures: 0
-    failedRenewals: 0
-    failedResignations: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    lostDisks: 0
-    slowFollowers: 1
-    records: 1
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    brokersAdded: 0
-    brokersRemoved: 0
-    controllerFailovers: 0
-    controllerCrashes: 0
-    lateAnswers: 0
-    controllerTailLosses: 0
-    controllerStops: 0
-    removalTimeouts: 0
-    voterChanges: 0
-    electionTimeouts: 0
-    replicasRemoved: 0
-    lateFencings: 0
-    registrationsRepeated: 0
-    snapshotsLoaded: 0
-found:
-  by: random
-  seed: 1
-  path: "6:0:0"
-  runs: 507
-  steps: 10361
-  shrunkFrom: 19
-  shortest: true
+  prompt: [ checkpoints ]
+  budgets: { cuts: 0, brokerCrashes: 0, records: 1, topicsCreated: 0, topicsDeleted: 0, configsAltered: 0,
+    preferredElections: 0, controllerFailovers: 0, controllerCrashes: 0, controllerTailLosses: 0, voterChanges: 0,
+    electionTimeouts: 0 }
+found: { by: random, seed: 1, path: "6:0:0", runs: 507, steps: 10361, shrunkFrom: 19, shortest: true }
 where: { partition: orders-0, broker: 2, isr: [ 1, 2 ], before: [ 1 ] }
 steps:
-  # 1
-  - action: Produce
+  - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       clients.client1.outstanding.producer: "none → {kind: Produce, broker: 1, partition: orders-0, value: 1}"
       clientChannels.client1>broker1: "+ {kind: Produce, partition: orders-0, value: 1, acks: all}"
       counters.records: 0 → 1
       budgets.records: 1 → 0
-  # 2
-  - action: HandleProduce
+  - action: HandleProduce # 2
     choice: { broker: 1, client: 1 }
     changes:
       replicas.1/orders-0.log: "[] → [{epoch: 1, value: 1}]"
       replicas.1/orders-0.leadership.waiting: "+ {client: client1, offset: 0, value: 1}"
       clientChannels.client1>broker1: "− {kind: Produce, partition: orders-0, value: 1, acks: all}"
       history.origins: "{} → {1: [1]}"
-  # 3
-  - action: ShrinkIsrOfSlowFollower
+  - action: ShrinkIsrOfSlowFollower # 3
     choice: { leader: 1, follower: 2, partition: orders-0 }
     changes:
       brokers.1.isrUpdates.orders-0: "absent → {unsent: none, inFlight: {change: {topicId: 1, leaderEpoch: 1, partit…"
       replicas.1/orders-0.leadership.pending: "none → {isr: [1]}"
       budgets.slowFollowers: 1 → 0
       controllerChannels.broker1>controller: "+ {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
-  # 4
-  - action: HandleAlterPartition
+  - action: HandleAlterPartition # 4
     choice: { broker: 1 }
     changes:
       metadataLog.versions: "+ {offset: 5, metadata: {brokers: {1: {epoch: 1, isFenced: false, isSto…"
       controllerChannels.broker1>controller: "− {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
       controllerChannels.controller>broker1: "+ {kind: AlterPartitionResponse, brokerEpoch: 1, partition: orders-0, r…"
-  # 5
-  - action: CommitMetadata
+  - action: CommitMetadata # 5
     choice: {}
     changes:
       metadataLog.committed: 4 → 5
-  # 6
-  - action: HandleFetch
+  - action: HandleFetch # 6
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       fetchChannels.broker1>broker2: "+ {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 1,…"
       fetchChannels.broker2>broker1: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 1, lastFet…"
-  # 7
-  - action: HandleFetchResponse
+  - action: HandleFetchResponse # 7
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       replicas.2/orders-0.log: "[] → [{epoch: 1, value: 1}]"
       replicas.2/orders-0.epochs: "[] → [{epoch: 1, startOffset: 0}]"
       fetchChannels.broker1>broker2: "− {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 1,…"
       fetchChannels.broker2>broker1: "+ {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 1, lastFet…"
-  # 8
-  - action: HandleAlterPartitionResponse
+  - action: HandleAlterPartitionResponse # 8
     choice: { broker: 1 }
     changes:
       brokers.1.isrUpdates.orders-0: "{unsent: none, inFlight: {change: {topicId: 1, leaderEpoch: 1, partit… → absent"
@@ -224,8 +78,7 @@ steps:
       clientChannels.broker1>client1: "+ {kind: ProduceResponse, partition: orders-0, value: 1, error: none}"
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
       controllerChannels.controller>broker1: "− {kind: AlterPartitionResponse, brokerEpoch: 1, partition: orders-0, r…"
-  # 9
-  - action: HandleFetch
+  - action: HandleFetch # 9
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
       brokers.1.isrUpdates.orders-0: "absent → {unsent: none, inFlight: {change: {topicId: 1, leaderEpoch: 1, partit…"
@@ -234,15 +87,13 @@ steps:
       fetchChannels.broker1>broker2: "+ {kind: FetchResponse, partition: orders-0, offset: 1, leaderEpoch: 1,…"
       fetchChannels.broker2>broker1: "− {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 1, lastFet…"
       controllerChannels.broker1>controller: "+ {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
-  # 10
-  - action: ExpireSession
+  - action: ExpireSession # 10
     choice: { broker: 2 }
     changes:
       budgets.sessionExpiries: 1 → 0
       metadataLog.versions: "+ {offset: 6, metadata: {brokers: {1: {epoch: 1, isFenced: false, isSto…"
       controller.sessions: "[1, 2] → [1]"
-  # 11
-  - action: HandleAlterPartition
+  - action: HandleAlterPartition # 11
     choice: { broker: 1 }
     changes:
       metadataLog.versions: "+ {offset: 7, metadata: {brokers: {1: {epoch: 1, isFenced: false, isSto…"

@@ -5,176 +5,32 @@
 property: metadata-logs-match
 says: "If two controllers have a record with the same offset and epoch, they also have the same records before it. Wrong here: a restarted leader goes on leading in its epoch (KAFKA-10527)"
 model: kraft
+baseline: defaults-2026
 config:
-  kraft:
-    grain: voters
-    controllers: 3
-    spareControllers: 0
-    preVote: "on"
-    preVoteAfterResignation: granted
-    votes: forGoodLogs
-    restartedLeader: leads
-    electionState: onDisk
-    olderRecords: afterOwn
-    controllerClaim: whenCommitted
-    restartedController: inactive
-    checkQuorum: "on"
-    laterRecords: refused
-    voterChange: oneAtATime
-    newcomerFlush: always
-    snapshotFlush: beforeUse
-    soleVoterFlush: beforeCommit
-    removedLeader: notCounted
-    removedVoter: stands
-    observerElection: waits
-    lateRemoval: resigns
-    addVoterAnswer: atAppend
-    eligibleLeaderReplicas: "on"
-    lastKnownLeader: ifActive
-    uncleanElectionSetting: obeyed
-    elrAfterReassignment: onlyReplicas
-    elrOnMinIsrChange: cleared
-    uncleanStop: noticed
-    returnBeforeFencing: cleanedUp
-    registeredAgain: amended
-    isrEligibility: checked
-    isrMemberEpochs: compared
-    followerReadings: once
-    isrShrinkEpoch: kept
-    newIsr: active
-    failoverSessions: unfenced
-    expiredSessions: oneByOne
-    unfencing: atRegistration
-    shutdownOffset: kept
-    answers: whenCommitted
-    knownChange: keepsPending
-    olderChange: skipped
-    isrAnswers: afterMetadata
-    createdAndDeleted: ignored
-    snapshotLoad: replaces
-    clearedTopics: existing
-    strayReplicas: deletedFirst
-    secondReassignment: replaces
-    reassignmentEnds: isrKept
-    removedReplicas: stopped
-  kafka:
-    brokers: 1
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 1
-        minInsyncReplicas: 1
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: idle
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    ineligibleReplicas: refused
-    highWatermarkOnIsrChange: tried
-    retention: belowHighWatermark
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    uncleanElection: "off"
-    replicaAssignment: rackUnaware
-    autoCreateTopics: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    epochBump: onePartition
-    producerState: kept
-    duplicateSequence: acknowledged
+  kraft: { grain: voters, spareControllers: 0, preVoteAfterResignation: granted, restartedLeader: leads,
+    soleVoterFlush: beforeCommit, removedVoter: stands, lateRemoval: resigns, elrAfterReassignment: onlyReplicas,
+    knownChange: keepsPending, isrAnswers: afterMetadata, secondReassignment: replaces }
+  kafka: { brokers: 1,
+    topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    consumer: idle, unavailableLeader: named, unknownFollower: waits }
   start: settled
   inFlight: kept
-  cutLinks: heal
-  prompt:
-    - clients
-    - control
-    - checkpoints
-  budgets:
-    sessionExpiries: 1
-    authenticationFailures: 0
-    failedRenewals: 0
-    failedResignations: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    lostDisks: 0
-    slowFollowers: 0
-    records: 0
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 1
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    brokersAdded: 0
-    brokersRemoved: 0
-    controllerFailovers: 0
-    controllerCrashes: 1
-    lateAnswers: 0
-    controllerTailLosses: 1
-    controllerStops: 0
-    removalTimeouts: 0
-    voterChanges: 0
-    electionTimeouts: 0
-    replicasRemoved: 0
-    lateFencings: 0
-    registrationsRepeated: 0
-    snapshotsLoaded: 0
-found:
-  by: random
-  seed: 1
-  path: "230:0:0"
-  runs: 731
-  steps: 6757
-  shrunkFrom: 6
-  shortest: true
+  prompt: [ clients, control, checkpoints ]
+  budgets: { cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0, configsAltered: 0,
+    preferredElections: 0, controllerFailovers: 0, voterChanges: 0, electionTimeouts: 0 }
+found: { by: random, seed: 1, path: "230:0:0", runs: 731, steps: 6757, shrunkFrom: 6, shortest: true }
 where: { offset: 4, epoch: 1 }
 steps:
-  # 1
-  - action: DeleteTopic
+  - action: DeleteTopic # 1
     choice: { topic: orders }
     changes:
       budgets.topicsDeleted: 1 → 0
       metadataLog.versions: "+ {offset: 4, metadata: {brokers: {1: {epoch: 2, isFenced: false, isSto…"
-  # 2
-  - action: FetchMetadataLog
+  - action: FetchMetadataLog # 2
     choice: { voter: 2, upTo: newest }
     changes:
       quorum.2.log: "+ {offset: 4, metadata: {brokers: {1: {epoch: 2, isFenced: false, isSto…"
-  # 3
-  - action: CrashController
+  - action: CrashController # 3
     choice: { voter: 1 }
     changes:
       budgets.controllerCrashes: 1 → 0
@@ -185,8 +41,7 @@ steps:
       quorum.1.log: "+ {offset: 3, metadata: {brokers: {1: {epoch: 2, isFenced: false, isSto…  + {offset: 4, metadata: {brokers: {1: {epoch: 2, isFenced: false,…"
       controller.voter: 1 → none
       controller.isActive: true → false
-  # 4
-  - action: RestartControllerWithoutTail
+  - action: RestartControllerWithoutTail # 4
     choice: { voter: 1 }
     changes:
       budgets.controllerTailLosses: 1 → 0
@@ -197,8 +52,7 @@ steps:
       metadataLog.versions: "[{offset: 3, metadata: {brokers: {1: {epoch: 2, isFenced: false, isSt… → [{offset: 3, metadata: {brokers: {1: {epoch: 2, isFenced: false, isSt…"
       controller.voter: none → 1
       controller.isActive: false → true
-  # 5
-  - action: ExpireSession
+  - action: ExpireSession # 5
     choice: { broker: 1 }
     changes:
       budgets.sessionExpiries: 1 → 0

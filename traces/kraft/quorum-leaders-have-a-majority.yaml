@@ -5,193 +5,55 @@
 property: quorum-leaders-have-a-majority
 says: "Once nothing more happens, every leader of the quorum reaches a majority of the voters. Wrong here: a leader that nobody hears leads on (KAFKA-15489)"
 model: kraft
+baseline: defaults-2026
 config:
-  kraft:
-    grain: voters
-    controllers: 3
-    spareControllers: 0
-    preVote: "on"
-    preVoteAfterResignation: granted
-    votes: forGoodLogs
-    restartedLeader: resigned
-    electionState: onDisk
-    olderRecords: afterOwn
-    controllerClaim: whenCommitted
-    restartedController: inactive
-    checkQuorum: "off"
-    laterRecords: refused
-    voterChange: oneAtATime
-    newcomerFlush: always
-    snapshotFlush: beforeUse
-    soleVoterFlush: beforeCommit
-    removedLeader: notCounted
-    removedVoter: stands
-    observerElection: waits
-    lateRemoval: resigns
-    addVoterAnswer: atAppend
-    eligibleLeaderReplicas: "on"
-    lastKnownLeader: ifActive
-    uncleanElectionSetting: obeyed
-    elrAfterReassignment: onlyReplicas
-    elrOnMinIsrChange: cleared
-    uncleanStop: noticed
-    returnBeforeFencing: cleanedUp
-    registeredAgain: amended
-    isrEligibility: checked
-    isrMemberEpochs: compared
-    followerReadings: once
-    isrShrinkEpoch: kept
-    newIsr: active
-    failoverSessions: unfenced
-    expiredSessions: oneByOne
-    unfencing: atRegistration
-    shutdownOffset: kept
-    answers: whenCommitted
-    knownChange: keepsPending
-    olderChange: skipped
-    isrAnswers: afterMetadata
-    createdAndDeleted: ignored
-    snapshotLoad: replaces
-    clearedTopics: existing
-    strayReplicas: deletedFirst
-    secondReassignment: replaces
-    reassignmentEnds: isrKept
-    removedReplicas: stopped
-  kafka:
-    brokers: 1
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 1
-        minInsyncReplicas: 1
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: idle
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    ineligibleReplicas: refused
-    highWatermarkOnIsrChange: tried
-    retention: belowHighWatermark
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    uncleanElection: "off"
-    replicaAssignment: rackUnaware
-    autoCreateTopics: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    epochBump: onePartition
-    producerState: kept
-    duplicateSequence: acknowledged
+  kraft: { grain: voters, spareControllers: 0, preVoteAfterResignation: granted, checkQuorum: "off",
+    soleVoterFlush: beforeCommit, removedVoter: stands, lateRemoval: resigns, elrAfterReassignment: onlyReplicas,
+    knownChange: keepsPending, isrAnswers: afterMetadata, secondReassignment: replaces }
+  kafka: { brokers: 1,
+    topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    consumer: idle, unavailableLeader: named, unknownFollower: waits }
   start: settled
   inFlight: kept
   cutLinks: stay
-  prompt:
-    - clients
-    - control
-    - checkpoints
-  budgets:
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedRenewals: 0
-    failedResignations: 0
-    cuts: 2
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    lostDisks: 0
-    slowFollowers: 0
-    records: 0
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    brokersAdded: 0
-    brokersRemoved: 0
-    controllerFailovers: 0
-    controllerCrashes: 0
-    lateAnswers: 0
-    controllerTailLosses: 0
-    controllerStops: 0
-    removalTimeouts: 0
-    voterChanges: 0
-    electionTimeouts: 0
-    replicasRemoved: 0
-    lateFencings: 0
-    registrationsRepeated: 0
-    snapshotsLoaded: 0
+  prompt: [ clients, control, checkpoints ]
+  budgets: { sessionExpiries: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0, topicsDeleted: 0,
+    configsAltered: 0, preferredElections: 0, controllerFailovers: 0, controllerCrashes: 0, controllerTailLosses: 0,
+    voterChanges: 0, electionTimeouts: 0 }
 found: { by: exhaustive, states: 61, depth: 3, shortest: true }
 where: { controller: 1, epoch: 1, reached: [ 1 ] }
 steps:
-  # 1
-  - action: CutLink
+  - action: CutLink # 1
     choice: { from: controller1, to: controller3, inFlight: kept }
     changes:
       links.controller1>controller3: true → false
       budgets.cuts: 2 → 1
-  # 2
-  - action: CutLink
+  - action: CutLink # 2
     choice: { from: controller2, to: controller1, inFlight: kept }
     changes:
       links.controller2>controller1: true → false
       budgets.cuts: 1 → 0
 healing:
-  # 1
-  - action: StandForElection
+  - action: StandForElection # 1
     choice: { voter: 2 }
     changes:
       quorum.2.role: follower → prospective
       quorum.2.hasFetched: true → false
       quorum.2.votes: "[] → [2]"
-  # 2
-  - action: StandForElection
+  - action: StandForElection # 2
     choice: { voter: 3 }
     changes:
       quorum.3.role: follower → prospective
       quorum.3.hasFetched: true → false
       quorum.3.votes: "[] → [3]"
-  # 3
-  - action: RequestVote
+  - action: RequestVote # 3
     choice: { from: 2, to: 3 }
     changes:
       quorum.2.role: prospective → candidate
       quorum.2.epoch: 1 → 2
       quorum.2.votedFor: none → 2
       quorum.2.leader: 1 → none
-  # 4
-  - action: RequestVote
+  - action: RequestVote # 4
     choice: { from: 2, to: 3 }
     changes:
       quorum.1.log: "+ {offset: 3, metadata: {brokers: {1: {epoch: 2, isFenced: false, isSto…"
@@ -208,21 +70,18 @@ healing:
       controller.{epoch,voter}: 1 → 2
       controller.isActive: true → false
       controller.sessions: "[1] → []"
-  # 5
-  - action: AnnounceLeader
+  - action: AnnounceLeader # 5
     choice: { from: 2, to: 3 }
     changes:
       quorum.3.role: unattached → follower
       quorum.3.leader: none → 2
-  # 6
-  - action: FetchMetadataLog
+  - action: FetchMetadataLog # 6
     choice: { voter: 3, upTo: newest }
     changes:
       quorum.2.ends: "{} → {3: 3}"
       quorum.3.hasFetched: false → true
       quorum.3.log: "+ {offset: 4, metadata: {brokers: {1: {epoch: 2, isFenced: false, isSto…"
-  # 7
-  - action: FetchMetadataLog
+  - action: FetchMetadataLog # 7
     choice: { voter: 3, upTo: newest }
     changes:
       quorum.2.ends.3: 3 → 4

@@ -5,193 +5,47 @@
 property: removed-leaders-leave
 says: "Once nothing more happens, the leader of the quorum is one of the voters. Wrong here: a leader whose removal is committed late goes on leading"
 model: kraft
+baseline: defaults-2026
 config:
-  kraft:
-    grain: voters
-    controllers: 3
-    spareControllers: 0
-    preVote: "on"
-    preVoteAfterResignation: granted
-    votes: forGoodLogs
-    restartedLeader: resigned
-    electionState: onDisk
-    olderRecords: afterOwn
-    controllerClaim: whenCommitted
-    restartedController: inactive
-    checkQuorum: "on"
-    laterRecords: refused
-    voterChange: oneAtATime
-    newcomerFlush: always
-    snapshotFlush: beforeUse
-    soleVoterFlush: beforeCommit
-    removedLeader: notCounted
-    removedVoter: stands
-    observerElection: waits
-    lateRemoval: leadsOn
-    addVoterAnswer: atAppend
-    eligibleLeaderReplicas: "on"
-    lastKnownLeader: ifActive
-    uncleanElectionSetting: obeyed
-    elrAfterReassignment: onlyReplicas
-    elrOnMinIsrChange: cleared
-    uncleanStop: noticed
-    returnBeforeFencing: cleanedUp
-    registeredAgain: amended
-    isrEligibility: checked
-    isrMemberEpochs: compared
-    followerReadings: once
-    isrShrinkEpoch: kept
-    newIsr: active
-    failoverSessions: unfenced
-    expiredSessions: oneByOne
-    unfencing: atRegistration
-    shutdownOffset: kept
-    answers: whenCommitted
-    knownChange: keepsPending
-    olderChange: skipped
-    isrAnswers: afterMetadata
-    createdAndDeleted: ignored
-    snapshotLoad: replaces
-    clearedTopics: existing
-    strayReplicas: deletedFirst
-    secondReassignment: replaces
-    reassignmentEnds: isrKept
-    removedReplicas: stopped
-  kafka:
-    brokers: 1
-    spareBrokers: 0
-    clients: 1
-    topics:
-      orders:
-        partitions: 1
-        replicationFactor: 1
-        minInsyncReplicas: 1
-        startIndex: 1
-        exists: true
-    producer: givesUp
-    acks:
-      - all
-      - "1"
-      - "0"
-    produceRequests: 1
-    consumer: idle
-    consumerReplica: leader
-    truncation: fetch
-    becomeFollower: eachEpoch
-    divergingFetch: ignored
-    divergingResponse: truncates
-    lateTruncation: dropped
-    fetchResponseEpoch: compared
-    epochStart: onElection
-    emptyEpochs: cut
-    highWatermark: maximalIsr
-    highWatermarkBelowMinIsr: waits
-    followerPositions: kept
-    isrExpansion: leaderEpochStart
-    minInsyncReplicasCheck: "on"
-    ineligibleReplicas: refused
-    highWatermarkOnIsrChange: tried
-    retention: belowHighWatermark
-    epochRecovery: allEpochs
-    outOfRange: goesOn
-    highWatermarkBelowLogStart: raised
-    uncleanElection: "off"
-    replicaAssignment: rackUnaware
-    autoCreateTopics: "on"
-    removedReplicaFetch: refused
-    removedIsrMember: outOfSync
-    consumerReads: highWatermark
-    consumerValidation: endOffsetForEpoch
-    offsetReset: latest
-    latestOffset: epochStart
-    metadataEpoch: compared
-    epochBump: onePartition
-    producerState: kept
-    duplicateSequence: acknowledged
+  kraft: { grain: voters, spareControllers: 0, preVoteAfterResignation: granted, soleVoterFlush: beforeCommit,
+    removedVoter: stands, elrAfterReassignment: onlyReplicas, knownChange: keepsPending, isrAnswers: afterMetadata,
+    secondReassignment: replaces }
+  kafka: { brokers: 1,
+    topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    consumer: idle, unavailableLeader: named, unknownFollower: waits }
   start: settled
   inFlight: kept
-  cutLinks: heal
-  prompt:
-    - clients
-    - control
-    - checkpoints
-  budgets:
-    sessionExpiries: 0
-    authenticationFailures: 0
-    failedRenewals: 0
-    failedResignations: 0
-    cuts: 0
-    brokerCrashes: 0
-    controlledShutdowns: 0
-    lostTails: 0
-    lostDisks: 0
-    slowFollowers: 0
-    records: 0
-    retentions: 0
-    recordDeletions: 0
-    offsetLookups: 0
-    topicsCreated: 0
-    missingTopicsCreated: 0
-    topicsDeleted: 0
-    topicsExpanded: 0
-    configsAltered: 0
-    preferredElections: 0
-    uncleanElections: 0
-    reassignments: 0
-    brokersAdded: 0
-    brokersRemoved: 0
-    controllerFailovers: 0
-    controllerCrashes: 0
-    lateAnswers: 0
-    controllerTailLosses: 0
-    controllerStops: 0
-    removalTimeouts: 1
-    voterChanges: 1
-    electionTimeouts: 0
-    replicasRemoved: 0
-    lateFencings: 0
-    registrationsRepeated: 0
-    snapshotsLoaded: 0
-found:
-  by: random
-  seed: 1
-  path: "22:0:0"
-  runs: 92
-  steps: 497
-  shrunkFrom: 6
-  shortest: true
+  prompt: [ clients, control, checkpoints ]
+  budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
+    topicsDeleted: 0, configsAltered: 0, preferredElections: 0, controllerFailovers: 0, controllerCrashes: 0,
+    controllerTailLosses: 0, removalTimeouts: 1, electionTimeouts: 0 }
+found: { by: random, seed: 1, path: "22:0:0", runs: 92, steps: 497, shrunkFrom: 6, shortest: true }
 where: { controller: 1, voters: [ 2, 3 ] }
 steps:
-  # 1
-  - action: RemoveVoter
+  - action: RemoveVoter # 1
     choice: { voter: 1 }
     changes:
       budgets.voterChanges: 1 → 0
       metadataLog.versions: "+ {offset: 4, metadata: {brokers: {1: {epoch: 2, isFenced: false, isSto…"
-  # 2
-  - action: RemovalTimesOut
+  - action: RemovalTimesOut # 2
     choice: {}
     changes:
       budgets.removalTimeouts: 1 → 0
       controller.hasForgottenRemoval: absent → true
 healing:
-  # 1
-  - action: FetchMetadataLog
+  - action: FetchMetadataLog # 1
     choice: { voter: 2, upTo: newest }
     changes:
       quorum.2.log: "+ {offset: 4, metadata: {brokers: {1: {epoch: 2, isFenced: false, isSto…"
-  # 2
-  - action: FetchMetadataLog
+  - action: FetchMetadataLog # 2
     choice: { voter: 3, upTo: newest }
     changes:
       quorum.3.log: "+ {offset: 4, metadata: {brokers: {1: {epoch: 2, isFenced: false, isSto…"
-  # 3
-  - action: FetchMetadataLog
+  - action: FetchMetadataLog # 3
     choice: { voter: 2, upTo: newest }
     changes:
       quorum.1.ends.2: 3 → 4
-  # 4
-  - action: FetchMetadataLog
+  - action: FetchMetadataLog # 4
     choice: { voter: 3, upTo: newest }
     changes:
       quorum.1.ends.3: 3 → 4

@@ -5,101 +5,14 @@
 property: acknowledged-writes-survive
 says: "Every acknowledged write is on the disks of a majority, and every later leader has it. Wrong here: servers acknowledge a transaction before it is on their disk"
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
-  clients: 1
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: afterAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 2
-    serverDiskLosses: 0
-    serverTailLosses: 1
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 1
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: random
-  seed: 1
-  path: "138:0:0"
-  runs: 639
-  steps: 8924
-  shrunkFrom: 17
-  shortest: true
+  zookeeper: { flush: afterAck, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  budgets: { serverCrashes: 2, serverTailLosses: 1 }
+found: { by: random, seed: 1, path: "138:0:0", runs: 639, steps: 8924, shrunkFrom: 17, shortest: true }
 where: { what: a leader is without it, leader: 2, zxid: 1000003 }
 steps:
-  # 1
-  - action: CrashServer
+  - action: CrashServer # 1
     choice: { server: 1 }
     changes:
       servers.1.up: true → false
@@ -111,8 +24,7 @@ steps:
       servers.1.tree.nodes./nodes: "{data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000… → absent"
       servers.1.lastProcessed: 1000002 → 0
       budgets.serverCrashes: 2 → 1
-  # 2
-  - action: RestartServer
+  - action: RestartServer # 2
     choice: { server: 1 }
     changes:
       servers.1.up: false → true
@@ -121,15 +33,13 @@ steps:
       servers.1.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
       servers.1.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.1.lastProcessed: 0 → 1000002
-  # 3
-  - action: ClientConnects
+  - action: ClientConnects # 3
     choice: { client: client1, server: 3 }
     changes:
       zkClients.client1.phase: disconnected → connecting
       zkClients.client1.server: none → 3
       zkChannels.client1>zk3: "+ {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
-  # 4
-  - action: ServeRequest
+  - action: ServeRequest # 4
     choice: { server: 3, client: client1 }
     changes:
       servers.{2,3}.log: "+ {zxid: 1000003, changes: {}, session: {id: 1000003, opened: {client: …"
@@ -139,8 +49,7 @@ steps:
       zkChannels.client1>zk3: "− {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
       zkChannels.zk3>client1: "+ {kind: ConnectResponse, session: 1000003}"
       history.zkCommitted: "[] → [1000003]"
-  # 5
-  - action: CrashServer
+  - action: CrashServer # 5
     choice: { server: 2 }
     changes:
       servers.2.up: true → false
@@ -152,8 +61,7 @@ steps:
       servers.2.tree.nodes./nodes: "{data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000… → absent"
       servers.2.lastProcessed: 1000002 → 0
       budgets.serverCrashes: 1 → 0
-  # 6
-  - action: RestartServerWithLostTail
+  - action: RestartServerWithLostTail # 6
     choice: { server: 2 }
     changes:
       servers.2.up: false → true
@@ -164,8 +72,7 @@ steps:
       servers.2.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.2.lastProcessed: 0 → 1000002
       budgets.serverTailLosses: 1 → 0
-  # 7
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 7
     choice: { leader: 2, voters: [ 1, 2 ] }
     changes:
       servers.1.role: looking → following

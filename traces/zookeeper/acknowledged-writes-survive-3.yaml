@@ -5,98 +5,17 @@
 property: acknowledged-writes-survive
 says: "Every acknowledged write is on the disks of a majority, and every later leader has it. Wrong here: a leader continues though a follower has a longer history"
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: dropped
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: unchecked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 1
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: exhaustive
-  states: 398192
-  depth: 21
-  shortest: true
+  zookeeper: { grain: server, lateAnswers: dropped, historyCheck: unchecked, newLeaderSteps: atOnce,
+    snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten, bootEpoch: fromLog,
+    snapshotAfterTruncation: passedOver }
+  budgets: { transactions: 1, writes: 0 }
+found: { by: exhaustive, states: 398192, depth: 21, shortest: true }
 where: { what: a leader is without it, leader: 3, zxid: 1000003 }
 steps:
-  # 1
-  - action: ProposeWrite
+  - action: ProposeWrite # 1
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -105,42 +24,36 @@ steps:
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: HandleProposal
+  - action: HandleProposal # 2
     choice: { server: 1 }
     changes:
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 3
-  - action: LogTransaction
+  - action: LogTransaction # 3
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
-  # 4
-  - action: HandleProposal
+  - action: HandleProposal # 4
     choice: { server: 2 }
     changes:
       peers.2.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.2.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 5
-  - action: LogTransaction
+  - action: LogTransaction # 5
     choice: { server: 2 }
     changes:
       servers.2.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.2.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk2>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
-  # 6
-  - action: HandleAck
+  - action: HandleAck # 6
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.outstanding.0.acks: "[] → [1]"
       quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 1000003}] → []"
-  # 7
-  - action: HandleAck
+  - action: HandleAck # 7
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -149,8 +62,7 @@ steps:
       quorumChannels.zk2>zk3: "[{kind: ACK, zxid: 1000003}] → []"
       quorumChannels.{zk3>zk1,zk3>zk2}: "[] → [{kind: COMMIT, zxid: 1000003}]"
       history.zkCommitted: "[] → [1000003]"
-  # 8
-  - action: CrashServer
+  - action: CrashServer # 8
     choice: { server: 3 }
     changes:
       servers.3.up: true → false
@@ -174,8 +86,7 @@ steps:
       peers.3.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.{zk3>zk1,zk3>zk2}: "[{kind: COMMIT, zxid: 1000003}] → []"
       budgets.serverCrashes: 1 → 0
-  # 9
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 9
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -194,20 +105,17 @@ steps:
       peers.1.pending: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       electionChannels.{zk1>zk2,zk1>zk3}: "+ {state: looking, round: 2, vote: {leader: 1, zxid: 1000003, epoch: 1}}"
-  # 10
-  - action: HandleNotification
+  - action: HandleNotification # 10
     choice: { from: 1, to: 2 }
     changes:
       electionChannels.zk1>zk2: "− {state: looking, round: 2, vote: {leader: 1, zxid: 1000003, epoch: 1}}"
       electionChannels.zk2>zk1: "+ {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
-  # 11
-  - action: HandleNotification
+  - action: HandleNotification # 11
     choice: { from: 2, to: 1 }
     changes:
       peers.1.election.outOfElection.2: "absent → {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
       electionChannels.zk2>zk1: "− {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
-  # 12
-  - action: RestartServer
+  - action: RestartServer # 12
     choice: { server: 3 }
     changes:
       servers.3.up: false → true
@@ -220,28 +128,24 @@ steps:
       peers.3.election.vote: "none → {leader: 3, zxid: 1000002, epoch: 1}"
       peers.3.election.received.3: "absent → {state: looking, round: 1, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
       electionChannels.{zk3>zk1,zk3>zk2}: "+ {state: looking, round: 1, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
-  # 13
-  - action: HandleNotification
+  - action: HandleNotification # 13
     choice: { from: 3, to: 2 }
     changes:
       electionChannels.zk2>zk3: "+ {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
       electionChannels.zk3>zk2: "− {state: looking, round: 1, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
-  # 14
-  - action: HandleNotification
+  - action: HandleNotification # 14
     choice: { from: 2, to: 3 }
     changes:
       peers.3.state: looking → leading
       peers.3.phase: election → discovery
       peers.3.election.received.3: "{state: looking, round: 1, vote: {leader: 3, zxid: 1000002, epoch: 1}} → absent"
       electionChannels.zk2>zk3: "− {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
-  # 15
-  - action: HandleNotification
+  - action: HandleNotification # 15
     choice: { from: 1, to: 3 }
     changes:
       electionChannels.zk1>zk3: "− {state: looking, round: 2, vote: {leader: 1, zxid: 1000003, epoch: 1}}"
       electionChannels.zk3>zk1.0.state: looking → leading
-  # 16
-  - action: HandleNotification
+  - action: HandleNotification # 16
     choice: { from: 3, to: 1 }
     changes:
       peers.1.state: looking → following
@@ -253,14 +157,12 @@ steps:
       peers.1.election.outOfElection.2: "{state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: … → absent"
       peers.1.leader: none → 3
       electionChannels.zk3>zk1: "− {state: leading, round: 1, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
-  # 17
-  - action: ConnectToLeader
+  - action: ConnectToLeader # 17
     choice: { server: 1 }
     changes:
       peers.1.connection: none → open
       quorumChannels.zk1>zk3: "+ {kind: FOLLOWERINFO, acceptedEpoch: 1}"
-  # 18
-  - action: HandleFollowerInfo
+  - action: HandleFollowerInfo # 18
     choice: { leader: 3, learner: 1 }
     changes:
       servers.3.acceptedEpoch: 1 → 2
@@ -268,16 +170,14 @@ steps:
       peers.3.proposedEpoch: none → 2
       quorumChannels.zk1>zk3: "− {kind: FOLLOWERINFO, acceptedEpoch: 1}"
       quorumChannels.zk3>zk1: "[] → [{kind: LEADERINFO, epoch: 2}]"
-  # 19
-  - action: HandleLeaderInfo
+  - action: HandleLeaderInfo # 19
     choice: { server: 1 }
     changes:
       servers.1.acceptedEpoch: 1 → 2
       peers.1.phase: discovery → synchronisation
       quorumChannels.zk1>zk3: "+ {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000003}"
       quorumChannels.zk3>zk1: "[{kind: LEADERINFO, epoch: 2}] → []"
-  # 20
-  - action: HandleAckEpoch
+  - action: HandleAckEpoch # 20
     choice: { leader: 3, learner: 1 }
     changes:
       servers.3.currentEpoch: 1 → 2

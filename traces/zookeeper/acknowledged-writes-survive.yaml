@@ -5,101 +5,15 @@
 property: acknowledged-writes-survive
 says: "Every acknowledged write is on the disks of a majority, and every later leader has it. Wrong here: two of four servers commit a write"
 model: zookeeper
+baseline: defaults-2026
 config:
   servers: 4
-  clients: 1
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: half
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 2
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 1
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: random
-  seed: 1
-  path: "15:0:0"
-  runs: 467
-  steps: 7335
-  shrunkFrom: 9
-  shortest: true
+  zookeeper: { writeQuorum: half, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  budgets: { serverCrashes: 2 }
+found: { by: random, seed: 1, path: "15:0:0", runs: 467, steps: 7335, shrunkFrom: 9, shortest: true }
 where: { what: not on a majority, zxid: 1000003, holders: 2 }
 steps:
-  # 1
-  - action: CrashServer
+  - action: CrashServer # 1
     choice: { server: 2 }
     changes:
       servers.2.up: true → false
@@ -111,15 +25,13 @@ steps:
       servers.2.tree.nodes./nodes: "{data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000… → absent"
       servers.2.lastProcessed: 1000002 → 0
       budgets.serverCrashes: 2 → 1
-  # 2
-  - action: ClientConnects
+  - action: ClientConnects # 2
     choice: { client: client1, server: 1 }
     changes:
       zkClients.client1.phase: disconnected → connecting
       zkClients.client1.server: none → 1
       zkChannels.client1>zk1: "+ {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
-  # 3
-  - action: CrashServer
+  - action: CrashServer # 3
     choice: { server: 3 }
     changes:
       servers.3.up: true → false
@@ -131,8 +43,7 @@ steps:
       servers.3.tree.nodes./nodes: "{data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000… → absent"
       servers.3.lastProcessed: 1000002 → 0
       budgets.serverCrashes: 1 → 0
-  # 4
-  - action: ServeRequest
+  - action: ServeRequest # 4
     choice: { server: 1, client: client1 }
     changes:
       servers.{1,4}.log: "+ {zxid: 1000003, changes: {}, session: {id: 1000003, opened: {client: …"

@@ -5,101 +5,17 @@
 property: followers-serve-what-is-decided
 says: "A serving follower has applied everything that was committed in earlier epochs. Wrong here: a follower writes the history to disk, and serves clients before it has applied it"
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: dropped
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: all
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 1
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: random
-  seed: 1
-  path: "23:0:0"
-  runs: 130
-  steps: 2076
-  shrunkFrom: 17
-  shortest: true
+  zookeeper: { grain: server, election: oracleWithEpoch, lateAnswers: dropped, newLeaderLog: all,
+    newLeaderSteps: atOnce, snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten,
+    bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  budgets: { transactions: 1, writes: 0 }
+found: { by: random, seed: 1, path: "23:0:0", runs: 130, steps: 2076, shrunkFrom: 17, shortest: true }
 where: { server: 3, zxid: 1000003 }
 steps:
-  # 1
-  - action: ProposeWrite
+  - action: ProposeWrite # 1
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -108,15 +24,13 @@ steps:
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: HandleProposal
+  - action: HandleProposal # 2
     choice: { server: 1 }
     changes:
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 3
-  - action: CrashServer
+  - action: CrashServer # 3
     choice: { server: 3 }
     changes:
       servers.3.up: true → false
@@ -140,8 +54,7 @@ steps:
       peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.serverCrashes: 1 → 0
-  # 4
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 4
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -158,8 +71,7 @@ steps:
       peers.1.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 5
-  - action: RestartServer
+  - action: RestartServer # 5
     choice: { server: 3 }
     changes:
       servers.3.up: false → true
@@ -168,8 +80,7 @@ steps:
       servers.3.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
       servers.3.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.3.lastProcessed: 0 → 1000002
-  # 6
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 6
     choice: { leader: 1, voters: [ 1, 3 ] }
     changes:
       servers.{1,3}.acceptedEpoch: 1 → 2
@@ -181,32 +92,27 @@ steps:
       peers.3.state: looking → following
       peers.3.leader: none → 1
       peers.3.connection: none → open
-  # 7
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 7
     choice: { leader: 1, learner: 3 }
     changes:
       peers.1.learners.3.phase: promised → synchronising
       quorumChannels.zk1>zk3: "+ {kind: DIFF, zxid: 1000003}  + {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  + {kind: COMMIT, zxid: 1000003}  +…"
-  # 8
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 8
     choice: { server: 3 }
     changes:
       peers.3.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk1>zk3: "− {kind: DIFF, zxid: 1000003}"
-  # 9
-  - action: HandleProposal
+  - action: HandleProposal # 9
     choice: { server: 3 }
     changes:
       peers.3.synchronisation.notLogged: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk3: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 10
-  - action: HandleCommit
+  - action: HandleCommit # 10
     choice: { server: 3 }
     changes:
       peers.3.synchronisation.committed: "[] → [1000003]"
       quorumChannels.zk1>zk3: "− {kind: COMMIT, zxid: 1000003}"
-  # 11
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 11
     choice: { server: 3 }
     changes:
       servers.3.currentEpoch: 1 → 2
@@ -217,8 +123,7 @@ steps:
       peers.3.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk3: "[{kind: NEWLEADER, epoch: 2}] → []"
       quorumChannels.zk3>zk1: "[] → [{kind: ACK, zxid: 2000000}]"
-  # 12
-  - action: HandleAck
+  - action: HandleAck # 12
     choice: { leader: 1, learner: 3 }
     changes:
       servers.1.role: looking → leading
@@ -233,8 +138,7 @@ steps:
       history.zkCommitted: "[] → [1000003]"
       history.quorum.leaders: "{1: [3]} → {1: [3], 2: [1]}"
       history.quorum.before: "{1000003: 1000002} → {1000003: 1000002, 2000000: 1000003}"
-  # 13
-  - action: HandleUpToDate
+  - action: HandleUpToDate # 13
     choice: { server: 3 }
     changes:
       servers.3.role: looking → following

@@ -5,101 +5,17 @@
 property: leaders-are-voted-for
 says: "A new leader has received the votes of a majority, and never returns to an earlier round. Wrong here: a server ends its election when every server has voted, whoever for"
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: everybody
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: dropped
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: random
-  seed: 1
-  path: "19:0:0"
-  runs: 138
-  steps: 1675
-  shrunkFrom: 19
-  shortest: true
+  zookeeper: { grain: server, electionEnd: everybody, lateAnswers: dropped, newLeaderSteps: atOnce,
+    snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten, bootEpoch: fromLog,
+    snapshotAfterTruncation: passedOver }
+  budgets: { writes: 0 }
+found: { by: random, seed: 1, path: "19:0:0", runs: 138, steps: 1675, shrunkFrom: 19, shortest: true }
 where: { what: a minority, leader: 3, round: 2, voters: 1 }
 steps:
-  # 1
-  - action: CrashServer
+  - action: CrashServer # 1
     choice: { server: 3 }
     changes:
       servers.3.up: true → false
@@ -120,8 +36,7 @@ steps:
       peers.3.lastProposed: 1000002 → 0
       peers.3.lastCommitted: 1000000 → 0
       budgets.serverCrashes: 1 → 0
-  # 2
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 2
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -134,8 +49,7 @@ steps:
       peers.1.leader: 3 → none
       peers.1.connection: lost → none
       electionChannels.{zk1>zk2,zk1>zk3}: "+ {state: looking, round: 2, vote: {leader: 1, zxid: 1000002, epoch: 1}}"
-  # 3
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 3
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking
@@ -148,8 +62,7 @@ steps:
       peers.2.leader: 3 → none
       peers.2.connection: lost → none
       electionChannels.{zk2>zk1,zk2>zk3}: "+ {state: looking, round: 2, vote: {leader: 2, zxid: 1000002, epoch: 1}}"
-  # 4
-  - action: RestartServer
+  - action: RestartServer # 4
     choice: { server: 3 }
     changes:
       servers.3.up: false → true
@@ -162,8 +75,7 @@ steps:
       peers.3.election.vote: "none → {leader: 3, zxid: 1000002, epoch: 1}"
       peers.3.election.received.3: "absent → {state: looking, round: 1, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
       electionChannels.{zk3>zk1,zk3>zk2}: "+ {state: looking, round: 1, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
-  # 5
-  - action: HandleNotification
+  - action: HandleNotification # 5
     choice: { from: 1, to: 3 }
     changes:
       peers.3.election.round: 1 → 2
@@ -171,15 +83,13 @@ steps:
       peers.3.election.received.1: "absent → {state: looking, round: 2, vote: {leader: 1, zxid: 1000002, epoch: 1}}"
       electionChannels.zk1>zk3: "− {state: looking, round: 2, vote: {leader: 1, zxid: 1000002, epoch: 1}}"
       electionChannels.{zk3>zk1,zk3>zk2}.0.round: 1 → 2
-  # 6
-  - action: HandleNotification
+  - action: HandleNotification # 6
     choice: { from: 2, to: 3 }
     changes:
       peers.3.election.received.2: "absent → {state: looking, round: 2, vote: {leader: 2, zxid: 1000002, epoch: 1}}"
       peers.3.election.isDecided: false → true
       electionChannels.zk2>zk3: "− {state: looking, round: 2, vote: {leader: 2, zxid: 1000002, epoch: 1}}"
-  # 7
-  - action: ConcludeElection
+  - action: ConcludeElection # 7
     choice: { server: 3 }
     changes:
       peers.3.state: looking → leading

@@ -5,101 +5,17 @@
 property: messages-are-legal
 says: "No server receives a message that does not fit its state, such as a commit without a proposal or an early acknowledgement. Wrong here: a follower acknowledges NEWLEADER before its log thread has written the history"
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: dropped
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: queued
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 1
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: random
-  seed: 1
-  path: "19:0:0"
-  runs: 147
-  steps: 2463
-  shrunkFrom: 17
-  shortest: true
+  zookeeper: { grain: server, election: oracleWithEpoch, lateAnswers: dropped, newLeaderLog: queued,
+    newLeaderSteps: atOnce, snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten,
+    bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  budgets: { transactions: 1, writes: 0 }
+found: { by: random, seed: 1, path: "19:0:0", runs: 147, steps: 2463, shrunkFrom: 17, shortest: true }
 where: { server: 1, what: a COMMIT without a proposal }
 steps:
-  # 1
-  - action: CrashServer
+  - action: CrashServer # 1
     choice: { server: 1 }
     changes:
       servers.1.up: true → false
@@ -117,8 +33,7 @@ steps:
       peers.1.leader: 3 → none
       peers.1.connection: open → none
       budgets.serverCrashes: 1 → 0
-  # 2
-  - action: RestartServer
+  - action: RestartServer # 2
     choice: { server: 1 }
     changes:
       servers.1.up: false → true
@@ -127,8 +42,7 @@ steps:
       servers.1.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
       servers.1.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.1.lastProcessed: 0 → 1000002
-  # 3
-  - action: ProposeWrite
+  - action: ProposeWrite # 3
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -137,15 +51,13 @@ steps:
       quorumChannels.zk3>zk2: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 4
-  - action: LogTransaction
+  - action: LogTransaction # 4
     choice: { server: 3 }
     changes:
       servers.3.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.3.outstanding.0.acks: "[] → [3]"
       peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 5
-  - action: FindLeader
+  - action: FindLeader # 5
     choice: { leader: 3, learner: 1 }
     changes:
       peers.1.state: looking → following
@@ -155,28 +67,24 @@ steps:
       peers.3.learners.1.phase: upToDate → promised
       peers.3.learners.1.acceptedEpoch: 0 → 1
       peers.3.learners.1.hasAcknowledged: true → false
-  # 6
-  - action: HandleProposal
+  - action: HandleProposal # 6
     choice: { server: 2 }
     changes:
       peers.2.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.2.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 7
-  - action: LogTransaction
+  - action: LogTransaction # 7
     choice: { server: 2 }
     changes:
       servers.2.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.2.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk2>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
-  # 8
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 8
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1.phase: promised → synchronising
       quorumChannels.zk3>zk1: "+ {kind: DIFF, zxid: 1000002}  + {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  + {kind: NEWLEADER, epoch: 1}"
-  # 9
-  - action: HandleAck
+  - action: HandleAck # 9
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -186,20 +94,17 @@ steps:
       quorumChannels.zk3>zk1: "+ {kind: COMMIT, zxid: 1000003}"
       quorumChannels.zk3>zk2: "[] → [{kind: COMMIT, zxid: 1000003}]"
       history.zkCommitted: "[] → [1000003]"
-  # 10
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 10
     choice: { server: 1 }
     changes:
       peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk3>zk1: "− {kind: DIFF, zxid: 1000002}"
-  # 11
-  - action: HandleProposal
+  - action: HandleProposal # 11
     choice: { server: 1 }
     changes:
       peers.1.synchronisation.notLogged: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 12
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 12
     choice: { server: 1 }
     changes:
       peers.1.synchronisation.notLogged: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
@@ -208,8 +113,7 @@ steps:
       peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 1000000}]"
       quorumChannels.zk3>zk1: "− {kind: NEWLEADER, epoch: 1}"
-  # 13
-  - action: HandleCommit
+  - action: HandleCommit # 13
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"

@@ -5,101 +5,17 @@
 property: proposals-are-settled
 says: "Once faults stop, every proposal of a leader is committed. Wrong here: a leader that runs out of zxids continues into the next epoch"
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 3
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: dropped
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: goesOn
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 2
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: random
-  seed: 1
-  path: "0:0:0"
-  runs: 9
-  steps: 133
-  shrunkFrom: 21
-  shortest: true
+  zookeeper: { grain: server, zxidsPerEpoch: 3, election: oracleWithEpoch, lateAnswers: dropped, newLeaderSteps: atOnce,
+    snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten, zxidRollover: goesOn,
+    bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  budgets: { serverCrashes: 0, transactions: 2, writes: 0 }
+found: { by: random, seed: 1, path: "0:0:0", runs: 9, steps: 133, shrunkFrom: 21, shortest: true }
 where: { leader: 3, zxid: 2000000 }
 steps:
-  # 1
-  - action: ProposeWrite
+  - action: ProposeWrite # 1
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -108,8 +24,7 @@ steps:
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 2 → 1
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: ProposeWrite
+  - action: ProposeWrite # 2
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 2000000, changes: {/shared: {data: none, version: 2, czx…"
@@ -119,43 +34,37 @@ steps:
       budgets.transactions: 1 → 0
       history.quorum.before: "{1000003: 1000002} → {1000003: 1000002, 2000000: 1000003}"
 healing:
-  # 1
-  - action: LogTransaction
+  - action: LogTransaction # 1
     choice: { server: 3 }
     changes:
       servers.3.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.3.outstanding.0.acks: "[] → [3]"
       peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 2
-  - action: HandleProposal
+  - action: HandleProposal # 2
     choice: { server: 1 }
     changes:
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 3
-  - action: LogTransaction
+  - action: LogTransaction # 3
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
-  # 4
-  - action: HandleProposal
+  - action: HandleProposal # 4
     choice: { server: 2 }
     changes:
       peers.2.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.2.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 5
-  - action: LogTransaction
+  - action: LogTransaction # 5
     choice: { server: 2 }
     changes:
       servers.2.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.2.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk2>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
-  # 6
-  - action: HandleAck
+  - action: HandleAck # 6
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -164,8 +73,7 @@ healing:
       quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 1000003}] → []"
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: COMMIT, zxid: 1000003}"
       history.zkCommitted: "[] → [1000003]"
-  # 7
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 7
     choice: { server: 3 }
     changes:
       servers.3.tree.nodes./shared.version: 0 → 1
@@ -173,33 +81,28 @@ healing:
       servers.3.lastProcessed: 1000002 → 1000003
       peers.3.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.3.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 8
-  - action: HandleAck
+  - action: HandleAck # 8
     choice: { leader: 3, learner: 2 }
     changes:
       quorumChannels.zk2>zk3: "[{kind: ACK, zxid: 1000003}] → []"
-  # 9
-  - action: LogTransaction
+  - action: LogTransaction # 9
     choice: { server: 3 }
     changes:
       servers.3.log: "+ {zxid: 2000000, changes: {/shared: {data: none, version: 2, czxid: 10…"
       peers.3.logQueue: "− {zxid: 2000000, changes: {/shared: {data: none, version: 2, czxid: 10…"
-  # 10
-  - action: HandleProposal
+  - action: HandleProposal # 10
     choice: { server: 1 }
     changes:
       peers.1.logQueue: "+ {zxid: 2000000, changes: {/shared: {data: none, version: 2, czxid: 10…"
       peers.1.pending: "+ {zxid: 2000000, changes: {/shared: {data: none, version: 2, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 2000000, changes: {/shared: {data: none,…"
-  # 11
-  - action: HandleCommit
+  - action: HandleCommit # 11
     choice: { server: 1 }
     changes:
       peers.1.pending: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "[{kind: COMMIT, zxid: 1000003}] → []"
-  # 12
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 12
     choice: { server: 1 }
     changes:
       servers.1.tree.nodes./shared.version: 0 → 1
@@ -207,29 +110,25 @@ healing:
       servers.1.lastProcessed: 1000002 → 1000003
       peers.1.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 13
-  - action: LogTransaction
+  - action: LogTransaction # 13
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 2000000, changes: {/shared: {data: none, version: 2, czxid: 10…"
       peers.1.logQueue: "− {zxid: 2000000, changes: {/shared: {data: none, version: 2, czxid: 10…"
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 2000000}]"
-  # 14
-  - action: HandleProposal
+  - action: HandleProposal # 14
     choice: { server: 2 }
     changes:
       peers.2.logQueue: "+ {zxid: 2000000, changes: {/shared: {data: none, version: 2, czxid: 10…"
       peers.2.pending: "+ {zxid: 2000000, changes: {/shared: {data: none, version: 2, czxid: 10…"
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 2000000, changes: {/shared: {data: none,…"
-  # 15
-  - action: HandleCommit
+  - action: HandleCommit # 15
     choice: { server: 2 }
     changes:
       peers.2.pending: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.2.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk2: "[{kind: COMMIT, zxid: 1000003}] → []"
-  # 16
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 16
     choice: { server: 2 }
     changes:
       servers.2.tree.nodes./shared.version: 0 → 1
@@ -237,20 +136,17 @@ healing:
       servers.2.lastProcessed: 1000002 → 1000003
       peers.2.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.2.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  # 17
-  - action: LogTransaction
+  - action: LogTransaction # 17
     choice: { server: 2 }
     changes:
       servers.2.log: "+ {zxid: 2000000, changes: {/shared: {data: none, version: 2, czxid: 10…"
       peers.2.logQueue: "− {zxid: 2000000, changes: {/shared: {data: none, version: 2, czxid: 10…"
       quorumChannels.zk2>zk3: "[] → [{kind: ACK, zxid: 2000000}]"
-  # 18
-  - action: HandleAck
+  - action: HandleAck # 18
     choice: { leader: 3, learner: 1 }
     changes:
       quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 2000000}] → []"
-  # 19
-  - action: HandleAck
+  - action: HandleAck # 19
     choice: { leader: 3, learner: 2 }
     changes:
       quorumChannels.zk2>zk3: "[{kind: ACK, zxid: 2000000}] → []"

@@ -5,101 +5,17 @@
 property: proposed-epochs-are-new
 says: "A leader proposes a later epoch than any that its connected learners have accepted. Wrong here: a leader whose own epoch is the largest proposes the epoch of a learner again"
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracle
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: dropped
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveGreater
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 1
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: random
-  seed: 1
-  path: "37:0:0"
-  runs: 538
-  steps: 8763
-  shrunkFrom: 18
-  shortest: true
+  zookeeper: { grain: server, election: oracle, lateAnswers: dropped, epochChoice: aboveGreater, newLeaderSteps: atOnce,
+    snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten, bootEpoch: fromLog,
+    snapshotAfterTruncation: passedOver }
+  budgets: { timeouts: 1, writes: 0 }
+found: { by: random, seed: 1, path: "37:0:0", runs: 538, steps: 8763, shrunkFrom: 18, shortest: true }
 where: { leader: 3, epoch: 2, learner: 1 }
 steps:
-  # 1
-  - action: CrashServer
+  - action: CrashServer # 1
     choice: { server: 3 }
     changes:
       servers.3.up: true → false
@@ -120,8 +36,7 @@ steps:
       peers.3.lastProposed: 1000002 → 0
       peers.3.lastCommitted: 1000000 → 0
       budgets.serverCrashes: 1 → 0
-  # 2
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 2
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -131,8 +46,7 @@ steps:
       peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: lost → none
-  # 3
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 3
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking
@@ -142,22 +56,19 @@ steps:
       peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
       peers.2.leader: 3 → none
       peers.2.connection: lost → none
-  # 4
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 4
     choice: { leader: 2, voters: [ 1, 2 ] }
     changes:
       peers.1.state: looking → following
       peers.{1,2}.phase: election → discovery
       peers.1.leader: none → 2
       peers.2.state: looking → leading
-  # 5
-  - action: ConnectToLeader
+  - action: ConnectToLeader # 5
     choice: { server: 1 }
     changes:
       peers.1.connection: none → open
       quorumChannels.zk1>zk2: "+ {kind: FOLLOWERINFO, acceptedEpoch: 1}"
-  # 6
-  - action: HandleFollowerInfo
+  - action: HandleFollowerInfo # 6
     choice: { leader: 2, learner: 1 }
     changes:
       servers.2.acceptedEpoch: 1 → 2
@@ -165,16 +76,14 @@ steps:
       peers.2.proposedEpoch: none → 2
       quorumChannels.zk1>zk2: "− {kind: FOLLOWERINFO, acceptedEpoch: 1}"
       quorumChannels.zk2>zk1: "[] → [{kind: LEADERINFO, epoch: 2}]"
-  # 7
-  - action: HandleLeaderInfo
+  - action: HandleLeaderInfo # 7
     choice: { server: 1 }
     changes:
       servers.1.acceptedEpoch: 1 → 2
       peers.1.phase: discovery → synchronisation
       quorumChannels.zk1>zk2: "+ {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
       quorumChannels.zk2>zk1: "[{kind: LEADERINFO, epoch: 2}] → []"
-  # 8
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 8
     choice: { server: 1 }
     changes:
       peers.1.state: following → looking
@@ -183,8 +92,7 @@ steps:
       peers.1.connection: open → none
       quorumChannels.zk1>zk2: "− {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
       budgets.timeouts: 1 → 0
-  # 9
-  - action: RestartServer
+  - action: RestartServer # 9
     choice: { server: 3 }
     changes:
       servers.3.up: false → true
@@ -193,22 +101,19 @@ steps:
       servers.3.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
       servers.3.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.3.lastProcessed: 0 → 1000002
-  # 10
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 10
     choice: { leader: 3, voters: [ 1, 3 ] }
     changes:
       peers.1.state: looking → following
       peers.{1,3}.phase: election → discovery
       peers.1.leader: none → 3
       peers.3.state: looking → leading
-  # 11
-  - action: ConnectToLeader
+  - action: ConnectToLeader # 11
     choice: { server: 1 }
     changes:
       peers.1.connection: none → open
       quorumChannels.zk1>zk3: "+ {kind: FOLLOWERINFO, acceptedEpoch: 2}"
-  # 12
-  - action: HandleFollowerInfo
+  - action: HandleFollowerInfo # 12
     choice: { leader: 3, learner: 1 }
     changes:
       servers.3.acceptedEpoch: 1 → 2

@@ -5,101 +5,17 @@
 property: remembered-transactions-have-no-gaps
 says: "The committed transactions that a server keeps for others have no gaps. Wrong here: a server does not remember the transactions that it applied during synchronisation"
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: dropped
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    logGap: noticed
-    syncedTransactions: notRemembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 1
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 2
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: random
-  seed: 1
-  path: "142:0:0"
-  runs: 513
-  steps: 12875
-  shrunkFrom: 27
-  shortest: true
+  zookeeper: { grain: server, election: oracleWithEpoch, lateAnswers: dropped, newLeaderSteps: atOnce,
+    snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten,
+    syncedTransactions: notRemembered, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  budgets: { serverCrashes: 0, timeouts: 1, transactions: 2, writes: 0 }
+found: { by: random, seed: 1, path: "142:0:0", runs: 513, steps: 12875, shrunkFrom: 27, shortest: true }
 where: { server: 1, zxid: 1000004 }
 steps:
-  # 1
-  - action: ProposeWrite
+  - action: ProposeWrite # 1
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -108,15 +24,13 @@ steps:
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 2 → 1
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: HandleProposal
+  - action: HandleProposal # 2
     choice: { server: 1 }
     changes:
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 3
-  - action: ProposeWrite
+  - action: ProposeWrite # 3
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000004, changes: {/shared: {data: none, version: 2, czx…"
@@ -125,28 +39,24 @@ steps:
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{1000003: 1000002} → {1000003: 1000002, 1000004: 1000003}"
-  # 4
-  - action: HandleProposal
+  - action: HandleProposal # 4
     choice: { server: 2 }
     changes:
       peers.2.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.2.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 5
-  - action: LogTransaction
+  - action: LogTransaction # 5
     choice: { server: 2 }
     changes:
       servers.2.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.2.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk2>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
-  # 6
-  - action: HandleAck
+  - action: HandleAck # 6
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.outstanding.0.acks: "[] → [2]"
       quorumChannels.zk2>zk3: "[{kind: ACK, zxid: 1000003}] → []"
-  # 7
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 7
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -165,28 +75,24 @@ steps:
       peers.1.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
       budgets.timeouts: 1 → 0
-  # 8
-  - action: HandleProposal
+  - action: HandleProposal # 8
     choice: { server: 2 }
     changes:
       peers.2.logQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       peers.2.pending: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
-  # 9
-  - action: LogTransaction
+  - action: LogTransaction # 9
     choice: { server: 2 }
     changes:
       servers.2.log: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       peers.2.logQueue: "− {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       quorumChannels.zk2>zk3: "[] → [{kind: ACK, zxid: 1000004}]"
-  # 10
-  - action: HandleAck
+  - action: HandleAck # 10
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.outstanding.1.acks: "[] → [2]"
       quorumChannels.zk2>zk3: "[{kind: ACK, zxid: 1000004}] → []"
-  # 11
-  - action: LogTransaction
+  - action: LogTransaction # 11
     choice: { server: 3 }
     changes:
       servers.3.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
@@ -196,8 +102,7 @@ steps:
       peers.3.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk2: "[] → [{kind: COMMIT, zxid: 1000003}]"
       history.zkCommitted: "[] → [1000003]"
-  # 12
-  - action: LogTransaction
+  - action: LogTransaction # 12
     choice: { server: 3 }
     changes:
       servers.3.log: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
@@ -207,8 +112,7 @@ steps:
       peers.3.commitQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       quorumChannels.zk3>zk2: "+ {kind: COMMIT, zxid: 1000004}"
       history.zkCommitted: "[1000003] → [1000003, 1000004]"
-  # 13
-  - action: FindLeader
+  - action: FindLeader # 13
     choice: { leader: 3, learner: 1 }
     changes:
       peers.1.state: looking → following
@@ -219,32 +123,27 @@ steps:
       peers.3.learners.1.acceptedEpoch: 0 → 1
       peers.3.learners.1.lastZxid: 1000002 → 1000003
       peers.3.learners.1.hasAcknowledged: true → false
-  # 14
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 14
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1.phase: promised → synchronising
       quorumChannels.zk3>zk1: "+ {kind: DIFF, zxid: 1000004}  + {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…  + {kind: COMMIT, zxid: 1000004}  +…"
-  # 15
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 15
     choice: { server: 1 }
     changes:
       peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk3>zk1: "− {kind: DIFF, zxid: 1000004}"
-  # 16
-  - action: HandleProposal
+  - action: HandleProposal # 16
     choice: { server: 1 }
     changes:
       peers.1.synchronisation.notLogged: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
-  # 17
-  - action: HandleCommit
+  - action: HandleCommit # 17
     choice: { server: 1 }
     changes:
       peers.1.synchronisation.committed: "[] → [1000004]"
       quorumChannels.zk3>zk1: "− {kind: COMMIT, zxid: 1000004}"
-  # 18
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 18
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
@@ -256,16 +155,14 @@ steps:
       peers.1.synchronisation.newLeader: none → []
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 1000000}]"
       quorumChannels.zk3>zk1: "[{kind: NEWLEADER, epoch: 1}] → []"
-  # 19
-  - action: HandleAck
+  - action: HandleAck # 19
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1.phase: synchronising → upToDate
       peers.3.learners.1.hasAcknowledged: false → true
       quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 1000000}] → []"
       quorumChannels.zk3>zk1: "[] → [{kind: UPTODATE}]"
-  # 20
-  - action: HandleUpToDate
+  - action: HandleUpToDate # 20
     choice: { server: 1 }
     changes:
       servers.1.role: looking → following

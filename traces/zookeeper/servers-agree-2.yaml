@@ -5,106 +5,18 @@
 property: servers-agree
 says: "All serving servers apply the same transactions in the same order, though some may be behind. Wrong here: a server counts a multi as applied when it has applied only a part of it"
 model: zookeeper
+baseline: defaults-2026
 config:
   servers: 1
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 1
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracleWithEpoch
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: dropped
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: firstChange
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 1
-    snapshots: 1
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: random
-  seed: 1
-  path: "2175:0:0"
-  runs: 5628
-  steps: 75202
-  shrunkFrom: 14
-  shortest: true
-where:
-  what: one zxid, two trees
-  zxid: 1000003
-  servers:
-    - 1
-    - 2
+  zookeeper: { grain: server, observers: 1, election: oracleWithEpoch, lateAnswers: dropped, newLeaderSteps: atOnce,
+    snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten, bootEpoch: fromLog,
+    snapshotAfterTruncation: passedOver, multiProgress: firstChange }
+  budgets: { nodeChanges: 1, snapshots: 1, writes: 0 }
+found: { by: random, seed: 1, path: "2175:0:0", runs: 5628, steps: 75202, shrunkFrom: 14, shortest: true }
+where: { what: "one zxid, two trees", zxid: 1000003, servers: [ 1, 2 ] }
 steps:
-  # 1
-  - action: ProposeNodeChange
+  - action: ProposeNodeChange # 1
     choice: { leader: 1, change: multi }
     changes:
       peers.1.outstanding: "+ {txn: {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxi…"
@@ -112,8 +24,7 @@ steps:
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       budgets.nodeChanges: 1 → 0
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: LogTransaction
+  - action: LogTransaction # 2
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
@@ -123,8 +34,7 @@ steps:
       peers.1.commitQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       quorumChannels.zk1>zk2: "+ {kind: INFORM, txn: {zxid: 1000003, changes: {/nodes: {data: none, ve…"
       history.zkCommitted: "[] → [1000003]"
-  # 3
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 3
     choice: { server: 1 }
     changes:
       servers.1.tree.nodes./nodes.pzxid: 1000002 → 1000003
@@ -132,8 +42,7 @@ steps:
       servers.1.tree.nodes./nodes/n0000000000: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
       servers.1.lastProcessed: 1000002 → 1000003
       peers.1.partsApplied: 0 → 1
-  # 4
-  - action: CrashServer
+  - action: CrashServer # 4
     choice: { server: 2 }
     changes:
       servers.2.up: true → false
@@ -152,8 +61,7 @@ steps:
       peers.2.connection: open → none
       quorumChannels.zk1>zk2: "− {kind: INFORM, txn: {zxid: 1000003, changes: {/nodes: {data: none, ve…"
       budgets.serverCrashes: 1 → 0
-  # 5
-  - action: RestartServer
+  - action: RestartServer # 5
     choice: { server: 2 }
     changes:
       servers.2.up: false → true
@@ -162,8 +70,7 @@ steps:
       servers.2.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
       servers.2.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.2.lastProcessed: 0 → 1000002
-  # 6
-  - action: FindLeader
+  - action: FindLeader # 6
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: upToDate → promised
@@ -173,14 +80,12 @@ steps:
       peers.2.phase: election → synchronisation
       peers.2.leader: none → 1
       peers.2.connection: none → open
-  # 7
-  - action: BeginSnapshot
+  - action: BeginSnapshot # 7
     choice: { server: 1, pause: atTheBeginning }
     changes:
       peers.1.serialisation: "none → {zxid: 1000003, nodes: {}, listed: [/]}"
       budgets.snapshots: 1 → 0
-  # 8
-  - action: FinishSnapshot
+  - action: FinishSnapshot # 8
     choice: { server: 1 }
     changes:
       servers.1.snapshot.nodes./nodes.pzxid: 1000002 → 1000003
@@ -189,14 +94,12 @@ steps:
       servers.1.snapshotZxid: 1000002 → 1000003
       servers.1.log: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.1.serialisation: "{zxid: 1000003, nodes: {}, listed: [/]} → none"
-  # 9
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 9
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: promised → synchronising
       quorumChannels.zk1>zk2: "+ {kind: SNAP, zxid: 1000003, tree: {nodes: {/: {data: none, version: 0…  + {kind: NEWLEADER, epoch: 1}"
-  # 10
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 10
     choice: { server: 2 }
     changes:
       servers.2.tree.nodes./nodes.pzxid: 1000002 → 1000003
@@ -205,8 +108,7 @@ steps:
       servers.2.lastProcessed: 1000002 → 1000003
       peers.2.synchronisation: "none → {mode: SNAP, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk1>zk2: "− {kind: SNAP, zxid: 1000003, tree: {nodes: {/: {data: none, version: 0…"
-  # 11
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 11
     choice: { server: 2 }
     changes:
       servers.2.snapshot.nodes./nodes.pzxid: 1000002 → 1000003
@@ -216,8 +118,7 @@ steps:
       peers.2.synchronisation.newLeader: none → []
       quorumChannels.zk1>zk2: "[{kind: NEWLEADER, epoch: 1}] → []"
       quorumChannels.zk2>zk1: "[] → [{kind: ACK, zxid: 1000000}]"
-  # 12
-  - action: ApplyCommitted
+  - action: ApplyCommitted # 12
     choice: { server: 1 }
     changes:
       servers.1.tree.nodes./nodes.creates: 1 → 2
@@ -225,16 +126,14 @@ steps:
       peers.1.commitQueue: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.1.committedLog: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.1.partsApplied: 1 → 0
-  # 13
-  - action: HandleAck
+  - action: HandleAck # 13
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: synchronising → upToDate
       peers.1.learners.2.hasAcknowledged: false → true
       quorumChannels.zk1>zk2: "[] → [{kind: UPTODATE}]"
       quorumChannels.zk2>zk1: "[{kind: ACK, zxid: 1000000}] → []"
-  # 14
-  - action: HandleUpToDate
+  - action: HandleUpToDate # 14
     choice: { server: 2 }
     changes:
       servers.2.role: looking → following

@@ -5,103 +5,17 @@
 property: servers-start-from-their-disks
 says: "A server that has crashed can always start again from its disk. Wrong here: a server uses an epoch that it could not write to disk"
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: oracle
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: dropped
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: atOnce
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    epochFiles: memoryFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 2
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 1
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 1
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: random
-  seed: 1
-  path: "381:0:0"
-  runs: 1146
-  steps: 25151
-  shrunkFrom: 39
-  searchedTo: 17
-where:
-  server: 1
-  what: it is of a later epoch than it has accepted
+  zookeeper: { grain: server, election: oracle, lateAnswers: dropped, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
+    truncation: toCommitted, earlierAcknowledgements: forgotten, epochFiles: memoryFirst, bootEpoch: fromLog,
+    snapshotAfterTruncation: passedOver }
+  budgets: { serverCrashes: 2, timeouts: 1, epochWriteFailures: 1, writes: 0 }
+found: { by: random, seed: 1, path: "381:0:0", runs: 1146, steps: 25151, shrunkFrom: 39, searchedTo: 17 }
+where: { server: 1, what: it is of a later epoch than it has accepted }
 steps:
-  # 1
-  - action: CrashServer
+  - action: CrashServer # 1
     choice: { server: 3 }
     changes:
       servers.3.up: true → false
@@ -122,8 +36,7 @@ steps:
       peers.3.lastProposed: 1000002 → 0
       peers.3.lastCommitted: 1000000 → 0
       budgets.serverCrashes: 2 → 1
-  # 2
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 2
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -133,8 +46,7 @@ steps:
       peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: lost → none
-  # 3
-  - action: LearnerLeaves
+  - action: LearnerLeaves # 3
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking
@@ -144,8 +56,7 @@ steps:
       peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
       peers.2.leader: 3 → none
       peers.2.connection: lost → none
-  # 4
-  - action: RestartServer
+  - action: RestartServer # 4
     choice: { server: 3 }
     changes:
       servers.3.up: false → true
@@ -154,28 +65,24 @@ steps:
       servers.3.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
       servers.3.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.3.lastProcessed: 0 → 1000002
-  # 5
-  - action: ElectZooKeeperLeader
+  - action: ElectZooKeeperLeader # 5
     choice: { leader: 3, voters: [ 1, 2, 3 ] }
     changes:
       peers.{1,2}.state: looking → following
       peers.{1,2,3}.phase: election → discovery
       peers.{1,2}.leader: none → 3
       peers.3.state: looking → leading
-  # 6
-  - action: ConnectToLeader
+  - action: ConnectToLeader # 6
     choice: { server: 1 }
     changes:
       peers.1.connection: none → open
       quorumChannels.zk1>zk3: "+ {kind: FOLLOWERINFO, acceptedEpoch: 1}"
-  # 7
-  - action: ConnectToLeader
+  - action: ConnectToLeader # 7
     choice: { server: 2 }
     changes:
       peers.2.connection: none → open
       quorumChannels.zk2>zk3: "+ {kind: FOLLOWERINFO, acceptedEpoch: 1}"
-  # 8
-  - action: HandleFollowerInfo
+  - action: HandleFollowerInfo # 8
     choice: { leader: 3, learner: 1 }
     changes:
       servers.3.acceptedEpoch: 1 → 2
@@ -183,23 +90,20 @@ steps:
       peers.3.proposedEpoch: none → 2
       quorumChannels.zk1>zk3: "− {kind: FOLLOWERINFO, acceptedEpoch: 1}"
       quorumChannels.zk3>zk1: "[] → [{kind: LEADERINFO, epoch: 2}]"
-  # 9
-  - action: HandleFollowerInfo
+  - action: HandleFollowerInfo # 9
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.learners.2: "absent → {phase: informed, acceptedEpoch: 1, lastZxid: 0, hasPromised: false, …"
       quorumChannels.zk2>zk3: "− {kind: FOLLOWERINFO, acceptedEpoch: 1}"
       quorumChannels.zk3>zk2: "[] → [{kind: LEADERINFO, epoch: 2}]"
-  # 10
-  - action: HandleLeaderInfo
+  - action: HandleLeaderInfo # 10
     choice: { server: 2 }
     changes:
       servers.2.acceptedEpoch: 1 → 2
       peers.2.phase: discovery → synchronisation
       quorumChannels.zk2>zk3: "+ {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
       quorumChannels.zk3>zk2: "[{kind: LEADERINFO, epoch: 2}] → []"
-  # 11
-  - action: HandleAckEpoch
+  - action: HandleAckEpoch # 11
     choice: { leader: 3, learner: 2 }
     changes:
       servers.3.currentEpoch: 1 → 2
@@ -208,8 +112,7 @@ steps:
       peers.3.learners.2.lastZxid: 0 → 1000002
       peers.3.learners.2.hasPromised: false → true
       quorumChannels.zk2>zk3: "− {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
-  # 12
-  - action: FailToWriteEpoch
+  - action: FailToWriteEpoch # 12
     choice: { server: 1 }
     changes:
       servers.1.acceptedEpoch: 1 → 2
@@ -220,63 +123,54 @@ steps:
       peers.1.acceptedOnDisk: none → 1
       quorumChannels.zk3>zk1: "[{kind: LEADERINFO, epoch: 2}] → []"
       budgets.epochWriteFailures: 1 → 0
-  # 13
-  - action: FindLeader
+  - action: FindLeader # 13
     choice: { leader: 3, learner: 1 }
     changes:
       peers.1.state: looking → following
       peers.1.phase: election → discovery
       peers.1.leader: none → 3
-  # 14
-  - action: ConnectToLeader
+  - action: ConnectToLeader # 14
     choice: { server: 1 }
     changes:
       peers.1.connection: none → open
       peers.3.learners.1: "{phase: informed, acceptedEpoch: 1, lastZxid: 0, hasPromised: false, … → absent"
       quorumChannels.zk1>zk3: "+ {kind: FOLLOWERINFO, acceptedEpoch: 2}"
-  # 15
-  - action: HandleFollowerInfo
+  - action: HandleFollowerInfo # 15
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1: "absent → {phase: informed, acceptedEpoch: 2, lastZxid: 0, hasPromised: false, …"
       quorumChannels.zk1>zk3: "− {kind: FOLLOWERINFO, acceptedEpoch: 2}"
       quorumChannels.zk3>zk1: "[] → [{kind: LEADERINFO, epoch: 2}]"
-  # 16
-  - action: HandleLeaderInfo
+  - action: HandleLeaderInfo # 16
     choice: { server: 1 }
     changes:
       peers.1.phase: discovery → synchronisation
       quorumChannels.zk1>zk3: "+ {kind: ACKEPOCH, currentEpoch: none, lastZxid: 1000002}"
       quorumChannels.zk3>zk1: "[{kind: LEADERINFO, epoch: 2}] → []"
-  # 17
-  - action: HandleAckEpoch
+  - action: HandleAckEpoch # 17
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1.phase: informed → promised
       peers.3.learners.1.lastZxid: 0 → 1000002
       quorumChannels.zk1>zk3: "− {kind: ACKEPOCH, currentEpoch: none, lastZxid: 1000002}"
-  # 18
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 18
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1.phase: promised → synchronising
       quorumChannels.zk3>zk1: "+ {kind: DIFF, zxid: 1000002}  + {kind: NEWLEADER, epoch: 2}"
-  # 19
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 19
     choice: { server: 1 }
     changes:
       peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk3>zk1: "− {kind: DIFF, zxid: 1000002}"
-  # 20
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 20
     choice: { server: 1 }
     changes:
       servers.1.currentEpoch: 1 → 2
       peers.1.synchronisation.newLeader: none → []
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 2000000}]"
       quorumChannels.zk3>zk1: "[{kind: NEWLEADER, epoch: 2}] → []"
-  # 21
-  - action: CrashServer
+  - action: CrashServer # 21
     choice: { server: 1 }
     changes:
       servers.1.up: true → false
@@ -293,8 +187,7 @@ steps:
       peers.1.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [], toAcknowled… → none"
       quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 2000000}] → []"
       budgets.serverCrashes: 1 → 0
-  # 22
-  - action: RestartServer
+  - action: RestartServer # 22
     choice: { server: 1 }
     changes:
       history.quorum.refusals: "+ {server: 1, what: it is of a later epoch than it has accepted}"

@@ -5,101 +5,14 @@
 property: trees-converge
 says: "Once faults stop, every server serves the same tree under one leader, and every living client has a session. Wrong here: a server that returns after an election is refused by the leader"
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
-  clients: 1
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: onlyAtElection
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: random
-  seed: 1
-  path: "2:0:0"
-  runs: 3
-  steps: 27
-  shrunkFrom: 12
-  shortest: true
+  zookeeper: { synchronisation: onlyAtElection, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  budgets: { writes: 0 }
+found: { by: random, seed: 1, path: "2:0:0", runs: 3, steps: 27, shrunkFrom: 12, shortest: true }
 where: { what: not serving, server: 1 }
 steps:
-  # 1
-  - action: CrashServer
+  - action: CrashServer # 1
     choice: { server: 1 }
     changes:
       servers.1.up: true → false
@@ -112,8 +25,7 @@ steps:
       servers.1.lastProcessed: 1000002 → 0
       budgets.serverCrashes: 1 → 0
 healing:
-  # 1
-  - action: RestartServer
+  - action: RestartServer # 1
     choice: { server: 1 }
     changes:
       servers.1.up: false → true
@@ -122,15 +34,13 @@ healing:
       servers.1.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
       servers.1.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.1.lastProcessed: 0 → 1000002
-  # 2
-  - action: ClientConnects
+  - action: ClientConnects # 2
     choice: { client: client1, server: 2 }
     changes:
       zkClients.client1.phase: disconnected → connecting
       zkClients.client1.server: none → 2
       zkChannels.client1>zk2: "+ {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
-  # 3
-  - action: ServeRequest
+  - action: ServeRequest # 3
     choice: { server: 2, client: client1 }
     changes:
       servers.{2,3}.log: "+ {zxid: 1000003, changes: {}, session: {id: 1000003, opened: {client: …"
@@ -140,8 +50,7 @@ healing:
       zkChannels.client1>zk2: "− {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
       zkChannels.zk2>client1: "+ {kind: ConnectResponse, session: 1000003}"
       history.zkCommitted: "[] → [1000003]"
-  # 4
-  - action: ClientReceives
+  - action: ClientReceives # 4
     choice: { client: client1 }
     changes:
       zkClients.client1.phase: connecting → connected

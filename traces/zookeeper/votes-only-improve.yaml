@@ -5,111 +5,18 @@
 property: votes-only-improve
 says: "Within a round, a server changes its vote only to a later epoch, a later transaction or a larger server number. Wrong here: of two votes with the same zxid the one for the larger server number wins, whatever their epochs"
 model: zookeeper
+baseline: defaults-2026
 config:
   servers: 2
   clients: 0
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: server
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: eventFirst
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: numberOverEpoch
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: dropped
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: atOnce
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 1
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 2
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 1
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 0
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 0
-found:
-  by: random
-  seed: 1
-  path: "5627:0:0"
-  runs: 13628
-  steps: 408086
-  shrunkFrom: 23
-  shortest: true
-where:
-  server: 1
-  round: 3
-  from:
-    leader: 1
-    zxid: 1000003
-    epoch: 2
-  to:
-    leader: 2
-    zxid: 1000003
-    epoch: 1
+  zookeeper: { grain: server, voteOrder: numberOverEpoch, lateAnswers: dropped, snapshotTransfer: atOnce,
+    truncation: toCommitted, earlierAcknowledgements: forgotten, bootEpoch: fromLog,
+    snapshotAfterTruncation: passedOver }
+  budgets: { timeouts: 2, transactions: 1, writes: 0 }
+found: { by: random, seed: 1, path: "5627:0:0", runs: 13628, steps: 408086, shrunkFrom: 23, shortest: true }
+where: { server: 1, round: 3, from: { leader: 1, zxid: 1000003, epoch: 2 }, to: { leader: 2, zxid: 1000003, epoch: 1 } }
 steps:
-  # 1
-  - action: ProposeWrite
+  - action: ProposeWrite # 1
     choice: { leader: 2 }
     changes:
       peers.2.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -118,15 +25,13 @@ steps:
       quorumChannels.zk2>zk1: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{} → {1000003: 1000002}"
-  # 2
-  - action: HandleProposal
+  - action: HandleProposal # 2
     choice: { server: 1 }
     changes:
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk2>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 3
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 3
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -148,8 +53,7 @@ steps:
       peers.1.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       electionChannels.zk1>zk2: "+ {state: looking, round: 2, vote: {leader: 1, zxid: 1000003, epoch: 1}}"
       budgets.timeouts: 2 → 1
-  # 4
-  - action: CrashServer
+  - action: CrashServer # 4
     choice: { server: 2 }
     changes:
       servers.2.up: true → false
@@ -170,8 +74,7 @@ steps:
       peers.2.lastCommitted: 1000000 → 0
       peers.2.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       budgets.serverCrashes: 1 → 0
-  # 5
-  - action: RestartServer
+  - action: RestartServer # 5
     choice: { server: 2 }
     changes:
       servers.2.up: false → true
@@ -184,8 +87,7 @@ steps:
       peers.2.election.vote: "none → {leader: 2, zxid: 1000002, epoch: 1}"
       peers.2.election.received.2: "absent → {state: looking, round: 1, vote: {leader: 2, zxid: 1000002, epoch: 1}}"
       electionChannels.zk2>zk1: "+ {state: looking, round: 1, vote: {leader: 2, zxid: 1000002, epoch: 1}}"
-  # 6
-  - action: HandleNotification
+  - action: HandleNotification # 6
     choice: { from: 1, to: 2 }
     changes:
       peers.2.election.round: 1 → 2
@@ -200,8 +102,7 @@ steps:
       electionChannels.zk2>zk1.0.round: 1 → 2
       electionChannels.zk2>zk1.0.vote.leader: 2 → 1
       electionChannels.zk2>zk1.0.vote.zxid: 1000002 → 1000003
-  # 7
-  - action: ConcludeElection
+  - action: ConcludeElection # 7
     choice: { server: 2 }
     changes:
       peers.2.state: looking → following
@@ -210,15 +111,13 @@ steps:
       peers.2.election.received.2: "{state: looking, round: 2, vote: {leader: 1, zxid: 1000003, epoch: 1}} → absent"
       peers.2.election.isDecided: true → false
       peers.2.leader: none → 1
-  # 8
-  - action: HandleNotification
+  - action: HandleNotification # 8
     choice: { from: 2, to: 1 }
     changes:
       peers.1.election.received.2: "absent → {state: looking, round: 2, vote: {leader: 1, zxid: 1000003, epoch: 1}}"
       peers.1.election.isDecided: false → true
       electionChannels.zk2>zk1: "− {state: looking, round: 2, vote: {leader: 1, zxid: 1000003, epoch: 1}}"
-  # 9
-  - action: ConcludeElection
+  - action: ConcludeElection # 9
     choice: { server: 1 }
     changes:
       peers.1.state: looking → leading
@@ -226,14 +125,12 @@ steps:
       peers.1.election.received.1: "{state: looking, round: 2, vote: {leader: 1, zxid: 1000003, epoch: 1}} → absent"
       peers.1.election.received.2: "{state: looking, round: 2, vote: {leader: 1, zxid: 1000003, epoch: 1}} → absent"
       peers.1.election.isDecided: true → false
-  # 10
-  - action: ConnectToLeader
+  - action: ConnectToLeader # 10
     choice: { server: 2 }
     changes:
       peers.2.connection: none → open
       quorumChannels.zk2>zk1: "+ {kind: FOLLOWERINFO, acceptedEpoch: 1}"
-  # 11
-  - action: HandleFollowerInfo
+  - action: HandleFollowerInfo # 11
     choice: { leader: 1, learner: 2 }
     changes:
       servers.1.acceptedEpoch: 1 → 2
@@ -241,16 +138,14 @@ steps:
       peers.1.proposedEpoch: none → 2
       quorumChannels.zk1>zk2: "[] → [{kind: LEADERINFO, epoch: 2}]"
       quorumChannels.zk2>zk1: "− {kind: FOLLOWERINFO, acceptedEpoch: 1}"
-  # 12
-  - action: HandleLeaderInfo
+  - action: HandleLeaderInfo # 12
     choice: { server: 2 }
     changes:
       servers.2.acceptedEpoch: 1 → 2
       peers.2.phase: discovery → synchronisation
       quorumChannels.zk1>zk2: "[{kind: LEADERINFO, epoch: 2}] → []"
       quorumChannels.zk2>zk1: "+ {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
-  # 13
-  - action: HandleAckEpoch
+  - action: HandleAckEpoch # 13
     choice: { leader: 1, learner: 2 }
     changes:
       servers.1.currentEpoch: 1 → 2
@@ -259,32 +154,27 @@ steps:
       peers.1.learners.2.lastZxid: 0 → 1000002
       peers.1.learners.2.hasPromised: false → true
       quorumChannels.zk2>zk1: "− {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
-  # 14
-  - action: SynchroniseLearner
+  - action: SynchroniseLearner # 14
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: promised → synchronising
       quorumChannels.zk1>zk2: "+ {kind: DIFF, zxid: 1000003}  + {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  + {kind: COMMIT, zxid: 1000003}  +…"
-  # 15
-  - action: HandleSynchronisation
+  - action: HandleSynchronisation # 15
     choice: { server: 2 }
     changes:
       peers.2.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk1>zk2: "− {kind: DIFF, zxid: 1000003}"
-  # 16
-  - action: HandleProposal
+  - action: HandleProposal # 16
     choice: { server: 2 }
     changes:
       peers.2.synchronisation.notLogged: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  # 17
-  - action: HandleCommit
+  - action: HandleCommit # 17
     choice: { server: 2 }
     changes:
       peers.2.synchronisation.committed: "[] → [1000003]"
       quorumChannels.zk1>zk2: "− {kind: COMMIT, zxid: 1000003}"
-  # 18
-  - action: HandleNewLeader
+  - action: HandleNewLeader # 18
     choice: { server: 2 }
     changes:
       servers.2.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
@@ -296,8 +186,7 @@ steps:
       peers.2.synchronisation.newLeader: none → [epoch, acknowledge]
       peers.2.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk2: "[{kind: NEWLEADER, epoch: 2}] → []"
-  # 19
-  - action: LearnerTimesOut
+  - action: LearnerTimesOut # 19
     choice: { server: 2 }
     changes:
       peers.2.state: following → looking
@@ -310,8 +199,7 @@ steps:
       peers.2.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [epoch, acknowl… → none"
       electionChannels.zk2>zk1: "+ {state: looking, round: 3, vote: {leader: 2, zxid: 1000003, epoch: 1}}"
       budgets.timeouts: 1 → 0
-  # 20
-  - action: LeaderStepsDown
+  - action: LeaderStepsDown # 20
     choice: { leader: 1 }
     changes:
       peers.1.state: leading → looking
@@ -322,8 +210,7 @@ steps:
       peers.1.learners.2: "{phase: synchronising, acceptedEpoch: 1, lastZxid: 1000002, hasPromis… → absent"
       peers.1.proposedEpoch: 2 → none
       electionChannels.zk1>zk2: "+ {state: looking, round: 3, vote: {leader: 1, zxid: 1000003, epoch: 2}}"
-  # 21
-  - action: HandleNotification
+  - action: HandleNotification # 21
     choice: { from: 2, to: 1 }
     changes:
       peers.1.election.vote.leader: 1 → 2

@@ -5,111 +5,20 @@
 property: watches-fire-once-and-first
 says: "A watch fires once, and its client receives the event before it can see the change. Wrong here: a watch fires more than once"
 model: zookeeper
+baseline: defaults-2026
 config:
-  servers: 3
-  clients: 1
-  attachedTo: 0
-  newServers: 0
-  zookeeper:
-    grain: atomic
-    observers: 0
-    electionQuorum: majority
-    electors: all
-    writeQuorum: majority
-    flush: beforeAck
-    watches: everyTime
-    reconnection: monotonic
-    sessionEnd: removesEphemerals
-    synchronisation: leadersHistory
-    zxidsPerEpoch: 999999
-    election: fast
-    voteOrder: epochFirst
-    electionEnd: quorum
-    leaderRound: checked
-    leaderHeard: inRound
-    sameVotes: leaderAndEpoch
-    voteRefresh: onceServing
-    lateAnswers: kept
-    electionConnections: separate
-    electionKeepAlive: "off"
-    leaderSupport: voters
-    epochChoice: aboveAll
-    epochAcknowledgements: quorum
-    epochs: durable
-    historyCheck: checked
-    newLeaderLog: committed
-    newLeaderEpoch: afterLog
-    newLeaderSteps: stepwise
-    newLeaderOrder: last
-    snapshotTransfer: fuzzy
-    lookingDatabase: woundOn
-    lookingLogThread: stopped
-    incompleteSnapshot: cleared
-    divergence: truncated
-    truncation: toApplied
-    earlierAcknowledgements: counted
-    logGap: noticed
-    syncedTransactions: remembered
-    differenceZxid: asApplied
-    closingSessions: refused
-    sessionOwner: checked
-    sync: leaderAlone
-    newEpochZxid: shown
-    commitLogCount: 500
-    snapCount: 100000
-    lockOwner: session
-    zxidRollover: stepsDown
-    lastZxid: database
-    missingSnapshot: refused
-    learnerSnapshot: synced
-    emptyDatabase: votes
-    epochFiles: fileFirst
-    bootEpoch: fromLog
-    snapshotAfterTruncation: passedOver
-    multiProgress: whole
-    replay: idempotent
-    multiRollback: restoresParents
-  inFlight: dropped
-  budgets:
-    serverCrashes: 0
-    serverDiskLosses: 0
-    serverTailLosses: 0
-    cuts: 0
-    timeouts: 0
-    sessionExpiries: 0
-    clientCrashes: 0
-    transactions: 0
-    nodeChanges: 0
-    snapshots: 0
-    serverSnapshotLosses: 0
-    epochWriteFailures: 0
-    writes: 2
-    creates: 0
-    closes: 0
-    reads: 0
-    watches: 1
-found:
-  by: random
-  seed: 1
-  path: "6:0:0"
-  runs: 22
-  steps: 288
-  shrunkFrom: 15
-  shortest: true
-where:
-  client: client1
-  path: /shared
-  what: an event without a watch
+  zookeeper: { watches: everyTime, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  budgets: { serverCrashes: 0, writes: 2, watches: 1 }
+found: { by: random, seed: 1, path: "6:0:0", runs: 22, steps: 288, shrunkFrom: 15, shortest: true }
+where: { client: client1, path: /shared, what: an event without a watch }
 steps:
-  # 1
-  - action: ClientConnects
+  - action: ClientConnects # 1
     choice: { client: client1, server: 1 }
     changes:
       zkClients.client1.phase: disconnected → connecting
       zkClients.client1.server: none → 1
       zkChannels.client1>zk1: "+ {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
-  # 2
-  - action: ServeRequest
+  - action: ServeRequest # 2
     choice: { server: 1, client: client1 }
     changes:
       servers.{1,2,3}.log: "+ {zxid: 1000003, changes: {}, session: {id: 1000003, opened: {client: …"
@@ -119,30 +28,26 @@ steps:
       zkChannels.client1>zk1: "− {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
       zkChannels.zk1>client1: "+ {kind: ConnectResponse, session: 1000003}"
       history.zkCommitted: "[] → [1000003]"
-  # 3
-  - action: ClientReceives
+  - action: ClientReceives # 3
     choice: { client: client1 }
     changes:
       zkClients.client1.phase: connecting → connected
       zkClients.client1.session: none → 1000003
       zkChannels.zk1>client1: "− {kind: ConnectResponse, session: 1000003}"
-  # 4
-  - action: ClientWatches
+  - action: ClientWatches # 4
     choice: { client: client1 }
     changes:
       zkClients.client1.pending: "[] → [{purpose: ClientWatches}]"
       zkChannels.client1>zk1: "+ {kind: Request, operations: [{op: getData, path: /shared, watch: true…"
       budgets.watches: 1 → 0
-  # 5
-  - action: ServeRequest
+  - action: ServeRequest # 5
     choice: { server: 1, client: client1 }
     changes:
       servers.1.connections.client1.dataWatches: "[] → [/shared]"
       servers.1.connections.client1.childWatches: "[] → [/nodes]"
       zkChannels.client1>zk1: "− {kind: Request, operations: [{op: getData, path: /shared, watch: true…"
       zkChannels.zk1>client1: "+ {kind: Response, results: [{ok: true, path: /shared, data: none, vers…"
-  # 6
-  - action: ClientReceives
+  - action: ClientReceives # 6
     choice: { client: client1 }
     changes:
       zkClients.client1.lastZxidSeen: 0 → 1000003
@@ -150,15 +55,13 @@ steps:
       zkClients.client1.watches.data:/shared: absent → 1000001
       zkClients.client1.watches.child:/nodes: absent → 1000002
       zkChannels.zk1>client1: "− {kind: Response, results: [{ok: true, path: /shared, data: none, vers…"
-  # 7
-  - action: ClientWrites
+  - action: ClientWrites # 7
     choice: { client: client1 }
     changes:
       zkClients.client1.pending: "[] → [{purpose: ClientWrites}]"
       zkChannels.client1>zk1: "+ {kind: Request, operations: [{op: setData, path: /shared, data: {by: …"
       budgets.writes: 2 → 1
-  # 8
-  - action: ServeRequest
+  - action: ServeRequest # 8
     choice: { server: 1, client: client1 }
     changes:
       servers.{1,2,3}.log: "+ {zxid: 1000004, changes: {/shared: {data: {by: client1, left: 1}, ver…"
@@ -169,28 +72,24 @@ steps:
       zkChannels.client1>zk1: "− {kind: Request, operations: [{op: setData, path: /shared, data: {by: …"
       zkChannels.zk1>client1: "+ {kind: WatchEvent, event: {type: NodeDataChanged, path: /shared}}  + {kind: Response, results: [{ok: true, path: /shared, data: {by: clie…"
       history.zkCommitted: "[1000003] → [1000003, 1000004]"
-  # 9
-  - action: ClientReceives
+  - action: ClientReceives # 9
     choice: { client: client1 }
     changes:
       zkClients.client1.watches.data:/shared: 1000001 → absent
       zkChannels.zk1>client1: "− {kind: WatchEvent, event: {type: NodeDataChanged, path: /shared}}"
-  # 10
-  - action: ClientReceives
+  - action: ClientReceives # 10
     choice: { client: client1 }
     changes:
       zkClients.client1.lastZxidSeen: 1000003 → 1000004
       zkClients.client1.pending: "[{purpose: ClientWrites}] → []"
       zkChannels.zk1>client1: "− {kind: Response, results: [{ok: true, path: /shared, data: {by: clien…"
-  # 11
-  - action: ClientWrites
+  - action: ClientWrites # 11
     choice: { client: client1 }
     changes:
       zkClients.client1.pending: "[] → [{purpose: ClientWrites}]"
       zkChannels.client1>zk1: "+ {kind: Request, operations: [{op: setData, path: /shared, data: {by: …"
       budgets.writes: 1 → 0
-  # 12
-  - action: ServeRequest
+  - action: ServeRequest # 12
     choice: { server: 1, client: client1 }
     changes:
       servers.{1,2,3}.log: "+ {zxid: 1000005, changes: {/shared: {data: {by: client1, left: 0}, ver…"
@@ -201,8 +100,7 @@ steps:
       zkChannels.client1>zk1: "− {kind: Request, operations: [{op: setData, path: /shared, data: {by: …"
       zkChannels.zk1>client1: "+ {kind: WatchEvent, event: {type: NodeDataChanged, path: /shared}}  + {kind: Response, results: [{ok: true, path: /shared, data: {by: clie…"
       history.zkCommitted: "[1000003, 1000004] → [1000003, 1000004, 1000005]"
-  # 13
-  - action: ClientReceives
+  - action: ClientReceives # 13
     choice: { client: client1 }
     changes:
       zkChannels.zk1>client1: "− {kind: WatchEvent, event: {type: NodeDataChanged, path: /shared}}"

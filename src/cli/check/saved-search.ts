@@ -2,10 +2,10 @@ import { sameData } from "../../engine/data.ts"
 import { type Checkpoint, type KnownStates, knownStates } from "../../engine/index.ts"
 import { QuorateError } from "../../errors.ts"
 import { partAt } from "../../spec/check.ts"
-import { ruleChoices } from "../../spec/choices.ts"
-import { formerConfiguration, inEffect } from "../../spec/configuration.ts"
+import { inEffect } from "../../spec/configuration.ts"
 import { override } from "../../spec/overrides.ts"
 import type { Scenario } from "../../spec/scenario.ts"
+import { formerConfiguration, laterChoices } from "../../trace/later-choices.ts"
 import type { Io } from "../io.ts"
 import { version } from "../version.ts"
 
@@ -55,7 +55,7 @@ export function isFormerSearch(load: Checkpoint["load"], scenario: Searched): bo
   const { model, system, config } = scenario
   const { model: searched, of } = knownStates(load)
   const written = writtenIn(of)
-  const later = ruleChoices(system).filter(({ before }) => before !== undefined)
+  const later = laterChoices(system)
   if (searched !== model.name || written === null) return false
   if (later.every(({ path }) => partAt(written, path) !== undefined))
     return revisionIn(of) < revisionOf(scenario) && sameData(inEffect(system, written), inEffect(system, config))

@@ -75,6 +75,7 @@ test("text from users stays text", () => {
       ],
     },
     model: { system: hostile, config: hostile, property: hostile, where: { [hostile]: hostile } },
+    stored: { baseline: "none", config: {} },
   }
   const text = pageText(data)
   const [, json = ""] = /<script type="application\/json" id="data">(.*?)<\/script>/s.exec(text) ?? []

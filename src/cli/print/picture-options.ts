@@ -5,6 +5,7 @@ import { itfText } from "../../picture/itf.ts"
 import { mermaidText } from "../../picture/mermaid.ts"
 import { pictureOf } from "../../picture/picture.ts"
 import type { System } from "../../spec/system.ts"
+import { storedForm } from "../../trace/baseline.ts"
 import { whereText } from "../../trace/where.ts"
 import type { Io } from "../io.ts"
 
@@ -74,6 +75,7 @@ export function tracePage(trace: DrawnTrace): TracePage {
     source,
     picture: pictureOf(model, trace),
     model: { system: system.name, config, property, where },
+    stored: storedForm(system.name, config),
   }
 }
 

@@ -27,12 +27,11 @@ export const kraftBehaviour = z.strictObject({
   uncleanElectionSetting: choice(
     ["obeyed", "ignored"],
     "Whether the controller obeys `kafka.uncleanElection`. `obeyed`: it does. `ignored`: it makes no other replica the leader, whatever the setting says (before 3.9, KAFKA-12670).",
-    { before: "obeyed" },
   ),
   elrAfterReassignment: choice(
     ["unchanged", "onlyReplicas"],
     "What happens to eligible replicas that a reassignment removes. `onlyReplicas`: they are eligible no more. `unchanged`: they stay eligible, as in all releases. If the partition is given back to such a broker, it can lead without any record.",
-    { before: "onlyReplicas", unreleased: "onlyReplicas" },
+    { unreleased: "onlyReplicas" },
   ),
   elrOnMinIsrChange: choice(
     ["cleared", "kept"],
@@ -93,7 +92,7 @@ export const kraftBehaviour = z.strictObject({
   knownChange: choice(
     ["dropsPending", "keepsPending"],
     "What a leader does with its request for another ISR when the metadata log brings the last change, which it already knows from the controller's answer. `keepsPending`: it goes on waiting for the members that it has asked for. `dropsPending`: it forgets them, though the controller can still grant the request, as in all releases since 3.3.",
-    { before: "keepsPending", unreleased: "keepsPending" },
+    { unreleased: "keepsPending" },
   ),
   olderChange: choice(
     ["skipped", "applied"],
@@ -102,7 +101,7 @@ export const kraftBehaviour = z.strictObject({
   isrAnswers: choice(
     ["atOnce", "afterMetadata"],
     "When a leader uses the controller's answer about its ISR. `afterMetadata`: once it has read the metadata before that change. `atOnce`: when the answer arrives, as in all releases. Then it may not know yet that `min.insync.replicas` is larger now, and acknowledge a record that eligible replicas lack.",
-    { before: "afterMetadata", unreleased: "afterMetadata" },
+    { unreleased: "afterMetadata" },
   ),
   createdAndDeleted: choice(
     ["ignored", "created"],
@@ -123,17 +122,15 @@ export const kraftBehaviour = z.strictObject({
   fencedFollower: choice(
     ["skipped", "named"],
     "Whether a leader can send a consumer to a fenced follower. `skipped`: no. `named`: yes, although clients get no address for it (before 3.7, KAFKA-15390).",
-    { before: "skipped" },
   ),
   failedDirectory: choice(
     ["staysOffline", "createsAgain", "stopsBroker"],
     "What happens to a replica whose log directory fails. `staysOffline`: the broker does not use it until it restarts. `createsAgain`: the broker creates an empty one in another directory when the partition next changes (3.7.0, KAFKA-16234). `stopsBroker`: the broker stops, because it has only one directory (before 3.7, KIP-858).",
-    { before: "staysOffline" },
   ),
   secondReassignment: choice(
     ["keepsAdding", "replaces"],
     "What a reassignment does with one that is not complete. `replaces`: it takes its place. `keepsAdding`: replicas that were being added still count as such if no others are added, as in all releases. If they are to be removed again, nothing ends the reassignment, except from 3.8 to 4.2.",
-    { before: "replaces", unreleased: "replaces" },
+    { unreleased: "replaces" },
   ),
   reassignmentEnds: choice(
     ["isrKept", "allInSync", "addedInSync"],

@@ -5,32 +5,14 @@
 property: Integrity
 says: "A follower delivers only transactions that some leader has broadcast. Wrong here: a follower keeps and delivers transactions that its new leader lacks"
 model: zookeeper/published
+baseline: defaults-2026
 config:
-  servers: 3
   maxTransactions: 1
-  maxTimeouts: 1
-  maxRestarts: 0
-  proposeTo: newLeaderSent
-  redundantPropose: ignored
-  commitLdZxid: lastCommitted
-  quorum: majority
-  newEpoch: aboveAll
-  initialHistory: mostRecent
-  leaderDelivers: beforeBroadcast
   tail: delivered
-  proposeGaps: refused
-found:
-  by: random
-  seed: 1
-  path: "714:0:0"
-  runs: 2145
-  steps: 30984
-  shrunkFrom: 28
-  searchedTo: 21
+found: { by: random, seed: 1, path: "714:0:0", runs: 2145, steps: 30984, shrunkFrom: 28, searchedTo: 21 }
 where: { follower: 1, zxid: 1000001, value: 0 }
 steps:
-  # 1
-  - action: UpdateLeader
+  - action: UpdateLeader # 1
     choice: { server: 1 }
     changes:
       servers.1.state: LOOKING → LEADING
@@ -41,23 +23,20 @@ steps:
       servers.1.ackldRecv: "{} → {1: {connected: true}}"
       leaderOracle: none → 1
       recorder.pc: "[Init] → [UpdateLeader, 1]"
-  # 2
-  - action: FollowLeader
+  - action: FollowLeader # 2
     choice: { server: 3 }
     changes:
       servers.3.state: LOOKING → FOLLOWING
       servers.3.zabState: ELECTION → DISCOVERY
       recorder.pc: "[UpdateLeader, 1] → [FollowLeader, 3]"
-  # 3
-  - action: ConnectAndFollowerSendCEPOCH
+  - action: ConnectAndFollowerSendCEPOCH # 3
     choice: { server: 1, other: 3 }
     changes:
       servers.1.learners: "[1] → [1, 3]"
       servers.3.connectInfo: none → 1
       msgs.3>1: "[] → [{mtype: CEPOCH, mepoch: 0}]"
       recorder.pc: "[FollowLeader, 3] → [ConnectAndFollowerSendCEPOCH, 1, 3]"
-  # 4
-  - action: UpdateLeader
+  - action: UpdateLeader # 4
     choice: { server: 2 }
     changes:
       servers.2.state: LOOKING → LEADING
@@ -68,8 +47,7 @@ steps:
       servers.2.ackldRecv: "{} → {2: {connected: true}}"
       leaderOracle: 1 → 2
       recorder.pc: "[ConnectAndFollowerSendCEPOCH, 1, 3] → [UpdateLeader, 2]"
-  # 5
-  - action: LeaderProcessCEPOCH
+  - action: LeaderProcessCEPOCH # 5
     choice: { server: 1, other: 3 }
     changes:
       servers.1.acceptedEpoch: 0 → 1
@@ -78,8 +56,7 @@ steps:
       msgs.3>1: "[{mtype: CEPOCH, mepoch: 0}] → []"
       recorder.maxEpoch: 0 → 1
       recorder.pc: "[UpdateLeader, 2] → [LeaderProcessCEPOCH, 1, 3]"
-  # 6
-  - action: FollowerProcessNEWEPOCH
+  - action: FollowerProcessNEWEPOCH # 6
     choice: { server: 3, other: 1 }
     changes:
       servers.3.zabState: DISCOVERY → SYNCHRONIZATION
@@ -87,8 +64,7 @@ steps:
       msgs.1>3: "[{mtype: NEWEPOCH, mepoch: 1}] → []"
       msgs.3>1: "+ {mtype: ACKEPOCH, mepoch: 0, mhistory: []}"
       recorder.pc: "[LeaderProcessCEPOCH, 1, 3] → [FollowerProcessNEWEPOCH, 3, 1]"
-  # 7
-  - action: LeaderProcessACKEPOCH
+  - action: LeaderProcessACKEPOCH # 7
     choice: { server: 1, other: 3 }
     changes:
       servers.1.zabState: DISCOVERY → SYNCHRONIZATION
@@ -98,16 +74,14 @@ steps:
       msgs.3>1: "− {mtype: ACKEPOCH, mepoch: 0, mhistory: []}"
       recorder.pc: "[FollowerProcessNEWEPOCH, 3, 1] → [LeaderProcessACKEPOCH, 1, 3]"
       epochLeader: "{} → {1: [1]}"
-  # 8
-  - action: FollowerProcessNEWLEADER
+  - action: FollowerProcessNEWLEADER # 8
     choice: { server: 3, other: 1 }
     changes:
       servers.3.currentEpoch: 0 → 1
       msgs.1>3: "− {mtype: NEWLEADER, mepoch: 1, mhistory: []}"
       msgs.3>1: "[] → [{mtype: ACKLD, mzxid: 0}]"
       recorder.pc: "[LeaderProcessACKEPOCH, 1, 3] → [FollowerProcessNEWLEADER, 3, 1]"
-  # 9
-  - action: LeaderProcessACKLD
+  - action: LeaderProcessACKLD # 9
     choice: { server: 1, other: 3 }
     changes:
       servers.1.zabState: SYNCHRONIZATION → BROADCAST
@@ -115,15 +89,13 @@ steps:
       msgs.1>3: "[] → [{mtype: COMMITLD, mzxid: 0}]"
       msgs.3>1: "[{mtype: ACKLD, mzxid: 0}] → []"
       recorder.pc: "[FollowerProcessNEWLEADER, 3, 1] → [LeaderProcessACKLD, 1, 3]"
-  # 10
-  - action: LeaderProcessRequest
+  - action: LeaderProcessRequest # 10
     choice: { server: 1 }
     changes:
       servers.1.history: "+ {zxid: 1000001, value: 0, ackSid: [1], epoch: 1}"
       recorder.{nTransaction,nClientRequest}: 0 → 1
       recorder.pc: "[LeaderProcessACKLD, 1, 3] → [LeaderProcessRequest, 1]"
-  # 11
-  - action: Timeout
+  - action: Timeout # 11
     choice: { server: 1, other: 3 }
     changes:
       servers.1.state: LEADING → LOOKING
@@ -135,38 +107,33 @@ steps:
       msgs.1>3: "[{mtype: COMMITLD, mzxid: 0}] → []"
       recorder.nTimeout: 0 → 1
       recorder.pc: "[LeaderProcessRequest, 1] → [Timeout, 1, 3]"
-  # 12
-  - action: FollowLeader
+  - action: FollowLeader # 12
     choice: { server: 1 }
     changes:
       servers.1.state: LOOKING → FOLLOWING
       servers.1.zabState: ELECTION → DISCOVERY
       recorder.pc: "[Timeout, 1, 3] → [FollowLeader, 1]"
-  # 13
-  - action: FollowLeader
+  - action: FollowLeader # 13
     choice: { server: 3 }
     changes:
       servers.3.state: LOOKING → FOLLOWING
       servers.3.zabState: ELECTION → DISCOVERY
       recorder.pc: "[FollowLeader, 1] → [FollowLeader, 3]"
-  # 14
-  - action: ConnectAndFollowerSendCEPOCH
+  - action: ConnectAndFollowerSendCEPOCH # 14
     choice: { server: 2, other: 1 }
     changes:
       servers.1.connectInfo: none → 2
       servers.2.learners: "[2] → [1, 2]"
       msgs.1>2: "[] → [{mtype: CEPOCH, mepoch: 1}]"
       recorder.pc: "[FollowLeader, 3] → [ConnectAndFollowerSendCEPOCH, 2, 1]"
-  # 15
-  - action: ConnectAndFollowerSendCEPOCH
+  - action: ConnectAndFollowerSendCEPOCH # 15
     choice: { server: 2, other: 3 }
     changes:
       servers.2.learners: "[1, 2] → [1, 2, 3]"
       servers.3.connectInfo: none → 2
       msgs.3>2: "[] → [{mtype: CEPOCH, mepoch: 1}]"
       recorder.pc: "[ConnectAndFollowerSendCEPOCH, 2, 1] → [ConnectAndFollowerSendCEPOCH, 2, 3]"
-  # 16
-  - action: LeaderProcessCEPOCH
+  - action: LeaderProcessCEPOCH # 16
     choice: { server: 2, other: 1 }
     changes:
       servers.2.acceptedEpoch: 0 → 2
@@ -175,16 +142,14 @@ steps:
       msgs.2>1: "[] → [{mtype: NEWEPOCH, mepoch: 2}]"
       recorder.maxEpoch: 1 → 2
       recorder.pc: "[ConnectAndFollowerSendCEPOCH, 2, 3] → [LeaderProcessCEPOCH, 2, 1]"
-  # 17
-  - action: LeaderProcessCEPOCH
+  - action: LeaderProcessCEPOCH # 17
     choice: { server: 2, other: 3 }
     changes:
       servers.2.cepochRecv.3: "absent → {connected: true, epoch: 1}"
       msgs.2>3: "[] → [{mtype: NEWEPOCH, mepoch: 2}]"
       msgs.3>2: "[{mtype: CEPOCH, mepoch: 1}] → []"
       recorder.pc: "[LeaderProcessCEPOCH, 2, 1] → [LeaderProcessCEPOCH, 2, 3]"
-  # 18
-  - action: FollowerProcessNEWEPOCH
+  - action: FollowerProcessNEWEPOCH # 18
     choice: { server: 1, other: 2 }
     changes:
       servers.1.zabState: DISCOVERY → SYNCHRONIZATION
@@ -192,8 +157,7 @@ steps:
       msgs.1>2: "+ {mtype: ACKEPOCH, mepoch: 1, mhistory: [{zxid: 1000001, value: 0, ack…"
       msgs.2>1: "[{mtype: NEWEPOCH, mepoch: 2}] → []"
       recorder.pc: "[LeaderProcessCEPOCH, 2, 3] → [FollowerProcessNEWEPOCH, 1, 2]"
-  # 19
-  - action: FollowerProcessNEWEPOCH
+  - action: FollowerProcessNEWEPOCH # 19
     choice: { server: 3, other: 2 }
     changes:
       servers.3.zabState: DISCOVERY → SYNCHRONIZATION
@@ -201,8 +165,7 @@ steps:
       msgs.2>3: "[{mtype: NEWEPOCH, mepoch: 2}] → []"
       msgs.3>2: "+ {mtype: ACKEPOCH, mepoch: 1, mhistory: []}"
       recorder.pc: "[FollowerProcessNEWEPOCH, 1, 2] → [FollowerProcessNEWEPOCH, 3, 2]"
-  # 20
-  - action: LeaderProcessACKEPOCH
+  - action: LeaderProcessACKEPOCH # 20
     choice: { server: 2, other: 3 }
     changes:
       servers.2.zabState: DISCOVERY → SYNCHRONIZATION
@@ -212,24 +175,21 @@ steps:
       msgs.3>2: "− {mtype: ACKEPOCH, mepoch: 1, mhistory: []}"
       recorder.pc: "[FollowerProcessNEWEPOCH, 3, 2] → [LeaderProcessACKEPOCH, 2, 3]"
       epochLeader: "{1: [1]} → {1: [1], 2: [2]}"
-  # 21
-  - action: LeaderProcessACKEPOCH
+  - action: LeaderProcessACKEPOCH # 21
     choice: { server: 2, other: 1 }
     changes:
       servers.2.ackeRecv.1: "absent → {connected: true, peerLastEpoch: 1, peerHistory: [{zxid: 1000001, val…"
       msgs.1>2: "− {mtype: ACKEPOCH, mepoch: 1, mhistory: [{zxid: 1000001, value: 0, ack…"
       msgs.2>1: "+ {mtype: NEWLEADER, mepoch: 2, mhistory: []}"
       recorder.pc: "[LeaderProcessACKEPOCH, 2, 3] → [LeaderProcessACKEPOCH, 2, 1]"
-  # 22
-  - action: FollowerProcessNEWLEADER
+  - action: FollowerProcessNEWLEADER # 22
     choice: { server: 1, other: 2 }
     changes:
       servers.1.currentEpoch: 1 → 2
       msgs.1>2: "[] → [{mtype: ACKLD, mzxid: 0}]"
       msgs.2>1: "− {mtype: NEWLEADER, mepoch: 2, mhistory: []}"
       recorder.pc: "[LeaderProcessACKEPOCH, 2, 1] → [FollowerProcessNEWLEADER, 1, 2]"
-  # 23
-  - action: LeaderProcessACKLD
+  - action: LeaderProcessACKLD # 23
     choice: { server: 2, other: 1 }
     changes:
       servers.2.zabState: SYNCHRONIZATION → BROADCAST
@@ -237,8 +197,7 @@ steps:
       msgs.1>2: "[{mtype: ACKLD, mzxid: 0}] → []"
       msgs.2>1: "[] → [{mtype: COMMITLD, mzxid: 0}]"
       recorder.pc: "[FollowerProcessNEWLEADER, 1, 2] → [LeaderProcessACKLD, 2, 1]"
-  # 24
-  - action: FollowerProcessCOMMITLD
+  - action: FollowerProcessCOMMITLD # 24
     choice: { server: 1, other: 2 }
     changes:
       servers.1.zabState: SYNCHRONIZATION → BROADCAST

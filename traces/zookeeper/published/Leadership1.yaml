@@ -5,32 +5,16 @@
 property: Leadership1
 says: "Two established leaders are never in the same epoch. Wrong here: two of four servers are a quorum"
 model: zookeeper/published
+baseline: defaults-2026
 config:
   servers: 4
   maxTransactions: 0
   maxTimeouts: 0
-  maxRestarts: 0
-  proposeTo: newLeaderSent
-  redundantPropose: ignored
-  commitLdZxid: lastCommitted
   quorum: half
-  newEpoch: aboveAll
-  initialHistory: mostRecent
-  leaderDelivers: beforeBroadcast
-  tail: dropped
-  proposeGaps: refused
-found:
-  by: random
-  seed: 1
-  path: "16:0:0"
-  runs: 162
-  steps: 2361
-  shrunkFrom: 12
-  shortest: true
+found: { by: random, seed: 1, path: "16:0:0", runs: 162, steps: 2361, shrunkFrom: 12, shortest: true }
 where: { epoch: 1, leaders: [ 1, 2 ] }
 steps:
-  # 1
-  - action: UpdateLeader
+  - action: UpdateLeader # 1
     choice: { server: 1 }
     changes:
       servers.1.state: LOOKING → LEADING
@@ -41,23 +25,20 @@ steps:
       servers.1.ackldRecv: "{} → {1: {connected: true}}"
       leaderOracle: none → 1
       recorder.pc: "[Init] → [UpdateLeader, 1]"
-  # 2
-  - action: FollowLeader
+  - action: FollowLeader # 2
     choice: { server: 3 }
     changes:
       servers.3.state: LOOKING → FOLLOWING
       servers.3.zabState: ELECTION → DISCOVERY
       recorder.pc: "[UpdateLeader, 1] → [FollowLeader, 3]"
-  # 3
-  - action: ConnectAndFollowerSendCEPOCH
+  - action: ConnectAndFollowerSendCEPOCH # 3
     choice: { server: 1, other: 3 }
     changes:
       servers.1.learners: "[1] → [1, 3]"
       servers.3.connectInfo: none → 1
       msgs.3>1: "[] → [{mtype: CEPOCH, mepoch: 0}]"
       recorder.pc: "[FollowLeader, 3] → [ConnectAndFollowerSendCEPOCH, 1, 3]"
-  # 4
-  - action: UpdateLeader
+  - action: UpdateLeader # 4
     choice: { server: 2 }
     changes:
       servers.2.state: LOOKING → LEADING
@@ -68,8 +49,7 @@ steps:
       servers.2.ackldRecv: "{} → {2: {connected: true}}"
       leaderOracle: 1 → 2
       recorder.pc: "[ConnectAndFollowerSendCEPOCH, 1, 3] → [UpdateLeader, 2]"
-  # 5
-  - action: LeaderProcessCEPOCH
+  - action: LeaderProcessCEPOCH # 5
     choice: { server: 1, other: 3 }
     changes:
       servers.1.acceptedEpoch: 0 → 1
@@ -78,23 +58,20 @@ steps:
       msgs.3>1: "[{mtype: CEPOCH, mepoch: 0}] → []"
       recorder.maxEpoch: 0 → 1
       recorder.pc: "[UpdateLeader, 2] → [LeaderProcessCEPOCH, 1, 3]"
-  # 6
-  - action: FollowLeader
+  - action: FollowLeader # 6
     choice: { server: 4 }
     changes:
       servers.4.state: LOOKING → FOLLOWING
       servers.4.zabState: ELECTION → DISCOVERY
       recorder.pc: "[LeaderProcessCEPOCH, 1, 3] → [FollowLeader, 4]"
-  # 7
-  - action: ConnectAndFollowerSendCEPOCH
+  - action: ConnectAndFollowerSendCEPOCH # 7
     choice: { server: 2, other: 4 }
     changes:
       servers.2.learners: "[2] → [2, 4]"
       servers.4.connectInfo: none → 2
       msgs.4>2: "[] → [{mtype: CEPOCH, mepoch: 0}]"
       recorder.pc: "[FollowLeader, 4] → [ConnectAndFollowerSendCEPOCH, 2, 4]"
-  # 8
-  - action: LeaderProcessCEPOCH
+  - action: LeaderProcessCEPOCH # 8
     choice: { server: 2, other: 4 }
     changes:
       servers.2.acceptedEpoch: 0 → 1
@@ -102,8 +79,7 @@ steps:
       msgs.2>4: "[] → [{mtype: NEWEPOCH, mepoch: 1}]"
       msgs.4>2: "[{mtype: CEPOCH, mepoch: 0}] → []"
       recorder.pc: "[ConnectAndFollowerSendCEPOCH, 2, 4] → [LeaderProcessCEPOCH, 2, 4]"
-  # 9
-  - action: FollowerProcessNEWEPOCH
+  - action: FollowerProcessNEWEPOCH # 9
     choice: { server: 3, other: 1 }
     changes:
       servers.3.zabState: DISCOVERY → SYNCHRONIZATION
@@ -111,8 +87,7 @@ steps:
       msgs.1>3: "[{mtype: NEWEPOCH, mepoch: 1}] → []"
       msgs.3>1: "+ {mtype: ACKEPOCH, mepoch: 0, mhistory: []}"
       recorder.pc: "[LeaderProcessCEPOCH, 2, 4] → [FollowerProcessNEWEPOCH, 3, 1]"
-  # 10
-  - action: FollowerProcessNEWEPOCH
+  - action: FollowerProcessNEWEPOCH # 10
     choice: { server: 4, other: 2 }
     changes:
       servers.4.zabState: DISCOVERY → SYNCHRONIZATION
@@ -120,8 +95,7 @@ steps:
       msgs.2>4: "[{mtype: NEWEPOCH, mepoch: 1}] → []"
       msgs.4>2: "+ {mtype: ACKEPOCH, mepoch: 0, mhistory: []}"
       recorder.pc: "[FollowerProcessNEWEPOCH, 3, 1] → [FollowerProcessNEWEPOCH, 4, 2]"
-  # 11
-  - action: LeaderProcessACKEPOCH
+  - action: LeaderProcessACKEPOCH # 11
     choice: { server: 1, other: 3 }
     changes:
       servers.1.zabState: DISCOVERY → SYNCHRONIZATION
@@ -131,8 +105,7 @@ steps:
       msgs.3>1: "− {mtype: ACKEPOCH, mepoch: 0, mhistory: []}"
       recorder.pc: "[FollowerProcessNEWEPOCH, 4, 2] → [LeaderProcessACKEPOCH, 1, 3]"
       epochLeader: "{} → {1: [1]}"
-  # 12
-  - action: LeaderProcessACKEPOCH
+  - action: LeaderProcessACKEPOCH # 12
     choice: { server: 2, other: 4 }
     changes:
       servers.2.zabState: DISCOVERY → SYNCHRONIZATION

@@ -5,32 +5,16 @@
 property: LocalPrimaryOrder
 says: "If a leader broadcasts two transactions in one epoch, every server that delivers the second has delivered the first before it. Wrong here: PROPOSE goes only to servers that have acknowledged NEWLEADER, and followers accept proposals after a gap"
 model: zookeeper/published
+baseline: defaults-2026
 config:
-  servers: 3
   maxTransactions: 3
   maxTimeouts: 0
-  maxRestarts: 0
   proposeTo: newLeaderAcked
-  redundantPropose: ignored
-  commitLdZxid: lastCommitted
-  quorum: majority
-  newEpoch: aboveAll
-  initialHistory: mostRecent
-  leaderDelivers: beforeBroadcast
-  tail: dropped
   proposeGaps: accepted
-found:
-  by: random
-  seed: 1
-  path: "302:0:0"
-  runs: 303
-  steps: 5700
-  shrunkFrom: 35
-  shortest: true
+found: { by: random, seed: 1, path: "302:0:0", runs: 303, steps: 5700, shrunkFrom: 35, shortest: true }
 where: { leader: 1, server: 3, first: 1000002, second: 1000003 }
 steps:
-  # 1
-  - action: UpdateLeader
+  - action: UpdateLeader # 1
     choice: { server: 1 }
     changes:
       servers.1.state: LOOKING → LEADING
@@ -41,38 +25,33 @@ steps:
       servers.1.ackldRecv: "{} → {1: {connected: true}}"
       leaderOracle: none → 1
       recorder.pc: "[Init] → [UpdateLeader, 1]"
-  # 2
-  - action: FollowLeader
+  - action: FollowLeader # 2
     choice: { server: 2 }
     changes:
       servers.2.state: LOOKING → FOLLOWING
       servers.2.zabState: ELECTION → DISCOVERY
       recorder.pc: "[UpdateLeader, 1] → [FollowLeader, 2]"
-  # 3
-  - action: FollowLeader
+  - action: FollowLeader # 3
     choice: { server: 3 }
     changes:
       servers.3.state: LOOKING → FOLLOWING
       servers.3.zabState: ELECTION → DISCOVERY
       recorder.pc: "[FollowLeader, 2] → [FollowLeader, 3]"
-  # 4
-  - action: ConnectAndFollowerSendCEPOCH
+  - action: ConnectAndFollowerSendCEPOCH # 4
     choice: { server: 1, other: 2 }
     changes:
       servers.1.learners: "[1] → [1, 2]"
       servers.2.connectInfo: none → 1
       msgs.2>1: "[] → [{mtype: CEPOCH, mepoch: 0}]"
       recorder.pc: "[FollowLeader, 3] → [ConnectAndFollowerSendCEPOCH, 1, 2]"
-  # 5
-  - action: ConnectAndFollowerSendCEPOCH
+  - action: ConnectAndFollowerSendCEPOCH # 5
     choice: { server: 1, other: 3 }
     changes:
       servers.1.learners: "[1, 2] → [1, 2, 3]"
       servers.3.connectInfo: none → 1
       msgs.3>1: "[] → [{mtype: CEPOCH, mepoch: 0}]"
       recorder.pc: "[ConnectAndFollowerSendCEPOCH, 1, 2] → [ConnectAndFollowerSendCEPOCH, 1, 3]"
-  # 6
-  - action: LeaderProcessCEPOCH
+  - action: LeaderProcessCEPOCH # 6
     choice: { server: 1, other: 2 }
     changes:
       servers.1.acceptedEpoch: 0 → 1
@@ -81,16 +60,14 @@ steps:
       msgs.2>1: "[{mtype: CEPOCH, mepoch: 0}] → []"
       recorder.maxEpoch: 0 → 1
       recorder.pc: "[ConnectAndFollowerSendCEPOCH, 1, 3] → [LeaderProcessCEPOCH, 1, 2]"
-  # 7
-  - action: LeaderProcessCEPOCH
+  - action: LeaderProcessCEPOCH # 7
     choice: { server: 1, other: 3 }
     changes:
       servers.1.cepochRecv.3: "absent → {connected: true, epoch: 0}"
       msgs.1>3: "[] → [{mtype: NEWEPOCH, mepoch: 1}]"
       msgs.3>1: "[{mtype: CEPOCH, mepoch: 0}] → []"
       recorder.pc: "[LeaderProcessCEPOCH, 1, 2] → [LeaderProcessCEPOCH, 1, 3]"
-  # 8
-  - action: FollowerProcessNEWEPOCH
+  - action: FollowerProcessNEWEPOCH # 8
     choice: { server: 2, other: 1 }
     changes:
       servers.2.zabState: DISCOVERY → SYNCHRONIZATION
@@ -98,8 +75,7 @@ steps:
       msgs.1>2: "[{mtype: NEWEPOCH, mepoch: 1}] → []"
       msgs.2>1: "+ {mtype: ACKEPOCH, mepoch: 0, mhistory: []}"
       recorder.pc: "[LeaderProcessCEPOCH, 1, 3] → [FollowerProcessNEWEPOCH, 2, 1]"
-  # 9
-  - action: FollowerProcessNEWEPOCH
+  - action: FollowerProcessNEWEPOCH # 9
     choice: { server: 3, other: 1 }
     changes:
       servers.3.zabState: DISCOVERY → SYNCHRONIZATION
@@ -107,8 +83,7 @@ steps:
       msgs.1>3: "[{mtype: NEWEPOCH, mepoch: 1}] → []"
       msgs.3>1: "+ {mtype: ACKEPOCH, mepoch: 0, mhistory: []}"
       recorder.pc: "[FollowerProcessNEWEPOCH, 2, 1] → [FollowerProcessNEWEPOCH, 3, 1]"
-  # 10
-  - action: LeaderProcessACKEPOCH
+  - action: LeaderProcessACKEPOCH # 10
     choice: { server: 1, other: 2 }
     changes:
       servers.1.zabState: DISCOVERY → SYNCHRONIZATION
@@ -118,16 +93,14 @@ steps:
       msgs.2>1: "− {mtype: ACKEPOCH, mepoch: 0, mhistory: []}"
       recorder.pc: "[FollowerProcessNEWEPOCH, 3, 1] → [LeaderProcessACKEPOCH, 1, 2]"
       epochLeader: "{} → {1: [1]}"
-  # 11
-  - action: FollowerProcessNEWLEADER
+  - action: FollowerProcessNEWLEADER # 11
     choice: { server: 2, other: 1 }
     changes:
       servers.2.currentEpoch: 0 → 1
       msgs.1>2: "− {mtype: NEWLEADER, mepoch: 1, mhistory: []}"
       msgs.2>1: "[] → [{mtype: ACKLD, mzxid: 0}]"
       recorder.pc: "[LeaderProcessACKEPOCH, 1, 2] → [FollowerProcessNEWLEADER, 2, 1]"
-  # 12
-  - action: LeaderProcessACKLD
+  - action: LeaderProcessACKLD # 12
     choice: { server: 1, other: 2 }
     changes:
       servers.1.zabState: SYNCHRONIZATION → BROADCAST
@@ -135,22 +108,19 @@ steps:
       msgs.1>2: "[] → [{mtype: COMMITLD, mzxid: 0}]"
       msgs.2>1: "[{mtype: ACKLD, mzxid: 0}] → []"
       recorder.pc: "[FollowerProcessNEWLEADER, 2, 1] → [LeaderProcessACKLD, 1, 2]"
-  # 13
-  - action: FollowerProcessCOMMITLD
+  - action: FollowerProcessCOMMITLD # 13
     choice: { server: 2, other: 1 }
     changes:
       servers.2.zabState: SYNCHRONIZATION → BROADCAST
       msgs.1>2: "[{mtype: COMMITLD, mzxid: 0}] → []"
       recorder.pc: "[LeaderProcessACKLD, 1, 2] → [FollowerProcessCOMMITLD, 2, 1]"
-  # 14
-  - action: LeaderProcessRequest
+  - action: LeaderProcessRequest # 14
     choice: { server: 1 }
     changes:
       servers.1.history: "+ {zxid: 1000001, value: 0, ackSid: [1], epoch: 1}"
       recorder.{nTransaction,nClientRequest}: 0 → 1
       recorder.pc: "[FollowerProcessCOMMITLD, 2, 1] → [LeaderProcessRequest, 1]"
-  # 15
-  - action: LeaderProcessACKEPOCH
+  - action: LeaderProcessACKEPOCH # 15
     choice: { server: 1, other: 3 }
     changes:
       servers.1.ackeRecv.3: "absent → {connected: true, peerLastEpoch: 0, peerHistory: []}"
@@ -158,8 +128,7 @@ steps:
       msgs.3>1: "− {mtype: ACKEPOCH, mepoch: 0, mhistory: []}"
       recorder.pc: "[LeaderProcessRequest, 1] → [LeaderProcessACKEPOCH, 1, 3]"
       proposalMsgsLog.1: "[] → [{epoch: 1, zxid: 1000001, data: 0}]"
-  # 16
-  - action: FollowerProcessNEWLEADER
+  - action: FollowerProcessNEWLEADER # 16
     choice: { server: 3, other: 1 }
     changes:
       servers.3.currentEpoch: 0 → 1
@@ -167,50 +136,43 @@ steps:
       msgs.1>3: "− {mtype: NEWLEADER, mepoch: 1, mhistory: [{zxid: 1000001, value: 0, ac…"
       msgs.3>1: "[] → [{mtype: ACKLD, mzxid: 1000001}]"
       recorder.pc: "[LeaderProcessACKEPOCH, 1, 3] → [FollowerProcessNEWLEADER, 3, 1]"
-  # 17
-  - action: LeaderProcessRequest
+  - action: LeaderProcessRequest # 17
     choice: { server: 1 }
     changes:
       servers.1.history: "+ {zxid: 1000002, value: 1, ackSid: [1], epoch: 1}"
       recorder.{nTransaction,nClientRequest}: 1 → 2
       recorder.pc: "[FollowerProcessNEWLEADER, 3, 1] → [LeaderProcessRequest, 1]"
-  # 18
-  - action: LeaderProcessRequest
+  - action: LeaderProcessRequest # 18
     choice: { server: 1 }
     changes:
       servers.1.history: "+ {zxid: 1000003, value: 2, ackSid: [1], epoch: 1}"
       recorder.{nTransaction,nClientRequest}: 2 → 3
-  # 19
-  - action: LeaderBroadcastPROPOSE
+  - action: LeaderBroadcastPROPOSE # 19
     choice: { server: 1 }
     changes:
       servers.1.sendCounter: 0 → 1
       msgs.1>2: "+ {mtype: PROPOSE, mzxid: 1000001, mdata: 0}"
       recorder.pc: "[LeaderProcessRequest, 1] → [LeaderBroadcastPROPOSE, 1]"
-  # 20
-  - action: LeaderBroadcastPROPOSE
+  - action: LeaderBroadcastPROPOSE # 20
     choice: { server: 1 }
     changes:
       servers.1.sendCounter: 1 → 2
       msgs.1>2: "+ {mtype: PROPOSE, mzxid: 1000002, mdata: 1}"
       proposalMsgsLog.1: "+ {epoch: 1, zxid: 1000002, data: 1}"
-  # 21
-  - action: FollowerProcessPROPOSE
+  - action: FollowerProcessPROPOSE # 21
     choice: { server: 2, other: 1 }
     changes:
       servers.2.history: "+ {zxid: 1000001, value: 0, ackSid: [], epoch: 1}"
       msgs.1>2: "− {mtype: PROPOSE, mzxid: 1000001, mdata: 0}"
       msgs.2>1: "[] → [{mtype: ACK, mzxid: 1000001}]"
       recorder.pc: "[LeaderBroadcastPROPOSE, 1] → [FollowerProcessPROPOSE, 2, 1]"
-  # 22
-  - action: FollowerProcessPROPOSE
+  - action: FollowerProcessPROPOSE # 22
     choice: { server: 2, other: 1 }
     changes:
       servers.2.history: "+ {zxid: 1000002, value: 1, ackSid: [], epoch: 1}"
       msgs.1>2: "− {mtype: PROPOSE, mzxid: 1000002, mdata: 1}"
       msgs.2>1: "+ {mtype: ACK, mzxid: 1000002}"
-  # 23
-  - action: LeaderProcessACK
+  - action: LeaderProcessACK # 23
     choice: { server: 1, other: 2 }
     changes:
       servers.1.history.0.ackSid: "[1] → [1, 2]"
@@ -219,8 +181,7 @@ steps:
       msgs.1>2: "[] → [{mtype: COMMIT, mzxid: 1000001}]"
       msgs.2>1: "− {mtype: ACK, mzxid: 1000001}"
       recorder.pc: "[FollowerProcessPROPOSE, 2, 1] → [LeaderProcessACK, 1, 2]"
-  # 24
-  - action: LeaderProcessACK
+  - action: LeaderProcessACK # 24
     choice: { server: 1, other: 2 }
     changes:
       servers.1.history.1.ackSid: "[1] → [1, 2]"
@@ -228,8 +189,7 @@ steps:
       servers.1.lastCommitted.zxid: 1000001 → 1000002
       msgs.1>2: "+ {mtype: COMMIT, mzxid: 1000002}"
       msgs.2>1: "[{mtype: ACK, mzxid: 1000002}] → []"
-  # 25
-  - action: LeaderProcessACKLD
+  - action: LeaderProcessACKLD # 25
     choice: { server: 1, other: 3 }
     changes:
       servers.1.history.0.ackSid: "[1, 2] → [1, 2, 3]"
@@ -237,8 +197,7 @@ steps:
       msgs.1>3: "[] → [{mtype: COMMITLD, mzxid: 1000002}]"
       msgs.3>1: "[{mtype: ACKLD, mzxid: 1000001}] → []"
       recorder.pc: "[LeaderProcessACK, 1, 2] → [LeaderProcessACKLD, 1, 3]"
-  # 26
-  - action: FollowerProcessCOMMITLD
+  - action: FollowerProcessCOMMITLD # 26
     choice: { server: 3, other: 1 }
     changes:
       servers.3.zabState: SYNCHRONIZATION → BROADCAST
@@ -247,16 +206,14 @@ steps:
       msgs.1>3: "[{mtype: COMMITLD, mzxid: 1000002}] → []"
       recorder.pc: "[LeaderProcessACKLD, 1, 3] → [FollowerProcessCOMMITLD, 3, 1]"
       violatedInvariants.proposalInconsistent: false → true
-  # 27
-  - action: LeaderBroadcastPROPOSE
+  - action: LeaderBroadcastPROPOSE # 27
     choice: { server: 1 }
     changes:
       servers.1.sendCounter: 2 → 3
       msgs.{1>2,1>3}: "+ {mtype: PROPOSE, mzxid: 1000003, mdata: 2}"
       recorder.pc: "[FollowerProcessCOMMITLD, 3, 1] → [LeaderBroadcastPROPOSE, 1]"
       proposalMsgsLog.1: "+ {epoch: 1, zxid: 1000003, data: 2}"
-  # 28
-  - action: FollowerProcessPROPOSE
+  - action: FollowerProcessPROPOSE # 28
     choice: { server: 3, other: 1 }
     changes:
       servers.3.history: "+ {zxid: 1000003, value: 2, ackSid: [], epoch: 1}"

@@ -5,32 +5,14 @@
 property: PrefixConsistency
 says: "Two servers have the same transactions up to the last one that both have committed. Wrong here: a leader starts with its own history"
 model: zookeeper/published
+baseline: defaults-2026
 config:
-  servers: 3
   maxTransactions: 1
-  maxTimeouts: 1
-  maxRestarts: 0
-  proposeTo: newLeaderSent
-  redundantPropose: ignored
-  commitLdZxid: lastCommitted
-  quorum: majority
-  newEpoch: aboveAll
   initialHistory: own
-  leaderDelivers: beforeBroadcast
-  tail: dropped
-  proposeGaps: refused
-found:
-  by: random
-  seed: 1
-  path: "324:0:0"
-  runs: 975
-  steps: 13971
-  shrunkFrom: 23
-  shortest: true
+found: { by: random, seed: 1, path: "324:0:0", runs: 975, steps: 13971, shrunkFrom: 23, shortest: true }
 where: { servers: [ 1, 1 ], index: 1, has: [ null, null ] }
 steps:
-  # 1
-  - action: UpdateLeader
+  - action: UpdateLeader # 1
     choice: { server: 1 }
     changes:
       servers.1.state: LOOKING → LEADING
@@ -41,23 +23,20 @@ steps:
       servers.1.ackldRecv: "{} → {1: {connected: true}}"
       leaderOracle: none → 1
       recorder.pc: "[Init] → [UpdateLeader, 1]"
-  # 2
-  - action: FollowLeader
+  - action: FollowLeader # 2
     choice: { server: 2 }
     changes:
       servers.2.state: LOOKING → FOLLOWING
       servers.2.zabState: ELECTION → DISCOVERY
       recorder.pc: "[UpdateLeader, 1] → [FollowLeader, 2]"
-  # 3
-  - action: ConnectAndFollowerSendCEPOCH
+  - action: ConnectAndFollowerSendCEPOCH # 3
     choice: { server: 1, other: 2 }
     changes:
       servers.1.learners: "[1] → [1, 2]"
       servers.2.connectInfo: none → 1
       msgs.2>1: "[] → [{mtype: CEPOCH, mepoch: 0}]"
       recorder.pc: "[FollowLeader, 2] → [ConnectAndFollowerSendCEPOCH, 1, 2]"
-  # 4
-  - action: UpdateLeader
+  - action: UpdateLeader # 4
     choice: { server: 3 }
     changes:
       servers.3.state: LOOKING → LEADING
@@ -68,8 +47,7 @@ steps:
       servers.3.ackldRecv: "{} → {3: {connected: true}}"
       leaderOracle: 1 → 3
       recorder.pc: "[ConnectAndFollowerSendCEPOCH, 1, 2] → [UpdateLeader, 3]"
-  # 5
-  - action: LeaderProcessCEPOCH
+  - action: LeaderProcessCEPOCH # 5
     choice: { server: 1, other: 2 }
     changes:
       servers.1.acceptedEpoch: 0 → 1
@@ -78,8 +56,7 @@ steps:
       msgs.2>1: "[{mtype: CEPOCH, mepoch: 0}] → []"
       recorder.maxEpoch: 0 → 1
       recorder.pc: "[UpdateLeader, 3] → [LeaderProcessCEPOCH, 1, 2]"
-  # 6
-  - action: FollowerProcessNEWEPOCH
+  - action: FollowerProcessNEWEPOCH # 6
     choice: { server: 2, other: 1 }
     changes:
       servers.2.zabState: DISCOVERY → SYNCHRONIZATION
@@ -87,8 +64,7 @@ steps:
       msgs.1>2: "[{mtype: NEWEPOCH, mepoch: 1}] → []"
       msgs.2>1: "+ {mtype: ACKEPOCH, mepoch: 0, mhistory: []}"
       recorder.pc: "[LeaderProcessCEPOCH, 1, 2] → [FollowerProcessNEWEPOCH, 2, 1]"
-  # 7
-  - action: LeaderProcessACKEPOCH
+  - action: LeaderProcessACKEPOCH # 7
     choice: { server: 1, other: 2 }
     changes:
       servers.1.zabState: DISCOVERY → SYNCHRONIZATION
@@ -98,16 +74,14 @@ steps:
       msgs.2>1: "− {mtype: ACKEPOCH, mepoch: 0, mhistory: []}"
       recorder.pc: "[FollowerProcessNEWEPOCH, 2, 1] → [LeaderProcessACKEPOCH, 1, 2]"
       epochLeader: "{} → {1: [1]}"
-  # 8
-  - action: FollowerProcessNEWLEADER
+  - action: FollowerProcessNEWLEADER # 8
     choice: { server: 2, other: 1 }
     changes:
       servers.2.currentEpoch: 0 → 1
       msgs.1>2: "− {mtype: NEWLEADER, mepoch: 1, mhistory: []}"
       msgs.2>1: "[] → [{mtype: ACKLD, mzxid: 0}]"
       recorder.pc: "[LeaderProcessACKEPOCH, 1, 2] → [FollowerProcessNEWLEADER, 2, 1]"
-  # 9
-  - action: LeaderProcessACKLD
+  - action: LeaderProcessACKLD # 9
     choice: { server: 1, other: 2 }
     changes:
       servers.1.zabState: SYNCHRONIZATION → BROADCAST
@@ -115,38 +89,33 @@ steps:
       msgs.1>2: "[] → [{mtype: COMMITLD, mzxid: 0}]"
       msgs.2>1: "[{mtype: ACKLD, mzxid: 0}] → []"
       recorder.pc: "[FollowerProcessNEWLEADER, 2, 1] → [LeaderProcessACKLD, 1, 2]"
-  # 10
-  - action: FollowerProcessCOMMITLD
+  - action: FollowerProcessCOMMITLD # 10
     choice: { server: 2, other: 1 }
     changes:
       servers.2.zabState: SYNCHRONIZATION → BROADCAST
       msgs.1>2: "[{mtype: COMMITLD, mzxid: 0}] → []"
       recorder.pc: "[LeaderProcessACKLD, 1, 2] → [FollowerProcessCOMMITLD, 2, 1]"
-  # 11
-  - action: LeaderProcessRequest
+  - action: LeaderProcessRequest # 11
     choice: { server: 1 }
     changes:
       servers.1.history: "+ {zxid: 1000001, value: 0, ackSid: [1], epoch: 1}"
       recorder.{nTransaction,nClientRequest}: 0 → 1
       recorder.pc: "[FollowerProcessCOMMITLD, 2, 1] → [LeaderProcessRequest, 1]"
-  # 12
-  - action: LeaderBroadcastPROPOSE
+  - action: LeaderBroadcastPROPOSE # 12
     choice: { server: 1 }
     changes:
       servers.1.sendCounter: 0 → 1
       msgs.1>2: "+ {mtype: PROPOSE, mzxid: 1000001, mdata: 0}"
       recorder.pc: "[LeaderProcessRequest, 1] → [LeaderBroadcastPROPOSE, 1]"
       proposalMsgsLog.1: "[] → [{epoch: 1, zxid: 1000001, data: 0}]"
-  # 13
-  - action: FollowerProcessPROPOSE
+  - action: FollowerProcessPROPOSE # 13
     choice: { server: 2, other: 1 }
     changes:
       servers.2.history: "+ {zxid: 1000001, value: 0, ackSid: [], epoch: 1}"
       msgs.1>2: "− {mtype: PROPOSE, mzxid: 1000001, mdata: 0}"
       msgs.2>1: "[] → [{mtype: ACK, mzxid: 1000001}]"
       recorder.pc: "[LeaderBroadcastPROPOSE, 1] → [FollowerProcessPROPOSE, 2, 1]"
-  # 14
-  - action: LeaderProcessACK
+  - action: LeaderProcessACK # 14
     choice: { server: 1, other: 2 }
     changes:
       servers.1.history.0.ackSid: "[1] → [1, 2]"
@@ -155,8 +124,7 @@ steps:
       msgs.1>2: "[] → [{mtype: COMMIT, mzxid: 1000001}]"
       msgs.2>1: "[{mtype: ACK, mzxid: 1000001}] → []"
       recorder.pc: "[FollowerProcessPROPOSE, 2, 1] → [LeaderProcessACK, 1, 2]"
-  # 15
-  - action: Timeout
+  - action: Timeout # 15
     choice: { server: 1, other: 2 }
     changes:
       servers.1.state: LEADING → LOOKING
@@ -167,23 +135,20 @@ steps:
       msgs.1>2: "[{mtype: COMMIT, mzxid: 1000001}] → []"
       recorder.nTimeout: 0 → 1
       recorder.pc: "[LeaderProcessACK, 1, 2] → [Timeout, 1, 2]"
-  # 16
-  - action: FollowLeader
+  - action: FollowLeader # 16
     choice: { server: 1 }
     changes:
       servers.1.state: LOOKING → FOLLOWING
       servers.1.zabState: ELECTION → DISCOVERY
       recorder.pc: "[Timeout, 1, 2] → [FollowLeader, 1]"
-  # 17
-  - action: ConnectAndFollowerSendCEPOCH
+  - action: ConnectAndFollowerSendCEPOCH # 17
     choice: { server: 3, other: 1 }
     changes:
       servers.1.connectInfo: none → 3
       servers.3.learners: "[3] → [1, 3]"
       msgs.1>3: "[] → [{mtype: CEPOCH, mepoch: 1}]"
       recorder.pc: "[FollowLeader, 1] → [ConnectAndFollowerSendCEPOCH, 3, 1]"
-  # 18
-  - action: LeaderProcessCEPOCH
+  - action: LeaderProcessCEPOCH # 18
     choice: { server: 3, other: 1 }
     changes:
       servers.3.acceptedEpoch: 0 → 2
@@ -192,8 +157,7 @@ steps:
       msgs.3>1: "[] → [{mtype: NEWEPOCH, mepoch: 2}]"
       recorder.maxEpoch: 1 → 2
       recorder.pc: "[ConnectAndFollowerSendCEPOCH, 3, 1] → [LeaderProcessCEPOCH, 3, 1]"
-  # 19
-  - action: FollowerProcessNEWEPOCH
+  - action: FollowerProcessNEWEPOCH # 19
     choice: { server: 1, other: 3 }
     changes:
       servers.1.zabState: DISCOVERY → SYNCHRONIZATION
@@ -201,8 +165,7 @@ steps:
       msgs.1>3: "+ {mtype: ACKEPOCH, mepoch: 1, mhistory: [{zxid: 1000001, value: 0, ack…"
       msgs.3>1: "[{mtype: NEWEPOCH, mepoch: 2}] → []"
       recorder.pc: "[LeaderProcessCEPOCH, 3, 1] → [FollowerProcessNEWEPOCH, 1, 3]"
-  # 20
-  - action: LeaderProcessACKEPOCH
+  - action: LeaderProcessACKEPOCH # 20
     choice: { server: 3, other: 1 }
     changes:
       servers.3.zabState: DISCOVERY → SYNCHRONIZATION
@@ -212,8 +175,7 @@ steps:
       msgs.3>1: "+ {mtype: NEWLEADER, mepoch: 2, mhistory: []}"
       recorder.pc: "[FollowerProcessNEWEPOCH, 1, 3] → [LeaderProcessACKEPOCH, 3, 1]"
       epochLeader: "{1: [1]} → {1: [1], 2: [3]}"
-  # 21
-  - action: FollowerProcessNEWLEADER
+  - action: FollowerProcessNEWLEADER # 21
     choice: { server: 1, other: 3 }
     changes:
       servers.1.currentEpoch: 1 → 2

@@ -5,32 +5,15 @@
 property: PrimaryIntegrity
 says: "A broadcasting leader has delivered every transaction of earlier epochs that its followers have delivered. Wrong here: a leader broadcasts before it has delivered its initial history"
 model: zookeeper/published
+baseline: defaults-2026
 config:
   servers: 2
   maxTransactions: 1
-  maxTimeouts: 1
-  maxRestarts: 0
-  proposeTo: newLeaderSent
-  redundantPropose: ignored
-  commitLdZxid: lastCommitted
-  quorum: majority
-  newEpoch: aboveAll
-  initialHistory: mostRecent
   leaderDelivers: later
-  tail: dropped
-  proposeGaps: refused
-found:
-  by: random
-  seed: 1
-  path: "62:0:0"
-  runs: 403
-  steps: 3426
-  shrunkFrom: 22
-  shortest: true
+found: { by: random, seed: 1, path: "62:0:0", runs: 403, steps: 3426, shrunkFrom: 22, shortest: true }
 where: { leader: 1, follower: 2, zxid: 1000001 }
 steps:
-  # 1
-  - action: UpdateLeader
+  - action: UpdateLeader # 1
     choice: { server: 1 }
     changes:
       servers.1.state: LOOKING → LEADING
@@ -41,23 +24,20 @@ steps:
       servers.1.ackldRecv: "{} → {1: {connected: true}}"
       leaderOracle: none → 1
       recorder.pc: "[Init] → [UpdateLeader, 1]"
-  # 2
-  - action: FollowLeader
+  - action: FollowLeader # 2
     choice: { server: 2 }
     changes:
       servers.2.state: LOOKING → FOLLOWING
       servers.2.zabState: ELECTION → DISCOVERY
       recorder.pc: "[UpdateLeader, 1] → [FollowLeader, 2]"
-  # 3
-  - action: ConnectAndFollowerSendCEPOCH
+  - action: ConnectAndFollowerSendCEPOCH # 3
     choice: { server: 1, other: 2 }
     changes:
       servers.1.learners: "[1] → [1, 2]"
       servers.2.connectInfo: none → 1
       msgs.2>1: "[] → [{mtype: CEPOCH, mepoch: 0}]"
       recorder.pc: "[FollowLeader, 2] → [ConnectAndFollowerSendCEPOCH, 1, 2]"
-  # 4
-  - action: LeaderProcessCEPOCH
+  - action: LeaderProcessCEPOCH # 4
     choice: { server: 1, other: 2 }
     changes:
       servers.1.acceptedEpoch: 0 → 1
@@ -66,8 +46,7 @@ steps:
       msgs.2>1: "[{mtype: CEPOCH, mepoch: 0}] → []"
       recorder.maxEpoch: 0 → 1
       recorder.pc: "[ConnectAndFollowerSendCEPOCH, 1, 2] → [LeaderProcessCEPOCH, 1, 2]"
-  # 5
-  - action: FollowerProcessNEWEPOCH
+  - action: FollowerProcessNEWEPOCH # 5
     choice: { server: 2, other: 1 }
     changes:
       servers.2.zabState: DISCOVERY → SYNCHRONIZATION
@@ -75,8 +54,7 @@ steps:
       msgs.1>2: "[{mtype: NEWEPOCH, mepoch: 1}] → []"
       msgs.2>1: "+ {mtype: ACKEPOCH, mepoch: 0, mhistory: []}"
       recorder.pc: "[LeaderProcessCEPOCH, 1, 2] → [FollowerProcessNEWEPOCH, 2, 1]"
-  # 6
-  - action: LeaderProcessACKEPOCH
+  - action: LeaderProcessACKEPOCH # 6
     choice: { server: 1, other: 2 }
     changes:
       servers.1.zabState: DISCOVERY → SYNCHRONIZATION
@@ -86,16 +64,14 @@ steps:
       msgs.2>1: "− {mtype: ACKEPOCH, mepoch: 0, mhistory: []}"
       recorder.pc: "[FollowerProcessNEWEPOCH, 2, 1] → [LeaderProcessACKEPOCH, 1, 2]"
       epochLeader: "{} → {1: [1]}"
-  # 7
-  - action: FollowerProcessNEWLEADER
+  - action: FollowerProcessNEWLEADER # 7
     choice: { server: 2, other: 1 }
     changes:
       servers.2.currentEpoch: 0 → 1
       msgs.1>2: "− {mtype: NEWLEADER, mepoch: 1, mhistory: []}"
       msgs.2>1: "[] → [{mtype: ACKLD, mzxid: 0}]"
       recorder.pc: "[LeaderProcessACKEPOCH, 1, 2] → [FollowerProcessNEWLEADER, 2, 1]"
-  # 8
-  - action: LeaderProcessACKLD
+  - action: LeaderProcessACKLD # 8
     choice: { server: 1, other: 2 }
     changes:
       servers.1.zabState: SYNCHRONIZATION → BROADCAST
@@ -103,15 +79,13 @@ steps:
       msgs.1>2: "[] → [{mtype: COMMITLD, mzxid: 0}]"
       msgs.2>1: "[{mtype: ACKLD, mzxid: 0}] → []"
       recorder.pc: "[FollowerProcessNEWLEADER, 2, 1] → [LeaderProcessACKLD, 1, 2]"
-  # 9
-  - action: LeaderProcessRequest
+  - action: LeaderProcessRequest # 9
     choice: { server: 1 }
     changes:
       servers.1.history: "+ {zxid: 1000001, value: 0, ackSid: [1], epoch: 1}"
       recorder.{nTransaction,nClientRequest}: 0 → 1
       recorder.pc: "[LeaderProcessACKLD, 1, 2] → [LeaderProcessRequest, 1]"
-  # 10
-  - action: Timeout
+  - action: Timeout # 10
     choice: { server: 1, other: 2 }
     changes:
       servers.1.state: LEADING → LOOKING
@@ -123,8 +97,7 @@ steps:
       msgs.1>2: "[{mtype: COMMITLD, mzxid: 0}] → []"
       recorder.nTimeout: 0 → 1
       recorder.pc: "[LeaderProcessRequest, 1] → [Timeout, 1, 2]"
-  # 11
-  - action: FollowLeader
+  - action: FollowLeader # 11
     choice: { server: 1 }
     changes:
       servers.1.state: LOOKING → LEADING
@@ -137,23 +110,20 @@ steps:
       servers.1.ackeRecv.2: "{connected: true, peerLastEpoch: 0, peerHistory: []} → absent"
       servers.1.ackldRecv.2: "{connected: true} → absent"
       recorder.pc: "[Timeout, 1, 2] → [FollowLeader, 1]"
-  # 12
-  - action: FollowLeader
+  - action: FollowLeader # 12
     choice: { server: 2 }
     changes:
       servers.2.state: LOOKING → FOLLOWING
       servers.2.zabState: ELECTION → DISCOVERY
       recorder.pc: "[FollowLeader, 1] → [FollowLeader, 2]"
-  # 13
-  - action: ConnectAndFollowerSendCEPOCH
+  - action: ConnectAndFollowerSendCEPOCH # 13
     choice: { server: 1, other: 2 }
     changes:
       servers.1.learners: "[1] → [1, 2]"
       servers.2.connectInfo: none → 1
       msgs.2>1: "[] → [{mtype: CEPOCH, mepoch: 1}]"
       recorder.pc: "[FollowLeader, 2] → [ConnectAndFollowerSendCEPOCH, 1, 2]"
-  # 14
-  - action: LeaderProcessCEPOCH
+  - action: LeaderProcessCEPOCH # 14
     choice: { server: 1, other: 2 }
     changes:
       servers.1.acceptedEpoch: 1 → 2
@@ -162,8 +132,7 @@ steps:
       msgs.2>1: "[{mtype: CEPOCH, mepoch: 1}] → []"
       recorder.maxEpoch: 1 → 2
       recorder.pc: "[ConnectAndFollowerSendCEPOCH, 1, 2] → [LeaderProcessCEPOCH, 1, 2]"
-  # 15
-  - action: FollowerProcessNEWEPOCH
+  - action: FollowerProcessNEWEPOCH # 15
     choice: { server: 2, other: 1 }
     changes:
       servers.2.zabState: DISCOVERY → SYNCHRONIZATION
@@ -171,8 +140,7 @@ steps:
       msgs.1>2: "[{mtype: NEWEPOCH, mepoch: 2}] → []"
       msgs.2>1: "+ {mtype: ACKEPOCH, mepoch: 1, mhistory: []}"
       recorder.pc: "[LeaderProcessCEPOCH, 1, 2] → [FollowerProcessNEWEPOCH, 2, 1]"
-  # 16
-  - action: LeaderProcessACKEPOCH
+  - action: LeaderProcessACKEPOCH # 16
     choice: { server: 1, other: 2 }
     changes:
       servers.1.zabState: DISCOVERY → SYNCHRONIZATION
@@ -183,8 +151,7 @@ steps:
       recorder.pc: "[FollowerProcessNEWEPOCH, 2, 1] → [LeaderProcessACKEPOCH, 1, 2]"
       proposalMsgsLog.1: "[] → [{epoch: 2, zxid: 1000001, data: 0}]"
       epochLeader: "{1: [1]} → {1: [1], 2: [1]}"
-  # 17
-  - action: FollowerProcessNEWLEADER
+  - action: FollowerProcessNEWLEADER # 17
     choice: { server: 2, other: 1 }
     changes:
       servers.2.currentEpoch: 1 → 2
@@ -192,8 +159,7 @@ steps:
       msgs.1>2: "− {mtype: NEWLEADER, mepoch: 2, mhistory: [{zxid: 1000001, value: 0, ac…"
       msgs.2>1: "[] → [{mtype: ACKLD, mzxid: 1000001}]"
       recorder.pc: "[LeaderProcessACKEPOCH, 1, 2] → [FollowerProcessNEWLEADER, 2, 1]"
-  # 18
-  - action: LeaderProcessACKLD
+  - action: LeaderProcessACKLD # 18
     choice: { server: 1, other: 2 }
     changes:
       servers.1.zabState: SYNCHRONIZATION → BROADCAST
@@ -202,8 +168,7 @@ steps:
       msgs.1>2: "[] → [{mtype: COMMITLD, mzxid: 1000001}]"
       msgs.2>1: "[{mtype: ACKLD, mzxid: 1000001}] → []"
       recorder.pc: "[FollowerProcessNEWLEADER, 2, 1] → [LeaderProcessACKLD, 1, 2]"
-  # 19
-  - action: FollowerProcessCOMMITLD
+  - action: FollowerProcessCOMMITLD # 19
     choice: { server: 2, other: 1 }
     changes:
       servers.2.zabState: SYNCHRONIZATION → BROADCAST

@@ -5,32 +5,15 @@
 property: ShouldNotBeTriggered
 says: "No server receives a message that does not fit its phase or its history. Wrong here: any single server is a quorum"
 model: zookeeper/published
+baseline: defaults-2026
 config:
-  servers: 3
   maxTransactions: 1
   maxTimeouts: 0
-  maxRestarts: 0
-  proposeTo: newLeaderSent
-  redundantPropose: ignored
-  commitLdZxid: lastCommitted
   quorum: anyServer
-  newEpoch: aboveAll
-  initialHistory: mostRecent
-  leaderDelivers: beforeBroadcast
-  tail: dropped
-  proposeGaps: refused
-found:
-  by: random
-  seed: 1
-  path: "0:0:0"
-  runs: 13
-  steps: 92
-  shrunkFrom: 13
-  shortest: true
+found: { by: random, seed: 1, path: "0:0:0", runs: 13, steps: 92, shrunkFrom: 13, shortest: true }
 where: { what: stateInconsistent }
 steps:
-  # 1
-  - action: UpdateLeader
+  - action: UpdateLeader # 1
     choice: { server: 1 }
     changes:
       servers.1.state: LOOKING → LEADING
@@ -41,54 +24,47 @@ steps:
       servers.1.ackldRecv: "{} → {1: {connected: true}}"
       leaderOracle: none → 1
       recorder.pc: "[Init] → [UpdateLeader, 1]"
-  # 2
-  - action: FollowLeader
+  - action: FollowLeader # 2
     choice: { server: 2 }
     changes:
       servers.2.state: LOOKING → FOLLOWING
       servers.2.zabState: ELECTION → DISCOVERY
       recorder.pc: "[UpdateLeader, 1] → [FollowLeader, 2]"
-  # 3
-  - action: ConnectAndFollowerSendCEPOCH
+  - action: ConnectAndFollowerSendCEPOCH # 3
     choice: { server: 1, other: 2 }
     changes:
       servers.1.learners: "[1] → [1, 2]"
       servers.2.connectInfo: none → 1
       msgs.2>1: "[] → [{mtype: CEPOCH, mepoch: 0}]"
       recorder.pc: "[FollowLeader, 2] → [ConnectAndFollowerSendCEPOCH, 1, 2]"
-  # 4
-  - action: LeaderProcessCEPOCH
+  - action: LeaderProcessCEPOCH # 4
     choice: { server: 1, other: 2 }
     changes:
       servers.1.cepochRecv.2: "absent → {connected: true, epoch: 0}"
       msgs.1>2: "[] → [{mtype: NEWEPOCH, mepoch: 0}]"
       msgs.2>1: "[{mtype: CEPOCH, mepoch: 0}] → []"
       recorder.pc: "[ConnectAndFollowerSendCEPOCH, 1, 2] → [LeaderProcessCEPOCH, 1, 2]"
-  # 5
-  - action: FollowerProcessNEWEPOCH
+  - action: FollowerProcessNEWEPOCH # 5
     choice: { server: 2, other: 1 }
     changes:
       servers.2.zabState: DISCOVERY → SYNCHRONIZATION
       msgs.1>2: "[{mtype: NEWEPOCH, mepoch: 0}] → []"
       msgs.2>1: "+ {mtype: ACKEPOCH, mepoch: 0, mhistory: []}"
       recorder.pc: "[LeaderProcessCEPOCH, 1, 2] → [FollowerProcessNEWEPOCH, 2, 1]"
-  # 6
-  - action: LeaderProcessACKEPOCH
+  - action: LeaderProcessACKEPOCH # 6
     choice: { server: 1, other: 2 }
     changes:
       servers.1.ackeRecv.2: "absent → {connected: true, peerLastEpoch: 0, peerHistory: []}"
       msgs.1>2: "+ {mtype: NEWLEADER, mepoch: 0, mhistory: []}"
       msgs.2>1: "− {mtype: ACKEPOCH, mepoch: 0, mhistory: []}"
       recorder.pc: "[FollowerProcessNEWEPOCH, 2, 1] → [LeaderProcessACKEPOCH, 1, 2]"
-  # 7
-  - action: FollowerProcessNEWLEADER
+  - action: FollowerProcessNEWLEADER # 7
     choice: { server: 2, other: 1 }
     changes:
       msgs.1>2: "− {mtype: NEWLEADER, mepoch: 0, mhistory: []}"
       msgs.2>1: "[] → [{mtype: ACKLD, mzxid: 0}]"
       recorder.pc: "[LeaderProcessACKEPOCH, 1, 2] → [FollowerProcessNEWLEADER, 2, 1]"
-  # 8
-  - action: LeaderProcessACKLD
+  - action: LeaderProcessACKLD # 8
     choice: { server: 1, other: 2 }
     changes:
       servers.1.ackldRecv.2: "absent → {connected: true}"

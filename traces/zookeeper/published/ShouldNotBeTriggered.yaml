@@ -5,32 +5,15 @@
 property: ShouldNotBeTriggered
 says: "No server receives a message that does not fit its phase or its history. Wrong here: PROPOSE goes only to servers that have acknowledged NEWLEADER"
 model: zookeeper/published
+baseline: defaults-2026
 config:
-  servers: 3
   maxTransactions: 1
   maxTimeouts: 0
-  maxRestarts: 0
   proposeTo: newLeaderAcked
-  redundantPropose: ignored
-  commitLdZxid: lastCommitted
-  quorum: majority
-  newEpoch: aboveAll
-  initialHistory: mostRecent
-  leaderDelivers: beforeBroadcast
-  tail: dropped
-  proposeGaps: refused
-found:
-  by: random
-  seed: 1
-  path: "62:0:0"
-  runs: 179
-  steps: 2276
-  shrunkFrom: 21
-  shortest: true
+found: { by: random, seed: 1, path: "62:0:0", runs: 179, steps: 2276, shrunkFrom: 21, shortest: true }
 where: { what: proposalInconsistent }
 steps:
-  # 1
-  - action: UpdateLeader
+  - action: UpdateLeader # 1
     choice: { server: 1 }
     changes:
       servers.1.state: LOOKING → LEADING
@@ -41,38 +24,33 @@ steps:
       servers.1.ackldRecv: "{} → {1: {connected: true}}"
       leaderOracle: none → 1
       recorder.pc: "[Init] → [UpdateLeader, 1]"
-  # 2
-  - action: FollowLeader
+  - action: FollowLeader # 2
     choice: { server: 2 }
     changes:
       servers.2.state: LOOKING → FOLLOWING
       servers.2.zabState: ELECTION → DISCOVERY
       recorder.pc: "[UpdateLeader, 1] → [FollowLeader, 2]"
-  # 3
-  - action: FollowLeader
+  - action: FollowLeader # 3
     choice: { server: 3 }
     changes:
       servers.3.state: LOOKING → FOLLOWING
       servers.3.zabState: ELECTION → DISCOVERY
       recorder.pc: "[FollowLeader, 2] → [FollowLeader, 3]"
-  # 4
-  - action: ConnectAndFollowerSendCEPOCH
+  - action: ConnectAndFollowerSendCEPOCH # 4
     choice: { server: 1, other: 2 }
     changes:
       servers.1.learners: "[1] → [1, 2]"
       servers.2.connectInfo: none → 1
       msgs.2>1: "[] → [{mtype: CEPOCH, mepoch: 0}]"
       recorder.pc: "[FollowLeader, 3] → [ConnectAndFollowerSendCEPOCH, 1, 2]"
-  # 5
-  - action: ConnectAndFollowerSendCEPOCH
+  - action: ConnectAndFollowerSendCEPOCH # 5
     choice: { server: 1, other: 3 }
     changes:
       servers.1.learners: "[1, 2] → [1, 2, 3]"
       servers.3.connectInfo: none → 1
       msgs.3>1: "[] → [{mtype: CEPOCH, mepoch: 0}]"
       recorder.pc: "[ConnectAndFollowerSendCEPOCH, 1, 2] → [ConnectAndFollowerSendCEPOCH, 1, 3]"
-  # 6
-  - action: LeaderProcessCEPOCH
+  - action: LeaderProcessCEPOCH # 6
     choice: { server: 1, other: 2 }
     changes:
       servers.1.acceptedEpoch: 0 → 1
@@ -81,16 +59,14 @@ steps:
       msgs.2>1: "[{mtype: CEPOCH, mepoch: 0}] → []"
       recorder.maxEpoch: 0 → 1
       recorder.pc: "[ConnectAndFollowerSendCEPOCH, 1, 3] → [LeaderProcessCEPOCH, 1, 2]"
-  # 7
-  - action: LeaderProcessCEPOCH
+  - action: LeaderProcessCEPOCH # 7
     choice: { server: 1, other: 3 }
     changes:
       servers.1.cepochRecv.3: "absent → {connected: true, epoch: 0}"
       msgs.1>3: "[] → [{mtype: NEWEPOCH, mepoch: 1}]"
       msgs.3>1: "[{mtype: CEPOCH, mepoch: 0}] → []"
       recorder.pc: "[LeaderProcessCEPOCH, 1, 2] → [LeaderProcessCEPOCH, 1, 3]"
-  # 8
-  - action: FollowerProcessNEWEPOCH
+  - action: FollowerProcessNEWEPOCH # 8
     choice: { server: 2, other: 1 }
     changes:
       servers.2.zabState: DISCOVERY → SYNCHRONIZATION
@@ -98,8 +74,7 @@ steps:
       msgs.1>2: "[{mtype: NEWEPOCH, mepoch: 1}] → []"
       msgs.2>1: "+ {mtype: ACKEPOCH, mepoch: 0, mhistory: []}"
       recorder.pc: "[LeaderProcessCEPOCH, 1, 3] → [FollowerProcessNEWEPOCH, 2, 1]"
-  # 9
-  - action: FollowerProcessNEWEPOCH
+  - action: FollowerProcessNEWEPOCH # 9
     choice: { server: 3, other: 1 }
     changes:
       servers.3.zabState: DISCOVERY → SYNCHRONIZATION
@@ -107,8 +82,7 @@ steps:
       msgs.1>3: "[{mtype: NEWEPOCH, mepoch: 1}] → []"
       msgs.3>1: "+ {mtype: ACKEPOCH, mepoch: 0, mhistory: []}"
       recorder.pc: "[FollowerProcessNEWEPOCH, 2, 1] → [FollowerProcessNEWEPOCH, 3, 1]"
-  # 10
-  - action: LeaderProcessACKEPOCH
+  - action: LeaderProcessACKEPOCH # 10
     choice: { server: 1, other: 2 }
     changes:
       servers.1.zabState: DISCOVERY → SYNCHRONIZATION
@@ -118,32 +92,28 @@ steps:
       msgs.2>1: "− {mtype: ACKEPOCH, mepoch: 0, mhistory: []}"
       recorder.pc: "[FollowerProcessNEWEPOCH, 3, 1] → [LeaderProcessACKEPOCH, 1, 2]"
       epochLeader: "{} → {1: [1]}"
-  # 11
-  - action: LeaderProcessACKEPOCH
+  - action: LeaderProcessACKEPOCH # 11
     choice: { server: 1, other: 3 }
     changes:
       servers.1.ackeRecv.3: "absent → {connected: true, peerLastEpoch: 0, peerHistory: []}"
       msgs.1>3: "+ {mtype: NEWLEADER, mepoch: 1, mhistory: []}"
       msgs.3>1: "− {mtype: ACKEPOCH, mepoch: 0, mhistory: []}"
       recorder.pc: "[LeaderProcessACKEPOCH, 1, 2] → [LeaderProcessACKEPOCH, 1, 3]"
-  # 12
-  - action: FollowerProcessNEWLEADER
+  - action: FollowerProcessNEWLEADER # 12
     choice: { server: 2, other: 1 }
     changes:
       servers.2.currentEpoch: 0 → 1
       msgs.1>2: "− {mtype: NEWLEADER, mepoch: 1, mhistory: []}"
       msgs.2>1: "[] → [{mtype: ACKLD, mzxid: 0}]"
       recorder.pc: "[LeaderProcessACKEPOCH, 1, 3] → [FollowerProcessNEWLEADER, 2, 1]"
-  # 13
-  - action: FollowerProcessNEWLEADER
+  - action: FollowerProcessNEWLEADER # 13
     choice: { server: 3, other: 1 }
     changes:
       servers.3.currentEpoch: 0 → 1
       msgs.1>3: "− {mtype: NEWLEADER, mepoch: 1, mhistory: []}"
       msgs.3>1: "[] → [{mtype: ACKLD, mzxid: 0}]"
       recorder.pc: "[FollowerProcessNEWLEADER, 2, 1] → [FollowerProcessNEWLEADER, 3, 1]"
-  # 14
-  - action: LeaderProcessACKLD
+  - action: LeaderProcessACKLD # 14
     choice: { server: 1, other: 2 }
     changes:
       servers.1.zabState: SYNCHRONIZATION → BROADCAST
@@ -151,38 +121,33 @@ steps:
       msgs.1>2: "[] → [{mtype: COMMITLD, mzxid: 0}]"
       msgs.2>1: "[{mtype: ACKLD, mzxid: 0}] → []"
       recorder.pc: "[FollowerProcessNEWLEADER, 3, 1] → [LeaderProcessACKLD, 1, 2]"
-  # 15
-  - action: FollowerProcessCOMMITLD
+  - action: FollowerProcessCOMMITLD # 15
     choice: { server: 2, other: 1 }
     changes:
       servers.2.zabState: SYNCHRONIZATION → BROADCAST
       msgs.1>2: "[{mtype: COMMITLD, mzxid: 0}] → []"
       recorder.pc: "[LeaderProcessACKLD, 1, 2] → [FollowerProcessCOMMITLD, 2, 1]"
-  # 16
-  - action: LeaderProcessRequest
+  - action: LeaderProcessRequest # 16
     choice: { server: 1 }
     changes:
       servers.1.history: "+ {zxid: 1000001, value: 0, ackSid: [1], epoch: 1}"
       recorder.{nTransaction,nClientRequest}: 0 → 1
       recorder.pc: "[FollowerProcessCOMMITLD, 2, 1] → [LeaderProcessRequest, 1]"
-  # 17
-  - action: LeaderBroadcastPROPOSE
+  - action: LeaderBroadcastPROPOSE # 17
     choice: { server: 1 }
     changes:
       servers.1.sendCounter: 0 → 1
       msgs.1>2: "+ {mtype: PROPOSE, mzxid: 1000001, mdata: 0}"
       recorder.pc: "[LeaderProcessRequest, 1] → [LeaderBroadcastPROPOSE, 1]"
       proposalMsgsLog.1: "[] → [{epoch: 1, zxid: 1000001, data: 0}]"
-  # 18
-  - action: FollowerProcessPROPOSE
+  - action: FollowerProcessPROPOSE # 18
     choice: { server: 2, other: 1 }
     changes:
       servers.2.history: "+ {zxid: 1000001, value: 0, ackSid: [], epoch: 1}"
       msgs.1>2: "− {mtype: PROPOSE, mzxid: 1000001, mdata: 0}"
       msgs.2>1: "[] → [{mtype: ACK, mzxid: 1000001}]"
       recorder.pc: "[LeaderBroadcastPROPOSE, 1] → [FollowerProcessPROPOSE, 2, 1]"
-  # 19
-  - action: LeaderProcessACK
+  - action: LeaderProcessACK # 19
     choice: { server: 1, other: 2 }
     changes:
       servers.1.history.0.ackSid: "[1] → [1, 2]"
@@ -191,16 +156,14 @@ steps:
       msgs.1>2: "[] → [{mtype: COMMIT, mzxid: 1000001}]"
       msgs.2>1: "[{mtype: ACK, mzxid: 1000001}] → []"
       recorder.pc: "[FollowerProcessPROPOSE, 2, 1] → [LeaderProcessACK, 1, 2]"
-  # 20
-  - action: LeaderProcessACKLD
+  - action: LeaderProcessACKLD # 20
     choice: { server: 1, other: 3 }
     changes:
       servers.1.ackldRecv.3: "absent → {connected: true}"
       msgs.1>3: "[] → [{mtype: COMMITLD, mzxid: 1000001}]"
       msgs.3>1: "[{mtype: ACKLD, mzxid: 0}] → []"
       recorder.pc: "[LeaderProcessACK, 1, 2] → [LeaderProcessACKLD, 1, 3]"
-  # 21
-  - action: FollowerProcessCOMMITLD
+  - action: FollowerProcessCOMMITLD # 21
     choice: { server: 3, other: 1 }
     changes:
       servers.3.zabState: SYNCHRONIZATION → BROADCAST

@@ -13,7 +13,6 @@ export const clientsBehaviour = {
   offsetReset: choice(
     ["latest", "earliest"],
     "auto.offset.reset: where a consumer starts if it has no position in a partition, or if the log does not have its position. `latest`: at the end, so it skips the records that are there already. `earliest`: at the first record.",
-    { before: "earliest" },
   ),
   latestOffset: choice(
     ["epochStart", "anyTime"],
@@ -26,22 +25,18 @@ export const clientsBehaviour = {
   unavailableLeader: choice(
     ["hidden", "named"],
     "What a broker tells clients of a leader that it knows to be dead. `hidden`: the partition has no leader (LEADER_NOT_AVAILABLE). `named`: the dead leader, which no release did.",
-    { before: "named" },
   ),
   metadataRecovery: choice(
     ["rebootstrap", "none"],
     "metadata.recovery.strategy: which brokers a client asks for metadata. `rebootstrap`: any, as it returns to its bootstrap addresses if it reaches none of those that it knows. `none`: only those of its last answer, so a client whose brokers are all gone never finds the others (the default before 4.0).",
-    { before: "rebootstrap" },
   ),
   epochBump: choice(
     ["onePartition", "allPartitions"],
     "Which records an idempotent producer numbers again after it has raised its epoch. `onePartition`: those of the partition that had a gap. `allPartitions`: every record that it sends again, which is wrong (librdkafka, issue 4953). This matters only if `produceRequests` is above 1.",
-    { before: "onePartition" },
   ),
   producerState: choice(
     ["kept", "refused", "forgotten"],
     "What a broker knows of an idempotent producer once retention has deleted the producer's records. `kept`: the numbers of its last records. `refused`: nothing, and it answers UNKNOWN_PRODUCER_ID unless the next number is 0. `forgotten`: nothing, and it takes any number, which no release did.",
-    { before: "forgotten" },
   ),
   duplicateSequence: choice(
     ["acknowledged", "outOfOrder"],
@@ -50,11 +45,9 @@ export const clientsBehaviour = {
   unknownFollower: choice(
     ["refreshes", "waits"],
     "What a consumer does if the leader sends it to a follower that its metadata lacks. `refreshes`: it requests new metadata. `waits`: it reads nothing until something else refreshes its metadata (before 3.4, KAFKA-14379).",
-    { before: "waits" },
   ),
   preferredFollowers: choice(
     ["inSync", "any"],
     "The followers to which a leader can send a consumer. `inSync`: members of the ISR. `any`: also a follower that has stopped copying (before 3.4, KAFKA-14372).",
-    { before: "inSync" },
   ),
 }

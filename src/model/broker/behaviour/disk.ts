@@ -9,7 +9,6 @@ export const diskBehaviour = {
   segmentFlush: choice(
     ["withDirectory", "fileOnly"],
     "What a broker forces to disk when it flushes a new segment. `withDirectory`: the file, and the directory that lists it. `fileOnly`: the file, so a loss of power can take the whole segment (before 3.0, KAFKA-3968). Only with `flushesEveryRecord`.",
-    { before: "withDirectory" },
   ),
   epochRecovery: choice(
     ["allEpochs", "withoutEpochZero"],

@@ -5,17 +5,14 @@ export const fixedInKraft = {
   divergingBelowLogStart: choice(
     ["outOfRange", "diverging"],
     "How a leader answers a fetch below its log start from a follower whose log has also diverged. `outOfRange`: with OFFSET_OUT_OF_RANGE. `diverging`: with the diverging epoch and its log start, which the follower cannot apply (2.8.0, KAFKA-12996).",
-    { before: "outOfRange" },
   ),
   fetcherFailure: choice(
     ["onePartition", "allOfLeader"],
     "Which partitions a follower stops fetching if it cannot apply a response. `onePartition`: that partition, until its next leader epoch. `allOfLeader`: every partition that it fetches from the same leader, and those that it should fetch from there later, until it is restarted (before KIP-461).",
-    { before: "onePartition" },
   ),
   followerSequence: choice(
     ["trusted", "checked"],
     "What a follower does with the sequence numbers of the records that it fetches. `trusted`: it accepts any. `checked`: it checks them like a leader, so its fetcher fails if it has forgotten the producer (0.11, KAFKA-6003).",
-    { before: "trusted" },
   ),
   epochEndResponse: choice(
     ["compared", "taken"],
@@ -24,7 +21,6 @@ export const fixedInKraft = {
   isrShrink: choice(
     ["behind", "silent"],
     "Which followers a leader removes from the ISR after replica.lag.time.max.ms. `behind`: those that lack records. `silent`: also those that have every record and do not fetch (before 2.1, KAFKA-7152).",
-    { before: "behind" },
   ),
   brokerEpochInAlterPartition: choice(
     ["notSent", "compared"],
@@ -37,7 +33,6 @@ export const fixedInKraft = {
   movedReplica: choice(
     ["created", "refused"],
     "What a broker with a failed disk does with a partition that moves to it. `created`: it creates a log on another disk. `refused`: it does not, so the reassignment never ends (before 2.7, KAFKA-10314).",
-    { before: "created" },
   ),
   deadLeader: choice(
     ["createsLog", "createsNoLog"],
@@ -46,7 +41,7 @@ export const fixedInKraft = {
   fetchAfterDeletion: choice(
     ["whileThreadRuns", "ignored", "applied"],
     "Whether a follower applies a late fetch response of a deleted topic to a new topic of the same name. `whileThreadRuns`: it does if it fetches another partition from that leader, because its fetcher thread then keeps running. `ignored`: it never does. `applied`: it always does, which is wrong.",
-    { before: "applied", unreleased: "ignored" },
+    { unreleased: "ignored" },
   ),
   topicIds: choice(
     ["on", "off"],
@@ -55,31 +50,25 @@ export const fixedInKraft = {
   lastSeenEpoch: choice(
     ["unlessNewId", "always", "forgotten"],
     "Whether a client compares an answer about a partition with the last leader epoch that it has seen, if the answer before did not mention the partition. `unlessNewId`: only if topics have no ids. `always`: with ids too, so it can ignore a new topic for ever. `forgotten`: never, which no release did.",
-    { before: "forgotten" },
   ),
   clientTopicIds: choice(
     ["compared", "ignored"],
     "Whether a client compares the topic ids in metadata. `compared`: another id means another topic. `ignored`: it compares only leader epochs, so it can ignore a new topic of the same name for ever (2.8, KAFKA-12257).",
-    { before: "compared" },
   ),
   fencedLookup: choice(
     ["refreshes", "repeats"],
     "What a consumer does if it looks up an offset with a leader epoch that is too old. `refreshes`: it requests new metadata. `repeats`: it keeps its metadata, so the next attempt fails too (2.3 and 2.4, KAFKA-9535).",
-    { before: "refreshes" },
   ),
   undefinedEpochEnd: choice(
     ["resets", "seeks"],
     "What a consumer does if the leader does not know where the epoch of its last record ends. `resets`: it follows auto.offset.reset. `seeks`: it takes the -1 in the response as its position (2.3 to 2.5, KAFKA-9840).",
-    { before: "resets" },
   ),
   unlistedLeader: choice(
     ["tolerated", "throws"],
     "What a client does if outdated metadata lacks the broker that the client knows as a later leader. `tolerated`: it continues. `throws`: it fails with a NullPointerException (2.3.1, KAFKA-9261).",
-    { before: "tolerated" },
   ),
   unknownProducer: choice(
     ["newEpoch", "fails"],
     "What an idempotent producer does after UNKNOWN_PRODUCER_ID. `newEpoch`: it numbers the record from 0 and sends it again. `fails`: it gives up the record and keeps counting, so later records fail too (aiokafka, issue 510).",
-    { before: "newEpoch" },
   ),
 }

@@ -13,7 +13,6 @@ export const isrBehaviour = {
   minInsyncReplicasLimit: choice(
     ["atMostReplicas", "asConfigured"],
     "How many replicas acks=all requires if min.insync.replicas is larger than the number of replicas. `atMostReplicas`: all of them. `asConfigured`: more than exist, so every write is refused (before 3.7, KAFKA-15583).",
-    { before: "atMostReplicas" },
   ),
   ineligibleReplicas: choice(
     ["refused", "accepted"],

@@ -5,7 +5,6 @@ export const topicsBehaviour = {
   autoCreateTopics: choice(
     ["on", "off"],
     "auto.create.topics.enable. `on`: a topic is created when a client asks for it, as often as `budgets.missingTopicsCreated` says, so a deleted topic can come back. `off`: only administrators create topics.",
-    { before: "off" },
   ),
   replicaAssignment: choice(
     ["rackUnaware", "withRepetition"],

@@ -9,7 +9,7 @@ export const quorumBehaviour = {
   preVoteAfterResignation: choice(
     ["refused", "granted"],
     "How a follower answers a pre-vote after its leader has resigned. `granted`: as if it had no leader. `refused`: with no, since it has fetched from that leader, as in all releases since 4.0 (KAFKA-20895). Not with `grain: log`.",
-    { before: "granted", idleWith: "log", unreleased: "granted" },
+    { idleWith: "log", unreleased: "granted" },
   ),
   votes: choice(
     ["forGoodLogs", "forAnyLog"],
@@ -50,7 +50,6 @@ export const quorumBehaviour = {
   voterIdentity: choice(
     ["directory", "number"],
     "What identifies a voter. `directory`: its number and the id of its metadata directory, so a controller with a new disk is no voter (KIP-853). `number`: its number alone, so it votes although it has lost its log (before 3.9, and in every quorum with controller.quorum.voters). Only with `grain: voters`.",
-    { before: "directory" },
   ),
   newcomerFlush: choice(
     ["always", "knownVoters"],
@@ -59,22 +58,19 @@ export const quorumBehaviour = {
   snapshotFlush: choice(
     ["beforeUse", "later"],
     "When a controller has a snapshot of its metadata on disk. `beforeUse`: before it deletes the records in it. `later`: perhaps after that, so a power failure can leave the rest of a log without its beginning (before 3.6, KAFKA-15312). Only with `grain: voters`.",
-    { before: "beforeUse" },
   ),
   missingSnapshot: choice(
     ["refusesStart", "starts"],
     "What a controller does whose log lacks its first records, if it has no snapshot of them. `refusesStart`: it does not start. `starts`: it takes part in elections, and fails when it has to load the metadata (before 3.3, KAFKA-14240). Only with `grain: voters`.",
-    { before: "refusesStart" },
   ),
   failedReplay: choice(
     ["stops", "skips"],
     "What a standby controller does that fails to apply a record. `stops`: it stops. `skips`: it goes on without the record, and can become the active controller (before 3.3.2, KAFKA-14275). Only with `grain: voters`.",
-    { before: "stops" },
   ),
   soleVoterFlush: choice(
     ["afterCommit", "beforeCommit"],
     "When the only voter writes a record to disk. `beforeCommit`: before it counts as committed. `afterCommit`: after that, as in all releases. Only with `grain: voters`.",
-    { before: "beforeCommit", idleWith: "log", unreleased: "beforeCommit" },
+    { idleWith: "log", unreleased: "beforeCommit" },
   ),
   removedLeader: choice(
     ["notCounted", "counted"],
@@ -83,7 +79,7 @@ export const quorumBehaviour = {
   removedVoter: choice(
     ["waits", "stands"],
     "What a controller does that has read of its removal from the voters, while that is not committed. `stands`: it can still stand for election. `waits`: it cannot, as in all releases. If the others need it, because only its log has that record, nobody is elected any more. Only with `grain: voters`.",
-    { before: "stands", idleWith: "log", unreleased: "stands" },
+    { idleWith: "log", unreleased: "stands" },
   ),
   observerElection: choice(
     ["waits", "stands"],
@@ -92,7 +88,7 @@ export const quorumBehaviour = {
   lateRemoval: choice(
     ["leadsOn", "resigns"],
     "What a leader does whose own removal from the voters is committed after the request for it has timed out. `resigns`: it resigns. `leadsOn`: it goes on leading, as in all releases. Only with `grain: voters`.",
-    { before: "resigns", idleWith: "log", unreleased: "resigns" },
+    { idleWith: "log", unreleased: "resigns" },
   ),
   addVoterAnswer: choice(
     ["atAppend", "atCommit"],

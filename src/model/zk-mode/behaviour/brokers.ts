@@ -9,7 +9,7 @@ export const brokersBehaviour = {
   unknownRegistration: choice(
     ["refused", "awaited"],
     "What a running broker does with a node of its id that an earlier session of it has created without the broker learning of it, because the answer was lost. `refused`: it fails to register, and runs on without. `awaited`: it registers when the node is gone. All releases do `refused`.",
-    { before: "awaited", unreleased: "awaited" },
+    { unreleased: "awaited" },
   ),
   formerRegistration: choice(
     ["replaced", "awaited", "refused", "counted"],
@@ -18,26 +18,21 @@ export const brokersBehaviour = {
   clusterId: choice(
     ["compared", "ignored"],
     "What a broker with data does when it starts and ZooKeeper has no cluster, or another one. `compared`: it refuses to start, because its data name another cluster. `ignored`: it joins with its old data (before 2.4, KAFKA-7335).",
-    { before: "compared" },
   ),
   shutdownLookup: choice(
     ["metadata", "zooKeeper"],
     "Where a broker that shuts down looks up the controller. `metadata`: in its own metadata. `zooKeeper`: in ZooKeeper, so it does not stop while it has no connection (before 3.0, KAFKA-9189).",
-    { before: "metadata" },
   ),
   refusedStart: choice(
     ["restarted", "final"],
     "What happens to a broker that starts while the session of its earlier process still holds its id. Kafka exits. `restarted`: a supervisor starts it again until it can register. `final`: nobody does.",
-    { before: "restarted" },
   ),
   diskFailure: choice(
     ["stopsReplica", "stopsBroker"],
     "What a broker does if a disk with one of its replicas fails. `stopsReplica`: it stops using that replica, and goes on with the others. `stopsBroker`: it stops (before 1.0, KIP-112).",
-    { before: "stopsReplica" },
   ),
   interruptedLoad: choice(
     ["rebuildsIndexes", "trustsIndexes"],
     "What a broker does at its next start if it crashed while it loaded cleanly closed logs. `rebuildsIndexes`: it recovers the logs. `trustsIndexes`: it reads a timestamp of 0 from a time index, so retention deletes new records (2.3 to 2.7, KAFKA-10471).",
-    { before: "rebuildsIndexes" },
   ),
 }

@@ -17,7 +17,6 @@ export const controlRequestsBehaviour = {
   failedLogCreation: choice(
     ["skipsPartition", "abortsRequest"],
     "What a broker does with a LeaderAndIsr request if it cannot read the settings for a new log from ZooKeeper, as often as `budgets.failedLogCreations` says. `skipsPartition`: it goes on with the other partitions. `abortsRequest`: it starts no fetchers, even for followers that have taken their new leader epoch (before 2.7, KAFKA-9769).",
-    { before: "skipsPartition" },
   ),
   stopReplica: choice(
     ["deletesLog", "keepsLog"],
@@ -26,7 +25,6 @@ export const controlRequestsBehaviour = {
   waitingAtStoppedReplica: choice(
     ["refused", "unanswered"],
     "What happens to produce requests that wait at a leader when its replica is deleted. `refused`: they get an error at once. `unanswered`: they time out (before 2.4, KAFKA-9198).",
-    { before: "refused" },
   ),
   stopReplicaEpoch: choice(
     ["notBelow", "above", "none"],

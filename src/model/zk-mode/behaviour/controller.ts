@@ -25,7 +25,6 @@ export const controllerBehaviour = {
   brokerChanges: choice(
     ["inOrder", "together"],
     "How the controller handles brokers that have started, restarted and left, if it reads all of that at once. `inOrder`: one after the other, and dead brokers count as live until the end. `together`: it removes all that have left, before it brings others online (before 2.2).",
-    { before: "together" },
   ),
   failoverRequests: choice(
     ["metadataFirst", "leaderAndIsrFirst"],
@@ -38,17 +37,15 @@ export const controllerBehaviour = {
   repeatedCreation: choice(
     ["refused", "recognised"],
     "What the controller does if the state of a new partition exists already, because the answer to its first request was lost. `refused`: it sends the state to no broker, so the partition has no leader until another controller is elected. `recognised`: it reads the state and sends it to the replicas, as no release does.",
-    { before: "recognised", unreleased: "recognised" },
+    { unreleased: "recognised" },
   ),
   stoppingLeader: choice(
     ["informed", "uninformed"],
     "Whether a broker that shuts down learns who leads its partitions now. `informed`: it gets the new state, and stops leading. `uninformed`: it goes on as the leader until it stops (1.1 and 2.0, KAFKA-7482).",
-    { before: "informed" },
   ),
   unsentRequests: choice(
     ["cleared", "kept"],
     "What becomes of the requests that a controller has prepared when it learns that another one has been elected. `cleared`: they are dropped. `kept`: if it was removing replicas from ISRs, they stay, and this broker changes no replicas the next time that it is the controller (since 2.1, KAFKA-12315).",
-    { before: "cleared" },
   ),
   shrunkIsr: choice(
     ["toReplicas", "toLeader"],
@@ -57,7 +54,6 @@ export const controllerBehaviour = {
   uncleanElectionEnabled: choice(
     ["elects", "waits"],
     "What the controller does when an administrator allows unclean elections for a topic. `elects`: it elects the missing leaders. `waits`: nothing, until a broker starts or fails or another controller is elected (before KAFKA-6835).",
-    { before: "elects" },
   ),
   electionEpoch: choice(
     ["raised", "kept"],

@@ -17,12 +17,11 @@ export const isrBehaviour = {
   alterPartitionConflict: choice(
     ["refused", "comparedAgain"],
     "What a controller does if ZooKeeper refuses its write because the state has another version, as after a write whose response was lost. `refused`: it answers with INVALID_UPDATE_VERSION. The leader then waits for a new leader epoch, which may never come. `comparedAgain`: it reads the state and handles the request again, as no release does.",
-    { before: "comparedAgain", unreleased: "comparedAgain" },
+    { unreleased: "comparedAgain" },
   ),
   alterPartitionError: choice(
     ["retried", "reverted", "stuck"],
     "What a leader does after an unexpected error for its change of an ISR. `retried`: it sends the request again. `reverted`: it returns to the committed ISR (3.1 and 3.2.0). `stuck`: the change stays pending until the next leader epoch (2.7 to 3.0, KAFKA-14010).",
-    { before: "retried" },
   ),
   isrWriteConflict: choice(
     ["compared", "skipped"],
@@ -31,12 +30,10 @@ export const isrBehaviour = {
   isrWriteInNewSession: choice(
     ["repeated", "forgotten"],
     "What a leader that writes the ISR itself does with a write whose answer it has not got when its session ends. `repeated`: it writes again. `forgotten`: it gives up, so if ZooKeeper has made that write, later ones can be refused for ever (1.1 to 2.6).",
-    { before: "repeated" },
   ),
   isrWriteLock: choice(
     ["released", "held"],
     "What a leader that writes the ISR itself does for clients of the partition until ZooKeeper answers. `released`: it serves them. `held`: it does not, so without ZooKeeper the partition stops (before 2.7, KAFKA-8836).",
-    { before: "released" },
   ),
   isrWrite: choice(
     ["conditional", "unconditional"],

@@ -5,7 +5,6 @@ export const reassignmentBehaviour = {
   runningReassignment: choice(
     ["replaceable", "final"],
     "What an administrator can do while a reassignment is running. `replaceable`: cancel it, replace it, and start others. `final`: nothing, so all wait until it is complete (before KIP-455).",
-    { before: "replaceable" },
   ),
   reassignmentEpoch: choice(
     ["remembered", "forgotten"],
@@ -14,17 +13,14 @@ export const reassignmentBehaviour = {
   addedReassignment: choice(
     ["left", "dropped", "started"],
     "What becomes of a request that a tool adds to an existing /admin/reassign_partitions. `left`: it stays there until another controller is elected (KAFKA-9478). `dropped`: the controller overwrites it (1.1 to 2.3). `started`: the controller starts it (before 1.1).",
-    { before: "left" },
   ),
   failedReassignment: choice(
     ["kept", "forgotten"],
     "What the controller does with a reassignment whose start fails with an unexpected error. `kept`: it continues when a target broker restarts. `forgotten`: it never continues, and the partition keeps old and new replicas (before KAFKA-9089).",
-    { before: "kept" },
   ),
   rebalanceInReassignment: choice(
     ["continues", "pauses"],
     "What `autoLeaderRebalance` does while any partition is being reassigned. `continues`: it moves leaders as usual. `pauses`: it moves none (before KAFKA-10149).",
-    { before: "continues" },
   ),
   resignation: choice(
     ["forgetsReassignments", "keepsReassignments"],

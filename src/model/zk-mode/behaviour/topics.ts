@@ -13,7 +13,7 @@ export const topicsBehaviour = {
   expansionWrite: choice(
     ["unconditional", "conditional"],
     "How the controller's broker adds partitions on request. `conditional`: it writes the assignment of the topic only if nobody has changed it. `unconditional`: it writes back what it has read before, as all releases do, which can undo a reassignment.",
-    { before: "conditional", unreleased: "conditional" },
+    { unreleased: "conditional" },
   ),
   expansionInDeletion: choice(
     ["undone", "ignored"],
@@ -26,6 +26,5 @@ export const topicsBehaviour = {
   configInLogCreation: choice(
     ["refreshed", "missed"],
     "What becomes of a change of a topic's settings that arrives while a broker creates a log. `refreshed`: the log gets the new settings. `missed`: it keeps the old ones (before KAFKA-8813).",
-    { before: "refreshed" },
   ),
 }

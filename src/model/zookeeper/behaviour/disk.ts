@@ -17,27 +17,23 @@ export const diskBehaviour = {
   learnerSnapshot: choice(
     ["synced", "unsynced"],
     "Whether the snapshot that a learner gets from its leader is on disk when the learner acknowledges NEWLEADER. `synced`: it is. `unsynced`: a loss of power can take it away, and then the server starts from its older snapshot and what it has logged since. Only with `grain: server`.",
-    { before: "synced" },
   ),
   emptyDatabase: choice(
     ["votes", "waits"],
     "What a server does that starts without a database (`zookeeper.db.autocreate`). `votes`: it takes part in elections as if nothing had ever been written. `waits`: it has no vote until a leader has synchronised it.",
-    { before: "votes" },
   ),
   memoryAhead: choice(
     ["kept", "reloaded"],
     "What a server does if it looks for a leader and has applied transactions that it could not log. `kept`: it keeps them in memory, so its log gets a gap. `reloaded`: it loads its disk again. No release does `reloaded`. It matters only with `budgets.diskErrors`.",
-    { before: "kept", unreleased: "reloaded" },
+    { unreleased: "reloaded" },
   ),
   failedTruncation: choice(
     ["exits", "goesOn"],
     "What a learner does that cannot truncate its log. `exits`: its process ends. `goesOn`: it looks for a leader, and silently writes no more snapshots (ZOOKEEPER-3701). It matters only with `budgets.truncationErrors`.",
-    { before: "exits" },
   ),
   sessionProgress: choice(
     ["sessionsFirst", "zxidFirst"],
     "When a server counts the start or end of a session as applied. `sessionsFirst`: after it has updated its sessions. `zxidFirst`: before that, so a snapshot can claim the transaction and lack it (ZOOKEEPER-3144). It matters only with `budgets.snapshots`.",
-    { before: "sessionsFirst" },
   ),
   epochFiles: choice(
     ["fileFirst", "memoryFirst"],
@@ -46,12 +42,12 @@ export const diskBehaviour = {
   bootEpoch: choice(
     ["refused", "fromLog", "fromSnapshot"],
     "What a starting server does if its last transaction is of a later epoch than its current epoch on disk. `fromLog`: it takes the later epoch as its current one. `fromSnapshot`: the same, but only if that transaction comes from a snapshot. `refused`: it does not start, which is what ZooKeeper's code does.",
-    { before: "fromLog", idleWith: "atomic", unreleased: "fromLog" },
+    { idleWith: "atomic", unreleased: "fromLog" },
   ),
   snapshotAfterTruncation: choice(
     ["loaded", "passedOver"],
     "Which snapshot a server loads after it has truncated its log. `passedOver`: one from before the cut. `loaded`: the newest one, which may contain the truncated transactions; ZooKeeper's code does this.",
-    { before: "passedOver", idleWith: "atomic", unreleased: "passedOver" },
+    { idleWith: "atomic", unreleased: "passedOver" },
   ),
   multiProgress: choice(
     ["whole", "firstChange"],

@@ -37,12 +37,10 @@ export const electionBehaviour = {
   electionConnections: choice(
     ["separate", "oneAfterAnother", "toWildcard"],
     "How servers open the connections for their votes. `separate`: each one by itself. `oneAfterAnother`: a server that waits for one that does not answer sends no votes to the others (ZOOKEEPER-3756). `toWildcard`: servers know their own address as 0.0.0.0, so one with a larger number cannot connect back to one that has restarted (ZOOKEEPER-2164). Only with `grain: server`.",
-    { before: "separate" },
   ),
   electionKeepAlive: choice(
     ["off", "on"],
     "Whether servers notice soon that a connection for votes has died (`zookeeper.tcpKeepAlive`). `off`: only after many minutes, or when one of them restarts. `on`: soon, and they connect again. It matters only with `budgets.staleConnections`.",
-    { before: "off" },
   ),
   leaderSupport: choice(
     ["voters", "learners"],

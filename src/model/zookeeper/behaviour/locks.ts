@@ -5,6 +5,5 @@ export const lockBehaviour = {
   lockOwner: choice(
     ["session", "client"],
     "Which lock a client takes for its own. `session`: the one that its current session has created. `client`: also one that a former session of the same client has created, which is wrong: that lock goes when the former session expires (CURATOR-696).",
-    { before: "session" },
   ),
 }

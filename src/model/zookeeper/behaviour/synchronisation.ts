@@ -57,17 +57,16 @@ export const synchronisationBehaviour = {
   truncation: choice(
     ["toApplied", "toCommitted"],
     "Where a leader truncates the log of a follower that is ahead of it. `toApplied`: after the last transaction that the leader has applied. Later ones may be committed, and the follower loses them until it gets them again. `toCommitted`: after the last committed transaction. No release does `toCommitted`.",
-    { before: "toCommitted", idleWith: "atomic", unreleased: "toCommitted" },
+    { idleWith: "atomic", unreleased: "toCommitted" },
   ),
   earlierAcknowledgements: choice(
     ["counted", "forgotten"],
     "What a leader does with acknowledgements that a follower sent before it lost its connection. `counted`: they still count, although the follower may have to truncate those transactions. `forgotten`: they no longer count once the leader synchronises the follower again. No release does `forgotten`.",
-    { before: "forgotten", idleWith: "atomic", unreleased: "forgotten" },
+    { idleWith: "atomic", unreleased: "forgotten" },
   ),
   logGap: choice(
     ["noticed", "missed"],
     "What a leader does if its log on disk ends before its committed log in memory begins, and a learner needs both. `noticed`: it sends its tree. `missed`: it sends the two without the transactions between them. Only with `grain: server`.",
-    { before: "noticed" },
   ),
   syncedTransactions: choice(
     ["remembered", "whenLogged", "notRemembered"],

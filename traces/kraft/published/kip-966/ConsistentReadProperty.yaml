@@ -5,48 +5,27 @@
 property: ConsistentReadProperty
 says: "The current leader has every record that a consumer has read, at the same offset. Wrong here: a leader waits only for the members of the ISR that it has requested"
 model: kraft/published/kip-966
+baseline: defaults-2026
 config:
-  brokers: 2
-  values: 1
   minIsr: 2
-  initialIsr: 2
-  noDataLossShutdownLimit: 0
-  dataLossShutdownLimit: 0
   fenceBrokerLimit: 1
   leaderShrinkIsrLimit: 1
-  reassignmentLimit: 0
-  highWatermark: minIsr
   pendingIsr: newOnly
-  uncleanBrokers: removed
-  brokerEpochs: checked
-  divergence: checked
-  metadataRecords: all
-  lastKnownElr: all
-found:
-  by: random
-  seed: 1
-  path: "192:0:0"
-  runs: 693
-  steps: 13175
-  shrunkFrom: 8
-  shortest: true
+found: { by: random, seed: 1, path: "192:0:0", runs: 693, steps: 13175, shrunkFrom: 8, shortest: true }
 where: { leader: 2, offset: 1, read: A }
 steps:
-  # 1
-  - action: SendFetchRequest
+  - action: SendFetchRequest # 1
     choice: { broker: 2, other: 1 }
     changes:
       brokers.2.fetchers.1.pendingResponse: false → true
       messages.FetchRequest 2>1: "absent → [{brokerEpoch: 2, leaderEpoch: 1, fetchOffset: 1, lastFetchedEpoch: 0…"
-  # 2
-  - action: WriteRecordToLeader
+  - action: WriteRecordToLeader # 2
     choice: { broker: 1, value: A }
     changes:
       brokers.1.log: "[] → [{epoch: 1, offset: 1, value: A}]"
       brokers.1.firstWritten: none → 1
       seen.sent: "[] → [A]"
-  # 3
-  - action: SendAlterPartitionRequest
+  - action: SendAlterPartitionRequest # 3
     choice: { broker: 1, slow: [ 2 ] }
     changes:
       brokers.1.metadata.maximalIsr: "[1, 2] → [1]"
@@ -54,8 +33,7 @@ steps:
       brokers.1.pendingAp.request: "none → {isr: [1], isrAndEpochs: {1: 1}, leader: 1, leaderEpoch: 1, partition…"
       messages.AlterPartitionRequest 1>controller: "absent → [{isr: [1], isrAndEpochs: {1: 1}, leader: 1, leaderEpoch: 1, partitio…"
       counters.leaderShrinkIsr: 0 → 1
-  # 4
-  - action: ReceiveFetchRequest
+  - action: ReceiveFetchRequest # 4
     choice: { broker: 1, other: 2 }
     changes:
       brokers.1.hwm: 1 → 2
@@ -67,8 +45,7 @@ steps:
       seen.acked: "[] → [A]"
       seen.trueHwm: 1 → 2
       seen.consumed: "[] → [{epoch: 1, offset: 1, value: A}]"
-  # 5
-  - action: FenceBroker
+  - action: FenceBroker # 5
     choice: { broker: 1, elected: 2 }
     changes:
       partition.isr: "[1, 2] → [2]"
@@ -77,8 +54,7 @@ steps:
       metadataLog: "+ {replicas: [1, 2], isr: [2], elr: [1], lastKnownElr: [], leader: 2, l…"
       unfenced: "[1, 2] → [2]"
       counters.fenceBroker: 0 → 1
-  # 6
-  - action: ReceiveMetadataUpdate
+  - action: ReceiveMetadataUpdate # 6
     choice: { broker: 2, offset: 2 }
     changes:
       brokers.2.metadataLog: "+ {replicas: [1, 2], isr: [2], elr: [1], lastKnownElr: [], leader: 2, l…"

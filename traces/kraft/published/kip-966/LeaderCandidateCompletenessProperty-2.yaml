@@ -5,48 +5,26 @@
 property: LeaderCandidateCompletenessProperty
 says: "All running members of the ISR and of the ELR have all committed records. Wrong here: a broker that has lost its log stays in the ELR"
 model: kraft/published/kip-966
+baseline: defaults-2026
 config:
-  brokers: 2
-  values: 1
   minIsr: 2
-  initialIsr: 2
-  noDataLossShutdownLimit: 0
   dataLossShutdownLimit: 1
-  fenceBrokerLimit: 0
-  leaderShrinkIsrLimit: 0
-  reassignmentLimit: 0
-  highWatermark: minIsr
-  pendingIsr: oldAndNew
   uncleanBrokers: kept
-  brokerEpochs: checked
-  divergence: checked
-  metadataRecords: all
-  lastKnownElr: all
-found:
-  by: random
-  seed: 1
-  path: "2:0:0"
-  runs: 31
-  steps: 432
-  shrunkFrom: 16
-  shortest: true
+found: { by: random, seed: 1, path: "2:0:0", runs: 31, steps: 432, shrunkFrom: 16, shortest: true }
 where: { broker: 2, logEnd: 1, highWatermark: 2 }
 steps:
-  # 1
-  - action: WriteRecordToLeader
+  - action: WriteRecordToLeader # 1
     choice: { broker: 1, value: A }
     changes:
       brokers.1.log: "[] → [{epoch: 1, offset: 1, value: A}]"
       brokers.1.firstWritten: none → 1
       seen.sent: "[] → [A]"
-  # 2
-  - action: SendFetchRequest
+  - action: SendFetchRequest # 2
     choice: { broker: 2, other: 1 }
     changes:
       brokers.2.fetchers.1.pendingResponse: false → true
       messages.FetchRequest 2>1: "absent → [{brokerEpoch: 2, leaderEpoch: 1, fetchOffset: 1, lastFetchedEpoch: 0…"
-  # 3
-  - action: ReceiveFetchRequest
+  - action: ReceiveFetchRequest # 3
     choice: { broker: 1, other: 2 }
     changes:
       brokers.1.replicaState.2.leo: none → 1
@@ -54,8 +32,7 @@ steps:
       messages.FetchRequest 2>1: "− {brokerEpoch: 2, leaderEpoch: 1, fetchOffset: 1, lastFetchedEpoch: 0}"
       messages.FetchResponse 1>2: "absent → [{error: none, leaderEpoch: 1, fetchOffset: 1, divergingEpoch: none, …"
       discarded.FetchRequest 2>1 (brokerEpoch 2, leaderEpoch 1, fetchOffset 1, lastFetchedEpoch 0): absent → true
-  # 4
-  - action: ReceiveFetchResponse
+  - action: ReceiveFetchResponse # 4
     choice: { broker: 2, other: 1 }
     changes:
       brokers.2.log: "[] → [{epoch: 1, offset: 1, value: A}]"
@@ -64,14 +41,12 @@ steps:
       brokers.2.fetchers.1.pendingResponse: true → false
       messages.FetchResponse 1>2: "− {error: none, leaderEpoch: 1, fetchOffset: 1, divergingEpoch: none, h…"
       discarded.FetchResponse 1>2 (error –, leaderEpoch 1, fetchOffset 1, divergingEpoch –, hwm 1, records [(epoch 1, offset 1, value A)]): absent → true
-  # 5
-  - action: SendFetchRequest
+  - action: SendFetchRequest # 5
     choice: { broker: 2, other: 1 }
     changes:
       brokers.2.fetchers.1.pendingResponse: false → true
       messages.FetchRequest 2>1: "+ {brokerEpoch: 2, leaderEpoch: 1, fetchOffset: 2, lastFetchedEpoch: 1}"
-  # 6
-  - action: ReceiveFetchRequest
+  - action: ReceiveFetchRequest # 6
     choice: { broker: 1, other: 2 }
     changes:
       brokers.1.hwm: 1 → 2
@@ -82,8 +57,7 @@ steps:
       seen.acked: "[] → [A]"
       seen.trueHwm: 1 → 2
       seen.consumed: "[] → [{epoch: 1, offset: 1, value: A}]"
-  # 7
-  - action: DataLossShutdown
+  - action: DataLossShutdown # 7
     choice: { broker: 2, elected: null }
     changes:
       partition.isr: "[1, 2] → [1]"
@@ -102,16 +76,14 @@ steps:
       messages.FetchResponse 1>2: "− {error: none, leaderEpoch: 1, fetchOffset: 2, divergingEpoch: none, h…"
       discarded.FetchResponse 1>2 (error –, leaderEpoch 1, fetchOffset 2, divergingEpoch –, hwm 2, records []): absent → true
       counters.dataLossShutdown: 0 → 1
-  # 8
-  - action: BrokerStart
+  - action: BrokerStart # 8
     choice: { broker: 2 }
     changes:
       brokers.2.status: OFFLINE_DIRTY → STARTING
       brokers.2.incarnationId: 0 → 3
       messages.RegisterBrokerRequest 2>controller: "absent → [{brokerEpoch: 0, incarnationId: 3}]"
       counters.incarnation: 3 → 4
-  # 9
-  - action: ReceiveBrokerRegRequest
+  - action: ReceiveBrokerRegRequest # 9
     choice: { broker: 2, nth: 0, elected: null }
     changes:
       unfenced: "[1] → [1, 2]"
@@ -121,8 +93,7 @@ steps:
       messages.RegisterBrokerResponse controller>2: "absent → [{brokerEpoch: 3, incarnationId: 3, metadataOffset: 2}]"
       discarded.RegisterBrokerRequest 2>controller (brokerEpoch 0, incarnationId 3): absent → true
       counters.brokerEpoch: 2 → 3
-  # 10
-  - action: ReceiveBrokerRegResponse
+  - action: ReceiveBrokerRegResponse # 10
     choice: { broker: 2, nth: 0 }
     changes:
       brokers.2.status: STARTING → RUNNING

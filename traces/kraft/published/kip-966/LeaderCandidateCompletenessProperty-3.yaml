@@ -5,48 +5,25 @@
 property: LeaderCandidateCompletenessProperty
 says: "All running members of the ISR and of the ELR have all committed records. Wrong here: a broker joins the ISR by a fetch from before it lost its log"
 model: kraft/published/kip-966
+baseline: defaults-2026
 config:
-  brokers: 2
-  values: 1
-  minIsr: 1
-  initialIsr: 2
-  noDataLossShutdownLimit: 0
   dataLossShutdownLimit: 1
-  fenceBrokerLimit: 0
-  leaderShrinkIsrLimit: 0
-  reassignmentLimit: 0
-  highWatermark: minIsr
-  pendingIsr: oldAndNew
-  uncleanBrokers: removed
   brokerEpochs: ignored
-  divergence: checked
-  metadataRecords: all
-  lastKnownElr: all
-found:
-  by: random
-  seed: 1
-  path: "2:0:0"
-  runs: 66
-  steps: 982
-  shrunkFrom: 20
-  shortest: true
+found: { by: random, seed: 1, path: "2:0:0", runs: 66, steps: 982, shrunkFrom: 20, shortest: true }
 where: { broker: 2, logEnd: 1, highWatermark: 2 }
 steps:
-  # 1
-  - action: WriteRecordToLeader
+  - action: WriteRecordToLeader # 1
     choice: { broker: 1, value: A }
     changes:
       brokers.1.log: "[] → [{epoch: 1, offset: 1, value: A}]"
       brokers.1.firstWritten: none → 1
       seen.sent: "[] → [A]"
-  # 2
-  - action: SendFetchRequest
+  - action: SendFetchRequest # 2
     choice: { broker: 2, other: 1 }
     changes:
       brokers.2.fetchers.1.pendingResponse: false → true
       messages.FetchRequest 2>1: "absent → [{brokerEpoch: 2, leaderEpoch: 1, fetchOffset: 1, lastFetchedEpoch: 0…"
-  # 3
-  - action: ReceiveFetchRequest
+  - action: ReceiveFetchRequest # 3
     choice: { broker: 1, other: 2 }
     changes:
       brokers.1.replicaState.2.leo: none → 1
@@ -54,8 +31,7 @@ steps:
       messages.FetchRequest 2>1: "− {brokerEpoch: 2, leaderEpoch: 1, fetchOffset: 1, lastFetchedEpoch: 0}"
       messages.FetchResponse 1>2: "absent → [{error: none, leaderEpoch: 1, fetchOffset: 1, divergingEpoch: none, …"
       discarded.FetchRequest 2>1 (brokerEpoch 2, leaderEpoch 1, fetchOffset 1, lastFetchedEpoch 0): absent → true
-  # 4
-  - action: ReceiveFetchResponse
+  - action: ReceiveFetchResponse # 4
     choice: { broker: 2, other: 1 }
     changes:
       brokers.2.log: "[] → [{epoch: 1, offset: 1, value: A}]"
@@ -64,14 +40,12 @@ steps:
       brokers.2.fetchers.1.pendingResponse: true → false
       messages.FetchResponse 1>2: "− {error: none, leaderEpoch: 1, fetchOffset: 1, divergingEpoch: none, h…"
       discarded.FetchResponse 1>2 (error –, leaderEpoch 1, fetchOffset 1, divergingEpoch –, hwm 1, records [(epoch 1, offset 1, value A)]): absent → true
-  # 5
-  - action: SendFetchRequest
+  - action: SendFetchRequest # 5
     choice: { broker: 2, other: 1 }
     changes:
       brokers.2.fetchers.1.pendingResponse: false → true
       messages.FetchRequest 2>1: "+ {brokerEpoch: 2, leaderEpoch: 1, fetchOffset: 2, lastFetchedEpoch: 1}"
-  # 6
-  - action: ReceiveFetchRequest
+  - action: ReceiveFetchRequest # 6
     choice: { broker: 1, other: 2 }
     changes:
       brokers.1.hwm: 1 → 2
@@ -82,8 +56,7 @@ steps:
       seen.acked: "[] → [A]"
       seen.trueHwm: 1 → 2
       seen.consumed: "[] → [{epoch: 1, offset: 1, value: A}]"
-  # 7
-  - action: DataLossShutdown
+  - action: DataLossShutdown # 7
     choice: { broker: 2, elected: null }
     changes:
       partition.isr: "[1, 2] → [1]"
@@ -101,32 +74,28 @@ steps:
       messages.FetchResponse 1>2: "− {error: none, leaderEpoch: 1, fetchOffset: 2, divergingEpoch: none, h…"
       discarded.FetchResponse 1>2 (error –, leaderEpoch 1, fetchOffset 2, divergingEpoch –, hwm 2, records []): absent → true
       counters.dataLossShutdown: 0 → 1
-  # 8
-  - action: ReceiveMetadataUpdate
+  - action: ReceiveMetadataUpdate # 8
     choice: { broker: 1, offset: 2 }
     changes:
       brokers.1.metadataLog: "+ {replicas: [1, 2], isr: [1], elr: [], lastKnownElr: [], leader: 1, le…"
       brokers.1.metadata.isr: "[1, 2] → [1]"
       brokers.1.metadata.maximalIsr: "[1, 2] → [1]"
       brokers.1.metadata.partitionEpoch: 1 → 2
-  # 9
-  - action: SendAlterPartitionRequest
+  - action: SendAlterPartitionRequest # 9
     choice: { broker: 1, slow: [] }
     changes:
       brokers.1.metadata.maximalIsr: "[1] → [1, 2]"
       brokers.1.pendingAp.epoch: 0 → 3
       brokers.1.pendingAp.request: "none → {isr: [1, 2], isrAndEpochs: {1: 1, 2: 2}, leader: 1, leaderEpoch: 1, …"
       messages.AlterPartitionRequest 1>controller: "absent → [{isr: [1, 2], isrAndEpochs: {1: 1, 2: 2}, leader: 1, leaderEpoch: 1,…"
-  # 10
-  - action: BrokerStart
+  - action: BrokerStart # 10
     choice: { broker: 2 }
     changes:
       brokers.2.status: OFFLINE_DIRTY → STARTING
       brokers.2.incarnationId: 0 → 3
       messages.RegisterBrokerRequest 2>controller: "absent → [{brokerEpoch: 0, incarnationId: 3}]"
       counters.incarnation: 3 → 4
-  # 11
-  - action: ReceiveBrokerRegRequest
+  - action: ReceiveBrokerRegRequest # 11
     choice: { broker: 2, nth: 0, elected: null }
     changes:
       unfenced: "[1] → [1, 2]"
@@ -136,8 +105,7 @@ steps:
       messages.RegisterBrokerResponse controller>2: "absent → [{brokerEpoch: 3, incarnationId: 3, metadataOffset: 2}]"
       discarded.RegisterBrokerRequest 2>controller (brokerEpoch 0, incarnationId 3): absent → true
       counters.brokerEpoch: 2 → 3
-  # 12
-  - action: ReceiveBrokerRegResponse
+  - action: ReceiveBrokerRegResponse # 12
     choice: { broker: 2, nth: 0 }
     changes:
       brokers.2.status: STARTING → RUNNING
@@ -151,8 +119,7 @@ steps:
       brokers.2.metadata.partitionEpoch: 1 → 0
       messages.RegisterBrokerResponse controller>2: "− {brokerEpoch: 3, incarnationId: 3, metadataOffset: 2}"
       discarded.RegisterBrokerResponse controller>2 (brokerEpoch 3, incarnationId 3, metadataOffset 2): absent → true
-  # 13
-  - action: ReceiveAlterPartitionRequest
+  - action: ReceiveAlterPartitionRequest # 13
     choice: { broker: 1, nth: 0, elected: null }
     changes:
       partition.isr: "[1] → [1, 2]"

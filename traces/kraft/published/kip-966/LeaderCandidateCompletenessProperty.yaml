@@ -5,42 +5,21 @@
 property: LeaderCandidateCompletenessProperty
 says: "All running members of the ISR and of the ELR have all committed records. Wrong here: a leader raises its high watermark while its ISR is too small"
 model: kraft/published/kip-966
+baseline: defaults-2026
 config:
-  brokers: 2
-  values: 1
   minIsr: 2
-  initialIsr: 2
-  noDataLossShutdownLimit: 0
-  dataLossShutdownLimit: 0
   fenceBrokerLimit: 1
-  leaderShrinkIsrLimit: 0
-  reassignmentLimit: 0
   highWatermark: anyIsr
-  pendingIsr: oldAndNew
-  uncleanBrokers: removed
-  brokerEpochs: checked
-  divergence: checked
-  metadataRecords: all
-  lastKnownElr: all
-found:
-  by: random
-  seed: 1
-  path: "34:0:0"
-  runs: 99
-  steps: 1228
-  shrunkFrom: 9
-  shortest: true
+found: { by: random, seed: 1, path: "34:0:0", runs: 99, steps: 1228, shrunkFrom: 9, shortest: true }
 where: { broker: 2, logEnd: 1, highWatermark: 2 }
 steps:
-  # 1
-  - action: WriteRecordToLeader
+  - action: WriteRecordToLeader # 1
     choice: { broker: 1, value: A }
     changes:
       brokers.1.log: "[] → [{epoch: 1, offset: 1, value: A}]"
       brokers.1.firstWritten: none → 1
       seen.sent: "[] → [A]"
-  # 2
-  - action: FenceBroker
+  - action: FenceBroker # 2
     choice: { broker: 2, elected: null }
     changes:
       partition.isr: "[1, 2] → [1]"
@@ -49,8 +28,7 @@ steps:
       metadataLog: "+ {replicas: [1, 2], isr: [1], elr: [2], lastKnownElr: [], leader: 1, l…"
       unfenced: "[1, 2] → [1]"
       counters.fenceBroker: 0 → 1
-  # 3
-  - action: ReceiveMetadataUpdate
+  - action: ReceiveMetadataUpdate # 3
     choice: { broker: 1, offset: 2 }
     changes:
       brokers.1.metadataLog: "+ {replicas: [1, 2], isr: [1], elr: [2], lastKnownElr: [], leader: 1, l…"

@@ -5,42 +5,21 @@
 property: LogMatchingProperty
 says: "Two brokers have the same values up to the last record that both know to be committed. Wrong here: a leader does not compare the epochs of its log with those of a follower"
 model: kraft/published/kip-966
+baseline: defaults-2026
 config:
-  brokers: 2
   values: 2
-  minIsr: 1
-  initialIsr: 2
-  noDataLossShutdownLimit: 0
-  dataLossShutdownLimit: 0
   fenceBrokerLimit: 1
-  leaderShrinkIsrLimit: 0
-  reassignmentLimit: 0
-  highWatermark: minIsr
-  pendingIsr: oldAndNew
-  uncleanBrokers: removed
-  brokerEpochs: checked
   divergence: ignored
-  metadataRecords: all
-  lastKnownElr: all
-found:
-  by: random
-  seed: 1
-  path: "22:0:0"
-  runs: 167
-  steps: 3163
-  shrunkFrom: 11
-  shortest: true
+found: { by: random, seed: 1, path: "22:0:0", runs: 167, steps: 3163, shrunkFrom: 11, shortest: true }
 where: { brokers: [ 1, 2 ], offset: 1, values: [ A, B ] }
 steps:
-  # 1
-  - action: WriteRecordToLeader
+  - action: WriteRecordToLeader # 1
     choice: { broker: 1, value: A }
     changes:
       brokers.1.log: "[] → [{epoch: 1, offset: 1, value: A}]"
       brokers.1.firstWritten: none → 1
       seen.sent: "[] → [A]"
-  # 2
-  - action: FenceBroker
+  - action: FenceBroker # 2
     choice: { broker: 1, elected: 2 }
     changes:
       partition.isr: "[1, 2] → [2]"
@@ -48,8 +27,7 @@ steps:
       metadataLog: "+ {replicas: [1, 2], isr: [2], elr: [], lastKnownElr: [], leader: 2, le…"
       unfenced: "[1, 2] → [2]"
       counters.fenceBroker: 0 → 1
-  # 3
-  - action: ReceiveMetadataUpdate
+  - action: ReceiveMetadataUpdate # 3
     choice: { broker: 1, offset: 2 }
     changes:
       brokers.1.metadataLog: "+ {replicas: [1, 2], isr: [2], elr: [], lastKnownElr: [], leader: 2, le…"
@@ -63,8 +41,7 @@ steps:
       brokers.1.leso: 1 → none
       brokers.1.firstWritten: 1 → none
       seen.refused: "[] → [A]"
-  # 4
-  - action: ReceiveMetadataUpdate
+  - action: ReceiveMetadataUpdate # 4
     choice: { broker: 2, offset: 2 }
     changes:
       brokers.2.metadataLog: "+ {replicas: [1, 2], isr: [2], elr: [], lastKnownElr: [], leader: 2, le…"
@@ -76,21 +53,18 @@ steps:
       brokers.2.partitionStatus: Follower → Leader
       brokers.2.fetchers.1.partition: "{fetchOffset: 1, lastFetchedEpoch: 0, delayed: false} → none"
       brokers.2.leso: none → 1
-  # 5
-  - action: SendFetchRequest
+  - action: SendFetchRequest # 5
     choice: { broker: 1, other: 2 }
     changes:
       brokers.1.fetchers.2.pendingResponse: false → true
       messages.FetchRequest 1>2: "absent → [{brokerEpoch: 1, leaderEpoch: 2, fetchOffset: 2, lastFetchedEpoch: 1…"
-  # 6
-  - action: WriteRecordToLeader
+  - action: WriteRecordToLeader # 6
     choice: { broker: 2, value: B }
     changes:
       brokers.2.log: "[] → [{epoch: 2, offset: 1, value: B}]"
       brokers.2.firstWritten: none → 1
       seen.sent: "[A] → [A, B]"
-  # 7
-  - action: ReceiveFetchRequest
+  - action: ReceiveFetchRequest # 7
     choice: { broker: 2, other: 1 }
     changes:
       brokers.2.hwm: 1 → 2
@@ -102,8 +76,7 @@ steps:
       seen.acked: "[] → [B]"
       seen.trueHwm: 1 → 2
       seen.consumed: "[] → [{epoch: 2, offset: 1, value: B}]"
-  # 8
-  - action: ReceiveFetchResponse
+  - action: ReceiveFetchResponse # 8
     choice: { broker: 1, other: 2 }
     changes:
       brokers.1.hwm: 1 → 2

@@ -5,35 +5,15 @@
 property: MetadataLogMatchingProperty
 says: "The metadata log of every broker is the beginning of the controller's. Wrong here: a broker that reads several metadata records at once keeps only the last one"
 model: kraft/published/kip-966
+baseline: defaults-2026
 config:
-  brokers: 2
-  values: 1
   minIsr: 2
-  initialIsr: 2
-  noDataLossShutdownLimit: 0
-  dataLossShutdownLimit: 0
   fenceBrokerLimit: 2
-  leaderShrinkIsrLimit: 0
-  reassignmentLimit: 0
-  highWatermark: minIsr
-  pendingIsr: oldAndNew
-  uncleanBrokers: removed
-  brokerEpochs: checked
-  divergence: checked
   metadataRecords: last
-  lastKnownElr: all
-found:
-  by: random
-  seed: 1
-  path: "3:0:0"
-  runs: 21
-  steps: 259
-  shrunkFrom: 10
-  shortest: true
+found: { by: random, seed: 1, path: "3:0:0", runs: 21, steps: 259, shrunkFrom: 10, shortest: true }
 where: { broker: 1, offset: 2 }
 steps:
-  # 1
-  - action: FenceBroker
+  - action: FenceBroker # 1
     choice: { broker: 1, elected: 2 }
     changes:
       partition.isr: "[1, 2] → [2]"
@@ -42,8 +22,7 @@ steps:
       metadataLog: "+ {replicas: [1, 2], isr: [2], elr: [1], lastKnownElr: [], leader: 2, l…"
       unfenced: "[1, 2] → [2]"
       counters.fenceBroker: 0 → 1
-  # 2
-  - action: FenceBroker
+  - action: FenceBroker # 2
     choice: { broker: 2, elected: null }
     changes:
       partition.isr: "[2] → []"
@@ -53,8 +32,7 @@ steps:
       metadataLog: "+ {replicas: [1, 2], isr: [], elr: [1, 2], lastKnownElr: [], leader: no…"
       unfenced: "[2] → []"
       counters.fenceBroker: 1 → 2
-  # 3
-  - action: ReceiveMetadataUpdate
+  - action: ReceiveMetadataUpdate # 3
     choice: { broker: 1, offset: 3 }
     changes:
       brokers.1.metadataLog: "+ {replicas: [1, 2], isr: [], elr: [1, 2], lastKnownElr: [], leader: no…"

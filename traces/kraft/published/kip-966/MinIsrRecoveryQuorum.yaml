@@ -5,35 +5,15 @@
 property: MinIsrRecoveryQuorum
 says: "If no replica can be elected, the controller knows as many former members of the ELR as the minimum ISR requires. Wrong here: the controller remembers only the replica that has left the ELR last"
 model: kraft/published/kip-966
+baseline: defaults-2026
 config:
-  brokers: 2
-  values: 1
   minIsr: 2
-  initialIsr: 2
   noDataLossShutdownLimit: 2
-  dataLossShutdownLimit: 0
-  fenceBrokerLimit: 0
-  leaderShrinkIsrLimit: 0
-  reassignmentLimit: 0
-  highWatermark: minIsr
-  pendingIsr: oldAndNew
-  uncleanBrokers: removed
-  brokerEpochs: checked
-  divergence: checked
-  metadataRecords: all
   lastKnownElr: latest
-found:
-  by: random
-  seed: 1
-  path: "5:0:0"
-  runs: 82
-  steps: 1482
-  shrunkFrom: 14
-  shortest: true
+found: { by: random, seed: 1, path: "5:0:0", runs: 82, steps: 1482, shrunkFrom: 14, shortest: true }
 where: { lastKnownElr: [ 1 ], minIsr: 2 }
 steps:
-  # 1
-  - action: NoDataLossShutdown
+  - action: NoDataLossShutdown # 1
     choice: { broker: 2, elected: null, isClean: false }
     changes:
       partition.isr: "[1, 2] → [1]"
@@ -48,16 +28,14 @@ steps:
       brokers.2.partitionStatus: Follower → none
       brokers.2.fetchers.1.partition: "{fetchOffset: 1, lastFetchedEpoch: 0, delayed: false} → none"
       counters.noDataLossShutdown: 0 → 1
-  # 2
-  - action: BrokerStart
+  - action: BrokerStart # 2
     choice: { broker: 2 }
     changes:
       brokers.2.status: OFFLINE_CLEAN → STARTING
       brokers.2.incarnationId: 0 → 3
       messages.RegisterBrokerRequest 2>controller: "absent → [{brokerEpoch: 0, incarnationId: 3}]"
       counters.incarnation: 3 → 4
-  # 3
-  - action: ReceiveBrokerRegRequest
+  - action: ReceiveBrokerRegRequest # 3
     choice: { broker: 2, nth: 0, elected: null }
     changes:
       partition.elr: "[2] → []"
@@ -71,8 +49,7 @@ steps:
       messages.RegisterBrokerResponse controller>2: "absent → [{brokerEpoch: 3, incarnationId: 3, metadataOffset: 2}]"
       discarded.RegisterBrokerRequest 2>controller (brokerEpoch 0, incarnationId 3): absent → true
       counters.brokerEpoch: 2 → 3
-  # 4
-  - action: NoDataLossShutdown
+  - action: NoDataLossShutdown # 4
     choice: { broker: 1, elected: null, isClean: false }
     changes:
       partition.isr: "[1] → []"
@@ -89,16 +66,14 @@ steps:
       brokers.1.registered: true → false
       brokers.1.partitionStatus: Leader → none
       counters.noDataLossShutdown: 1 → 2
-  # 5
-  - action: BrokerStart
+  - action: BrokerStart # 5
     choice: { broker: 1 }
     changes:
       brokers.1.status: OFFLINE_CLEAN → STARTING
       brokers.1.incarnationId: 0 → 4
       messages.RegisterBrokerRequest 1>controller: "absent → [{brokerEpoch: 0, incarnationId: 4}]"
       counters.incarnation: 4 → 5
-  # 6
-  - action: ReceiveBrokerRegRequest
+  - action: ReceiveBrokerRegRequest # 6
     choice: { broker: 1, nth: 0, elected: null }
     changes:
       partition.elr: "[1] → []"

@@ -5,48 +5,27 @@
 property: NoCommittedRecordLostGlobally
 says: "Every acknowledged record is on some broker, as long as fewer brokers than the minimum ISR lose their logs. Wrong here: a leader waits only for the members of the ISR that it has requested"
 model: kraft/published/kip-966
+baseline: defaults-2026
 config:
-  brokers: 2
-  values: 1
   minIsr: 2
-  initialIsr: 2
-  noDataLossShutdownLimit: 0
-  dataLossShutdownLimit: 0
   fenceBrokerLimit: 1
   leaderShrinkIsrLimit: 1
-  reassignmentLimit: 0
-  highWatermark: minIsr
   pendingIsr: newOnly
-  uncleanBrokers: removed
-  brokerEpochs: checked
-  divergence: checked
-  metadataRecords: all
-  lastKnownElr: all
-found:
-  by: random
-  seed: 1
-  path: "192:0:0"
-  runs: 693
-  steps: 13180
-  shrunkFrom: 13
-  shortest: true
+found: { by: random, seed: 1, path: "192:0:0", runs: 693, steps: 13180, shrunkFrom: 13, shortest: true }
 where: { lost: A }
 steps:
-  # 1
-  - action: SendFetchRequest
+  - action: SendFetchRequest # 1
     choice: { broker: 2, other: 1 }
     changes:
       brokers.2.fetchers.1.pendingResponse: false → true
       messages.FetchRequest 2>1: "absent → [{brokerEpoch: 2, leaderEpoch: 1, fetchOffset: 1, lastFetchedEpoch: 0…"
-  # 2
-  - action: WriteRecordToLeader
+  - action: WriteRecordToLeader # 2
     choice: { broker: 1, value: A }
     changes:
       brokers.1.log: "[] → [{epoch: 1, offset: 1, value: A}]"
       brokers.1.firstWritten: none → 1
       seen.sent: "[] → [A]"
-  # 3
-  - action: SendAlterPartitionRequest
+  - action: SendAlterPartitionRequest # 3
     choice: { broker: 1, slow: [ 2 ] }
     changes:
       brokers.1.metadata.maximalIsr: "[1, 2] → [1]"
@@ -54,8 +33,7 @@ steps:
       brokers.1.pendingAp.request: "none → {isr: [1], isrAndEpochs: {1: 1}, leader: 1, leaderEpoch: 1, partition…"
       messages.AlterPartitionRequest 1>controller: "absent → [{isr: [1], isrAndEpochs: {1: 1}, leader: 1, leaderEpoch: 1, partitio…"
       counters.leaderShrinkIsr: 0 → 1
-  # 4
-  - action: ReceiveFetchRequest
+  - action: ReceiveFetchRequest # 4
     choice: { broker: 1, other: 2 }
     changes:
       brokers.1.hwm: 1 → 2
@@ -67,8 +45,7 @@ steps:
       seen.acked: "[] → [A]"
       seen.trueHwm: 1 → 2
       seen.consumed: "[] → [{epoch: 1, offset: 1, value: A}]"
-  # 5
-  - action: FenceBroker
+  - action: FenceBroker # 5
     choice: { broker: 1, elected: 2 }
     changes:
       partition.isr: "[1, 2] → [2]"
@@ -77,8 +54,7 @@ steps:
       metadataLog: "+ {replicas: [1, 2], isr: [2], elr: [1], lastKnownElr: [], leader: 2, l…"
       unfenced: "[1, 2] → [2]"
       counters.fenceBroker: 0 → 1
-  # 6
-  - action: ReceiveMetadataUpdate
+  - action: ReceiveMetadataUpdate # 6
     choice: { broker: 1, offset: 2 }
     changes:
       brokers.1.metadataLog: "+ {replicas: [1, 2], isr: [2], elr: [1], lastKnownElr: [], leader: 2, l…"
@@ -95,8 +71,7 @@ steps:
       brokers.1.pendingAp.epoch: 2 → 0
       brokers.1.pendingAp.request: "{isr: [1], isrAndEpochs: {1: 1}, leader: 1, leaderEpoch: 1, partition… → none"
       brokers.1.firstWritten: 1 → none
-  # 7
-  - action: ReceiveMetadataUpdate
+  - action: ReceiveMetadataUpdate # 7
     choice: { broker: 2, offset: 2 }
     changes:
       brokers.2.metadataLog: "+ {replicas: [1, 2], isr: [2], elr: [1], lastKnownElr: [], leader: 2, l…"
@@ -108,21 +83,18 @@ steps:
       brokers.2.partitionStatus: Follower → Leader
       brokers.2.fetchers.1.partition: "{fetchOffset: 1, lastFetchedEpoch: 0, delayed: false} → none"
       brokers.2.leso: none → 1
-  # 8
-  - action: SendFetchRequest
+  - action: SendFetchRequest # 8
     choice: { broker: 1, other: 2 }
     changes:
       brokers.1.fetchers.2.pendingResponse: false → true
       messages.FetchRequest 1>2: "absent → [{brokerEpoch: 1, leaderEpoch: 2, fetchOffset: 2, lastFetchedEpoch: 1…"
-  # 9
-  - action: ReceiveFetchRequest
+  - action: ReceiveFetchRequest # 9
     choice: { broker: 2, other: 1 }
     changes:
       messages.FetchRequest 1>2: "− {brokerEpoch: 1, leaderEpoch: 2, fetchOffset: 2, lastFetchedEpoch: 1}"
       messages.FetchResponse 2>1: "absent → [{error: none, leaderEpoch: 2, fetchOffset: 2, divergingEpoch: {epoch…"
       discarded.FetchRequest 1>2 (brokerEpoch 1, leaderEpoch 2, fetchOffset 2, lastFetchedEpoch 1): absent → true
-  # 10
-  - action: ReceiveFetchResponse
+  - action: ReceiveFetchResponse # 10
     choice: { broker: 1, other: 2 }
     changes:
       brokers.1.log: "[{epoch: 1, offset: 1, value: A}] → []"

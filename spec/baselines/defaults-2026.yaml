@@ -1,0 +1,422 @@
+# A trace with `baseline: defaults-2026` has these values wherever its `config` has none. `*` stands for any name.
+#
+# Never change a value under `frozen`, or a `was`: stored traces would change their meaning.
+# A new key, or a new default, gets one line under `later`. A new model gets a section.
+#
+#   kafka.example: { was: what the model did until then, now: the default }
+
+- models: [cluster, kraft]
+  later:
+  frozen:
+    kafka.brokers: 3
+    kafka.spareBrokers: 0
+    kafka.clients: 1
+    kafka.topics:
+      orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 2, exists: true }
+      payments: { partitions: 2, replicationFactor: 2, minInsyncReplicas: 1, exists: true }
+    kafka.topics.*.partitions: 1
+    kafka.topics.*.replicationFactor: 3
+    kafka.topics.*.minInsyncReplicas: 2
+    kafka.topics.*.exists: true
+    kafka.producer: givesUp
+    kafka.acks: [all, "1", "0"]
+    kafka.produceRequests: 1
+    kafka.consumer: reads
+    kafka.consumerReplica: leader
+    kafka.truncation: fetch
+    kafka.becomeFollower: eachEpoch
+    kafka.divergingFetch: ignored
+    kafka.divergingResponse: truncates
+    kafka.lateTruncation: dropped
+    kafka.fetchResponseEpoch: compared
+    kafka.epochStart: onElection
+    kafka.emptyEpochs: cut
+    kafka.highWatermark: maximalIsr
+    kafka.highWatermarkBelowMinIsr: waits
+    kafka.followerPositions: kept
+    kafka.isrExpansion: leaderEpochStart
+    kafka.minInsyncReplicasCheck: "on"
+    kafka.minInsyncReplicasLimit: atMostReplicas
+    kafka.ineligibleReplicas: refused
+    kafka.highWatermarkOnIsrChange: tried
+    kafka.retention: belowHighWatermark
+    kafka.segmentFlush: withDirectory
+    kafka.epochRecovery: allEpochs
+    kafka.outOfRange: goesOn
+    kafka.highWatermarkBelowLogStart: raised
+    kafka.uncleanElection: "off"
+    kafka.autoCreateTopics: "on"
+    kafka.replicaAssignment: rackUnaware
+    kafka.removedReplicaFetch: refused
+    kafka.removedIsrMember: outOfSync
+    kafka.consumerReads: highWatermark
+    kafka.consumerValidation: endOffsetForEpoch
+    kafka.offsetReset: latest
+    kafka.latestOffset: epochStart
+    kafka.metadataEpoch: compared
+    kafka.unavailableLeader: hidden
+    kafka.metadataRecovery: rebootstrap
+    kafka.epochBump: onePartition
+    kafka.producerState: kept
+    kafka.duplicateSequence: acknowledged
+    kafka.unknownFollower: refreshes
+    kafka.preferredFollowers: inSync
+    start: restarted
+    inFlight: either
+    prompt: []
+    budgets.sessionExpiries: 1
+    budgets.authenticationFailures: 0
+    budgets.failedLogCreations: 0
+    budgets.failedRenewals: 0
+    budgets.failedResignations: 0
+    budgets.failedEvents: 0
+    budgets.cuts: 2
+    budgets.brokerCrashes: 2
+    budgets.controlledShutdowns: 0
+    budgets.lostTails: 0
+    budgets.lostDisks: 0
+    budgets.diskFailures: 0
+    budgets.slowFollowers: 1
+    budgets.records: 4
+    budgets.retentions: 0
+    budgets.recordDeletions: 0
+    budgets.offsetLookups: 0
+    budgets.topicsCreated: 1
+    budgets.missingTopicsCreated: 0
+    budgets.topicsDeleted: 1
+    budgets.topicsExpanded: 0
+    budgets.configsAltered: 1
+    budgets.preferredElections: 1
+    budgets.uncleanElections: 0
+    budgets.reassignments: 0
+    budgets.brokersAdded: 0
+    budgets.brokersRemoved: 0
+
+- models: [cluster]
+  later:
+  frozen:
+    zookeeper.servers: 3
+    kafka.divergingBelowLogStart: outOfRange
+    kafka.fetcherFailure: onePartition
+    kafka.followerSequence: trusted
+    kafka.epochEndResponse: compared
+    kafka.isrShrink: behind
+    kafka.isrChange: alterPartition
+    kafka.alterPartitionAhead: notController
+    kafka.alterPartitionBehind: recognized
+    kafka.alterPartitionConflict: refused
+    kafka.brokerEpochInAlterPartition: notSent
+    kafka.pendingIsrOnLeaderAndIsr: answeredFirst
+    kafka.alterPartitionError: retried
+    kafka.isrWriteConflict: compared
+    kafka.isrWriteInNewSession: repeated
+    kafka.isrWriteLock: released
+    kafka.isrWrite: conditional
+    kafka.diskFailure: stopsReplica
+    kafka.movedReplica: created
+    kafka.deadLeader: createsLog
+    kafka.interruptedLoad: rebuildsIndexes
+    kafka.controllerResignation: replaced
+    kafka.laterReigns: listen
+    kafka.controllerEpoch: elected
+    kafka.controllerWriteFencing: "on"
+    kafka.bounceDetection: "on"
+    kafka.brokerChanges: inOrder
+    kafka.failoverRequests: metadataFirst
+    kafka.failoverReplicas: removed
+    kafka.repeatedCreation: refused
+    kafka.stoppingLeader: informed
+    kafka.unsentRequests: cleared
+    kafka.shrunkIsr: toReplicas
+    kafka.uncleanElectionEnabled: elects
+    kafka.electionEpoch: raised
+    kafka.offlineLeader: cleared
+    kafka.brokerNews: always
+    kafka.emptyMetadata: sent
+    kafka.pendingDeletions: takenUp
+    kafka.offlineIsr: lastMember
+    kafka.startupMetadata: full
+    kafka.controllerEpochCheck: "on"
+    kafka.brokerEpochInControlRequests: "on"
+    kafka.controlRetry: untilAnswered
+    kafka.failedLogCreation: skipsPartition
+    kafka.stopReplica: deletesLog
+    kafka.waitingAtStoppedReplica: refused
+    kafka.stopReplicaEpoch: notBelow
+    kafka.brokerRegistration: exclusive
+    kafka.unknownRegistration: refused
+    kafka.formerRegistration: replaced
+    kafka.clusterId: compared
+    kafka.shutdownLookup: metadata
+    kafka.refusedStart: restarted
+    kafka.authenticationFailure: newSession
+    kafka.sessionRenewal: mayFail
+    kafka.interruptedResignation: complete
+    kafka.topicDeletion: allReplicas
+    kafka.topicExpansion: asked
+    kafka.expansionWrite: unconditional
+    kafka.expansionInDeletion: undone
+    kafka.statelessReplicas: deletable
+    kafka.configInLogCreation: refreshed
+    kafka.fetchAfterDeletion: whileThreadRuns
+    kafka.topicIds: "on"
+    kafka.runningReassignment: replaceable
+    kafka.reassignmentEpoch: remembered
+    kafka.addedReassignment: left
+    kafka.failedReassignment: kept
+    kafka.rebalanceInReassignment: continues
+    kafka.resignation: forgetsReassignments
+    kafka.lastSeenEpoch: unlessNewId
+    kafka.clientTopicIds: compared
+    kafka.fencedLookup: refreshes
+    kafka.undefinedEpochEnd: resets
+    kafka.unlistedLeader: tolerated
+    kafka.unknownProducer: newEpoch
+    budgets.interruptedLoads: 0
+    budgets.controllerMoves: 1
+    budgets.secondBrokers: 0
+    budgets.stopReplicasResent: 0
+
+- models: [kraft]
+  later:
+  frozen:
+    kraft.grain: log
+    kraft.controllers: 3
+    kraft.spareControllers: 1
+    kraft.preVote: "on"
+    kraft.preVoteAfterResignation: refused
+    kraft.votes: forGoodLogs
+    kraft.restartedLeader: resigned
+    kraft.electionState: onDisk
+    kraft.olderRecords: afterOwn
+    kraft.controllerClaim: whenCommitted
+    kraft.restartedController: inactive
+    kraft.checkQuorum: "on"
+    kraft.laterRecords: refused
+    kraft.voterChange: oneAtATime
+    kraft.voterIdentity: directory
+    kraft.newcomerFlush: always
+    kraft.snapshotFlush: beforeUse
+    kraft.missingSnapshot: refusesStart
+    kraft.failedReplay: stops
+    kraft.soleVoterFlush: afterCommit
+    kraft.removedLeader: notCounted
+    kraft.removedVoter: waits
+    kraft.observerElection: waits
+    kraft.lateRemoval: leadsOn
+    kraft.addVoterAnswer: atAppend
+    kraft.eligibleLeaderReplicas: "on"
+    kraft.lastKnownLeader: ifActive
+    kraft.uncleanElectionSetting: obeyed
+    kraft.elrAfterReassignment: unchanged
+    kraft.elrOnMinIsrChange: cleared
+    kraft.uncleanStop: noticed
+    kraft.returnBeforeFencing: cleanedUp
+    kraft.registeredAgain: amended
+    kraft.isrEligibility: checked
+    kraft.isrMemberEpochs: compared
+    kraft.followerReadings: once
+    kraft.isrShrinkEpoch: kept
+    kraft.newIsr: active
+    kraft.failoverSessions: unfenced
+    kraft.expiredSessions: oneByOne
+    kraft.unfencing: atRegistration
+    kraft.shutdownOffset: kept
+    kraft.answers: whenCommitted
+    kraft.knownChange: dropsPending
+    kraft.olderChange: skipped
+    kraft.isrAnswers: atOnce
+    kraft.createdAndDeleted: ignored
+    kraft.snapshotLoad: replaces
+    kraft.clearedTopics: existing
+    kraft.strayReplicas: deletedFirst
+    kraft.fencedFollower: skipped
+    kraft.failedDirectory: staysOffline
+    kraft.secondReassignment: keepsAdding
+    kraft.reassignmentEnds: isrKept
+    kraft.removedReplicas: stopped
+    cutLinks: heal
+    budgets.controllerFailovers: 1
+    budgets.controllerCrashes: 1
+    budgets.lateAnswers: 0
+    budgets.controllerTailLosses: 1
+    budgets.controllerDiskLosses: 0
+    budgets.failedReplays: 0
+    budgets.snapshotsDeleted: 0
+    budgets.controllerStops: 0
+    budgets.removalTimeouts: 0
+    budgets.voterChanges: 1
+    budgets.electionTimeouts: 1
+    budgets.replicasRemoved: 0
+    budgets.lateFencings: 0
+    budgets.registrationsRepeated: 0
+    budgets.snapshotsLoaded: 0
+
+- models: [cluster, zookeeper]
+  later:
+  frozen:
+    zookeeper.grain: atomic
+    zookeeper.observers: 0
+    zookeeper.electionQuorum: majority
+    zookeeper.electors: all
+    zookeeper.writeQuorum: majority
+    zookeeper.flush: beforeAck
+    zookeeper.watches: eventFirst
+    zookeeper.reconnection: monotonic
+    zookeeper.sessionEnd: removesEphemerals
+    zookeeper.synchronisation: leadersHistory
+    zookeeper.zxidsPerEpoch: 999999
+    zookeeper.election: fast
+    zookeeper.voteOrder: epochFirst
+    zookeeper.electionEnd: quorum
+    zookeeper.leaderRound: checked
+    zookeeper.leaderHeard: inRound
+    zookeeper.sameVotes: leaderAndEpoch
+    zookeeper.voteRefresh: onceServing
+    zookeeper.lateAnswers: kept
+    zookeeper.electionConnections: separate
+    zookeeper.electionKeepAlive: "off"
+    zookeeper.leaderSupport: voters
+    zookeeper.epochChoice: aboveAll
+    zookeeper.epochAcknowledgements: quorum
+    zookeeper.epochs: durable
+    zookeeper.historyCheck: checked
+    zookeeper.newLeaderLog: committed
+    zookeeper.newLeaderEpoch: afterLog
+    zookeeper.newLeaderSteps: stepwise
+    zookeeper.newLeaderOrder: last
+    zookeeper.snapshotTransfer: fuzzy
+    zookeeper.lookingDatabase: woundOn
+    zookeeper.lookingLogThread: stopped
+    zookeeper.incompleteSnapshot: cleared
+    zookeeper.divergence: truncated
+    zookeeper.truncation: toApplied
+    zookeeper.earlierAcknowledgements: counted
+    zookeeper.logGap: noticed
+    zookeeper.syncedTransactions: remembered
+    zookeeper.differenceZxid: asApplied
+    zookeeper.closingSessions: refused
+    zookeeper.sessionOwner: checked
+    zookeeper.sync: leaderAlone
+    zookeeper.newEpochZxid: shown
+    zookeeper.commitLogCount: 500
+    zookeeper.snapCount: 100000
+    zookeeper.lockOwner: session
+    zookeeper.zxidRollover: stepsDown
+    zookeeper.lastZxid: database
+    zookeeper.missingSnapshot: refused
+    zookeeper.learnerSnapshot: synced
+    zookeeper.emptyDatabase: votes
+    zookeeper.memoryAhead: kept
+    zookeeper.failedTruncation: exits
+    zookeeper.sessionProgress: sessionsFirst
+    zookeeper.epochFiles: fileFirst
+    zookeeper.bootEpoch: refused
+    zookeeper.snapshotAfterTruncation: loaded
+    zookeeper.multiProgress: whole
+    zookeeper.replay: idempotent
+    zookeeper.multiRollback: restoresParents
+    zookeeper.failedLeader: stepsDown
+    zookeeper.leaderShutdown: withoutLock
+    zookeeper.lookingCommitThread: leftRunning
+    budgets.serverCrashes: 1
+    budgets.serverDiskLosses: 0
+    budgets.serverTailLosses: 0
+    budgets.timeouts: 0
+
+- models: [zookeeper]
+  later:
+  frozen:
+    servers: 3
+    clients: 1
+    attachedTo: 0
+    newServers: 0
+    inFlight: dropped
+    budgets.cuts: 0
+    budgets.sessionExpiries: 0
+    budgets.clientCrashes: 0
+    budgets.transactions: 0
+    budgets.nodeChanges: 0
+    budgets.snapshots: 0
+    budgets.serverSnapshotLosses: 0
+    budgets.epochWriteFailures: 0
+    budgets.writes: 1
+    budgets.creates: 0
+    budgets.closes: 0
+    budgets.reads: 0
+    budgets.watches: 0
+
+- models: [cluster, kraft, zookeeper]
+  later:
+  frozen:
+    sites.*.cuts: 1
+    sites.*.failures: 1
+
+- models:
+    - kafka/published/kafka-truncate-to-high-watermark
+    - kafka/published/kip-101
+    - kafka/published/kip-279
+    - kafka/published/kip-320-first-try
+    - kafka/published/kip-320
+  later:
+  frozen:
+    replicas: 3
+    logSize: 2
+    maxRecords: 2
+    maxLeaderEpoch: 2
+
+- models: [kafka/published/async-isr]
+  later:
+  frozen:
+    replicas: 3
+    maxOffset: 2
+    maxVersion: 3
+    pendingIsr: counted
+
+- models: [zookeeper/published]
+  later:
+  frozen:
+    servers: 3
+    maxTransactions: 2
+    maxTimeouts: 1
+    maxRestarts: 0
+    proposeTo: newLeaderSent
+    redundantPropose: ignored
+    commitLdZxid: lastCommitted
+    quorum: majority
+    newEpoch: aboveAll
+    initialHistory: mostRecent
+    leaderDelivers: beforeBroadcast
+    tail: dropped
+    proposeGaps: refused
+
+- models: [kraft/published/quorum]
+  later:
+  frozen:
+    servers: 3
+    values: 1
+    maxElections: 1
+    maxRestarts: 0
+    quorum: majority
+    votes: upToDate
+    fetchPosition: checked
+
+- models: [kraft/published/kip-966]
+  later:
+  frozen:
+    brokers: 2
+    values: 1
+    minIsr: 1
+    initialIsr: 2
+    noDataLossShutdownLimit: 0
+    dataLossShutdownLimit: 0
+    fenceBrokerLimit: 0
+    leaderShrinkIsrLimit: 0
+    reassignmentLimit: 0
+    highWatermark: minIsr
+    pendingIsr: oldAndNew
+    uncleanBrokers: removed
+    brokerEpochs: checked
+    divergence: checked
+    metadataRecords: all
+    lastKnownElr: all

@@ -6,7 +6,7 @@ import type { Kafka } from "../config.ts"
 import { isServing } from "../liveness.ts"
 import { brokerProcess, replicaName } from "../names.ts"
 import { hasTooFewInSync } from "../replica/append.ts"
-import { mayAdvance } from "../replica/leader.ts"
+import { mayAdvance } from "../replica/high-watermark.ts"
 import type { Batch, BrokerId, DataPlane, Outstanding } from "../state.ts"
 import type { ProduceRequest, SentRecord } from "./state.ts"
 

@@ -6,11 +6,14 @@ import type { Acknowledged } from "../history.ts"
 import type { Acks, ClientMessage, ProduceError } from "../messages.ts"
 import { replicaName } from "../names.ts"
 import type { BrokerId, DataPlane, PartitionName, Replica, WaitingProduce } from "../state.ts"
-import { advance, requiredReplicas } from "./leader.ts"
+import { requiredReplicas } from "./acknowledgements.ts"
+import { advance } from "./high-watermark.ts"
+import { ignoresMinInsyncReplicas, refusesDuplicates } from "./leader.variants.ts"
 import { append, logEnd } from "./log.ts"
 
 /**
- * Appends a producer's record at the leader. Returns the error if the leader refuses it
+ * Appends a producer's record at the leader, unless an idempotent producer has sent it before. With acks=all the ISR must
+ * be large enough, and the request then waits for the high watermark. Returns the error if the leader refuses the record
  * (Partition.appendRecordsToLeader).
  */
 export function appendAsLeader(
@@ -27,7 +30,7 @@ export function appendAsLeader(
   const check = stamp === undefined ? { append: true as const } : checkSequence(replica, stamp, kafka.behaviour)
   if ("error" in check) return check.error
   const isDuplicate = "duplicateOf" in check
-  if (isDuplicate && kafka.behaviour.duplicateSequence === "outOfOrder") return "OUT_OF_ORDER_SEQUENCE_NUMBER"
+  if (isDuplicate && refusesDuplicates(kafka.behaviour)) return "OUT_OF_ORDER_SEQUENCE_NUMBER"
   const offset = isDuplicate ? check.duplicateOf : logEnd(replica)
   if (!isDuplicate) {
     append(replica, { epoch: replica.leaderEpoch, value, ...(stamp && { producer: stamp }) })
@@ -58,7 +61,7 @@ export const hasTooFewInSync = (
   isrSize: number,
 ): boolean =>
   acks === "all" &&
-  kafka.behaviour.minInsyncReplicasCheck === "on" &&
+  !ignoresMinInsyncReplicas(kafka.behaviour) &&
   isrSize < requiredReplicas(kafka, state, broker, partition)
 
 /**

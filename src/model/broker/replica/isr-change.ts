@@ -1,11 +1,39 @@
 import type { Draft } from "immer"
+import type { ReplicaPair } from "../actions/participants.ts"
 import type { Kafka } from "../config.ts"
 import type { AlterPartitionError, ControllerMessage, IsrChange } from "../messages.ts"
 import { replicaName } from "../names.ts"
 import type { BrokerId, DataPlane, PartitionName, Replica } from "../state.ts"
-import { advance } from "./leader.ts"
+import { omitsBrokerEpochs } from "./follower.variants.ts"
+import { advance } from "./high-watermark.ts"
+import {
+  acceptsDeadFollowers,
+  joinsAtAnyFetch,
+  joinsBeforeEpochStart,
+  leavesHighWatermark,
+} from "./isr-change.variants.ts"
 
 export type AlterPartitionResult = Extract<ControllerMessage, { kind: "AlterPartitionResponse" }>["result"]
+
+/**
+ * Whether a leader adds a follower to the ISR. The follower must have reached the high watermark and the start of the leader
+ * epoch, and be alive. No other change may be pending (Partition.needsExpandIsr, isFollowerInSync).
+ */
+export function mayJoinIsr(
+  kafka: Kafka,
+  state: Pick<DataPlane, "brokers" | "metadata">,
+  replica: Replica,
+  { follower, leader, partition }: ReplicaPair,
+): boolean {
+  const { behaviour, storedIsr } = kafka
+  const { leadership } = replica
+  const end = leadership?.followers[follower] ?? null
+  if (leadership === null || leadership.isr.includes(follower) || end === null) return false
+  if (!joinsAtAnyFetch(behaviour) && end < replica.highWatermark) return false
+  if (!joinsBeforeEpochStart(behaviour) && end < leadership.startOffset) return false
+  if (!acceptsDeadFollowers(behaviour) && !storedIsr.isEligible(state, leader, follower)) return false
+  return storedIsr.canChange(kafka, state, leader, partition, leadership)
+}
 
 /** A request for a new ISR, with what the leader knows of the partition and of its members. */
 export function isrChange(
@@ -17,7 +45,7 @@ export function isrChange(
 ): IsrChange {
   const { topicId, leaderEpoch, partitionEpoch } = replica
   const change = { topicId, leaderEpoch, partitionEpoch, isr: [...isr] }
-  if (kafka.behaviour.brokerEpochInAlterPartition === "notSent") return change
+  if (omitsBrokerEpochs(kafka.behaviour)) return change
   const epochs = isr.flatMap((member) => {
     const epoch = member === broker ? draft.brokers[broker]?.brokerEpoch : replica.leadership?.followerEpochs?.[member]
     return epoch == null ? [] : [[member, epoch] as const]
@@ -51,7 +79,7 @@ export function settleIsrChange(
   leadership.isr = [...result.isr]
   leadership.pending = null
   replica.partitionEpoch = result.partitionEpoch
-  if (kafka.behaviour.highWatermarkOnIsrChange === "tried") advance(kafka, draft, id, partition)
+  if (!leavesHighWatermark(kafka.behaviour)) advance(kafka, draft, id, partition)
 }
 
 export const isRetried = (error: AlterPartitionError): boolean =>
@@ -63,12 +91,3 @@ export const isRetried = (error: AlterPartitionError): boolean =>
  */
 export const isSameIsr = (a: readonly BrokerId[], b: readonly BrokerId[]): boolean =>
   a.length === b.length && a.every((broker, index) => broker === b[index])
-
-/**
- * Before KAFKA-12686 a new LeaderAndIsr removed the queued change of a partition. The request that was under way
- * stayed, so its response could be taken for that of the next change.
- */
-export function cancelIsrChange(kafka: Kafka, draft: Draft<DataPlane>, id: BrokerId, partition: PartitionName): void {
-  const update = draft.brokers[id]?.isrUpdates[partition]
-  if (update && kafka.behaviour.pendingIsrOnLeaderAndIsr === "forgotten") update.unsent = null
-}

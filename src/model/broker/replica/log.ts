@@ -10,16 +10,14 @@ export const logEnd = ({ log }: { readonly log: readonly unknown[] }): number =>
 
 /**
  * Where an epoch ends in the log of a replica, or null if the log does not know. An epoch below the first known one
- * ends where that one starts. Before KAFKA-7415 the answer for such an epoch was null.
+ * ends where that one starts.
  */
 export function epochEnd(
-  { epochStart }: Pick<Behaviour, "epochStart">,
+  behaviour: Pick<Behaviour, "epochStart">,
   { epochs, log }: Pick<Replica, "epochs" | "log">,
   epoch: number,
 ): EpochEnd | null {
-  const first = epochs[0]
-  if (epochStart === "onFirstAppend" && first !== undefined && epoch < first.epoch) return null
-  return endOffsetForEpoch(epochs, log.length, epoch)
+  return isUnknownEarlyEpoch(behaviour, epochs, epoch) ? null : endOffsetForEpoch(epochs, log.length, epoch)
 }
 
 /** Appends a record. If its epoch is new to the log, the start of that epoch is recorded too. */
@@ -39,25 +37,21 @@ export function cut(replica: { readonly log: unknown[]; highWatermark: number },
 }
 
 /**
- * Truncates a log and its leader epochs. Epochs that start at the new end, and so have no records, are removed as well
- * (KAFKA-10706). If the offset is below the log start, the log then starts there.
+ * Truncates a log and its leader epochs. Epochs that start at the new end, and so have no records, are removed as well.
+ * If the offset is below the log start, the log then starts there.
  */
-export function truncate(
-  { emptyEpochs }: Pick<Behaviour, "emptyEpochs">,
-  replica: Draft<Replica>,
-  offset: number,
-): void {
+export function truncate(behaviour: Pick<Behaviour, "emptyEpochs">, replica: Draft<Replica>, offset: number): void {
   const end = Math.min(offset, logEnd(replica))
-  if (end < logEnd(replica) || emptyEpochs === "cut") replica.epochs = epochsBefore(replica.epochs, end)
+  if (end < logEnd(replica) || !keepsEmptyEpochs(behaviour)) replica.epochs = epochsBefore(replica.epochs, end)
   cut(replica, end)
   if (end < replica.logStart) delete replica.deletedBatches
   replica.logStart = Math.min(replica.logStart, end)
 }
 
 /** Deletes the records below an offset that is not above the log end (UnifiedLog.maybeIncrementLogStartOffset). */
-export function startLogAt({ producerState }: Behaviour, replica: Draft<Replica>, offset: number): void {
+export function startLogAt(behaviour: Behaviour, replica: Draft<Replica>, offset: number): void {
   if (offset <= replica.logStart) return
-  if (producerState === "kept") rememberProducers(replica, offset)
+  if (!forgetsProducers(behaviour)) rememberProducers(replica, offset)
   replica.log.fill(null, replica.logStart, offset)
   replica.logStart = offset
   replica.epochs = epochsFrom(replica.epochs, offset)
@@ -78,24 +72,23 @@ export function restartLogAt(behaviour: Behaviour, replica: Draft<Replica>, offs
   replica.logStart = offset
   delete replica.deletedBatches
   replica.epochs = []
-  replica.highWatermark =
-    behaviour.highWatermarkBelowLogStart === "raised" ? offset : Math.min(replica.highWatermark, offset)
+  replica.highWatermark = staysBelowLogStart(behaviour) ? Math.min(replica.highWatermark, offset) : offset
 }
 
 /** Sets the high watermark, but not above the log end or below the log start (UnifiedLog.updateHighWatermark). */
 export function setHighWatermark(behaviour: Behaviour, replica: Draft<Replica>, highWatermark: number): void {
-  const least = behaviour.highWatermarkBelowLogStart === "raised" ? replica.logStart : 0
+  const least = staysBelowLogStart(behaviour) ? 0 : replica.logStart
   replica.highWatermark = Math.max(least, Math.min(highWatermark, logEnd(replica)))
 }
 
 /**
  * A loss of power takes the last record of a log. The file of leader epochs may be lost too, so the epochs are read
- * again from the records (LogSegment.recover, KAFKA-10432).
+ * again from the records (LogSegment.recover).
  */
 export function recoverWithoutTail(behaviour: Behaviour, replica: Draft<Replica>): void {
   truncate(behaviour, replica, Math.max(replica.logStart, logEnd(replica) - 1))
   const epochs = epochsOf(replica.log)
-  replica.epochs = behaviour.epochRecovery === "allEpochs" ? epochs : epochs.filter(({ epoch }) => epoch > 0)
+  replica.epochs = skipsEpochZero(behaviour) ? epochs.filter(({ epoch }) => epoch > 0) : epochs
 }
 
 export const emptyReplica = (topicId: number): Replica => ({
@@ -125,3 +118,22 @@ export const restarted = (replica: Replica): Replica => ({
   epochs: replica.epochs,
   highWatermark: replica.logStart,
 })
+
+/** Before KAFKA-7415 a log did not know where an epoch before its first one ends. */
+const isUnknownEarlyEpoch = (
+  { epochStart }: Pick<Behaviour, "epochStart">,
+  epochs: Replica["epochs"],
+  epoch: number,
+): boolean => epochStart === "onFirstAppend" && epochs[0] !== undefined && epoch < epochs[0].epoch
+
+/** Before KAFKA-10706 epochs without records stayed when a log was truncated to its end. */
+const keepsEmptyEpochs = ({ emptyEpochs }: Pick<Behaviour, "emptyEpochs">): boolean => emptyEpochs === "kept"
+
+/** Older brokers forgot an idempotent producer when retention had deleted its records. */
+const forgetsProducers = ({ producerState }: Behaviour): boolean => producerState !== "kept"
+
+/** Before KAFKA-9491 the high watermark could be below the log start. */
+const staysBelowLogStart = ({ highWatermarkBelowLogStart }: Behaviour): boolean => highWatermarkBelowLogStart === "kept"
+
+/** Before KAFKA-10432 a recovered log lost epoch 0. */
+const skipsEpochZero = ({ epochRecovery }: Behaviour): boolean => epochRecovery === "withoutEpochZero"

@@ -8,10 +8,13 @@ import { logEnd, restartLogAt, truncate } from "./log.ts"
  * A follower whose fetch offset was out of range has learned where the leader's log starts and ends. If its own log is
  * longer, it truncates to the leader's end. If the leader has deleted records that the follower lacks, the follower
  * starts an empty log at the leader's start. Otherwise the leader has appended in the meantime, and the offset is in
- * range by now (AbstractFetcherThread.fetchOffsetAndTruncate, KAFKA-2143).
+ * range by now (AbstractFetcherThread.fetchOffsetAndTruncate).
  */
 export function truncateToRange(behaviour: Behaviour, replica: Draft<Replica>, leader: LogRange): void {
   if (leader.logEnd < logEnd(replica)) truncate(behaviour, replica, leader.logEnd)
-  else if (behaviour.outOfRange === "startsOver" || leader.logStart > logEnd(replica))
+  else if (alwaysStartsOver(behaviour) || leader.logStart > logEnd(replica))
     restartLogAt(behaviour, replica, leader.logStart)
 }
+
+/** Before KAFKA-2143 a follower deleted its log even if its offset was in range by then. */
+const alwaysStartsOver = ({ outOfRange }: Behaviour): boolean => outOfRange === "startsOver"

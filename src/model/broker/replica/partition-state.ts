@@ -1,17 +1,17 @@
 import type { Draft } from "immer"
-import type { Kafka } from "../config.ts"
+import type { Behaviour, Kafka } from "../config.ts"
 import type { PartitionState } from "../messages.ts"
 import { replicaName } from "../names.ts"
 import type { BrokerId, DataPlane, Replica } from "../state.ts"
 import { becomeFollower } from "./follower.ts"
-import { cancelIsrChange } from "./isr-change.ts"
+import { cancelIsrChange } from "./isr-change.variants.ts"
 import { becomeLeader } from "./leader.ts"
 import { emptyReplica, setHighWatermark } from "./log.ts"
 
 /**
  * Applies the state of one partition from a LeaderAndIsr request, if its leader epoch is newer than the replica's. If
  * the broker does not know that the leader is alive, it only takes the log into use. A replica that leads then goes on
- * leading in its old epoch (ReplicaManager.becomeLeaderOrFollower, makeFollowers; KAFKA-1647). A replica on a failed disk does
+ * leading in its old epoch (ReplicaManager.becomeLeaderOrFollower, makeFollowers). A replica on a failed disk does
  * nothing.
  */
 export function applyPartitionState(
@@ -23,14 +23,14 @@ export function applyPartitionState(
 ): void {
   const name = replicaName(broker, next.partition)
   const replica = draft.replicas[name]
-  if (replica && replica.topicId !== next.topicId && kafka.behaviour.topicIds === "on") return
+  if (replica && replica.topicId !== next.topicId && !lacksTopicIds(kafka.behaviour)) return
   if (!next.replicas.includes(broker) || replica?.isOffline) return
   if (replica && next.leaderEpoch <= replica.leaderEpoch) return
   if (!replica && refusesToCreate(kafka, draft, broker, next)) return
   const isLeader = next.leader === broker
   const knowsLeader = next.leader !== null && draft.metadata[broker]?.brokers.includes(next.leader)
   if (!isLeader && !knowsLeader) {
-    if (kafka.behaviour.deadLeader === "createsLog") takeIntoUse(kafka, draft, broker, next)
+    if (!needsLiveLeaderForLog(kafka.behaviour)) takeIntoUse(kafka, draft, broker, next)
     return
   }
   const before = { leader: replica?.leader ?? null, leaderEpoch: replica?.leaderEpoch ?? -1 }
@@ -45,20 +45,6 @@ export function applyPartitionState(
   if (isLeader) becomeLeader(kafka, draft, broker, next, before.leaderEpoch)
   else follow(kafka, draft, broker, next, before)
 }
-
-/**
- * Before KAFKA-10314 a broker with a failed disk created no log for a partition that moved to it, because the log could be on that
- * disk. Only partitions in their first epoch counted as new.
- */
-const refusesToCreate = (
-  { behaviour, partitions }: Kafka,
-  { replicas }: Draft<DataPlane>,
-  broker: BrokerId,
-  { leaderEpoch }: PartitionState,
-): boolean =>
-  behaviour.movedReplica === "refused" &&
-  leaderEpoch > 0 &&
-  partitions.some((partition) => replicas[replicaName(broker, partition)]?.isOffline === true)
 
 /**
  * Creates a log if there is none. An existing log gets the high watermark from the checkpoint on disk
@@ -79,3 +65,23 @@ export function takeIntoUse(
   draft.replicas[name] = replica
   return replica
 }
+
+/** Before KIP-516 a broker could not tell a new topic from a deleted one of the same name. */
+const lacksTopicIds = ({ topicIds }: Behaviour): boolean => topicIds === "off"
+
+/** Before KAFKA-1647 a follower did not take its log into use while the leader was dead. */
+const needsLiveLeaderForLog = ({ deadLeader }: Behaviour): boolean => deadLeader === "createsNoLog"
+
+/**
+ * Before KAFKA-10314 a broker with a failed disk created no log for a partition that moved to it, because the log could be on that
+ * disk. Only partitions in their first epoch counted as new.
+ */
+const refusesToCreate = (
+  { behaviour, partitions }: Kafka,
+  { replicas }: Draft<DataPlane>,
+  broker: BrokerId,
+  { leaderEpoch }: PartitionState,
+): boolean =>
+  behaviour.movedReplica === "refused" &&
+  leaderEpoch > 0 &&
+  partitions.some((partition) => replicas[replicaName(broker, partition)]?.isOffline === true)

@@ -1,4 +1,4 @@
-import type { Kafka } from "../config.ts"
+import type { Behaviour, Kafka } from "../config.ts"
 import { endOffsetForEpoch } from "../decisions/leader-epochs.ts"
 import type { ClientMessage, ConsumerResult, FetchError } from "../messages.ts"
 import { replicaName } from "../names.ts"
@@ -12,7 +12,7 @@ type LatestOffset = Extract<ClientMessage, { kind: "ListOffsetsResponse" }>["res
 
 /**
  * A broker's answer to a consumer's fetch: one record below the high watermark, another replica to read from, an error,
- * or null if there is nothing to read yet. Since KIP-392 followers can answer too. Only the leader sends consumers to
+ * or null if there is nothing to read yet. Followers can answer too. Only the leader sends consumers to
  * another replica (ReplicaManager.readFromLog, Partition.fetchRecords).
  */
 export function readRecord(kafka: Kafka, state: Brokers, broker: BrokerId, fetch: Fetch): ConsumerResult {
@@ -24,7 +24,7 @@ export function readRecord(kafka: Kafka, state: Brokers, broker: BrokerId, fetch
   if (preferred !== null) return { preferred }
   const { logStart } = replica
   if (fetch.offset < logStart || fetch.offset > logEnd(replica)) return { error: "OFFSET_OUT_OF_RANGE", logStart }
-  const readable = kafka.behaviour.consumerReads === "highWatermark" ? replica.highWatermark : logEnd(replica)
+  const readable = readsUncommitted(kafka.behaviour) ? logEnd(replica) : replica.highWatermark
   const entry = fetch.offset < readable ? replica.log[fetch.offset] : undefined
   return entry == null ? null : { topicId: replica.topicId, value: entry.value, epoch: entry.epoch }
 }
@@ -39,7 +39,7 @@ function consumerError(kafka: Kafka, replica: Replica | null, leaderEpoch: numbe
 /**
  * The follower that a leader sends a consumer to: among the live in-sync replicas that have the offset, the one with
  * the longest log. It is as if exactly these were in the consumer's rack (ReplicaManager.findPreferredReadReplica,
- * RackAwareReplicaSelector; KAFKA-14372, KAFKA-15390).
+ * RackAwareReplicaSelector).
  */
 function preferredReplica(
   kafka: Kafka,
@@ -54,7 +54,7 @@ function preferredReplica(
   const end = (follower: BrokerId) => leadership.followers[follower] ?? -1
   const candidates = replica.replicas
     .filter((other) => other !== leader && end(other) >= offset)
-    .filter((other) => leadership.isr.includes(other) || kafka.behaviour.preferredFollowers === "any")
+    .filter((other) => leadership.isr.includes(other) || prefersAnyFollower(kafka.behaviour))
     .filter((other) => state.metadata[leader]?.brokers.includes(other) || kafka.namesFencedFollowers())
   const longest = Math.max(...candidates.map(end))
   return candidates.length === 0 ? null : Math.min(...candidates.filter((other) => end(other) === longest))
@@ -63,13 +63,13 @@ function preferredReplica(
 /**
  * The latest offset that a leader returns to consumers: its high watermark. It returns an error while the high
  * watermark is below the start of the leader epoch, because an earlier leader may have returned a larger offset
- * (Partition.fetchOffsetForTimestamp; KIP-207, KAFKA-2334).
+ * (Partition.fetchOffsetForTimestamp).
  */
 export function latestOffset({ behaviour }: Kafka, replica: Replica | null, leaderEpoch: number): LatestOffset {
   const error = requestError(replica, leaderEpoch)
   if (error !== null || !replica?.leadership) return { error: error ?? "NOT_LEADER" }
   const isBehind = replica.highWatermark < replica.leadership.startOffset
-  if (isBehind && behaviour.latestOffset === "epochStart") return { error: "OFFSET_NOT_AVAILABLE" }
+  if (isBehind && !answersBeforeEpochStart(behaviour)) return { error: "OFFSET_NOT_AVAILABLE" }
   return { topicId: replica.topicId, latest: replica.highWatermark }
 }
 
@@ -89,3 +89,12 @@ export function leadingReplica(
   const replica = state.replicas[replicaName(leader, partition)] ?? null
   return requestError(replica, leaderEpoch) === null ? replica : null
 }
+
+/** A wrong model: consumers read above the high watermark. */
+const readsUncommitted = ({ consumerReads }: Behaviour): boolean => consumerReads === "logEnd"
+
+/** Before KAFKA-14372 a leader could send a consumer to a follower outside the ISR. */
+const prefersAnyFollower = ({ preferredFollowers }: Behaviour): boolean => preferredFollowers === "any"
+
+/** Before KIP-207 (KAFKA-2334) a new leader returned its high watermark at once, so the latest offset could fall. */
+const answersBeforeEpochStart = (behaviour: Behaviour): boolean => behaviour.latestOffset === "anyTime"

@@ -1,8 +1,10 @@
 import type { Draft } from "immer"
 import { type BrokerId, type DataPlane, type Kafka, type PartitionName, replicaName } from "../../broker/index.ts"
 import type { PartitionState } from "../../broker/messages.ts"
+import { refuseWaiting } from "../../broker/replica/acknowledgements.ts"
 import { becomeFollower } from "../../broker/replica/follower.ts"
-import { advance, becomeLeader, refuseWaiting } from "../../broker/replica/leader.ts"
+import { advance } from "../../broker/replica/high-watermark.ts"
+import { becomeLeader } from "../../broker/replica/leader.ts"
 import { takeIntoUse } from "../../broker/replica/partition-state.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
 

@@ -1,7 +1,7 @@
 import type { Draft } from "immer"
 import { brokerProcess, replicaName } from "../../broker/names.ts"
+import { advance } from "../../broker/replica/high-watermark.ts"
 import { isSameIsr } from "../../broker/replica/isr-change.ts"
-import { advance } from "../../broker/replica/leader.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import { type Result, request } from "../../zookeeper/index.ts"
 import type { ZkKafka } from "../kafka.ts"

@@ -1,7 +1,7 @@
 import type { Draft } from "immer"
 import { replicaName } from "../../broker/names.ts"
 import { abandonFetches } from "../../broker/replica/abandoned-fetches.ts"
-import { refuseWaiting } from "../../broker/replica/leader.ts"
+import { refuseWaiting } from "../../broker/replica/acknowledgements.ts"
 import { restarted } from "../../broker/replica/log.ts"
 import type { BrokerId, DataPlane, PartitionName, Replica } from "../../broker/state.ts"
 import type { ZkBehaviour, ZkKafka } from "../kafka.ts"

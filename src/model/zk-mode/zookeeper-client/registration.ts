@@ -1,6 +1,6 @@
 import type { Draft } from "immer"
 import { brokerProcess, replicaName } from "../../broker/names.ts"
-import { advance } from "../../broker/replica/leader.ts"
+import { advance } from "../../broker/replica/high-watermark.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import { type Result, request } from "../../zookeeper/index.ts"
 import { lookUpController } from "../controller/controller-election.ts"

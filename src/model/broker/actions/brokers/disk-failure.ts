@@ -3,7 +3,7 @@ import { type Action, action } from "../../../../engine/model.ts"
 import type { Kafka } from "../../config.ts"
 import { isServing } from "../../liveness.ts"
 import { replicaName } from "../../names.ts"
-import { refuseWaiting } from "../../replica/leader.ts"
+import { refuseWaiting } from "../../replica/acknowledgements.ts"
 import type { BrokerId, DataPlane, PartitionName } from "../../state.ts"
 import { type BrokerAndPartition, brokersAndPartitions } from "../participants.ts"
 

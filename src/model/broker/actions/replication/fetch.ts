@@ -5,9 +5,11 @@ import type { Kafka } from "../../config.ts"
 import { isUp } from "../../liveness.ts"
 import { brokerProcess, replicaName } from "../../names.ts"
 import { applyFetchResult } from "../../replica/fetch-result.ts"
-import { failTogether, sendNextRequest } from "../../replica/follower.ts"
+import { sendNextRequest } from "../../replica/follower.ts"
+import { failTogether } from "../../replica/follower.variants.ts"
 import { logEnd } from "../../replica/log.ts"
-import { answerFetch, countsAsPosition, isAnsweredNow, updateFollower } from "../../replica/serve-follower.ts"
+import { answerFetch, isAnsweredNow, updateFollower } from "../../replica/serve-follower.ts"
+import { servesRemovedReplicas } from "../../replica/serve-follower.variants.ts"
 import type { BrokerId, DataPlane, Fetcher } from "../../state.ts"
 import type { ReplicaPair } from "../participants.ts"
 import { awaitingReplica, canDeliver, findMessage, followersAndLeaders, respond, takeMessage } from "./channels.ts"
@@ -40,7 +42,7 @@ export function fetchActions(kafka: Kafka): Action<DataPlane>[] {
     effect(draft, { follower, leader, partition }) {
       const fetch = takeMessage(draft, follower, leader, "Fetch", partition)
       const result = answerFetch(behaviour, draft.replicas[replicaName(leader, partition)] ?? null, follower, fetch)
-      if (countsAsPosition(behaviour, result)) updateFollower(kafka, draft, { follower, leader, fetch })
+      updateFollower(kafka, draft, { follower, leader, fetch }, result)
       const { offset, leaderEpoch } = fetch
       respond(draft, { follower, leader, partition }, fetch, {
         kind: "FetchResponse",
@@ -107,7 +109,7 @@ export function retryFetchAction(kafka: Kafka): Action<DataPlane> {
         const leaderReplica = state.replicas[replicaName(leader, partition)]
         if (!leaderReplica?.leadership || leaderReplica.leaderEpoch < replica.leaderEpoch) return false
         if (kafka.sendsTopicIds && leaderReplica.topicId !== replica.topicId) return false
-        return leaderReplica.replicas.includes(follower) || behaviour.removedReplicaFetch === "counted"
+        return leaderReplica.replicas.includes(follower) || servesRemovedReplicas(behaviour)
       }
       const hasMessage = (from: BrokerId, to: BrokerId) =>
         state.fetchChannels[linkName(brokerProcess(from), brokerProcess(to))]?.some(

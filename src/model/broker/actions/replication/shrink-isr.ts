@@ -49,18 +49,18 @@ export function shrinkIsrActions(kafka: Kafka): Action<DataPlane>[] {
   return [shrinkIsr, shrinkIsrOfSlowFollower]
 }
 
-/**
- * Whether a member of the ISR is behind its leader's log end, and the leader can change the ISR now. Before KAFKA-7152 a member
- * without any lag could leave too.
- */
+/** Whether a member of the ISR is behind its leader's log end, and the leader can change the ISR now. */
 function isBehind(kafka: Kafka, state: Visible<DataPlane>, { leader, follower, partition }: ReplicaPair): boolean {
   const replica = state.replicas[replicaName(leader, partition)]
   const leadership = replica?.leadership
   if (!replica || !leadership?.isr.includes(follower) || !isUp(state, leader)) return false
-  if (leadership.followers[follower] === logEnd(replica) && kafka.behaviour.isrShrink === "behind") return false
+  if (leadership.followers[follower] === logEnd(replica) && !removesSilentFollowers(kafka)) return false
   if (!kafka.storedIsr.canChange(kafka, state, leader, partition, leadership)) return false
   return !failsToShrink(kafka, leader, leadership)
 }
+
+/** Before KAFKA-7152 a member without any lag could leave too. */
+const removesSilentFollowers = ({ behaviour }: Kafka): boolean => behaviour.isrShrink === "silent"
 
 /** Before KAFKA-9672 a leader could remove nobody while the ISR had a member that was no replica. */
 const failsToShrink = ({ behaviour }: Kafka, leader: BrokerId, leadership: Leadership): boolean =>

@@ -1,0 +1,89 @@
+import type { Draft } from "immer"
+import { send } from "../../network/channels.ts"
+import { type Kafka, topicConfig } from "../config.ts"
+import type { ProduceError } from "../messages.ts"
+import { brokerProcess, replicaName, topicOf } from "../names.ts"
+import type { BrokerId, DataPlane, Leadership, PartitionName, Replica, WaitingProduce } from "../state.ts"
+import { ignoresMinInsyncReplicas, requiresMoreThanExist } from "./leader.variants.ts"
+
+/**
+ * Answers the produce requests with acks=all whose records the high watermark has passed. They succeed only if the ISR
+ * still has enough members (Partition.checkEnoughReplicasReachOffset).
+ */
+export function answerWaiting(kafka: Kafka, draft: Draft<DataPlane>, broker: BrokerId, partition: PartitionName): void {
+  const replica = draft.replicas[replicaName(broker, partition)]
+  const leadership = replica?.leadership
+  if (!replica || !leadership) return
+  const reached = leadership.waiting.filter(({ offset }) => offset < replica.highWatermark)
+  if (reached.length === 0) return
+  leadership.waiting = leadership.waiting.filter(({ offset }) => offset >= replica.highWatermark)
+  const required = requiredReplicas(kafka, draft, broker, partition)
+  const isEnough = ignoresMinInsyncReplicas(kafka.behaviour) || maximalIsr(leadership).length >= required
+  for (const produce of reached) {
+    answer(draft, broker, partition, produce, isEnough ? null : "NOT_ENOUGH_REPLICAS_AFTER_APPEND")
+    if (isEnough) recordAcknowledgement(draft, partition, replica, produce, required)
+  }
+}
+
+/** The stored ISR together with a pending change: every broker that may be in the ISR by now (PartitionState.maximalIsr). */
+export const maximalIsr = ({ isr, pending }: Pick<Leadership, "isr" | "pending">): readonly BrokerId[] =>
+  pending === null ? isr : [...isr, ...pending.isr.filter((broker) => !isr.includes(broker))]
+
+/** The number of in-sync replicas that acks=all requires, by the topic configuration that this broker knows. */
+export function requiredReplicas(
+  kafka: Kafka,
+  state: Pick<DataPlane, "brokers">,
+  broker: BrokerId,
+  partition: PartitionName,
+): number {
+  const topic = topicOf(partition)
+  const config = topicConfig(kafka, topic)
+  const known = state.brokers[broker]
+  const minInsyncReplicas =
+    known?.logSettings?.[partition] ?? known?.minInsyncReplicas[topic] ?? config.minInsyncReplicas
+  return requiresMoreThanExist(kafka.behaviour)
+    ? minInsyncReplicas
+    : Math.min(minInsyncReplicas, config.replicationFactor)
+}
+
+/** Refuses the produce requests that wait at a replica when it stops being the leader. */
+export function refuseWaiting(draft: Draft<DataPlane>, broker: BrokerId, partition: PartitionName): void {
+  const waiting = draft.replicas[replicaName(broker, partition)]?.leadership?.waiting ?? []
+  for (const produce of waiting) answer(draft, broker, partition, produce, "NOT_LEADER")
+}
+
+function answer(
+  draft: Draft<DataPlane>,
+  broker: BrokerId,
+  partition: PartitionName,
+  produce: WaitingProduce,
+  error: ProduceError | null,
+): void {
+  const { client, value } = produce
+  send(draft.clientChannels, brokerProcess(broker), client, { kind: "ProduceResponse", partition, value, error })
+}
+
+/**
+ * For the properties: records the acknowledgement, and whether too few replicas held the record. A replica whose copy
+ * was deleted or lost in the meantime counts as holding it.
+ */
+function recordAcknowledgement(
+  draft: Draft<DataPlane>,
+  partition: PartitionName,
+  leader: Draft<Replica>,
+  produce: WaitingProduce,
+  required: number,
+): void {
+  const { offset, value } = produce
+  const acknowledged = draft.history.acknowledged[partition] ?? []
+  acknowledged.push({ topicId: leader.topicId, offset, value })
+  draft.history.acknowledged[partition] = acknowledged
+  const holds = (broker: BrokerId) => {
+    const copy = draft.replicas[replicaName(broker, partition)]
+    // Without a replica of this topic, the broker has learned that the topic is deleted.
+    return copy?.topicId !== leader.topicId || copy.log[offset]?.value === value || draft.history.lossy.includes(broker)
+  }
+  const holders = leader.replicas.filter(holds)
+  if (holders.length < required)
+    draft.history.thinAcknowledgements.push({ partition, offset, holders: holders.length, required })
+}

@@ -1,0 +1,29 @@
+import type { Behaviour } from "../config.ts"
+
+/** Before KAFKA-7415 a leader recorded the start of its epoch only with its first record. */
+export const recordsEpochOnFirstAppend = ({ epochStart }: Behaviour): boolean => epochStart === "onFirstAppend"
+
+/** A fix that no release has: a leader that has missed an epoch forgets the positions of its followers (`missed-epoch`). */
+export const forgetsPositions = ({ followerPositions }: Behaviour, epochBefore: number, epoch: number): boolean =>
+  followerPositions === "forgotten" && epochBefore + 1 !== epoch
+
+/** A wrong model: the high watermark does not wait for a broker that a pending change adds to the ISR. */
+export const ignoresPendingMembers = ({ highWatermark }: Behaviour): boolean => highWatermark === "committedIsr"
+
+/** A wrong model: the high watermark follows the smallest log end downwards too. */
+export const letsHighWatermarkFall = ({ highWatermark }: Behaviour): boolean => highWatermark === "minimum"
+
+/** A wrong model: acks=all does not require min.insync.replicas. */
+export const ignoresMinInsyncReplicas = ({ minInsyncReplicasCheck }: Behaviour): boolean =>
+  minInsyncReplicasCheck === "off"
+
+/** Before KAFKA-15583 the high watermark advanced with an ISR of any size. */
+export const advancesBelowMinIsr = (behaviour: Behaviour): boolean =>
+  behaviour.highWatermarkBelowMinIsr === "moves" || ignoresMinInsyncReplicas(behaviour)
+
+/** Before KAFKA-15583 acks=all required min.insync.replicas even of a topic with fewer replicas. */
+export const requiresMoreThanExist = ({ minInsyncReplicasLimit }: Behaviour): boolean =>
+  minInsyncReplicasLimit === "asConfigured"
+
+/** A wrong model: the leader refuses a batch that it has already, instead of acknowledging it. */
+export const refusesDuplicates = ({ duplicateSequence }: Behaviour): boolean => duplicateSequence === "outOfOrder"

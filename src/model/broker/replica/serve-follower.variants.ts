@@ -1,0 +1,11 @@
+import type { Behaviour } from "../config.ts"
+
+/** Before KAFKA-1097 a leader served a broker that was no replica of the partition any more. */
+export const servesRemovedReplicas = ({ removedReplicaFetch }: Behaviour): boolean => removedReplicaFetch === "counted"
+
+/** Before KAFKA-12996 the leader did not refuse a fetch below its log start if the logs had also diverged. */
+export const divergesBelowLogStart = ({ divergingBelowLogStart }: Behaviour): boolean =>
+  divergingBelowLogStart === "diverging"
+
+/** Before KAFKA-13141 the leader took the fetch offset for the follower's log end even if the logs had diverged. */
+export const countsDivergingFetches = ({ divergingFetch }: Behaviour): boolean => divergingFetch === "counted"

@@ -1,5 +1,5 @@
 import { QuorateError } from "../errors.ts"
-import { strategies } from "./options.ts"
+import { strategies } from "./strategies.ts"
 
 /** fast-check makes the same runs for seeds whose last 32 bits are equal. So these are all seeds that differ. */
 export const seedRange = { least: -(2 ** 31), most: 2 ** 31 - 1 } as const

@@ -1,4 +1,5 @@
 import { dataText, sameData } from "./data.ts"
+import { runSchedule } from "./fair-schedule.ts"
 import type { Action, ActionKind, EnabledStep, Model } from "./model.ts"
 import type { AfterHealing } from "./property.ts"
 import { enabledOf, take } from "./walk.ts"
@@ -12,10 +13,8 @@ export interface Healed<S> {
 }
 
 /**
- * Runs the system without faults and workload, until no step changes it, or for `stepsMax` steps. The schedule is fixed and
- * fair: of the enabled steps, the one that last ran longest ago runs next. Steps that never ran come first, in the order of
- * actions. So every step that stays enabled, or is enabled again and again, runs in the end. Other fair schedules exist, and
- * a system that heals under this one may not heal under them.
+ * Runs the system without faults and workload, by the schedule of `runSchedule`. Other fair schedules exist, and a system that
+ * heals under this one may not heal under them.
  */
 export function heal<S extends object>(
   model: Model<S>,
@@ -39,22 +38,21 @@ export function runFairly<S extends object>(
   stepsMax: number,
   { mayRun, until }: FairRunLimits<S> = {},
 ): Healed<S> {
-  const takenAt = new Map<unknown, number>()
-  const steps: EnabledStep<S>[] = []
   let state = from
-  let idle = 0
-  for (let now = 1; steps.length < stepsMax; now += 1) {
-    if (until?.(state) === true) return { state, steps, settled: false }
-    const enabled = enabledUntilNew(actions, state, takenAt, idle, mayRun)
-    if (idle >= enabled.length) return { state, steps, settled: true }
-    const step = longestAgo(enabled, (one) => takenAt.get(identity(one)) ?? 0)
-    takenAt.set(identity(step), now)
-    const after = take(state, step)
-    idle = sameData(after, state) ? idle + 1 : 0
-    if (idle === 0) steps.push(step)
-    state = after
-  }
-  return { state, steps, settled: enabledOf(actions, state).length === 0 }
+  const { steps, end } = runSchedule<EnabledStep<S>>(
+    {
+      possible: (isNew, idle) => enabledUntilNew(actions, state, isNew, idle, mayRun),
+      keyOf: identity,
+      take(step) {
+        const before = state
+        state = take(before, step)
+        return !sameData(state, before)
+      },
+      isDone: () => until?.(state) === true,
+    },
+    stepsMax,
+  )
+  return { state, steps, settled: end === "stepsMax" ? enabledOf(actions, state).length === 0 : end === "settled" }
 }
 
 /**
@@ -64,7 +62,7 @@ export function runFairly<S extends object>(
 function enabledUntilNew<S>(
   actions: readonly Action<S>[],
   state: S,
-  takenAt: ReadonlyMap<unknown, number>,
+  isNew: (step: EnabledStep<S>) => boolean,
   idle: number,
   mayRun: FairRunLimits<S>["mayRun"],
 ): readonly EnabledStep<S>[] {
@@ -74,7 +72,7 @@ function enabledUntilNew<S>(
     const all = enabledOf([action], state)
     const some = mayRun === undefined ? all : all.filter(mayRun)
     enabled.push(...some)
-    hasNew ||= some.some((step) => !takenAt.has(identity(step)))
+    hasNew ||= some.some(isNew)
     if (hasNew && enabled.length > idle) break
   }
   return enabled
@@ -90,19 +88,6 @@ export const isFairIn =
   ({ faultsStay }: Ending) =>
   ({ kind }: { readonly kind: ActionKind }): boolean =>
     kind === "protocol" || (kind === "healing" && faultsStay !== true)
-
-/** The step that last ran longest ago, and the first one of several. `takenAt` returns 0 for steps that never ran. */
-export function longestAgo<T>(enabled: ArrayLike<T>, takenAt: (one: T) => number): T {
-  let oldest = enabled[0] as T
-  let oldestAt = Number.POSITIVE_INFINITY
-  for (let index = 0; index < enabled.length; index += 1) {
-    const one = enabled[index] as T
-    const at = takenAt(one)
-    if (at === 0) return one
-    if (at < oldestAt) [oldest, oldestAt] = [one, at]
-  }
-  return oldest
-}
 
 /** Choices that depend on the state are new objects in each state, so their steps are compared by text. */
 function identity<S>(step: EnabledStep<S>): unknown {

@@ -1,5 +1,8 @@
 import type { Draft } from "immer"
+import type { Step } from "./step.ts"
 import type { Story } from "./story.ts"
+
+export type { Step }
 
 /** The state as guards and choices see it: without `history`, which is data for properties only. */
 export type Visible<S> = Omit<S, "history">
@@ -132,12 +135,6 @@ export function componentsOf<S extends object>({
 }: Pick<Model<S>, "initial" | "components">): Components<S> {
   const keys = [...Object.keys(components ?? {}), ...Object.keys(initial)] as (keyof S)[]
   return Object.fromEntries(keys.map((key) => [key, components?.[key] ?? "one"])) as Components<S>
-}
-
-/** A step as a trace stores it: the name of the action, and its parameters. */
-export interface Step {
-  readonly action: string
-  readonly choice: unknown
 }
 
 /** A step that is possible in some state, with its action. */

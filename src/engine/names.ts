@@ -1,5 +1,9 @@
-/** How many letters must be added, removed or changed to turn one name into the other. */
-function distance(a: string, b: string): number {
+/** Longer texts are cut before they are compared: nobody mistypes more than this, and the cost is quadratic. */
+const longest = 200
+
+/** How many letters must be added, removed or changed to turn one name into the other (Levenshtein). */
+export function distance(left: string, right: string): number {
+  const [a, b] = [left.slice(0, longest), right.slice(0, longest)]
   let above = Array.from({ length: b.length + 1 }, (_, i) => i)
   for (let i = 1; i <= a.length; i += 1) {
     const row = [i]

@@ -1,7 +1,7 @@
 import type { Model, Step } from "./model.ts"
+import type { Where } from "./where.ts"
 
-/** Where a property is broken: `{ broker: 1, partition: "orders-0" }`. Any names and values that help the reader. */
-export type Where = Readonly<Record<string, unknown>>
+export type { Where }
 
 interface Common {
   /** Unique among the properties, in kebab-case, as in `--property`. */

@@ -3,7 +3,6 @@ import { dieHard } from "../../test/toys/jugs.ts"
 import { ring } from "../../test/toys/ring.ts"
 import { twoPhase } from "../../test/toys/two-phase.ts"
 import { action, type Model } from "./model.ts"
-import { nearest } from "./names.ts"
 import { replay } from "./replay.ts"
 
 const whyOf = (model: Model<never>, steps: Parameters<typeof replay>[1]) => {
@@ -74,8 +73,4 @@ test("a refused replay keeps the states up to there", () => {
     { action: "Restart", choice: "1" },
   ])
   expect(states).toHaveLength(2)
-})
-
-test("the nearest names come first", () => {
-  expect(nearest("crsh", ["Restart", "Crash", "Cut"], 1)).toEqual(["Crash"])
 })

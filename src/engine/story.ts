@@ -1,5 +1,5 @@
-import type { Step } from "./model.ts"
-import type { Where } from "./property.ts"
+import type { Step } from "./step.ts"
+import type { Where } from "./where.ts"
 
 /** What a reader follows in a state, most important first: the names of columns, each with a few characters. */
 export type Summary = Readonly<Record<string, string>>

@@ -1,21 +1,4 @@
-/** Longer words are cut before they are compared: nobody mistypes more than this, and the cost is quadratic. */
-const longest = 64
-
-/** How many letters have to be put in, left out or changed to make one word of the other (Levenshtein). */
-export function distance(left: string, right: string): number {
-  const a = left.slice(0, longest)
-  const b = right.slice(0, longest)
-  let row = Array.from({ length: b.length + 1 }, (_, column) => column)
-  for (let i = 1; i <= a.length; i += 1) {
-    const above = row
-    row = [i]
-    for (let j = 1; j <= b.length; j += 1) {
-      const substituted = (above[j - 1] ?? 0) + (a[i - 1] === b[j - 1] ? 0 : 1)
-      row.push(Math.min(substituted, (above[j] ?? 0) + 1, (row[j - 1] ?? 0) + 1))
-    }
-  }
-  return row[b.length] ?? 0
-}
+import { distance } from "../engine/names.ts"
 
 /** The candidate that was most likely meant, or `undefined` where none is near. Case and punctuation cost little. */
 export function nearest(word: string, candidates: Iterable<string>): string | undefined {

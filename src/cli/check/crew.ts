@@ -1,4 +1,4 @@
-import type { Crew } from "../../engine/options.ts"
+import type { Crew } from "../../engine/search/options.ts"
 import { programOf } from "../../engine/stages.ts"
 import type { Scenario } from "../../spec/scenario.ts"
 import type { Io } from "../io.ts"

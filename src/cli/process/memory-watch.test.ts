@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { newReturnableWords } from "../../engine/search/shared-words.ts"
+import { newReturnableWords } from "../../engine/search/parts/shared-words.ts"
 import { newMemoryWatch } from "./memory-watch.ts"
 
 const megabyte = 2 ** 20

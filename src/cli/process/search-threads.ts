@@ -1,5 +1,5 @@
 import type { MessagePort, Worker } from "node:worker_threads"
-import { fail } from "../../engine/search/shared-meeting.ts"
+import { fail } from "../../engine/search/parts/shared-meeting.ts"
 import { helperHeapMegabytes } from "./machine-memory.ts"
 import type { RunsJob, RunsTask, SearchJob, SearchTask } from "./messages.ts"
 import { startThread } from "./thread.ts"

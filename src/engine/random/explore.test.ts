@@ -4,9 +4,9 @@ import { dieHard, neverFour } from "../../../test/toys/jugs.ts"
 import { budgetsFall, everyoneServed, oneToken, ring, tokenMadeAgain } from "../../../test/toys/ring.ts"
 import { consistent, twoPhase } from "../../../test/toys/two-phase.ts"
 import { action, type Step } from "../model.ts"
-import { strategies } from "../options.ts"
 import { replay } from "../replay.ts"
 import { exhaustive } from "../search/exhaustive.ts"
+import { strategies } from "../strategies.ts"
 import { explore } from "./explore.ts"
 
 const seeds = some(Array.from({ length: 20 }, (_, seed) => seed + 1))

@@ -1,16 +1,16 @@
 import { QuorateError } from "../../errors.ts"
 import type { Model } from "../model.ts"
-import type { ExploreOptions } from "../options.ts"
 import type { Property } from "../property.ts"
-import type { RandomReport, Violation } from "../report.ts"
+import type { RandomReport, RunTally, Violation } from "../report.ts"
 import { byProperty, hit, type Outcome, overall } from "../verdict.ts"
 import { firstViolation, type RunSearch, violationAgain } from "./first-violation.ts"
+import type { ExploreOptions } from "./options.ts"
 import { RunArbitrary } from "./run-arbitrary.ts"
 import { type Counts, newRunCounter } from "./run-counter.ts"
 import { newRunSeeds } from "./run-seeds.ts"
 import { newRunSetup } from "./run-setup.ts"
 import { shareRuns } from "./shared-runs.ts"
-import { inOrder, type RunTally, rangeOf } from "./tally.ts"
+import { inOrder, rangeOf } from "./tally.ts"
 
 const defaults = {
   runs: 1_000,

@@ -1,12 +1,12 @@
 import { isOutOfMemory } from "../../errors.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
+import type { RunRange, RunTally } from "../report.ts"
 import { drawRun } from "./draw-run.ts"
 import { RunBoard } from "./run-board.ts"
 import { newRunCounter } from "./run-counter.ts"
 import { newRunSeeds } from "./run-seeds.ts"
 import { newRunSetup, type RunOptions, type RunSetup } from "./run-setup.ts"
-import type { RunRange, RunTally } from "./tally.ts"
 
 /** Everything that another thread needs for random runs, except the model and its properties. It can be posted to a thread. */
 export interface RunJob {

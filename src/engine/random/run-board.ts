@@ -1,4 +1,4 @@
-import type { RunRange } from "./tally.ts"
+import type { RunRange } from "../report.ts"
 
 const field = { next: 0, limit: 1, size: 2, isFull: 3, isOver: 4, changes: 5 } as const
 

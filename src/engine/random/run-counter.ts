@@ -1,10 +1,9 @@
 import { actionCoverage } from "../budgets.ts"
 import type { EnabledStep, Model } from "../model.ts"
 import type { Property } from "../property.ts"
-import type { Coverage, Progress, Watch } from "../report.ts"
+import type { Coverage, Progress, RunRange, RunTally, Watch } from "../report.ts"
 import { newDistinctStates } from "./distinct-states.ts"
 import type { RunObserver } from "./draw-run.ts"
-import type { RunRange, RunTally } from "./tally.ts"
 import type { Walk } from "./walk.ts"
 
 /** Totals over all runs so far. */

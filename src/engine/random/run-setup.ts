@@ -4,8 +4,8 @@ import { checkOptions } from "../check-options.ts"
 import { heal } from "../healing.ts"
 import { newJudge } from "../judge.ts"
 import type { Model } from "../model.ts"
-import type { ExploreOptions } from "../options.ts"
 import type { Property } from "../property.ts"
+import type { Strategy } from "../strategies.ts"
 import { initialState } from "../walk.ts"
 import { sortedByName } from "./by-name.ts"
 import { walkChooserOf } from "./choose-walk.ts"
@@ -13,10 +13,24 @@ import type { RunContext } from "./draw-run.ts"
 import { newSuccessors, type Successors } from "./successors.ts"
 
 /** Options that concern a single run, and not how many there are. */
-export type RunOptions = Pick<
-  ExploreOptions,
-  "depth" | "strategy" | "healEvery" | "healingStepsMax" | "shrinkStatesMax" | "certifyStatesMax"
->
+export interface RunOptions {
+  /** States in a run, the initial one included. 100 by default. */
+  readonly depth?: number
+  /**
+   * How runs pick their next step. `swarm`, the default, has bursts of faults, and switches off some actions in each run.
+   * `priorities` delays some steps for long, `actionPriorities` all steps of some actions. With `uniform`, every possible step
+   * is equally likely.
+   */
+  readonly strategy?: Strategy
+  /** Judge `afterHealing` at the end of one run in so many. By default, healing takes less than a fifth of the steps. */
+  readonly healEvery?: number
+  /** Steps after which healing ends, even if more could happen, and the state is judged as it is. 5,000 by default. */
+  readonly healingStepsMax?: number
+  /** How many states the shrinking of one violation may generate. 60,000 by default. */
+  readonly shrinkStatesMax?: number
+  /** How many states may be visited to prove that no trace is shorter than the shrunk one. 60,000 by default. */
+  readonly certifyStatesMax?: number
+}
 
 /** What drawing and shrinking runs needs. */
 export interface RunSetup<S extends object> extends RunContext<S> {

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest"
 import { everyoneServed, oneToken, ring, tokenMadeAgain } from "../../../test/toys/ring.ts"
 import { always, type ExploreOptions, explore, type Model, type Property, strategies } from "../index.ts"
+import type { RunTally } from "../report.ts"
 import { newBlockMaker } from "./run-blocks.ts"
 import { RunBoard } from "./run-board.ts"
 import { newRunSetup } from "./run-setup.ts"
 import type { RunCrew } from "./shared-runs.ts"
-import type { RunTally } from "./tally.ts"
 
 /** Other threads, played by this one. They claim blocks at fixed times, send the latest first, and lose every `loses`th. */
 function playedCrew<S extends object>(model: Model<S>, properties: readonly Property<S>[], loses: number) {

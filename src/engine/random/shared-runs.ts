@@ -1,8 +1,9 @@
+import type { RunRange, RunTally } from "../report.ts"
 import { newBlockMaker, type RunJob } from "./run-blocks.ts"
 import { RunBoard } from "./run-board.ts"
 import type { RunCounter } from "./run-counter.ts"
 import type { RunSetup } from "./run-setup.ts"
-import type { RunRange, RunTally, TallySource } from "./tally.ts"
+import type { TallySource } from "./tally.ts"
 
 /** The threads of random runs. The engine starts none itself, because only the caller knows how to build the model in each. */
 export interface RunCrew {

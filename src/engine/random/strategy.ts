@@ -1,5 +1,5 @@
 import type { Action } from "../model.ts"
-import type { Strategy } from "../options.ts"
+import type { Strategy } from "../strategies.ts"
 import { namedActions } from "./by-name.ts"
 import { newNoteTried, type OnTried, type Picker, type RandomSource } from "./picker.ts"
 import { actionPriorities, priorities } from "./priorities.ts"

@@ -1,33 +1,5 @@
 import { QuorateError } from "../../errors.ts"
-
-/** The runs with the numbers from `from` up to `to`, which is not included. The first run of a seed has number 0. */
-export interface RunRange {
-  readonly from: number
-  readonly to: number
-}
-
-/**
- * The counts of consecutive runs that another thread or machine made. A run depends only on the seed and its number, so adding
- * a tally has the same result as making its runs. A tally ends with its first violation.
- */
-export interface RunTally extends RunRange {
-  /** Fewer than the range has if the runs were stopped. */
-  readonly runs: number
-  readonly steps: number
-  readonly depth: number
-  readonly healed: { readonly runs: number; readonly steps: number }
-  /** How often each action ran, in the order of the model. */
-  readonly taken: readonly number[]
-  /** The actions that a run tried, and those of them that were possible. */
-  readonly tried: readonly string[]
-  readonly possible: readonly string[]
-  /** How many runs reached each goal, in the order of the properties. */
-  readonly reached: readonly number[]
-  /** The hashes of the distinct states, sorted. Null if there are `statesSeenMax` or more. */
-  readonly states: BigUint64Array | null
-  /** The property that the last run broke, and the steps of that run. */
-  readonly broken: { readonly property: string; readonly steps: number } | null
-}
+import type { RunRange, RunTally } from "../report.ts"
 
 /**
  * Returns a tally of the first runs of a range, or undefined if the caller has to make the first run itself. `made` counts the runs

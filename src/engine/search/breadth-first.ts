@@ -1,10 +1,11 @@
 import type { RowModel } from "../memo/row-model.ts"
 import type { BoundHit, Progress } from "../report.ts"
 import { hit } from "../verdict.ts"
+import type { Position } from "./checkpoint-header.ts"
 import { command, originOf } from "./commands.ts"
 import { endingFinding, type Finding, findingsIn } from "./findings.ts"
-import { sliceEvaluations, sliceStates } from "./loops.ts"
 import { makeRoom, prepareRound } from "./make-room.ts"
+import { sliceEvaluations, sliceStates } from "./parts/loops.ts"
 import {
   countOf,
   leastOf,
@@ -14,10 +15,10 @@ import {
   sumFields,
   sumOf,
   workingThreads,
-} from "./shared-board.ts"
+} from "./parts/shared-board.ts"
+import { isBefore } from "./parts/thread-report.ts"
 import { type Joining, newSolo } from "./solo.ts"
 import type { SearchThread } from "./thread.ts"
-import { isBefore } from "./thread-report.ts"
 
 /** The limits of a search, and the functions that it calls as it goes on. */
 export interface Limits {
@@ -40,17 +41,6 @@ export interface Limits {
    */
   readonly onPause: (pause: Pause, isLast: boolean) => void
   readonly onProgress: (progress: Progress) => void
-}
-
-/** How far a search has come. States are numbered in the order in which they were found. */
-export interface Position {
-  /** All states before this number are expanded. */
-  readonly expanded: number
-  /** Where the level that is being expanded ends, and its depth. */
-  readonly levelEnd: number
-  readonly depth: number
-  /** States that are known. */
-  readonly distinct: number
 }
 
 export const beginning: Position = { expanded: 0, levelEnd: 1, depth: 1, distinct: 1 }

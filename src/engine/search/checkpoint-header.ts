@@ -1,7 +1,6 @@
 import { QuorateError } from "../../errors.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
-import type { Position } from "./breadth-first.ts"
 import type { Finding } from "./findings.ts"
 
 /** Saves a search and loads it again. The engine has no access to files, so the caller stores the bytes. */
@@ -15,6 +14,17 @@ export interface Checkpoint {
 }
 
 export type Load = NonNullable<Checkpoint["load"]>
+
+/** How far a search has come. States are numbered in the order in which they were found. */
+export interface Position {
+  /** All states before this number are expanded. */
+  readonly expanded: number
+  /** Where the level that is being expanded ends, and its depth. */
+  readonly levelEnd: number
+  readonly depth: number
+  /** States that are known. */
+  readonly distinct: number
+}
 
 /** The part of a saved search that comes before its states, stored as JSON. */
 export interface Header {

@@ -4,11 +4,11 @@ import { everyoneServed, oneToken, ring, tokenMadeAgain } from "../../../test/to
 import { consistent, someoneCommits, twoPhase } from "../../../test/toys/two-phase.ts"
 import { QuorateError } from "../../errors.ts"
 import type { Model } from "../model.ts"
-import type { ExhaustiveOptions } from "../options.ts"
 import { afterHealing, always, type Property } from "../property.ts"
 import type { ExhaustiveReport } from "../report.ts"
 import { type Checkpoint, knownStates } from "./checkpoint-header.ts"
 import { exhaustive } from "./exhaustive.ts"
+import type { ExhaustiveOptions } from "./options.ts"
 
 /** Thrown during a save, as if the process had been killed. */
 class Killed extends Error {}

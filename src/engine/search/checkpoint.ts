@@ -1,7 +1,7 @@
 import { dataText, sameData } from "../data.ts"
 import type { RowModel } from "../memo/row-model.ts"
-import type { Pause, Position } from "./breadth-first.ts"
-import type { Canon } from "./canon.ts"
+import type { Pause } from "./breadth-first.ts"
+import type { Position } from "./checkpoint-header.ts"
 import {
   anotherSearch,
   damaged,
@@ -14,13 +14,14 @@ import {
 } from "./checkpoint-header.ts"
 import { command, statesOf } from "./commands.ts"
 import { findingsIn } from "./findings.ts"
-import { newLayout, unpack, widthsOf } from "./row-layout.ts"
+import type { Canon } from "./parts/canon.ts"
+import { newLayout, unpack, widthsOf } from "./parts/row-layout.ts"
+import { countOf, reportFields, type SharedBoard, sumOf } from "./parts/shared-board.ts"
+import { valueOfText, valueText } from "./parts/value-text.ts"
 import { checkNewActions, countsByName } from "./saved-actions.ts"
-import { countOf, reportFields, type SharedBoard, sumOf } from "./shared-board.ts"
 import { spotCheck } from "./spot-check.ts"
 import { leaveKernel, newStateLoader } from "./state-loader.ts"
 import type { SearchThread } from "./thread.ts"
-import { valueOfText, valueText } from "./value-text.ts"
 
 /** Words that are written or read at a time. */
 const pieceWords = 2 ** 18

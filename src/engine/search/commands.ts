@@ -1,5 +1,5 @@
-import type { SharedBoard } from "./shared-board.ts"
-import { receiveStates, type SentState, statesAtOnce } from "./state-transfer.ts"
+import type { SharedBoard } from "./parts/shared-board.ts"
+import { receiveStates, type SentState, statesAtOnce } from "./parts/state-transfer.ts"
 import type { SearchThread } from "./thread.ts"
 
 /** The commands that the first thread sends to all threads, by number. */

@@ -1,32 +1,16 @@
-import { QuorateError } from "../../errors.ts"
-import { isAnEnd } from "../judge.ts"
 import { afterAt, beforeAt, stepAt } from "../memo/judges.ts"
 import { hasCapacity, withCapacity } from "../memo/row-capacity.ts"
 import type { RowModel } from "../memo/row-model.ts"
-import type { Canon } from "./canon.ts"
 import { transitionsMax } from "./kernel/sizes.ts"
 import type { Outbox } from "./outbox.ts"
-import { applyTransition } from "./path.ts"
-import { pack } from "./row-layout.ts"
-import { ordinalBits } from "./shared-board.ts"
-import type { Store } from "./store.ts"
-import type { ThreadReport } from "./thread-report.ts"
-import type { Verifier } from "./verify.ts"
-
-export const tooManyTransitions = (count: number): QuorateError =>
-  new QuorateError("BAD_MODEL", `a state has ${count} possible steps; a search can number ${transitionsMax}`)
-
-/** Judges a state in which no step changes anything, where deadlocks are judged. */
-export function judgeEnd<S extends object>(
-  rowModel: RowModel<S>,
-  report: ThreadReport,
-  row: Int32Array,
-  global: number,
-): void {
-  const { deadlock, invariants, stepProperties } = rowModel
-  if (deadlock !== undefined && !isAnEnd(deadlock, rowModel.stateOf(row)))
-    report.reportFinding(invariants.length + stepProperties.length, global, -1)
-}
+import type { Canon } from "./parts/canon.ts"
+import { judgeEnd, tooManyTransitions } from "./parts/loops.ts"
+import { applyTransition } from "./parts/path.ts"
+import { pack } from "./parts/row-layout.ts"
+import { ordinalBits } from "./parts/shared-board.ts"
+import type { Store } from "./parts/store.ts"
+import type { ThreadReport } from "./parts/thread-report.ts"
+import type { Verifier } from "./parts/verify.ts"
 
 export interface ExpanderParts<S extends object> {
   readonly rowModel: RowModel<S>

@@ -1,8 +1,8 @@
 import { newIntList } from "../memo/int-list.ts"
 import type { RowModel } from "../memo/row-model.ts"
 import { MovingRow } from "./moving-row.ts"
-import { newLayout } from "./row-layout.ts"
-import { Store } from "./store.ts"
+import { newLayout } from "./parts/row-layout.ts"
+import { Store } from "./parts/store.ts"
 
 /** A step of kind `protocol` or `healing` that changes the state, and the state after it. */
 export interface Edge {

@@ -1,6 +1,6 @@
 import type { RowModel } from "../memo/row-model.ts"
-import { noState, type SharedBoard } from "./shared-board.ts"
-import { isBefore } from "./thread-report.ts"
+import { noState, type SharedBoard } from "./parts/shared-board.ts"
+import { isBefore } from "./parts/thread-report.ts"
 
 /** The transition that first broke a property or reached a goal. For the initial state, the parent is -1. */
 export interface Finding {

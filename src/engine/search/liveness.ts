@@ -10,8 +10,8 @@ import type { Breach } from "./confirm.ts"
 import { newFairGraph } from "./fair-graph.ts"
 import { newFairRuns } from "./fair-runs.ts"
 import { healRow } from "./heal-row.ts"
-import { stepsOfPath } from "./path.ts"
-import type { SharedBoard } from "./shared-board.ts"
+import { stepsOfPath } from "./parts/path.ts"
+import type { SharedBoard } from "./parts/shared-board.ts"
 import type { SearchThread } from "./thread.ts"
 
 /** Searches for fair runs after which an `afterHealing` property does not hold. */

@@ -1,12 +1,12 @@
 import { Expander } from "./expand.ts"
-import { askEvery, type Loops, type ThreadParts } from "./loops.ts"
 import { Outbox, ownerOf } from "./outbox.ts"
+import { askEvery, type Loops, type ThreadParts } from "./parts/loops.ts"
+import { grownLayout, newLayout, pack } from "./parts/row-layout.ts"
+import { leastOf, noState } from "./parts/shared-board.ts"
+import { StateNumbers } from "./parts/state-numbers.ts"
+import { sendStates } from "./parts/state-transfer.ts"
+import { Store } from "./parts/store.ts"
 import { Receiver } from "./receive.ts"
-import { grownLayout, newLayout, pack } from "./row-layout.ts"
-import { leastOf, noState } from "./shared-board.ts"
-import { StateNumbers } from "./state-numbers.ts"
-import { sendStates } from "./state-transfer.ts"
-import { Store } from "./store.ts"
 
 /**
  * The loops of a search in TypeScript. Each thread stores the states that it owns, and sends the others to their owners. Tests

@@ -1,6 +1,6 @@
 import { command } from "./commands.ts"
-import { sliceStates } from "./loops.ts"
-import { mostOf, type SharedBoard, sumOf } from "./shared-board.ts"
+import { sliceStates } from "./parts/loops.ts"
+import { mostOf, type SharedBoard, sumOf } from "./parts/shared-board.ts"
 import { leaveKernel } from "./state-loader.ts"
 import type { SearchThread } from "./thread.ts"
 

@@ -3,8 +3,8 @@ import { expect, test } from "vitest"
 import type { Place } from "../memo/place.ts"
 import { newRowModel } from "../memo/row-model.ts"
 import { MovingRow } from "./moving-row.ts"
-import { newLayout } from "./row-layout.ts"
-import { Store } from "./store.ts"
+import { newLayout } from "./parts/row-layout.ts"
+import { Store } from "./parts/store.ts"
 
 const value = fc.oneof(fc.nat(1), fc.nat(300))
 const rows = fc.array(fc.array(value, { maxLength: 8 }), { maxLength: 30 })

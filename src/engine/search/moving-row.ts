@@ -1,7 +1,7 @@
 import type { Values } from "../memo/catalogue.ts"
 import { withSlots } from "../memo/row-capacity.ts"
-import { grownLayout, pack } from "./row-layout.ts"
-import type { Store } from "./store.ts"
+import { grownLayout, pack } from "./parts/row-layout.ts"
+import type { Store } from "./parts/store.ts"
 
 /**
  * One state of a store at a time: as a row, packed, and hashed. States that are visited one after another differ in few

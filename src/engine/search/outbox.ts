@@ -1,5 +1,5 @@
-import { type Layout, repack } from "./row-layout.ts"
-import { enlarge, head, type SharedBoard } from "./shared-board.ts"
+import { type Layout, repack } from "./parts/row-layout.ts"
+import { enlarge, head, type SharedBoard } from "./parts/shared-board.ts"
 
 /** The mailboxes into which one thread writes, one for each receiver. */
 export class Outbox {

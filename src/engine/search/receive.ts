@@ -1,6 +1,6 @@
 import { hasCapacity, withCapacity } from "../memo/row-capacity.ts"
 import type { RowModel } from "../memo/row-model.ts"
-import type { Canon } from "./canon.ts"
+import type { Canon } from "./parts/canon.ts"
 import {
   enlarge,
   head,
@@ -10,10 +10,10 @@ import {
   ordinalMask,
   type SharedBoard,
   updateMailboxes,
-} from "./shared-board.ts"
-import type { StateNumbers } from "./state-numbers.ts"
-import type { Store } from "./store.ts"
-import { isBefore, type ThreadReport } from "./thread-report.ts"
+} from "./parts/shared-board.ts"
+import type { StateNumbers } from "./parts/state-numbers.ts"
+import type { Store } from "./parts/store.ts"
+import { isBefore, type ThreadReport } from "./parts/thread-report.ts"
 
 /** Reads the states that were sent to this thread, stores those that are new, and judges them. */
 export class Receiver<S extends object> {

@@ -4,9 +4,9 @@ import { from, type Source } from "../../../test/generated/source.ts"
 import { type MemoryPlace, memoryPlace } from "../../../test/memory-place.ts"
 import { everyoneServed, ring } from "../../../test/toys/ring.ts"
 import { action } from "../model.ts"
-import type { ExhaustiveOptions } from "../options.ts"
 import type { ExhaustiveReport } from "../report.ts"
 import { exhaustive } from "./exhaustive.ts"
+import type { ExhaustiveOptions } from "./options.ts"
 
 const helpers = startHelpers(1)
 afterAll(() => helpers.end())

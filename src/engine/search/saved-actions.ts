@@ -2,7 +2,7 @@ import type { RowModel } from "../memo/row-model.ts"
 import type { Model } from "../model.ts"
 import { anotherSearch, type Header, savedIdentity } from "./checkpoint-header.ts"
 import { statesOf } from "./commands.ts"
-import type { SharedBoard } from "./shared-board.ts"
+import type { SharedBoard } from "./parts/shared-board.ts"
 import type { SearchThread } from "./thread.ts"
 
 /**

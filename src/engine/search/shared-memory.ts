@@ -1,8 +1,8 @@
 import { QuorateError } from "../../errors.ts"
 import { newSharedKernel, type SharedKernel } from "./kernel/shared-kernel.ts"
-import { boardOf, initialised, type Room, type SharedBoard, type Sizes } from "./shared-board.ts"
-import { type Meeting, newMeetingPlace } from "./shared-meeting.ts"
-import { newSharedWords, wordsOf } from "./shared-words.ts"
+import { boardOf, initialised, type Room, type SharedBoard, type Sizes } from "./parts/shared-board.ts"
+import { type Meeting, newMeetingPlace } from "./parts/shared-meeting.ts"
+import { newSharedWords, wordsOf } from "./parts/shared-words.ts"
 
 /** The shared memory of a search, as the caller passes it to each thread. */
 export interface SharedMemory {

@@ -1,6 +1,6 @@
-import type { Crew } from "../options.ts"
 import { command } from "./commands.ts"
-import type { SharedBoard } from "./shared-board.ts"
+import type { Crew } from "./options.ts"
+import type { SharedBoard } from "./parts/shared-board.ts"
 import type { SearchThread } from "./thread.ts"
 
 /** One run of the model's own code takes about as long as the kernel needs for so many states. */

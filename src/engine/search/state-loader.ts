@@ -1,7 +1,7 @@
 import { invariant } from "../../errors.ts"
 import { command } from "./commands.ts"
-import { unpack } from "./row-layout.ts"
-import type { SharedBoard } from "./shared-board.ts"
+import { unpack } from "./parts/row-layout.ts"
+import type { SharedBoard } from "./parts/shared-board.ts"
 import type { SearchThread } from "./thread.ts"
 
 /** Adds states to a search, in the order of their numbers. A state that is known already changes nothing. */

@@ -1,10 +1,10 @@
 import { KernelLoops } from "./kernel/kernel-loops.ts"
 import type { SharedKernel } from "./kernel/shared-kernel.ts"
-import type { Loops, ThreadParts } from "./loops.ts"
 import { MailboxLoops } from "./mailbox-loops.ts"
-import { unpack } from "./row-layout.ts"
-import { leastOf } from "./shared-board.ts"
-import type { SentState } from "./state-transfer.ts"
+import type { Loops, ThreadParts } from "./parts/loops.ts"
+import { unpack } from "./parts/row-layout.ts"
+import { leastOf } from "./parts/shared-board.ts"
+import type { SentState } from "./parts/state-transfer.ts"
 
 /** One thread of a search. It uses the kernel as long as there is one, and the loops in TypeScript otherwise. */
 export class SearchThread<S extends object> {

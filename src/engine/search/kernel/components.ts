@@ -1,5 +1,5 @@
 import type { Values } from "../../memo/catalogue.ts"
-import type { Layout } from "../row-layout.ts"
+import type { Layout } from "../parts/row-layout.ts"
 import { Arena, type Memory } from "./memory.ts"
 
 const componentWords = 4

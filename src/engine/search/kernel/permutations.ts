@@ -1,4 +1,4 @@
-import type { Canon } from "../canon.ts"
+import type { Canon } from "../parts/canon.ts"
 import { Arena, type Memory } from "./memory.ts"
 
 const move = { source: 0, images: 1, length: 2, words: 3 } as const

@@ -1,4 +1,4 @@
-import { sliceStates } from "../loops.ts"
+import { sliceStates } from "../parts/loops.ts"
 import { type KernelMemory, kernelBytesMax, newKernelMemory, pagesMax } from "./instance.ts"
 import { Arena, Memory } from "./memory.ts"
 import { batchWords } from "./sizes.ts"

@@ -1,6 +1,6 @@
-import type { Catalogue } from "../memo/catalogue.ts"
-import { absent, type Place, splitUp } from "../memo/place.ts"
-import type { Image, Symmetry } from "../model.ts"
+import type { Catalogue } from "../../memo/catalogue.ts"
+import { absent, type Place, splitUp } from "../../memo/place.ts"
+import type { Image, Symmetry } from "../../model.ts"
 import { imagesOf } from "./symmetry.ts"
 
 /**

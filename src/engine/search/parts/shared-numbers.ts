@@ -1,5 +1,5 @@
-import { QuorateError } from "../../errors.ts"
-import type { Catalogue, NumberSync } from "../memo/catalogue.ts"
+import { QuorateError } from "../../../errors.ts"
+import type { Catalogue, NumberSync } from "../../memo/catalogue.ts"
 import { type SharedLog, textAt, textWords } from "./shared-log.ts"
 import { valueOfText, valueText } from "./value-text.ts"
 

@@ -1,50 +1,6 @@
-import type { RunCrew } from "./random/shared-runs.ts"
-import type { RunTally, Shard } from "./random/tally.ts"
-import type { Watch } from "./report.ts"
-import type { Checkpoint } from "./search/checkpoint-header.ts"
-import type { SharedMemory } from "./search/shared-memory.ts"
-
-/** The ways in which random runs can pick their next step. The first is the default. */
-export const strategies = ["swarm", "uniform", "priorities", "actionPriorities"] as const
-
-/** How random runs pick their next step: see `strategy` of `explore`. */
-export type Strategy = (typeof strategies)[number]
-
-/** Options of `explore`. */
-export interface ExploreOptions extends Partial<Watch> {
-  /** How many runs to make. 1,000 by default. */
-  readonly runs?: number
-  /** States in a run, the initial one included. 100 by default. */
-  readonly depth?: number
-  /** The same seed gives the same report. A whole number from -2,147,483,648 to 2,147,483,647; 1 by default. */
-  readonly seed?: number
-  /** Repeats one run: `violation.path` of a report with the same seed and options. */
-  readonly path?: string
-  /**
-   * How runs pick their next step. `swarm`, the default, has bursts of faults, and switches off some actions in each run.
-   * `priorities` delays some steps for long, `actionPriorities` all steps of some actions. With `uniform`, every possible step
-   * is equally likely.
-   */
-  readonly strategy?: Strategy
-  /** Judge `afterHealing` at the end of one run in so many. By default, healing takes less than a fifth of the steps. */
-  readonly healEvery?: number
-  /** Steps after which healing ends, even if more could happen, and the state is judged as it is. 5,000 by default. */
-  readonly healingStepsMax?: number
-  /** How many distinct states to count at most, which limits memory. 1,000,000 by default. */
-  readonly statesSeenMax?: number
-  /** Runs to make after the first violation, to find a shorter one. By default twice as many as before it, from 500 to 8,000. */
-  readonly extraRuns?: number
-  /** How many states the shrinking of one violation may generate. 60,000 by default. */
-  readonly shrinkStatesMax?: number
-  /** How many states may be visited to prove that no trace is shorter than the shrunk one. 60,000 by default. */
-  readonly certifyStatesMax?: number
-  /** Other threads that make runs together with the calling one. The report is the same. None by default. */
-  readonly crew?: RunCrew
-  /** Makes only a part of the runs. The report then has a `tally`. */
-  readonly shard?: Shard
-  /** The tallies of all shards, in their order. They take the place of the runs. All other options must be those of the shards. */
-  readonly tallies?: Iterable<RunTally>
-}
+import type { Watch } from "../report.ts"
+import type { Checkpoint } from "./checkpoint-header.ts"
+import type { SharedMemory } from "./shared-memory.ts"
 
 /** Options of `exhaustive`. */
 export interface ExhaustiveOptions extends Partial<Watch> {

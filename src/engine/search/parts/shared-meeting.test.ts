@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { OtherThreadFailed, QuorateError } from "../../errors.ts"
+import { OtherThreadFailed, QuorateError } from "../../../errors.ts"
 import { fail, failureOf, newMeeting, newMeetingPlace, StoppedAtStart } from "./shared-meeting.ts"
 
 test("a thread that waits for a failed one learns the first error", () => {

@@ -1,5 +1,5 @@
-import { frozen } from "../data.ts"
-import { absent, splitUp } from "../memo/place.ts"
+import { frozen } from "../../data.ts"
+import { absent, splitUp } from "../../memo/place.ts"
 
 /** Texts for the two marks that are not data. Neither is valid JSON, so no value has the same text. */
 const marks = { absent: "absent", splitUp: "split up" } as const

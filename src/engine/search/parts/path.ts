@@ -1,8 +1,8 @@
-import { invariant } from "../../errors.ts"
-import { withCapacity } from "../memo/row-capacity.ts"
-import type { RowModel } from "../memo/row-model.ts"
-import type { Transitions } from "../memo/transitions.ts"
-import type { EnabledStep } from "../model.ts"
+import { invariant } from "../../../errors.ts"
+import { withCapacity } from "../../memo/row-capacity.ts"
+import type { RowModel } from "../../memo/row-model.ts"
+import type { Transitions } from "../../memo/transitions.ts"
+import type { EnabledStep } from "../../model.ts"
 import type { Canon } from "./canon.ts"
 
 /** The row after a transition. */

@@ -1,6 +1,8 @@
-import type { RowModel } from "../memo/row-model.ts"
+import { QuorateError } from "../../../errors.ts"
+import { isAnEnd } from "../../judge.ts"
+import type { RowModel } from "../../memo/row-model.ts"
 import type { Canon } from "./canon.ts"
-import type { SharedBoard } from "./shared-board.ts"
+import { ordinalBits, type SharedBoard } from "./shared-board.ts"
 import type { SharedFacts } from "./shared-facts.ts"
 import type { Store } from "./store.ts"
 import type { ThreadReport } from "./thread-report.ts"
@@ -54,4 +56,19 @@ export interface Loops {
   resumeAt(expanded: number): void
   /** The memory that all threads need if each finds so many states. Only the first thread asks. */
   bytesToGrow(statesPerThread: number): number
+}
+
+export const tooManyTransitions = (count: number): QuorateError =>
+  new QuorateError("BAD_MODEL", `a state has ${count} possible steps; a search can number ${2 ** ordinalBits}`)
+
+/** Judges a state in which no step changes anything, where deadlocks are judged. */
+export function judgeEnd<S extends object>(
+  rowModel: RowModel<S>,
+  report: ThreadReport,
+  row: Int32Array,
+  global: number,
+): void {
+  const { deadlock, invariants, stepProperties } = rowModel
+  if (deadlock !== undefined && !isAnEnd(deadlock, rowModel.stateOf(row)))
+    report.reportFinding(invariants.length + stepProperties.length, global, -1)
 }

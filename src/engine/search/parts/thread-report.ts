@@ -1,4 +1,4 @@
-import type { RowModel } from "../memo/row-model.ts"
+import type { RowModel } from "../../memo/row-model.ts"
 import { reportFields, type SharedBoard, sumFields } from "./shared-board.ts"
 
 /** Writes the figures and findings of one thread to the board. */

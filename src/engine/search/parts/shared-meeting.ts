@@ -1,4 +1,4 @@
-import { type ErrorCode, isOutOfMemory, OtherThreadFailed, QuorateError } from "../../errors.ts"
+import { type ErrorCode, isOutOfMemory, OtherThreadFailed, QuorateError } from "../../../errors.ts"
 import { textAt, textWords } from "./shared-log.ts"
 
 /** The memory in which the threads of a search wait for each other, ask each other to stop, and say why they failed. */

@@ -1,4 +1,4 @@
-import type { Fact, QueryMemo } from "../memo/query-memo.ts"
+import type { Fact, QueryMemo } from "../../memo/query-memo.ts"
 import { type SharedLog, sharedLog } from "./shared-log.ts"
 import type { SharedNumbers } from "./shared-numbers.ts"
 

@@ -1,4 +1,4 @@
-import { invariant } from "../../errors.ts"
+import { invariant } from "../../../errors.ts"
 import { type Layout, pack, unpack } from "./row-layout.ts"
 import { newReturnableWords } from "./shared-words.ts"
 

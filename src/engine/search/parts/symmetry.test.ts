@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest"
-import { referenceSearch } from "../../../test/reference-search.ts"
-import { type Action, type ActionDefinition, action, type Model, type Symmetry } from "../model.ts"
-import { afterHealing, always, type Property } from "../property.ts"
-import { replay } from "../replay.ts"
-import { exhaustive } from "./exhaustive.ts"
+import { referenceSearch } from "../../../../test/reference-search.ts"
+import { type Action, type ActionDefinition, action, type Model, type Symmetry } from "../../model.ts"
+import { afterHealing, always, type Property } from "../../property.ts"
+import { replay } from "../../replay.ts"
+import { exhaustive } from "../exhaustive.ts"
 
 interface Ranks {
   readonly ranks: Readonly<Record<string, number>>

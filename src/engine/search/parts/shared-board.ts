@@ -1,4 +1,4 @@
-import { QuorateError } from "../../errors.ts"
+import { QuorateError } from "../../../errors.ts"
 import type { Meeting } from "./shared-meeting.ts"
 import { grown, newSharedWords, updated } from "./shared-words.ts"
 

@@ -1,6 +1,6 @@
-import { QuorateError } from "../../errors.ts"
-import type { Image, Model, Symmetry } from "../model.ts"
-import type { Property } from "../property.ts"
+import { QuorateError } from "../../../errors.ts"
+import type { Image, Model, Symmetry } from "../../model.ts"
+import type { Property } from "../../property.ts"
 
 /** Each permutation is tried for each state, so more than this would be too slow. */
 const permutationsMax = 5_040

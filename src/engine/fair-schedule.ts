@@ -1,0 +1,57 @@
+/** A system that the fair schedule runs. `T` is a step. */
+export interface Scheduled<T> {
+  /**
+   * The possible steps, in the order of actions and choices. The list may end early, once it has a step that `isNew` and more
+   * than `idle` steps.
+   */
+  possible(isNew: (step: T) => boolean, idle: number): ArrayLike<T>
+  /** The same for a step in all states. */
+  keyOf(step: T): unknown
+  /** Takes a step, and returns whether it changed the state. */
+  take(step: T): boolean
+  /** Ends the run early. */
+  isDone?(): boolean
+}
+
+/** The steps that changed the state, and why the run ended. */
+export interface FairRun<T> {
+  readonly steps: readonly T[]
+  readonly end: "settled" | "done" | "stepsMax"
+}
+
+/**
+ * Runs a system until no step changes it, or for `stepsMax` steps. The schedule is fixed and fair: of the possible steps, the
+ * one that last ran longest ago runs next. Steps that never ran come first, in the order of actions. So every step that stays
+ * possible, or is possible again and again, runs in the end.
+ */
+export function runSchedule<T>(system: Scheduled<T>, stepsMax: number): FairRun<T> {
+  const takenAt = new Map<unknown, number>()
+  const timeOf = (step: T): number => takenAt.get(system.keyOf(step)) ?? 0
+  const isNew = (step: T): boolean => timeOf(step) === 0
+  const steps: T[] = []
+  /** How many steps in a row have changed nothing. */
+  let idle = 0
+  for (let now = 1; steps.length < stepsMax; now += 1) {
+    if (system.isDone?.() === true) return { steps, end: "done" }
+    const possible = system.possible(isNew, idle)
+    if (idle >= possible.length) return { steps, end: "settled" }
+    const step = longestAgo(possible, timeOf)
+    takenAt.set(system.keyOf(step), now)
+    idle = system.take(step) ? 0 : idle + 1
+    if (idle === 0) steps.push(step)
+  }
+  return { steps, end: "stepsMax" }
+}
+
+/** The step that last ran longest ago, and the first one of several. `takenAt` returns 0 for steps that never ran. */
+function longestAgo<T>(enabled: ArrayLike<T>, takenAt: (one: T) => number): T {
+  let oldest = enabled[0] as T
+  let oldestAt = Number.POSITIVE_INFINITY
+  for (let index = 0; index < enabled.length; index += 1) {
+    const one = enabled[index] as T
+    const at = takenAt(one)
+    if (at === 0) return one
+    if (at < oldestAt) [oldest, oldestAt] = [one, at]
+  }
+  return oldest
+}

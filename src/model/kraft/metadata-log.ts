@@ -26,7 +26,7 @@ export const committedVersion = ({ metadataLog }: Log): Version => versionAt(met
 
 /** Appends a batch, and returns its offset. */
 export function append(draft: Draft<Log>, metadata: Metadata): number {
-  const newest = newestVersion(draft as Log)
+  const newest = newestVersion(draft)
   const offset = newest.offset + 1
   draft.metadataLog.versions.push({ offset, metadata, ...inQuorum(newest) } as Draft<Version>)
   return offset
@@ -45,7 +45,7 @@ export function forgetOldVersions(draft: Draft<Pick<KraftCluster, "metadataLog" 
   const voters = Object.values(draft.quorum)
   const positions = Object.values(draft.followers).map(({ position }) => position ?? committed)
   const onDisks = voters.map(({ onDisk }) => onDisk ?? committed)
-  const needed = versionAt(draft.metadataLog as MetadataLog, Math.min(committed, ...positions, ...onDisks)).offset
+  const needed = versionAt(draft.metadataLog, Math.min(committed, ...positions, ...onDisks)).offset
   const old = current(versions).findIndex(({ offset }) => offset === needed)
   if (old > 0) versions.splice(0, old)
   for (const voter of voters) {

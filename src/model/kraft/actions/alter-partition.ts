@@ -1,15 +1,15 @@
 import type { Draft } from "immer"
 import { type Action, action, type Visible } from "../../../engine/model.ts"
 import { type BrokerAndPartition, brokersAndPartitions } from "../../broker/actions/participants.ts"
-import { type BrokerId, brokerProcess, type PartitionName, replicaName } from "../../broker/index.ts"
+import { type BrokerId, brokerProcess, type PartitionName } from "../../broker/index.ts"
 import { isServing, isUp } from "../../broker/liveness.ts"
-import type { IsrChange } from "../../broker/messages.ts"
 import { type AlterPartitionResult, isRetried, settleIsrChange } from "../../broker/replica/isr-change.ts"
-import type { Leadership } from "../../broker/state.ts"
 import { arriving, connected, receive, send } from "../../network/channels.ts"
 import { linkName } from "../../network/state.ts"
+import { canAnswer } from "../active-controller.ts"
 import { sendIsrChange } from "../brokers/isr-in-metadata-log.ts"
 import { withAlteredPartition } from "../controller/alter-partition.ts"
+import { waitsForMetadata, withEpochsReadLate } from "../controller/alter-partition.variants.ts"
 import type { PartitionRegistration } from "../controller/partition.ts"
 import type { Kraft } from "../kraft.ts"
 import { append, newestVersion } from "../metadata-log.ts"
@@ -38,11 +38,8 @@ export function alterPartitionActions(kraft: Kraft): Action<KraftCluster>[] {
       const request = receive(draft.controllerChannels, brokerProcess(broker), controllerProcess)
       if (request.kind !== "AlterPartition") return
       const { partition, brokerEpoch } = request
-      const change =
-        rules.followerReadings === "once"
-          ? request.change
-          : withNewerEpochs(request.change, draft.replicas[replicaName(broker, partition)]?.leadership ?? null)
-      const { offset, metadata } = newestVersion(draft as KraftCluster)
+      const change = withEpochsReadLate(rules, draft, broker, partition, request.change)
+      const { offset, metadata } = newestVersion(draft)
       const after = withAlteredPartition(rules, metadata, { broker, brokerEpoch, partition, change })
       const isChanged = typeof after !== "string" && after !== metadata
       // An answer without a record waits too: it may tell of records that are not committed.
@@ -60,9 +57,8 @@ export function alterPartitionActions(kraft: Kraft): Action<KraftCluster>[] {
     guard({ brokers, controllerChannels, followers, links, metadataLog }, { broker }) {
       const answer = arriving(controllerChannels, links, controllerProcess, brokerProcess(broker))
       if (answer === undefined || !("committedAt" in answer) || !isUp({ brokers }, broker)) return false
-      const hasRead = (followers[broker]?.position ?? 0) >= answer.committedAt - 1
-      if (rules.isrAnswers === "afterMetadata" && !hasRead) return false
-      return rules.answers === "atOnce" || answer.committedAt <= metadataLog.committed
+      if (waitsForMetadata(rules, followers[broker]?.position ?? 0, answer.committedAt)) return false
+      return canAnswer(rules, metadataLog, answer.committedAt)
     },
     effect(draft, { broker }) {
       const answer = receive(draft.controllerChannels, controllerProcess, brokerProcess(broker)) as Answer
@@ -92,12 +88,6 @@ export function alterPartitionActions(kraft: Kraft): Action<KraftCluster>[] {
 
   return [handleAlterPartition, handleAlterPartitionResponse, retryAlterPartition]
 }
-
-/** The request as if the leader had read the epochs of its followers only now. */
-const withNewerEpochs = (change: IsrChange, leadership: Leadership | null): IsrChange => ({
-  ...change,
-  brokerEpochs: { ...change.brokerEpochs, ...leadership?.followerEpochs },
-})
 
 /** The answer for a leader that has got its ISR, or that has lost its leadership with it, at the end of a reassignment. */
 function resultIn(stored: PartitionRegistration | undefined, broker: BrokerId): AlterPartitionResult {

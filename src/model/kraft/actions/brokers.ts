@@ -25,10 +25,10 @@ export function brokerActions(kraft: Kraft): Action<KraftCluster>[] {
     choices,
     guard: (state, { broker }) => heartbeatOf(kraft, state, broker) !== null,
     effect(draft, { broker }) {
-      const { metadata, offset } = newestVersion(draft as KraftCluster)
+      const { metadata, offset } = newestVersion(draft)
       const { controller } = draft
       const follower = draft.followers[broker]
-      const does = heartbeatOf(kraft, draft as KraftCluster, broker)
+      const does = heartbeatOf(kraft, draft, broker)
       if (does !== "mustReadOn") delete follower?.mustRead
       if (!controller.sessions.includes(broker)) controller.sessions.push(broker)
       if (does === "unfences") append(draft, unfenced(rules, metadata, broker))

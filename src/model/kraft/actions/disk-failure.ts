@@ -32,7 +32,7 @@ export function diskFailureActions(kraft: Kraft): Action<KraftCluster>[] {
       )
     },
     effect(draft, { broker }) {
-      const { metadata } = newestVersion(draft as KraftCluster)
+      const { metadata } = newestVersion(draft)
       append(draft, withOffline(rules, metadata, broker, offlineAt(kafka, draft, broker)))
     },
   })

@@ -37,7 +37,7 @@ const unregisterBroker = (kraft: Kraft): Action<KraftCluster> =>
       newestVersion(state).metadata.brokers[broker] !== undefined,
     effect(draft, { broker }) {
       draft.controller.sessions = draft.controller.sessions.filter((other) => other !== broker)
-      append(draft, unregistered(kraft.rules, newestVersion(draft as KraftCluster).metadata, broker))
+      append(draft, unregistered(kraft.rules, newestVersion(draft).metadata, broker))
     },
   })
 
@@ -73,7 +73,7 @@ export const kraftActions = (kraft: Kraft, budgets: Budgets, voters: readonly Vo
     start: startBroker,
     stop: (draft, broker, status) => stopBroker(kraft.kafka, draft, broker, status, "atOnce"),
     emptyDisk: forgetCleanStop,
-    metadata: (draft) => metadataInLog(draft as KraftCluster),
+    metadata: (draft) => metadataInLog(draft),
   }),
   ...retentionActions(kraft.kafka),
   unregisterBroker(kraft),

@@ -11,7 +11,7 @@ export function quorumActions({ kafka, rules }: Kraft): Action<KraftCluster>[] {
     kind: "protocol",
     cites: ["kraft.commit"],
     guard: (state) => newestVersion(state).offset > state.metadataLog.committed,
-    effect: (draft) => commit(draft, newestVersion(draft as KraftCluster)),
+    effect: (draft) => commit(draft, newestVersion(draft)),
   })
 
   /** Of the records that are not committed, the next controller has those up to some offset, and commits them. */
@@ -26,7 +26,7 @@ export function quorumActions({ kafka, rules }: Kraft): Action<KraftCluster>[] {
       const { metadataLog } = draft
       metadataLog.versions = metadataLog.versions.filter(({ offset }) => offset <= keeps)
       dropAnswers(draft, keeps)
-      const newest = newestVersion(draft as KraftCluster)
+      const newest = newestVersion(draft)
       draft.controller = {
         ...(newController(kafka, rules, newest.metadata) as Draft<ActiveController>),
         epoch: draft.controller.epoch + 1,

@@ -2,6 +2,7 @@ import type { Draft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
 import type { BrokerId } from "../../broker/index.ts"
 import { isServing, isUp } from "../../broker/liveness.ts"
+import { canAnswer } from "../active-controller.ts"
 import { reachesController } from "../brokers/reaches-controller.ts"
 import { registered, registeredAgain } from "../controller/brokers.ts"
 import type { Kraft } from "../kraft.ts"
@@ -42,7 +43,7 @@ export function registrationActions(kraft: Kraft): Action<KraftCluster>[] {
     guard(state, { broker }) {
       const registering = state.followers[broker]?.registering ?? null
       if (registering === null || !isUp(state, broker) || !reachesController(kraft, state, broker)) return false
-      return rules.answers === "atOnce" || registering <= state.metadataLog.committed
+      return canAnswer(rules, state.metadataLog, registering)
     },
     effect(draft, { broker }) {
       const [process, follower] = [draft.brokers[broker], draft.followers[broker]]
@@ -59,7 +60,7 @@ export function registrationActions(kraft: Kraft): Action<KraftCluster>[] {
 function register({ rules }: Kraft, draft: Draft<KraftCluster>, broker: BrokerId): void {
   const follower = draft.followers[broker]
   if (!follower) return
-  const { offset, metadata } = newestVersion(draft as KraftCluster)
+  const { offset, metadata } = newestVersion(draft)
   const hasStoppedCleanly = follower.stoppedCleanly === metadata.brokers[broker]?.epoch
   follower.registering = append(draft, registered(rules, metadata, broker, { epoch: offset + 1, hasStoppedCleanly }))
   follower.stoppedCleanly = null
@@ -94,7 +95,7 @@ export const registerAgain = (kraft: Kraft): Action<KraftCluster> =>
       newestVersion(state).metadata.brokers[broker]?.epoch === state.brokers[broker]?.brokerEpoch &&
       reachesController(kraft, state, broker),
     effect(draft, { broker }) {
-      const { offset, metadata } = newestVersion(draft as KraftCluster)
+      const { offset, metadata } = newestVersion(draft)
       append(draft, registeredAgain(kraft.rules, metadata, broker, offset + 1))
       const follower = draft.followers[broker]
       if (follower && kraft.rules.registeredAgain !== "amended") follower.registering = offset + 1

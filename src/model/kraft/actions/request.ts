@@ -23,8 +23,8 @@ export const request = <C>(
       return next !== undefined && next !== metadata
     },
     effect(draft, choice) {
-      const { metadata } = newestVersion(draft as KraftCluster)
-      const next = after(metadata, choice, draft as KraftCluster)
+      const { metadata } = newestVersion(draft)
+      const next = after(metadata, choice, draft)
       if (next === undefined) return
       andThen(draft, choice, metadata, next)
       append(draft, next)

@@ -46,10 +46,9 @@ function isHeard(state: Visible<KraftCluster>, broker: BrokerId): boolean {
 /** The session of a broker ends. Under `together`, so do those of all others that the controller has not heard of. */
 function expire({ rules }: Kraft, draft: Draft<KraftCluster>, broker: BrokerId): void {
   const { controller } = draft
-  const state = draft as KraftCluster
-  const isLost = (other: BrokerId): boolean => rules.expiredSessions === "together" && !isHeard(state, other)
+  const isLost = (other: BrokerId): boolean => rules.expiredSessions === "together" && !isHeard(draft, other)
   const expired = controller.sessions.filter((other) => other === broker || isLost(other))
-  const { metadata } = newestVersion(state)
+  const { metadata } = newestVersion(draft)
   const unfenced = expired.filter((other) => metadata.brokers[other]?.isFenced === false)
   controller.sessions = controller.sessions.filter((other) => !expired.includes(other))
   for (const other of expired) delete controller.stopping[other]

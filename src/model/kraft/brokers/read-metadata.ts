@@ -3,7 +3,7 @@ import { sameData } from "../../../engine/data.ts"
 import { type BrokerId, type Kafka, type PartitionName, replicaName, topicOf } from "../../broker/index.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
 import { forgetOldVersions, versionAt } from "../metadata-log.ts"
-import type { KraftCluster, MetadataLog } from "../state.ts"
+import type { KraftCluster } from "../state.ts"
 import { deletedButListed, type MetadataSource, partitionsIn, withRevivedTopics } from "./deleted-topics.ts"
 import { applyPartition, deleteReplica, staysOffline } from "./partition-change.ts"
 import { strayAtStart } from "./stray-replicas.ts"
@@ -23,9 +23,9 @@ export function readMetadata(
   const reader = draft.brokers[broker]
   const follower = draft.followers[broker]
   if (!reader || !follower) return
-  const metadata = withRevivedTopics(behaviour, draft as KraftCluster, broker, offset)
+  const metadata = withRevivedTopics(behaviour, draft, broker, offset)
   const { brokers, topics, partitions } = metadata
-  const deleted = deletedButListed(behaviour, draft as KraftCluster, broker, offset, source)
+  const deleted = deletedButListed(behaviour, draft, broker, offset, source)
   draft.metadata[broker] = {
     controller: null,
     brokers: Object.keys(brokers)
@@ -41,7 +41,7 @@ export function readMetadata(
   const isListed = (partition: PartitionName): boolean =>
     deleted[partition] !== undefined &&
     deleted[partition].topicId === draft.replicas[replicaName(broker, partition)]?.topicId
-  const before = follower.position === null ? null : versionAt(draft.metadataLog as MetadataLog, follower.position)
+  const before = follower.position === null ? null : versionAt(draft.metadataLog, follower.position)
   for (const partition of kafka.partitions) {
     const next = partitions[partition]
     const topicId = topics[topicOf(partition)]?.topicId

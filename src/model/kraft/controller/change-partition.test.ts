@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { type KraftBehaviour, kraftBehaviour } from "../behaviour.ts"
 import { type Change, changedPartition } from "./change-partition.ts"
 import type { PartitionRegistration } from "./partition.ts"
 
@@ -8,7 +9,7 @@ type Row = readonly [
   acceptable: readonly number[],
   asked: Change,
   after: Partial<PartitionRegistration> | null,
-  settings?: { readonly hasElr?: boolean; readonly isrShrinkRaisesEpoch?: boolean },
+  settings?: { readonly hasElr?: boolean; readonly rules?: KraftBehaviour },
 ]
 
 const elr = { hasElr: true }
@@ -23,7 +24,7 @@ const rows: readonly Row[] = [
     [1, 2, 3],
     { isr: [1, 2] },
     { isr: [1, 2], leaderEpoch: 6 },
-    { isrShrinkRaisesEpoch: true },
+    { rules: kraftBehaviour.parse({ isrShrinkEpoch: "raised" }) },
   ],
   ["the leader is fenced", {}, [2, 3], { isr: [2, 3] }, { leader: 2, isr: [2, 3], leaderEpoch: 6 }],
   ["the last member is fenced", { isr: [1] }, [2, 3], { isr: [] }, { ...nobody, isr: [1], leaderEpoch: 6 }],
@@ -140,7 +141,7 @@ for (const [what, given, acceptable, asked, expected, settings = {}] of rows)
       ...given,
     }
     const isAcceptable = (broker: number): boolean => acceptable.includes(broker)
-    const circumstances = { isAcceptable, minIsr: 2, hasElr: false, isrShrinkRaisesEpoch: false, ...settings }
+    const circumstances = { isAcceptable, minIsr: 2, hasElr: false, rules: kraftBehaviour.parse({}), ...settings }
     const after = changedPartition(before, circumstances, asked)
     expect(after).toEqual(expected && { ...before, partitionEpoch: 8, ...expected })
   })

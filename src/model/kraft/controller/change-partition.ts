@@ -1,6 +1,7 @@
 import { sameData } from "../../../engine/data.ts"
 import type { BrokerId } from "../../broker/index.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
+import { dropsRemovedReplicas, raisesEpochOnShrink, trustsLastLeader } from "./change-partition.variants.ts"
 import { completed } from "./complete-reassignment.ts"
 import type { PartitionRegistration } from "./partition.ts"
 
@@ -9,16 +10,9 @@ export interface Circumstances {
   /** Whether a broker may lead: it is not fenced and not shutting down. */
   readonly isAcceptable: (broker: BrokerId) => boolean
   readonly minIsr: number
-  /** Whether the cluster keeps eligible leader replicas (KIP-966). */
+  /** Whether the cluster keeps eligible leader replicas (ELR). */
   readonly hasElr: boolean
-  /** Whether replicas that are removed stay eligible, as in all releases. By default they do not. */
-  readonly areRemovedEligible?: boolean
-  /** Whether the last known leader may lead while it is fenced, as in 4.0. By default it must be acceptable. */
-  readonly isLastLeaderTrusted?: boolean
-  /** When a reassignment is complete. By default as in current releases. */
-  readonly reassignmentEnds?: KraftBehaviour["reassignmentEnds"]
-  /** Whether a smaller ISR means a new leader epoch, as it did before metadata.version 3.6. */
-  readonly isrShrinkRaisesEpoch: boolean
+  readonly rules: KraftBehaviour
 }
 
 /** What is asked for. Everything that is absent stays as it is. */
@@ -35,6 +29,35 @@ interface Elected {
 }
 
 /**
+ * Elects the leader of a partition. Only a broker that is neither fenced nor shutting down can lead. The first of these wins:
+ *
+ * 1. A member of the ISR or, if the ISR is empty, an eligible leader replica. Among these the leader stays, or else the order
+ *    of the assignment decides. In a preferred election, the first replica comes before the leader.
+ * 2. The last known leader, if the ISR is empty and no replica is eligible. It may have lost records.
+ * 3. Any replica, in an unclean election.
+ *
+ * Source: PartitionChangeBuilder.electLeader.
+ */
+function electLeader(
+  { leader, lastLeader }: PartitionRegistration,
+  { replicas, isr, elr }: Pick<PartitionRegistration, "replicas" | "isr" | "elr">,
+  { isAcceptable, hasElr, rules }: Circumstances,
+  election: NonNullable<Change["election"]>,
+): Elected {
+  const canLead = (one: BrokerId): boolean => (isr.length > 0 ? isr : elr).includes(one) && isAcceptable(one)
+  const first = election === "preferred" ? replicas.slice(0, 1) : []
+  const clean = [...first, ...(leader === null ? [] : [leader]), ...replicas].find(canLead)
+  if (clean !== undefined) return { leader: clean, isUnclean: false }
+
+  const isNobodyEligible = hasElr && isr.length === 0 && elr.length === 0
+  if (isNobodyEligible && lastLeader !== null && (trustsLastLeader(rules) || isAcceptable(lastLeader)))
+    return { leader: lastLeader, isUnclean: true }
+
+  const any = election === "unclean" ? replicas.find(isAcceptable) : undefined
+  return { leader: any ?? null, isUnclean: any !== undefined }
+}
+
+/**
  * The partition after a change, or null where nothing changes. Every change of a partition is made here, and in this order:
  * complete a reassignment, find the eligible replicas, elect, and raise the epochs (PartitionChangeBuilder).
  */
@@ -43,7 +66,7 @@ export function changedPartition(
   circumstances: Circumstances,
   change: Change,
 ): PartitionRegistration | null {
-  const { hasElr } = circumstances
+  const { hasElr, rules } = circumstances
   const assignment = completed(
     {
       replicas: change.replicas ?? before.replicas,
@@ -51,10 +74,10 @@ export function changedPartition(
       removing: change.removing ?? before.removing,
       isr: change.isr ?? before.isr,
     },
-    circumstances.reassignmentEnds,
+    rules.reassignmentEnds,
   )
   const elr = eligible(before, assignment, circumstances, change.stoppedUncleanly ?? [])
-  const { leader, isUnclean } = elected(
+  const { leader, isUnclean } = electLeader(
     before,
     { replicas: assignment.replicas, isr: assignment.isr, elr },
     circumstances,
@@ -69,7 +92,7 @@ export function changedPartition(
   const isNewEpoch =
     leader !== before.leader ||
     loses(before.replicas, assignment.replicas) ||
-    (circumstances.isrShrinkRaisesEpoch && loses(before.isr, isr))
+    (loses(before.isr, isr) && raisesEpochOnShrink(rules))
   const after: PartitionRegistration = {
     replicas: assignment.replicas,
     adding: assignment.adding,
@@ -89,33 +112,11 @@ export function changedPartition(
 function eligible(
   { isr: before, elr }: PartitionRegistration,
   { replicas, isr }: Pick<PartitionRegistration, "replicas" | "isr">,
-  { hasElr, minIsr, areRemovedEligible = false }: Circumstances,
+  { hasElr, minIsr, rules }: Circumstances,
   stoppedUncleanly: readonly BrokerId[],
 ): readonly BrokerId[] {
   if (!hasElr || isr.length >= minIsr) return []
   const candidates = [...new Set([...elr, ...before])].sort((a, b) => a - b)
-  const isReplica = (one: BrokerId): boolean => areRemovedEligible || replicas.includes(one)
-  return candidates.filter((one) => isReplica(one) && !isr.includes(one) && !stoppedUncleanly.includes(one))
-}
-
-function elected(
-  { leader, lastLeader }: PartitionRegistration,
-  { replicas, isr, elr }: Pick<PartitionRegistration, "replicas" | "isr" | "elr">,
-  { isAcceptable, hasElr, isLastLeaderTrusted = false }: Circumstances,
-  election: NonNullable<Change["election"]>,
-): Elected {
-  const canLead = (one: BrokerId): boolean => (isr.length > 0 ? isr : elr).includes(one) && isAcceptable(one)
-  const first = election === "preferred" ? replicas.slice(0, 1) : []
-  const clean = [...first, ...(leader === null ? [] : [leader]), ...replicas].find(canLead)
-  if (clean !== undefined) return { leader: clean, isUnclean: false }
-  if (
-    hasElr &&
-    isr.length === 0 &&
-    elr.length === 0 &&
-    lastLeader !== null &&
-    (isLastLeaderTrusted || isAcceptable(lastLeader))
-  )
-    return { leader: lastLeader, isUnclean: true }
-  const any = election === "unclean" ? replicas.find(isAcceptable) : undefined
-  return { leader: any ?? null, isUnclean: any !== undefined }
+  const left = candidates.filter((one) => !isr.includes(one) && !stoppedUncleanly.includes(one))
+  return dropsRemovedReplicas(rules) ? left.filter((one) => replicas.includes(one)) : left
 }

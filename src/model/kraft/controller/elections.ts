@@ -3,6 +3,7 @@ import { topicOf } from "../../broker/index.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
 import type { Metadata } from "../state.ts"
 import { type Change, changedPartition } from "./change-partition.ts"
+import { ignoresUncleanSetting } from "./change-partition.variants.ts"
 import type { PartitionRegistration } from "./partition.ts"
 
 /** How the controller behaves, and whether any replica may lead where no other can. */
@@ -37,13 +38,10 @@ export function withChange(rules: Rules, metadata: Metadata, partition: Partitio
       broker !== without && isActive(metadata, broker) && !isOffline(metadata, broker, partition),
     minIsr: Math.min(metadata.topics[topicOf(partition)]?.minInsyncReplicas ?? 1, before.replicas.length),
     hasElr: rules.eligibleLeaderReplicas === "on",
-    areRemovedEligible: rules.elrAfterReassignment === "unchanged",
-    isLastLeaderTrusted: rules.lastKnownLeader === "always",
-    reassignmentEnds: rules.reassignmentEnds,
-    isrShrinkRaisesEpoch: rules.isrShrinkEpoch === "raised",
+    rules,
   }
   const after = changedPartition(before, circumstances, {
-    ...(rules.uncleanElection === "on" && rules.uncleanElectionSetting === "obeyed" && { election: "unclean" }),
+    ...(rules.uncleanElection === "on" && !ignoresUncleanSetting(rules) && { election: "unclean" }),
     ...change,
   })
   return after === null ? metadata : { ...metadata, partitions: { ...metadata.partitions, [partition]: after } }

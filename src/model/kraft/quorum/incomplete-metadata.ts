@@ -16,7 +16,7 @@ export const failedReplayActions = ({ rules }: Kraft, ids: readonly VoterId[]): 
     spends: "failedReplays",
     cites: ["kraft.failed-replay"],
     choices: ids.map((voter) => ({ voter })),
-    guard: (state, { voter }) => voterIn(state, voter).hasFetched && hasCommitted(state as KraftCluster, voter),
+    guard: (state, { voter }) => voterIn(state, voter).hasFetched && hasCommitted(state, voter),
     effect(draft, { voter }) {
       if (rules.failedReplay === "stops") halt(draft, voter)
       else (draft.quorum[voter] as Draft<Voter>).hasSkippedRecord = true
@@ -34,7 +34,7 @@ export function deletedSnapshotActions(_: Kraft, ids: readonly VoterId[]): Actio
     spends: "snapshotsDeleted",
     cites,
     choices,
-    guard: (state, { voter }) => !voterIn(state, voter).isUp && hasCommitted(state as KraftCluster, voter),
+    guard: (state, { voter }) => !voterIn(state, voter).isUp && hasCommitted(state, voter),
     effect(draft, { voter }) {
       ;(draft.quorum[voter] as Draft<Voter>).isSnapshotDeleted = true
     },

@@ -2,7 +2,7 @@ import type { Draft } from "immer"
 import { commit, dropAnswers, newController } from "../active-controller.ts"
 import type { Kraft } from "../kraft.ts"
 import { committedVersion, newestVersion, versionAt } from "../metadata-log.ts"
-import type { ActiveController, KraftCluster, MetadataLog, Version } from "../state.ts"
+import type { ActiveController, KraftCluster, Version } from "../state.ts"
 import { listedKey } from "./directories.ts"
 import { lastOf, logOf, majorityOf, noAnswers, type Voter, type VoterId, votersOf } from "./voters.ts"
 
@@ -36,8 +36,8 @@ export function follow(draft: Draft<KraftCluster>, id: VoterId, leader: VoterId,
 /** An elected leader begins its epoch with a record of its own (LeaderChange). */
 export function lead(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId): void {
   const voter = draft.quorum[id] as Draft<Voter>
-  const log = logOf(draft as KraftCluster, id)
-  const last = lastOf(draft as KraftCluster, id)
+  const log = logOf(draft, id)
+  const last = lastOf(draft, id)
   const versions = [...log, { ...last, offset: last.offset + 1, epoch: voter.epoch }] as Draft<Version>[]
   change(draft, id, { role: "leader", leader: id })
   // A majority has moved on, so nobody will follow.
@@ -62,7 +62,7 @@ export function takeOver(draft: Draft<KraftCluster>, id: VoterId, versions: Draf
 
 /** The newest leader is the active controller from now on, if it can load the metadata (QuorumController.claim). */
 export function activate({ kafka, rules }: Kraft, draft: Draft<KraftCluster>): void {
-  const { metadata } = newestVersion(draft as KraftCluster)
+  const { metadata } = newestVersion(draft)
   const { epoch, voter = null } = draft.controller
   if (voter !== null && draft.quorum[voter]?.isSnapshotDeleted) return
   const controller = { epoch, voter, isActive: true, ...newController(kafka, rules, metadata) }
@@ -73,11 +73,11 @@ export function activate({ kafka, rules }: Kraft, draft: Draft<KraftCluster>): v
 export function advance(kraft: Kraft, draft: Draft<KraftCluster>): void {
   const { voter: id, epoch } = draft.controller
   if (id == null) return
-  const { metadataLog } = draft as KraftCluster
+  const { metadataLog } = draft
   const { ends } = draft.quorum[id] as Voter
-  const voters = votersOf(draft as KraftCluster, id)
+  const voters = votersOf(draft, id)
   const counted = kraft.rules.removedLeader === "counted" && !voters.includes(id) ? [...voters, id] : voters
-  const newest = newestVersion(draft as KraftCluster)
+  const newest = newestVersion(draft)
   const reached = counted
     .map((other) => (other === id ? newest.offset : (ends[listedKey(newest, other)] ?? -1)))
     .sort((a, b) => b - a)[majorityOf(voters) - 1]
@@ -85,10 +85,10 @@ export function advance(kraft: Kraft, draft: Draft<KraftCluster>): void {
   if (reached === undefined || first === undefined) return
   const hasOwn = reached >= first.offset
   if (reached > metadataLog.committed && (hasOwn || kraft.rules.olderRecords === "atOnce"))
-    commit(draft, versionAt(metadataLog as MetadataLog, reached))
+    commit(draft, versionAt(metadataLog, reached))
   if (hasOwn && draft.controller.isActive !== true) activate(kraft, draft)
   // A leader that was removed from the voters leads until that is committed (RemoveVoterHandler.highWatermarkUpdated).
-  const { voters: committed = voters } = committedVersion(draft as KraftCluster)
+  const { voters: committed = voters } = committedVersion(draft)
   const leadsOn = draft.controller.hasForgottenRemoval === true && kraft.rules.lateRemoval === "leadsOn"
   if (!committed.includes(id) && !voters.includes(id) && !leadsOn) change(draft, id, { role: "resigned" })
 }

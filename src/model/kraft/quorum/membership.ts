@@ -5,7 +5,7 @@ import { committedVersion, newestVersion } from "../metadata-log.ts"
 import type { KraftCluster, Version } from "../state.ts"
 import { ownKey } from "./directories.ts"
 import { advance } from "./leadership.ts"
-import { type OneVoter, reach, type Voter, type VoterId, voterIn } from "./voters.ts"
+import { type OneVoter, type Quorum, reach, type Voter, type VoterId, voterIn } from "./voters.ts"
 
 /** Controllers join and leave the voters, one at a time (KIP-853). */
 export function membershipActions(kraft: Kraft, ids: readonly VoterId[]): Action<KraftCluster>[] {
@@ -24,11 +24,11 @@ export function membershipActions(kraft: Kraft, ids: readonly VoterId[]): Action
       choices,
       guard: (state, { voter }) => canChange(kraft, state) && after(state, voter, votersNow(state)) !== undefined,
       effect(draft, { voter }) {
-        const voters = after(draft as KraftCluster, voter, votersNow(draft as KraftCluster))
+        const voters = after(draft, voter, votersNow(draft))
         if (voters === undefined) return
-        const newest = newestVersion(draft as KraftCluster)
+        const newest = newestVersion(draft)
         const offset = newest.offset + 1
-        const { directory } = voterIn(draft as KraftCluster, voter)
+        const { directory } = voterIn(draft, voter)
         const hasNewDisk = directory !== undefined && voters.includes(voter)
         const listed = hasNewDisk && { directories: { ...newest.directories, [voter]: directory } }
         draft.metadataLog.versions.push({ ...newest, ...listed, offset, voters: [...voters] } as Draft<Version>)
@@ -55,9 +55,7 @@ export function membershipActions(kraft: Kraft, ids: readonly VoterId[]): Action
   return [
     removalTimesOut,
     changeTo("AddVoter", ["kraft.add-voter"], (state, voter, voters) =>
-      !voters.includes(voter) && hasCaughtUp(state as KraftCluster, voter)
-        ? [...voters, voter].sort((a, b) => a - b)
-        : undefined,
+      !voters.includes(voter) && hasCaughtUp(state, voter) ? [...voters, voter].sort((a, b) => a - b) : undefined,
     ),
     changeTo("RemoveVoter", ["kraft.remove-voter"], (_, voter, voters) =>
       voters.includes(voter) && voters.length > 1 ? voters.filter((other) => other !== voter) : undefined,
@@ -73,7 +71,7 @@ const canChange = ({ isActive, rules }: Kraft, state: Visible<KraftCluster>): bo
   (rules.voterChange === "atOnce" || String(committedVersion(state).voters) === String(votersNow(state)))
 
 /** A controller can join once it has fetched what is committed. */
-function hasCaughtUp(state: KraftCluster, id: VoterId): boolean {
+function hasCaughtUp(state: Quorum, id: VoterId): boolean {
   const { voter } = state.controller
   if (voter == null || !reach(state, voter, id)) return false
   return (voterIn(state, voter).ends[ownKey(state, id)] ?? -1) >= state.metadataLog.committed

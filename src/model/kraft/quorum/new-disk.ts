@@ -21,11 +21,11 @@ export const newDiskActions = ({ rules }: Kraft, ids: readonly VoterId[]): Actio
     choices: ids.map((voter) => ({ voter })),
     guard: (state, { voter }) => !voterIn(state, voter).isUp,
     effect(draft, { voter }) {
-      const { directory = 0 } = voterIn(draft as KraftCluster, voter)
+      const { directory = 0 } = voterIn(draft, voter)
       const formatted: Voter =
         rules.voterIdentity === "directory"
           ? { ...freshVoter(emptyLog([])), directory: directory + 1 }
-          : freshVoter(emptyLog(votersOf(draft as KraftCluster, voter)))
+          : freshVoter(emptyLog(votersOf(draft, voter)))
       draft.quorum[voter] = formatted as Draft<Voter>
     },
   }),

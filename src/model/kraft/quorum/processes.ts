@@ -55,7 +55,7 @@ export function controllerProcessActions(kraft: Kraft, ids: readonly VoterId[]):
     spends: "controllerTailLosses",
     cites: ["kraft.snapshot-at-log-start"],
     choices,
-    guard: (state, { voter }) => !voterIn(state, voter).isUp && hasCommitted(state as KraftCluster, voter),
+    guard: (state, { voter }) => !voterIn(state, voter).isUp && hasCommitted(state, voter),
     effect(draft, { voter }) {
       ;(draft.quorum[voter] as Draft<Voter>).lacksSnapshot = true
     },
@@ -66,7 +66,7 @@ export function controllerProcessActions(kraft: Kraft, ids: readonly VoterId[]):
     kind: "protocol",
     cites: ["kraft.check-quorum"],
     choices,
-    guard: (state, { voter }) => rules.checkQuorum !== "off" && isLeftAlone(kraft, state as KraftCluster, voter),
+    guard: (state, { voter }) => rules.checkQuorum !== "off" && isLeftAlone(kraft, state, voter),
     effect: (draft, { voter }) => change(draft, voter, { role: "resigned" }),
   })
 
@@ -79,7 +79,7 @@ export function controllerProcessActions(kraft: Kraft, ids: readonly VoterId[]):
     guard: (state, { voter }) => voterIn(state, voter).isUp && voterIn(state, voter).role === "leader",
     effect(draft, { voter }) {
       const follows = (id: VoterId) => id !== voter && draft.quorum[id]?.leader === voter
-      const told = ids.filter((id) => follows(id) && reach(draft as KraftCluster, voter, id))
+      const told = ids.filter((id) => follows(id) && reach(draft, voter, id))
       change(draft, voter, { role: "resigned", told })
       if (rules.preVoteAfterResignation === "refused") return
       for (const id of told) (draft.quorum[id] as Draft<Voter>).hasFetched = false
@@ -92,7 +92,7 @@ export function controllerProcessActions(kraft: Kraft, ids: readonly VoterId[]):
     cites: ["kraft.quorum-restart"],
     choices,
     guard: (state, { voter }) => voterIn(state, voter).isUp && voterIn(state, voter).role === "resigned",
-    effect: (draft, { voter }) => enterEpoch(draft, voter, voterIn(draft as KraftCluster, voter).epoch + 1),
+    effect: (draft, { voter }) => enterEpoch(draft, voter, voterIn(draft, voter).epoch + 1),
   })
 
   const powerFailures = [restartWithoutTail, ...(rules.snapshotFlush === "later" ? [loseSnapshot] : [])]
@@ -108,12 +108,12 @@ const lostIn = ({ log, onDisk }: Voter): number =>
   onDisk === null ? 0 : log.filter(({ offset }, index) => index > 0 && offset > onDisk).length
 
 /** Whether a controller has committed records, of which it can have a snapshot. */
-export const hasCommitted = ({ quorum, metadataLog }: KraftCluster, id: VoterId): boolean =>
+export const hasCommitted = ({ quorum, metadataLog }: Quorum, id: VoterId): boolean =>
   quorum[id]?.lacksSnapshot !== true &&
   (quorum[id]?.log ?? []).some(({ offset }) => offset > 0 && offset <= metadataLog.committed)
 
 function comeBack(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId): void {
-  const known = voterIn(draft as KraftCluster, id)
+  const known = voterIn(draft, id)
   if (known.hasSkippedRecord) delete draft.quorum[id]?.hasSkippedRecord
   const forgotten = { epoch: known.log.at(-1)?.epoch ?? 0, votedFor: null, leader: null }
   const before = kraft.rules.electionState === "onDisk" ? known : { ...known, ...forgotten }

@@ -29,33 +29,32 @@ export function replicationActions(kraft: Kraft, ids: readonly VoterId[]): Actio
     cites: ["kraft.quorum-fetch", "kraft.quorum-commit", "kraft.commit", "kraft.grains"],
     choices: ids.flatMap((voter) => (["newest", "next"] as const).map((upTo) => ({ voter, upTo }))),
     guard(state, { voter, upTo }) {
-      const leader = leaderOf(state as KraftCluster, voter)
+      const leader = leaderOf(state, voter)
       if (leader === undefined) return false
-      const missing = missingFrom(state as KraftCluster, voter, leader)
+      const missing = missingFrom(state, voter, leader)
       if (upTo === "next") return missing !== null && missing.length > 1
       const { ends } = voterIn(state, leader)
-      const isKnown =
-        ends[ownKey(state, voter)] === lastOf(state as KraftCluster, voter).offset && voterIn(state, voter).hasFetched
+      const isKnown = ends[ownKey(state, voter)] === lastOf(state, voter).offset && voterIn(state, voter).hasFetched
       return missing === null || missing.length > 0 || !isKnown
     },
     effect(draft, { voter, upTo }) {
-      const leader = leaderOf(draft as KraftCluster, voter)
+      const leader = leaderOf(draft, voter)
       if (leader === undefined) return
       const follower = draft.quorum[voter] as Draft<Voter>
-      const missing = missingFrom(draft as KraftCluster, voter, leader)
+      const missing = missingFrom(draft, voter, leader)
       if (missing === null) {
-        follower.log = inCommon(draft as KraftCluster, voter, leader) as Draft<Version>[]
+        follower.log = inCommon(draft, voter, leader) as Draft<Version>[]
         return
       }
       const { ends } = draft.quorum[leader] as Draft<Voter>
-      ends[ownKey(draft as KraftCluster, voter)] = lastOf(draft as KraftCluster, voter).offset
+      ends[ownKey(draft, voter)] = lastOf(draft, voter).offset
       follower.hasFetched = true
       const isFlushed =
         kraft.rules.grain !== "voters" ||
         kraft.rules.newcomerFlush === "always" ||
-        votersOf(draft as KraftCluster, voter).includes(voter)
+        votersOf(draft, voter).includes(voter)
       const records = upTo === "next" ? missing.slice(0, 1) : missing
-      const { offset } = lastOf(draft as KraftCluster, voter)
+      const { offset } = lastOf(draft, voter)
       follower.onDisk = isFlushed ? null : (follower.onDisk ?? offset)
       follower.log.push(...(records as Draft<Version>[]))
       follower.joining = null
@@ -92,10 +91,10 @@ export function replicationActions(kraft: Kraft, ids: readonly VoterId[]): Actio
       if (role !== "follower" || leader !== from) return false
       // A leader gives no records to a follower whose log differs from its own.
       if (!hasFetched) return false
-      return reach(state, from, to) && laterRecords(kraft, state as KraftCluster, from, to).length > 0
+      return reach(state, from, to) && laterRecords(kraft, state, from, to).length > 0
     },
     effect(draft, { from, to }) {
-      const records = laterRecords(kraft, draft as KraftCluster, from, to)
+      const records = laterRecords(kraft, draft, from, to)
       draft.quorum[to]?.log.push(...(records as Draft<Version>[]))
     },
   })

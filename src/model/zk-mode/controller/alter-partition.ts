@@ -1,30 +1,67 @@
 import type { Draft } from "immer"
 import type { ControllerMessage, IsrChange } from "../../broker/messages.ts"
 import { brokerProcess, topicOf } from "../../broker/names.ts"
-import { isSameIsr } from "../../broker/replica/isr-change.ts"
+import { type AlterPartitionResult, isSameIsr } from "../../broker/replica/isr-change.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import { send } from "../../network/channels.ts"
 import type { Result } from "../../zookeeper/index.ts"
 import type { ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
+import {
+  acceptsInactiveMembers,
+  ignoresTopicIds,
+  insistsOnOwnEpochs,
+  leavesVersionToZooKeeper,
+  mismatchOfEpochs,
+  overlooksLaterController,
+  readsAfterConflict,
+} from "./alter-partition.variants.ts"
 import { isEligible } from "./context.ts"
 import { startTask } from "./event-queue.ts"
 import { keepDeadMembers, readResults, updateStates } from "./read-results.ts"
 import type { AlterPartitionRequest, Controller, StoredPartition } from "./state.ts"
 
-type AlterPartitionResult = Extract<ControllerMessage, { kind: "AlterPartitionResponse" }>["result"]
-
 /**
- * A leader asks for a new ISR. The controller refuses, answers from what it knows, or writes the ISR to ZooKeeper
- * (KafkaController.processAlterPartition).
+ * Checks a leader's request for a new ISR. Returns the answer, or null if the controller must first write the ISR to
+ * ZooKeeper. The request must build on the current state of the partition, and all members must be eligible. A request for the
+ * ISR that is stored already succeeds, so a leader can repeat a request whose answer was lost.
+ * Source: KafkaController.processAlterPartition.
  */
+function checkIsrChange(
+  kafka: ZkKafka,
+  controller: Controller | null,
+  request: AlterPartitionRequest,
+): AlterPartitionResult | null {
+  const { broker, brokerEpoch, partition, change } = request
+  if (controller === null) return { error: "NOT_CONTROLLER" }
+  if (controller.live[broker] !== brokerEpoch) return { error: "STALE_BROKER_EPOCH" }
+  const topic = controller.topics[topicOf(partition)]
+  if (!ignoresTopicIds(kafka) && topic?.topicId !== change.topicId) return { error: "UNKNOWN_TOPIC_ID" }
+  const stored = controller.states[partition]
+  if (stored === undefined) return { error: "UNKNOWN_TOPIC_OR_PARTITION" }
+  // ZooKeeper would refuse the write: the controller has missed that its last one succeeded.
+  if (controller.unseenWrites?.[partition] === change.partitionEpoch) return { error: "INVALID_UPDATE_VERSION" }
+
+  const { leaderEpoch, partitionEpoch } = change
+  // Only a later controller can have given the leader newer epochs.
+  const isAhead = partitionEpoch > stored.version || leaderEpoch > stored.leaderEpoch
+  if (isAhead && !overlooksLaterController(kafka)) return { error: "NOT_CONTROLLER" }
+  if (leaderEpoch < stored.leaderEpoch) return { error: "FENCED_LEADER_EPOCH" }
+  if (insistsOnOwnEpochs(kafka, stored, change, isAhead)) return mismatchOfEpochs(stored, change)
+  if (isStored(stored, broker, change)) return success(stored)
+  if (partitionEpoch < stored.version && !leavesVersionToZooKeeper(kafka)) return { error: "INVALID_UPDATE_VERSION" }
+
+  return hasEligibleMembers(kafka, controller, change) ? null : { error: "INELIGIBLE_REPLICA" }
+}
+
+/** A leader asks for a new ISR. The controller refuses, answers from what it knows, or writes the ISR to ZooKeeper. */
 export function alterPartition(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
   me: BrokerId,
   request: AlterPartitionRequest,
 ): void {
-  const result = resultWithoutWrite(kafka, draft.controllers[me] ?? null, request)
+  const result = checkIsrChange(kafka, draft.controllers[me] ?? null, request)
   if (result !== null) answer(draft, me, request, result)
   else startTask(kafka, draft, me, { kind: "altering", asked: request })
 }
@@ -36,68 +73,8 @@ export function failAlterPartition(
   me: BrokerId,
   request: AlterPartitionRequest,
 ): void {
-  const result = resultWithoutWrite(kafka, draft.controllers[me] ?? null, request)
+  const result = checkIsrChange(kafka, draft.controllers[me] ?? null, request)
   answer(draft, me, request, result ?? { error: "UNKNOWN_SERVER_ERROR" })
-}
-
-/** The result that needs no write, or null if the controller has to write. */
-function resultWithoutWrite(
-  kafka: ZkKafka,
-  controller: Controller | null,
-  request: AlterPartitionRequest,
-): AlterPartitionResult | null {
-  const { broker, brokerEpoch, partition, change } = request
-  if (controller === null) return { error: "NOT_CONTROLLER" }
-  if (controller.live[broker] !== brokerEpoch) return { error: "STALE_BROKER_EPOCH" }
-  const topic = controller.topics[topicOf(partition)]
-  if (kafka.behaviour.topicIds === "on" && topic?.topicId !== change.topicId) return { error: "UNKNOWN_TOPIC_ID" }
-  const stored = controller.states[partition]
-  if (stored === undefined) return { error: "UNKNOWN_TOPIC_OR_PARTITION" }
-  if (controller.unseenWrites?.[partition] === change.partitionEpoch) return { error: "INVALID_UPDATE_VERSION" }
-  return (
-    resultOfEpochs(kafka, stored, broker, change) ??
-    (hasEligibleMembers(kafka, controller, change) ? null : { error: "INELIGIBLE_REPLICA" })
-  )
-}
-
-/**
- * Compares the epochs in the request with the controller's. They show whose knowledge is older, and whether the change
- * is stored already. Null if the change can be written.
- */
-function resultOfEpochs(
-  { behaviour }: ZkKafka,
-  stored: StoredPartition,
-  leader: BrokerId,
-  change: IsrChange,
-): AlterPartitionResult | null {
-  const { alterPartitionAhead, alterPartitionBehind } = behaviour
-  const { leaderEpoch, partitionEpoch } = change
-  if (partitionEpoch > stored.version || leaderEpoch > stored.leaderEpoch)
-    return alterPartitionAhead === "notController"
-      ? { error: "NOT_CONTROLLER" }
-      : oldResultForNewerLeader(alterPartitionAhead, stored, leader, change)
-  if (leaderEpoch < stored.leaderEpoch) return { error: "FENCED_LEADER_EPOCH" }
-  const isBehind = partitionEpoch < stored.version
-  if (isBehind && alterPartitionBehind === "refused") return { error: "INVALID_UPDATE_VERSION" }
-  if (isStored(stored, leader, change)) return success(stored)
-  const isWrittenAnyway = alterPartitionAhead === "written"
-  return isBehind && !isWrittenAnyway ? { error: "INVALID_UPDATE_VERSION" } : null
-}
-
-/**
- * A later controller has informed the leader, so its epochs are newer than this controller's. Before KAFKA-14154 the
- * controller did not conclude that it had been replaced. It either let ZooKeeper refuse the write (`written`), or took
- * its own state for the newest.
- */
-function oldResultForNewerLeader(
-  answer: "authoritative" | "written",
-  stored: StoredPartition,
-  leader: BrokerId,
-  change: IsrChange,
-): AlterPartitionResult | null {
-  if (change.leaderEpoch < stored.leaderEpoch) return { error: "FENCED_LEADER_EPOCH" }
-  if (answer === "written") return isStored(stored, leader, change) ? success(stored) : null
-  return { error: change.leaderEpoch > stored.leaderEpoch ? "FENCED_LEADER_EPOCH" : "INVALID_UPDATE_VERSION" }
 }
 
 /**
@@ -113,14 +90,11 @@ const success = ({ leaderEpoch, version, isr }: StoredPartition): AlterPartition
   isr: [...isr],
 })
 
-/**
- * Whether all members of a new ISR are alive and not shutting down (KIP-841). If the leader sends their broker epochs,
- * they must also be the current ones (KIP-903).
- */
+/** Whether all members of a new ISR are alive and not shutting down, and have not restarted since they fetched. */
 function hasEligibleMembers(kafka: ZkKafka, controller: Controller, { isr, brokerEpochs = {} }: IsrChange): boolean {
   if (isr.some((member) => brokerEpochs[member] !== undefined && brokerEpochs[member] !== controller.live[member]))
     return false
-  return kafka.behaviour.ineligibleReplicas === "accepted" || isr.every((member) => isEligible(controller, member))
+  return acceptsInactiveMembers(kafka) || isr.every((member) => isEligible(controller, member))
 }
 
 /**
@@ -144,12 +118,12 @@ export function handleAlterPartitionWrite(
     controller.states[partition] = stored
     keepDeadMembers(controller, [partition])
     answer(draft, me, request, success(stored))
-  } else if (kafka.behaviour.alterPartitionConflict === "refused") {
-    if (isOwnWrite(kafka, controller, request)) missOwnWrite(draft, controller, partition, stored)
-    answer(draft, me, request, { error: "INVALID_UPDATE_VERSION" })
-  } else {
+  } else if (readsAfterConflict(kafka)) {
     startTask(kafka, draft, me, { kind: "comparing", asked: request })
     return "goesOn"
+  } else {
+    if (isOwnWrite(kafka, controller, request)) missOwnWrite(draft, controller, partition, stored)
+    answer(draft, me, request, { error: "INVALID_UPDATE_VERSION" })
   }
   return "done"
 }
@@ -182,8 +156,18 @@ function missOwnWrite(
   draft.history.unseenIsrs = [...unseenIsrs, `${topicId}/${partition}/${stored.leaderEpoch}`]
 }
 
+function answer(
+  draft: Draft<ClusterState>,
+  me: BrokerId,
+  { broker, brokerEpoch, partition }: AlterPartitionRequest,
+  result: AlterPartitionResult,
+): void {
+  const response: ControllerMessage = { kind: "AlterPartitionResponse", brokerEpoch, partition, result }
+  send(draft.controllerRequestChannels, brokerProcess(me), brokerProcess(broker), response as Draft<ControllerMessage>)
+}
+
 /**
- * Handles the read under `comparedAgain`. If the node holds what the leader asked for, the write had succeeded. If not, the request is
+ * Handles the read that `readsAfterConflict` starts. If the node holds what the leader asked for, the write had succeeded. If not, the request is
  * handled again.
  */
 export function handleAlterPartitionRead(
@@ -201,14 +185,4 @@ export function handleAlterPartitionRead(
   if (stored && isStored(stored, request.broker, request.change)) answer(draft, me, request, success(stored))
   else alterPartition(kafka, draft, me, request)
   return controller.task === null ? "done" : "goesOn"
-}
-
-function answer(
-  draft: Draft<ClusterState>,
-  me: BrokerId,
-  { broker, brokerEpoch, partition }: AlterPartitionRequest,
-  result: AlterPartitionResult,
-): void {
-  const response: ControllerMessage = { kind: "AlterPartitionResponse", brokerEpoch, partition, result }
-  send(draft.controllerRequestChannels, brokerProcess(me), brokerProcess(broker), response as Draft<ControllerMessage>)
 }

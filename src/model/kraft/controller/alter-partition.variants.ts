@@ -1,0 +1,26 @@
+import { type BrokerId, type DataPlane, type PartitionName, replicaName } from "../../broker/index.ts"
+import type { IsrChange } from "../../broker/messages.ts"
+import type { KraftBehaviour } from "../behaviour.ts"
+
+/** Before 3.3 (KIP-841, KAFKA-13916), the controller accepted an ISR with a broker that was fenced or shutting down. */
+export const acceptsInactiveMembers = (rules: KraftBehaviour): boolean => rules.isrEligibility === "unchecked"
+
+/**
+ * In 3.5 and 3.6 (KAFKA-15221), a leader read the broker epoch of a follower later than its position. So the request could
+ * name the follower's next life. Returns the request as if the leader had read the epochs only now.
+ */
+export function withEpochsReadLate(
+  rules: KraftBehaviour,
+  state: Pick<DataPlane, "replicas">,
+  leader: BrokerId,
+  partition: PartitionName,
+  change: IsrChange,
+): IsrChange {
+  if (rules.followerReadings === "once") return change
+  const late = state.replicas[replicaName(leader, partition)]?.leadership?.followerEpochs
+  return { ...change, brokerEpochs: { ...change.brokerEpochs, ...late } }
+}
+
+/** A fix that no release has: a leader uses the controller's answer only once it has read the metadata before that change. */
+export const waitsForMetadata = (rules: KraftBehaviour, position: number, committedAt: number): boolean =>
+  rules.isrAnswers === "afterMetadata" && position < committedAt - 1

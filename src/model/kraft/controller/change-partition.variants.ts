@@ -1,0 +1,16 @@
+import type { KraftBehaviour } from "../behaviour.ts"
+
+/** In 4.0 (KAFKA-19522), the last known leader was elected even while it was fenced. */
+export const trustsLastLeader = (rules: KraftBehaviour): boolean => rules.lastKnownLeader === "always"
+
+/** Before 3.9 (KAFKA-12670), the setting that allows unclean elections had no effect. */
+export const ignoresUncleanSetting = (rules: KraftBehaviour): boolean => rules.uncleanElectionSetting === "ignored"
+
+/** Before metadata.version 3.6, a smaller ISR meant a new leader epoch. */
+export const raisesEpochOnShrink = (rules: KraftBehaviour): boolean => rules.isrShrinkEpoch === "raised"
+
+/**
+ * A fix that no release has: a replica that a reassignment removes is eligible no more. Without it, a broker that gets the
+ * partition back can lead without any record.
+ */
+export const dropsRemovedReplicas = (rules: KraftBehaviour): boolean => rules.elrAfterReassignment === "onlyReplicas"

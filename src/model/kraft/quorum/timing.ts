@@ -1,0 +1,90 @@
+/**
+ * Who may stand for election, and when. Real voters wait for random timeouts, so that one is usually the first. The model has no
+ * clock, and has these limits instead. The fault `TimeOutEarly` lets a voter stand out of turn.
+ */
+
+import type { Kraft } from "../kraft.ts"
+import { hasListedDisk, reachesVoter } from "./directories.ts"
+import { hasLost } from "./vote.ts"
+import { skipsPreVote, standsAsObserver, standsUntilRemoved } from "./vote.variants.ts"
+import {
+  isAsGood,
+  isStanding,
+  lastOf,
+  majorityOf,
+  type Quorum,
+  reach,
+  type VoterId,
+  voterIn,
+  votersOf,
+} from "./voters.ts"
+
+/** A controller can stand if its own log lists it as a voter, and it has not led this epoch. */
+export function canStand(kraft: Kraft, state: Quorum, id: VoterId): boolean {
+  const { isUp, role, votedFor } = voterIn(state, id)
+  if (!isUp || role === "leader" || role === "resigned") return false
+  if (standsAsObserver(kraft, { role, votedFor }) || standsUntilRemoved(kraft, state, id)) return true
+  return votersOf(state, id).includes(id) && hasListedDisk(state, id, id)
+}
+
+/**
+ * Whether a voter has no leader, and it is time to stand. A follower notices that it cannot fetch. Anybody else waits for a
+ * random time, so that one is the first: here it is one that can win.
+ */
+export function isWithoutLeader(kraft: Kraft, state: Quorum, id: VoterId): boolean {
+  if (!canStand(kraft, state, id) || !isFirst(state, id)) return false
+  const voter = voterIn(state, id)
+  // To ask for pre-votes does no harm. Without them, a voter that cannot win would only end the epoch of others.
+  if (voter.role === "follower" && !skipsPreVote(kraft)) return !isLed(state, id)
+  // A voter that stands does not wait for answers of voters that it cannot reach.
+  if (isLed(state, id) || isAsking(state, id)) return false
+  const voters = votersOf(state, id)
+  const others = voters.filter((other) => other !== id && reachesVoter(state, id, other))
+  const supporters = others.filter((other) => isAsGood(lastOf(state, id), lastOf(state, other)) && !isLed(state, other))
+  return (
+    supporters.length + (voters.includes(id) ? 1 : 0) >= majorityOf(voters) &&
+    !inReach(state, id).some((other) => isAsking(state, other))
+  )
+}
+
+/** Whether a voter need not wait for another one that was elected, or that has begun to ask for votes. */
+export function isFirst(state: Quorum, id: VoterId): boolean {
+  const { role: own, epoch, isEarly } = voterIn(state, id)
+  if (own === "candidate" || isEarly) return true
+  return !inReach(state, id).some((other) => {
+    const { role, epoch: known } = voterIn(state, other)
+    return role === "leader" ? known >= epoch : role === "candidate" && isAsking(state, other)
+  })
+}
+
+/** Whether a voter stands, and still needs the answer of another one. */
+export const isUnasked = (state: Quorum, from: VoterId, to: VoterId): boolean => {
+  const { votes, refusals } = voterIn(state, from)
+  return (
+    isStanding(voterIn(state, from)) &&
+    voterIn(state, from).isUp &&
+    voterIn(state, to).isUp &&
+    !votes.includes(to) &&
+    !refusals.includes(to) &&
+    votersOf(state, from).includes(to) &&
+    hasListedDisk(state, from, to) &&
+    !hasLost(state, from)
+  )
+}
+
+/** Whether a voter stands and can still ask somebody. */
+const isAsking = (state: Quorum, id: VoterId): boolean =>
+  votersOf(state, id).some((other) => other !== id && isUnasked(state, id, other) && reach(state, id, other))
+
+/** All other controllers that one reaches. A removed one can still stand, and can ask the same voters. */
+const inReach = (state: Quorum, id: VoterId): readonly VoterId[] =>
+  Object.keys(state.quorum)
+    .map(Number)
+    .filter((other) => other !== id && reach(state, id, other))
+
+/** Whether a voter leads, or can fetch from its leader. */
+function isLed(state: Quorum, id: VoterId): boolean {
+  const { leader, epoch } = voterIn(state, id)
+  if (leader === null || !reach(state, id, leader)) return false
+  return voterIn(state, leader).role === "leader" && voterIn(state, leader).epoch === epoch
+}

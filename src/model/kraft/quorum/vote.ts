@@ -1,0 +1,100 @@
+import type { Draft } from "immer"
+import { connected } from "../../network/channels.ts"
+import type { Kraft } from "../kraft.ts"
+import type { KraftCluster } from "../state.ts"
+import { change, enterEpoch, follow, lead } from "./leadership.ts"
+import { skipsPreVote, votesForAnyLog } from "./vote.variants.ts"
+import {
+  controllerName,
+  isAsGood,
+  lastOf,
+  majorityOf,
+  noAnswers,
+  type Quorum,
+  type Voter,
+  type VoterId,
+  voterIn,
+  votersOf,
+} from "./voters.ts"
+
+/**
+ * Whether the controller `to` votes for `from`, once both are in the same epoch. The log of `from` must be at least as good
+ * as its own: it ends in a later epoch, or in the same epoch and no earlier.
+ *
+ * A pre-vote binds nobody. A controller grants it unless it leads, or has fetched from its leader. A vote is binding: a
+ * controller votes for one candidate in an epoch, and for none once it knows the leader.
+ * Source: KafkaRaftClient.handleVoteRequest, QuorumState.canGrantVote.
+ */
+function grants(kraft: Kraft, state: Quorum, to: VoterId, from: VoterId, isPreVote: boolean): boolean {
+  const voter = voterIn(state, to)
+  const isGood = votesForAnyLog(kraft) || isAsGood(lastOf(state, from), lastOf(state, to))
+  if (isPreVote) return isGood && !isContent(voter)
+  if (voter.role !== "unattached" && voter.role !== "prospective") return false
+  return voter.votedFor === null ? isGood && voter.leader === null : voter.votedFor === from
+}
+
+/** A leader, and a follower that has fetched from its leader, say no to pre-votes. */
+const isContent = ({ role, hasFetched }: Voter): boolean => role === "leader" || (role === "follower" && hasFetched)
+
+/** A request for a vote or a pre-vote, and its answer. The controller in the earlier epoch first moves to the later one. */
+export function exchangeVote(kraft: Kraft, draft: Draft<KraftCluster>, from: VoterId, to: VoterId): void {
+  const { epoch, role } = voterIn(draft, from)
+  const isHeard = connected(draft.links, controllerName(from), controllerName(to))
+  const { epoch: known, leader } = voterIn(draft, to)
+  if (known > epoch) {
+    if (isHeard && leader !== null && leader !== from) follow(draft, from, leader, known)
+    else if (isHeard) enterEpoch(draft, from, known)
+    return
+  }
+  if (known < epoch) enterEpoch(draft, to, epoch)
+  const isGranted = grants(kraft, draft, to, from, role === "prospective")
+  const asked = draft.quorum[to] as Draft<Voter>
+  if (isGranted && role === "candidate") asked.votedFor = from
+  if (!isHeard) return
+  const asking = draft.quorum[from] as Draft<Voter>
+  if (isGranted) asking.votes.push(to)
+  else asking.refusals.push(to)
+  count(kraft, draft, from)
+}
+
+/** A voter asks for pre-votes first, and for votes in the next epoch after that (QuorumState.transitionToProspective). */
+export function stand(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId, isEarly: boolean): void {
+  if (skipsPreVote(kraft)) {
+    becomeCandidate(kraft, draft, id, isEarly)
+    return
+  }
+  const { epoch, votedFor, leader } = voterIn(draft, id)
+  change(draft, id, { role: "prospective", epoch, votedFor, leader, isEarly, votes: [id] })
+  count(kraft, draft, id)
+}
+
+function becomeCandidate(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId, isEarly: boolean): void {
+  const epoch = voterIn(draft, id).epoch + 1
+  change(draft, id, { role: "candidate", epoch, votedFor: id, leader: null, isEarly, votes: [id] })
+  count(kraft, draft, id)
+}
+
+/** Counts the answers so far. A voter that has lost waits until it is time to stand again. */
+function count(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId): void {
+  const { votes, role, isEarly } = voterIn(draft, id)
+  const voters = votersOf(draft, id)
+  const hasWon = votes.filter((voter) => voters.includes(voter)).length >= majorityOf(voters)
+  if (hasWon && role === "prospective") becomeCandidate(kraft, draft, id, isEarly)
+  else if (hasWon) lead(kraft, draft, id)
+  else if (role === "prospective" && hasLost(draft, id))
+    Object.assign(draft.quorum[id] as Draft<Voter>, { role: "unattached", ...noAnswers() })
+}
+
+/** Whether so many have refused that the others make no majority. */
+export function hasLost(state: Quorum, id: VoterId): boolean {
+  const voters = votersOf(state, id)
+  return voters.length - voterIn(state, id).refusals.length < majorityOf(voters)
+}
+
+/** Whether a request changes its receiver, which matters even if the answer is lost. */
+export function changesByVote(kraft: Kraft, state: Quorum, from: VoterId, to: VoterId): boolean {
+  const [asking, asked] = [voterIn(state, from), voterIn(state, to)]
+  if (asked.epoch !== asking.epoch) return asked.epoch < asking.epoch
+  const isVote = asking.role === "candidate" && asked.votedFor === null
+  return isVote && grants(kraft, state, to, from, false)
+}

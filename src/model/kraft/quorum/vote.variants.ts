@@ -1,0 +1,24 @@
+import type { Kraft } from "../kraft.ts"
+import { committedVersion } from "../metadata-log.ts"
+import { listedKey, ownKey } from "./directories.ts"
+import type { Quorum, Voter, VoterId } from "./voters.ts"
+
+/** Wrong: the first candidate that asks gets the vote, even if it lacks committed records. */
+export const votesForAnyLog = ({ rules }: Kraft): boolean => rules.votes === "forAnyLog"
+
+/** Before 4.0 (KIP-996), a voter stood for election at once. */
+export const skipsPreVote = ({ rules }: Kraft): boolean => rules.preVote === "off"
+
+/** KAFKA-17067: a controller that had voted, and learned of no leader, stood for election even if it was no voter. */
+export const standsAsObserver = ({ rules }: Kraft, { role, votedFor }: Pick<Voter, "role" | "votedFor">): boolean =>
+  rules.observerElection === "stands" && role === "unattached" && votedFor !== null
+
+/**
+ * A fix that no release has: a removed voter can stand until its removal is committed. Until then the others may need it,
+ * because only its log may have that record.
+ */
+export function standsUntilRemoved({ rules }: Kraft, state: Quorum, id: VoterId): boolean {
+  if (rules.removedVoter !== "stands") return false
+  const committed = committedVersion(state)
+  return committed.voters?.includes(id) === true && listedKey(committed, id) === ownKey(state, id)
+}

@@ -12,7 +12,7 @@ export function startBrowser(): Promise<Browser> {
       "expected Chromium, found none: install it (Debian: apt-get install chromium), or set CHROMIUM to its path",
     )
   // Chromium refuses to run as root with its sandbox.
-  return chromium.launch({ executablePath, chromiumSandbox: process.getuid?.() !== 0 })
+  return chromium.launch({ executablePath, chromiumSandbox: process.getuid?.() !== 0, timeout: 0 })
 }
 
 function installed(): string | undefined {

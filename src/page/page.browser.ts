@@ -126,6 +126,16 @@ test("the lanes are legible at 1280 pixels: no text is cut or covers another one
   })
 })
 
+test.each(["KIP-101", "KAFKA-13091", "ZAB-1"])("no text leaves the image of %s", async (trace) => {
+  const file = join(folder, `${trace}.svg`)
+  writeFileSync(file, quorate(packageRoot, ["replay", trace, "--svg"], {}, undefined, systems).out)
+  await reading(file, async (page) => {
+    const edges = await page.$$eval("svg, text", (all) => all.map((one) => one.getBoundingClientRect().right))
+    expect(edges.length).toBeGreaterThan(20)
+    expect(Math.max(...edges)).toBe(edges[0])
+  })
+})
+
 test("the page of a trace of 14 steps is smaller than a megabyte", () => {
   expect(statSync(pageOf("KAFKA-18991")).size).toBeLessThan(1_000_000)
 })

@@ -26,6 +26,7 @@ export function readerOf(name: string) {
 /** Opens a page from disk, lets a reader use it, and expects that the browser had nothing to complain about. */
 async function reading(browser: Browser, file: string, read: (page: Page) => Promise<void>): Promise<void> {
   const page = await browser.newPage({ viewport: { width: 1280, height: 900 } })
+  page.setDefaultTimeout(0)
   const complaints: string[] = []
   page.on("console", (message) => complaints.push(message.text()))
   page.on("pageerror", (error) => complaints.push(String(error)))

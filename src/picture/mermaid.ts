@@ -1,21 +1,14 @@
 import { wrapped } from "../trace/text.ts"
+import { arrowText, breakingStep, type Caption, changedBy, factsText, healingText } from "./caption.ts"
 import type { DrawnArrow, Picture, PictureStep } from "./picture.ts"
-
-/** What a diagram says beside its steps. */
-export interface Caption {
-  /** The promise, in a sentence. */
-  readonly says: string
-  /** Whether the last step breaks it. */
-  readonly isBroken: boolean
-  /** What the trace comes to, in a word with its mark: `✗ violated`. */
-  readonly verdict: string
-}
 
 /** Characters in a line of a note. */
 const noteWidth = 48
 
 /** The trace as a Mermaid sequence diagram, in a fenced block that an issue or a pull request shows as a picture. */
-export function mermaidText({ lanes, facts, start, steps }: Picture, { says, isBroken, verdict }: Caption): string {
+export function mermaidText(picture: Picture, caption: Caption): string {
+  const { lanes, facts, start, steps } = picture
+  const { says, verdict } = caption
   const all = lanes.length === 0 ? ["everything"] : lanes
   const idOf = (lane: string): string => `p${all.indexOf(lane) + 1}`
   const over = (some: readonly string[]): string => {
@@ -26,12 +19,11 @@ export function mermaidText({ lanes, facts, start, steps }: Picture, { says, isB
   const note = (some: readonly string[], text: string): string => `Note over ${over(some)}: ${lines(text)}`
   const part = (name: PictureStep["part"]): readonly PictureStep[] => steps.filter((step) => step.part === name)
   const [healing, loop] = [part("healing"), part("loop")]
-  const last = (healing.length > 0 ? [] : loop.length > 0 ? loop : part("steps")).at(-1)
+  const breaking = breakingStep(picture, caption)
   const drawn = (step: PictureStep): readonly string[] => {
-    const news = facts.filter((name) => (step.summary[name] ?? "") !== (before(step)[name] ?? ""))
-    const now = news.map((name) => `${name}: ${step.summary[name] || "none"}`).join(" · ")
+    const now = factsText(changedBy(step, facts, picture), step.summary)
     const text = now === "" ? step.says : `${step.says}; ${now}`
-    const isBreaking = isBroken && step === last
+    const isBreaking = step === breaking
     const where = step.actors.some((actor) => all.includes(actor)) ? step.actors : all
     const body = [
       ...step.arrows.map((arrow) => arrowLine(arrow, idOf, step.isMinor ? `${step.number}. ` : "")),
@@ -41,7 +33,6 @@ export function mermaidText({ lanes, facts, start, steps }: Picture, { says, isB
     ]
     return isBreaking ? ["rect rgba(220, 50, 50, 0.2)", ...body.map(indented), "end"] : body
   }
-  const before = ({ number }: PictureStep) => steps[number - 2]?.summary ?? start
   const atStart = Object.entries(start).filter(([, value]) => value !== "")
   return [
     "```mermaid",
@@ -53,7 +44,7 @@ export function mermaidText({ lanes, facts, start, steps }: Picture, { says, isB
         ? []
         : [note(all, `At the start: ${atStart.map(([name, value]) => `${name} ${value}`).join(" · ")}`)]),
       ...part("steps").flatMap(drawn),
-      ...(healing.length === 0 ? [] : [note(all, "Faults stop here. The rest happens by itself.")]),
+      ...(healing.length === 0 ? [] : [note(all, healingText)]),
       ...healing.flatMap(drawn),
       ...(loop.length === 0 ? [] : ["loop for ever", ...loop.flatMap(drawn).map(indented), "end"]),
       note(all, `${verdict}: ${says}`),
@@ -64,14 +55,9 @@ export function mermaidText({ lanes, facts, start, steps }: Picture, { says, isB
 
 const indented = (line: string): string => `  ${line}`
 
-function arrowLine(
-  { from, to, says, count, link }: DrawnArrow,
-  idOf: (lane: string) => string,
-  number: string,
-): string {
-  const text = link === undefined ? says : `the link ${link === "cut" ? "is cut" : "works again"}`
-  const times = count > 1 ? ` (${count} times)` : ""
-  return `${idOf(from)}${link === "cut" ? "--x" : link === "healed" ? "-->>" : "->>"}${idOf(to)}: ${escaped(number + text + times)}`
+function arrowLine(arrow: DrawnArrow, idOf: (lane: string) => string, number: string): string {
+  const { from, to, link } = arrow
+  return `${idOf(from)}${link === "cut" ? "--x" : link === "healed" ? "-->>" : "->>"}${idOf(to)}: ${escaped(number + arrowText(arrow))}`
 }
 
 /** A text for a note: a line for each thing that happened, and long lines broken. */

@@ -46,6 +46,7 @@ Output
   --html FILE               write a page about each violation, to step through it in a browser
   --json                    one JSON document on stdout; everything else goes to stderr
   --mermaid                 the same with each violation as a sequence diagram, to paste into an issue or a pull request
+  --svg                     the same with a sequence diagram as an image, for a slide or a wiki
   --itf                     the same with the first violation as states in the format of Apalache and Quint
 
 Examples

@@ -11,6 +11,13 @@ test("--mermaid prints a diagram alone on stdout, and the story on stderr", () =
   expect(err).toContain("Broken: never-the-target")
 })
 
+test("--svg prints one image on stdout", () => {
+  const { code, out } = quorate(root, [...target, "--svg"])
+  expect(code).toBe(1)
+  expect(out).toMatch(/^<svg .*<title>The big jug never holds the target<\/title>.*<\/svg>$/s)
+  expect(quorate(root, ["replay", "a.yaml", "b.yaml", "--svg"]).err).toContain("--svg: expected one trace, found 2")
+})
+
 test("--itf prints one document on stdout", () => {
   const { code, out } = quorate(root, [...target, "--itf"])
   const { states } = JSON.parse(out)

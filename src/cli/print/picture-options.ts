@@ -4,6 +4,7 @@ import type { TracePage } from "../../page/page-data.ts"
 import { itfText } from "../../picture/itf.ts"
 import { mermaidText } from "../../picture/mermaid.ts"
 import { pictureOf } from "../../picture/picture.ts"
+import { svgText } from "../../picture/svg.ts"
 import type { System } from "../../spec/system.ts"
 import { storedForm } from "../../trace/baseline.ts"
 import { whereText } from "../../trace/where.ts"
@@ -13,19 +14,21 @@ import type { Io } from "../io.ts"
 export const pictureOptions = {
   html: { type: "string" },
   mermaid: { type: "boolean" },
+  svg: { type: "boolean" },
   itf: { type: "boolean" },
 } as const
 
 /** What takes the place of the story on stdout. */
-export type PrintedForm = "mermaid" | "itf" | undefined
+export type PrintedForm = "mermaid" | "svg" | "itf" | undefined
 
 /** The form that was asked for. Only one document fits on stdout. */
 export function printedForm(values: {
   readonly mermaid?: boolean | undefined
+  readonly svg?: boolean | undefined
   readonly itf?: boolean | undefined
   readonly json?: boolean | undefined
 }): PrintedForm {
-  const given = (["mermaid", "itf", "json"] as const).filter((name) => values[name] === true)
+  const given = (["mermaid", "svg", "itf", "json"] as const).filter((name) => values[name] === true)
   if (given.length > 1)
     throw new QuorateError(
       "USAGE",
@@ -86,8 +89,11 @@ export function printTraces(form: PrintedForm, traces: readonly DrawnTrace[], io
   if (first === undefined) io.err(`note: --${form}: no promise is broken, so there is no trace to print`)
   else if (form === "mermaid") for (const trace of traces) io.out(mermaidText(pictureOf(trace.model, trace), trace))
   else {
-    io.out(itfText(first.model, first, { source: first.source, description: first.says }))
+    const { model, source, says } = first
+    io.out(
+      form === "svg" ? svgText(pictureOf(model, first), first) : itfText(model, first, { source, description: says }),
+    )
     if (traces.length > 1)
-      io.err(`note: --itf: this is the first of ${traces.length} traces; --trace-dir DIR writes them all`)
+      io.err(`note: --${form}: this is the first of ${traces.length} traces; --trace-dir DIR writes them all`)
   }
 }

@@ -35,8 +35,8 @@ export function replay(args: readonly string[], context: Context): number {
   if (positionals.length === 0) throw new QuorateError("USAGE", "replay: expected a trace file, found none")
   const form = printedForm(values)
   const html = pageFile(values.html)
-  if (form === "itf" && positionals.length > 1)
-    throw new QuorateError("USAGE", `--itf: expected one trace, found ${positionals.length}; print each by itself`)
+  if ((form === "itf" || form === "svg") && positionals.length > 1)
+    throw new QuorateError("USAGE", `--${form}: expected one trace, found ${positionals.length}; print each by itself`)
   const overrides = setOptions(values.set, args)
   const say = values.json === true || form !== undefined ? io.err : io.out
   const results = positionals.map((given) => {

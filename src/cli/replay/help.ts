@@ -18,6 +18,7 @@ run and decide the result, so it is never undecided.
   --html FILE               write a page to step through the trace in a browser
   --json                    one JSON document on stdout; everything else goes to stderr
   --mermaid                 the same with a sequence diagram, to paste into an issue or a pull request
+  --svg                     the same with a sequence diagram as an image, for a slide or a wiki
   --itf                     the same with the states in the format of Apalache and Quint
 
 Examples

@@ -6,15 +6,16 @@ import { packageRoot } from "../src/spec/package-root.ts"
 /** The figures of the README: the number of published bugs, and some rows of BENCHMARKS.md. */
 export function headlineFigures(): string {
   const cluster = measured("the smallest cluster", "Quorate, 1 thread, every promise and fair run")
-  const large = measured("KIP-320 3,3,3,2", "Quorate, 1 thread")
-  const small = measured("KIP-320 3,2,2,2", "TLC, 1 worker")
+  const spin = "Spin, depth first"
+  const [small, large] = ["KIP-320 3,2,2,2", "KIP-320 3,3,3,2"]
+  const ours = (workload: string) => measured(workload, "Quorate, 1 thread")
   return [
     "| What | Figure |",
     "|---|---|",
     `| Bugs of Kafka and ZooKeeper, published or found here, each reproduced by a shortest trace | ${readBugs(join(packageRoot, "spec/bugs")).length} |`,
     `| The smallest cluster, with all promises and every fair run: ${cluster.states} states | ${cluster.seconds} s |`,
-    `| The published specification of KIP-320 on one thread: ${large.states} states | ${large.seconds} s |`,
-    `| The same with ${small.states} states: how much longer TLC takes | ${Math.round(small.times)} times |`,
+    `| The published specification of KIP-320, ${ours(small).states} states | ${ours(small).seconds} s. Spin, depth first: ${measured(small, spin).seconds} s. TLC: ${measured(small, "TLC, 1 worker").seconds} s |`,
+    `| The same with ${ours(large).states} states | ${ours(large).seconds} s. Spin, depth first: ${measured(large, spin).seconds} s |`,
   ].join("\n")
 }
 
@@ -24,5 +25,5 @@ function measured(workload: string, who: string) {
   const row = lines.find((line) => line.startsWith(`| ${workload} | ${who} |`))
   if (row === undefined) throw new Error(`BENCHMARKS.md has no row for ${workload}, ${who}`)
   const [, , , seconds = "", , states = ""] = row.split("|").map((cell) => cell.trim())
-  return { seconds: Math.round(Number(seconds)), states, times: Number(row.split("|").at(-2)) }
+  return { seconds: Number(seconds).toFixed(Number(seconds) < 10 ? 1 : 0), states }
 }

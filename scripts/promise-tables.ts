@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { systems } from "../properties/systems.ts"
-import { wrongModels } from "../properties/wrong-models/index.ts"
+import { wrongModelOf } from "../properties/wrong-models/index.ts"
 import type { Property } from "../src/engine/index.ts"
+import { invariant } from "../src/errors.ts"
 import { configsByGrain } from "../src/spec/grains.ts"
 import { packageRoot } from "../src/spec/package-root.ts"
 import { readRules } from "../src/spec/rules.ts"
@@ -16,14 +17,25 @@ export function promisesByTopic(): string {
   const rules = readRules(folder)
   const rows = ofSystems((system) => configsByGrain(system).flatMap(system.properties))
   const topicOf = new Map(rules.map(({ id, file }) => [id, file]))
-  return [...new Set(rules.map(({ file }) => file))]
-    .map((file) => {
-      const promises = rows.filter(
-        ({ kind, cites = [] }) => kind !== "sometimes" && topicOf.get(cites[0] ?? "") === file,
-      )
-      return topic(file, promises)
-    })
-    .join("\n\n")
+  const topics = [...new Set(topicOf.values())].map((file) => ({
+    file,
+    promises: rows.filter(({ kind, cites = [] }) => kind !== "sometimes" && topicOf.get(cites[0] ?? "") === file),
+  }))
+  return [
+    ...topics
+      .filter(({ promises }) => promises.length > 0)
+      .flatMap(({ file, promises }) => [
+        `### ${title(file)}`,
+        `${introduction(file)} [Its rules](../spec/rules/${file})`,
+        table(promises),
+      ]),
+    "### Other topics",
+    "These rules have no promises of their own.",
+    topics
+      .filter(({ promises }) => promises.length === 0)
+      .map(({ file }) => `- [${title(file)}](../spec/rules/${file}). ${introduction(file)}`)
+      .join("\n"),
+  ].join("\n\n")
 }
 
 /** Goals, which a run should reach, as a table. */
@@ -50,15 +62,6 @@ function ofSystems(properties: (system: (typeof systems)[number]) => readonly Ro
   return [...byName.values()]
 }
 
-function topic(file: string, rows: readonly Row[]): string {
-  return [
-    `### ${title(file)}`,
-    "",
-    `${introduction(file)} [Its rules](../spec/rules/${file})`,
-    ...(rows.length === 0 ? [] : ["", table(rows)]),
-  ].join("\n")
-}
-
 /** `kafka/control-requests.yaml` is `Kafka: control requests`. */
 function title(file: string): string {
   const [first = "", second] = file.replace(".yaml", "").replaceAll("-", " ").replace("kip ", "KIP-").split("/")
@@ -71,6 +74,7 @@ function title(file: string): string {
 function introduction(file: string): string {
   const lines = readFileSync(join(folder, file), "utf8").split("\n")
   const end = lines.findIndex((line) => !line.startsWith("#"))
+  invariant(end > 0, `spec/rules/${file} must begin with a comment that says what its rules are about`)
   return lines
     .slice(0, end)
     .map((line) => line.replace(/^# ?/, ""))
@@ -81,14 +85,16 @@ function table(rows: readonly Row[], name = "Promise"): string {
   return [
     `| ${name} | In words | Rules |`,
     "|---|---|---|",
-    ...rows.map(({ name, says, cites = [] }) => `| ${linked(name)} | ${says} | ${cites.map(code).join(", ")} |`),
+    ...rows.map(
+      ({ name, says, cites = [] }) => `| ${linked({ name, says })} | ${says} | ${cites.map(code).join(", ")} |`,
+    ),
   ].join("\n")
 }
 
 const code = (text: string): string => `\`${text}\``
 
 /** A name leads to the trace of a wrong model that breaks the promise. */
-function linked(name: string): string {
-  const wrong = wrongModels.find(({ property }) => property === name)
+function linked({ name, says }: Pick<Row, "name" | "says">): string {
+  const wrong = wrongModelOf({ name, says })
   return wrong === undefined ? code(name) : `[${code(name)}](../traces/${wrong.system}/${name}.yaml)`
 }

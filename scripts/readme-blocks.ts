@@ -4,6 +4,7 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { atomic, twoPhaseCommit } from "../examples/two-phase-commit/two-phase-commit.ts"
 import { assertModel } from "../src/engine/index.ts"
+import { glossary } from "../src/spec/glossary.ts"
 import { packageRoot } from "../src/spec/package-root.ts"
 import { bundledCommand } from "./bundled-command.ts"
 import { headlineFigures } from "./headline-figures.ts"
@@ -33,11 +34,13 @@ const shell = (args: readonly string[], output: string): string =>
 
 /** Tables that come from data, a short command, and the failure of the example's test. */
 export function quickBlocks(): readonly Block[] {
+  const survive = ["survive", "--controllers", "3"]
   const quorum = ["quorum", "3", "4", "5"]
   return [
-    { name: "survives", page: "README.md", text: shell(["survive"], tableIn(printed(["survive"]))) },
+    { name: "survives", page: "README.md", text: shell(survive, printed(survive)) },
     { name: "figures", page: "README.md", text: headlineFigures() },
     { name: "quorum", page: "docs/quorums.md", text: shell(quorum, printed(quorum)) },
+    { name: "glossary", page: "docs/glossary.md", text: glossaryTable() },
     { name: "promises", page: "docs/modelled.md", text: promisesByTopic() },
     { name: "goals", page: "docs/modelled.md", text: goals() },
     { name: "unpromised", page: "docs/modelled.md", text: unpromised() },
@@ -48,6 +51,19 @@ export function quickBlocks(): readonly Block[] {
     },
   ]
 }
+
+const glossaryTable = (): string =>
+  [
+    "| Our word | The usual words | Meaning |",
+    "|---|---|---|",
+    ...glossary.map(({ term, also, says }) => `| ${term} | ${also.join(", ")} | ${says} |`),
+  ].join("\n")
+
+/** The picture at the top of the README. */
+export const counterexample = (): { readonly path: string; readonly text: string } => ({
+  path: "docs/kip-101.svg",
+  text: `${printed(["replay", "KIP-101", "--svg"])}\n`,
+})
 
 function failure(): string {
   try {
@@ -73,31 +89,19 @@ export function judgedBlock(cwd: string): Block {
 export function searchBlocks(): readonly Block[] {
   const cwd = mkdtempSync(join(tmpdir(), "quorate-pages-"))
   try {
-    const check = ["check", "kip-101", "--trace-dir", "found"]
-    const found = printed(check, cwd)
+    const found = printed(["check", "kip-101", "--trace-dir", "found"], cwd)
     const trace = /replay (found\/\S+)/.exec(found)?.[1]
     if (trace === undefined) throw new Error(`no trace was written: ${found}`)
     const replay = ["replay", trace]
     const fixed = [...replay, "--set", "kafka.truncation=fetch"]
     return [
       judgedBlock(cwd),
-      { name: "counterexample", page: "README.md", text: shell(check, storyIn(found)) },
       { name: "replay", page: "docs/traces.md", text: shell(replay, printed(replay, cwd)) },
       { name: "fixed", page: "docs/traces.md", text: shell(fixed, printed(fixed, cwd)) },
     ]
   } finally {
     rmSync(cwd, { recursive: true, force: true })
   }
-}
-
-/** The output up to the end of its first table. */
-const tableIn = (output: string): string => `${output.split("\n\n").slice(0, 2).join("\n\n")}\n[…]`
-
-/** The output up to the line that names the broken promise. */
-function storyIn(output: string): string {
-  const [story] = /^.*?^ *Broken: [^\n]*/ms.exec(output) ?? []
-  if (story === undefined) throw new Error(`expected a broken promise, found ${output}`)
-  return `${story}\n[…]`
 }
 
 const marked = (name: string): RegExp => new RegExp(`(<!-- generated: ${name} -->\n)(.*?)(<!-- end -->)`, "s")

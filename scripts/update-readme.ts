@@ -1,9 +1,11 @@
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { packageRoot } from "../src/spec/package-root.ts"
-import { type Block, quickBlocks, searchBlocks, withBlock } from "./readme-blocks.ts"
+import { type Block, counterexample, quickBlocks, searchBlocks, withBlock } from "./readme-blocks.ts"
 
 /** Rewrites the generated parts of the pages: `npm run readme`, or `npm run readme -- tables` for the quick ones only. */
+const picture = counterexample()
+writeFileSync(join(packageRoot, picture.path), picture.text)
 write(quickBlocks())
 if (!process.argv.includes("tables")) write(searchBlocks())
 

@@ -56,6 +56,9 @@ export function tableRows(markdown: string, firstHeader: string): readonly (read
   return lines.slice(start + 2, end < 0 ? undefined : end).map(cellsOf)
 }
 
+/** The parts of a text that stand in backticks. */
+export const quoted = (text = ""): readonly string[] => [...text.matchAll(/`([^`]+)`/g)].map(([, name = ""]) => name)
+
 const cellsOf = (line: string): readonly string[] =>
   line.startsWith("|")
     ? line

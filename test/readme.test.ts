@@ -1,24 +1,22 @@
-import { readFileSync } from "node:fs"
+import { readdirSync, readFileSync } from "node:fs"
 import { join, posix } from "node:path"
 import { describe, expect, test } from "vitest"
 import { systems } from "../properties/systems.ts"
-import { blockIn, quickBlocks } from "../scripts/readme-blocks.ts"
+import { blockIn, counterexample, quickBlocks } from "../scripts/readme-blocks.ts"
 import { exitCodes } from "../src/cli/exit.ts"
 import { commands as byName } from "../src/cli/main.ts"
 import { strategies } from "../src/engine/index.ts"
+import { bugSchema } from "../src/spec/bugs.ts"
 import { packageRoot } from "../src/spec/package-root.ts"
-import { readScenario } from "../src/spec/scenario.ts"
-import { deadLinks, fencedBlocks, linksOf, tableRows } from "./markdown.ts"
+import { deadLinks, fencedBlocks, linksOf, quoted, tableRows } from "./markdown.ts"
 import { projectFiles } from "./project-files.ts"
-import { fileIn, toyRoot } from "./toy-io.ts"
+import { fileIn, quorate, toyRoot } from "./toy-io.ts"
 
 const read = (path: string): string => readFileSync(join(packageRoot, path), "utf8")
 const pages = projectFiles().filter(({ path }) => path.endsWith(".md"))
 const readme = read("README.md")
 const commands = [...byName.keys(), "help"]
 const { scripts, files: shipped } = JSON.parse(read("package.json"))
-
-const quoted = (cell = ""): readonly string[] => [...cell.matchAll(/`([^`]+)`/g)].map(([, name = ""]) => name)
 
 /** Whether npm packs a file of the project. */
 const isShipped = (path: string): boolean =>
@@ -50,6 +48,12 @@ describe("the README", () => {
     expect(readme.split("\n").slice(0, 20).join("\n")).toMatch(/npm ci && npm start .*\nnpm test /)
   })
 
+  test("shows the counterexample on its first screen, as the command draws it (npm run readme)", () => {
+    const { path, text } = counterexample()
+    expect(linksOf(readme.split("\n").slice(0, 20).join("\n"))).toContain(path)
+    expect(read(path)).toBe(text)
+  })
+
   test("has at most 160 lines", () => {
     expect(readme.trimEnd().split("\n").length).toBeLessThanOrEqual(160)
   })
@@ -73,6 +77,13 @@ test("docs/scenarios.md says what every strategy is good at", () => {
   expect(found.toSorted()).toEqual(strategies.toSorted())
 })
 
+test("spec/README.md explains every folder, and every key of a bug", () => {
+  const page = read("spec/README.md")
+  const folders = readdirSync(join(packageRoot, "spec")).filter((name) => !name.includes("."))
+  const names = [...folders.map((name) => `${name}/`), ...Object.keys(bugSchema.shape)]
+  expect(names.filter((name) => !page.includes(`\`${name}\``))).toEqual([])
+})
+
 test("docs/exit-codes.md has the exit code of every verdict", () => {
   const found = tableRows(read("docs/exit-codes.md"), "Code").map(([code, verdict]) => [
     quoted(verdict)[0],
@@ -81,9 +92,9 @@ test("docs/exit-codes.md has the exit code of every verdict", () => {
   expect(Object.fromEntries(found)).toEqual(exitCodes)
 })
 
-test.each(["README.md", "docs/scenarios.md"])("%s has a scenario that can be read", (path) => {
-  const [scenario] = fencedBlocks(read(path), "yaml")
-  expect(readScenario(fileIn(toyRoot(), "page.yaml", scenario?.text ?? ""), systems).properties).not.toEqual([])
+test.each(["README.md", "docs/scenarios.md", "docs/keys.md"])("%s has a scenario that passes", (path) => {
+  const file = fileIn(toyRoot(), "page.yaml", fencedBlocks(read(path), "yaml")[0]?.text ?? "")
+  expect(quorate(packageRoot, ["check", file, "--runs", "5"], {}, undefined, systems)).toMatchObject({ code: 0 })
 })
 
 test.each(quickBlocks())("$page shows what is generated: $name (npm run readme)", ({ page, name, text }) => {

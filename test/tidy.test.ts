@@ -65,13 +65,6 @@ describe("properties", () => {
   const properties = variants.flatMap(({ chosen, properties }) => properties(chosen))
   const names = [...new Set(properties.map(({ name }) => name))]
 
-  test.each(names.filter((name) => properties.find((one) => one.name === name)?.kind !== "sometimes"))(
-    "%s has a wrong model on which it fails",
-    (name) => {
-      expect(wrongModels.map(({ property }) => property)).toContain(name)
-    },
-  )
-
   test("every wrong model is about an existing property", () => {
     const unpromised = systems.flatMap((system) => system.unpromised?.(system.config.parse({})) ?? [])
     const all = [...names, ...unpromised.map(({ name }) => name)]

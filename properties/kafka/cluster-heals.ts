@@ -7,10 +7,10 @@ import { authoritativeTree, children } from "../../src/model/zookeeper/index.ts"
 import { brokersWithDisk, copyOf, storedPartitions, upBrokers } from "./stored-partitions.ts"
 import { unhealedBrokers } from "./unhealed-brokers.ts"
 
-/** The state that an operator waits for after an incident. */
+/** The state that an operator waits for after an incident. docs/limits.md names the defects that it finds or skips. */
 export const clusterHeals = afterHealing<ClusterState>({
   name: "cluster-heals",
-  says: "Once faults stop, the cluster recovers. There is one ZooKeeper leader and one controller, and all ZooKeeper trees are equal. All running brokers are registered. A partition with a live replica in the ISR has a leader, and all its live replicas are in sync. Kafka breaks this if a broker has kept the log of an earlier topic with the same name (KAFKA-7362). A partition whose replicas all run has a leader too. Kafka breaks this if a cancelled or replaced reassignment removes the last replica in sync (KAFKA-14424). Deletions and reassignments are complete, unless they wait for a missing broker. A replica whose disk has failed counts as dead until its broker restarts. No broker leads or follows a partition that it has no replica of. A partition is not judged while its leader waits because the controller has lost the answer to a change of the ISR (lost-isr-answer). Nor is a new partition whose state the controller has created without knowing it (leaderless-partition)",
+  says: "Once faults stop, the cluster recovers. ZooKeeper has one leader and equal trees, there is one controller, and all running brokers are registered. A partition with a live ISR member, or whose replicas all run, has a leader, and its live replicas are in sync. Deletions and reassignments are complete, unless they wait for a missing broker or a failed disk. No broker serves a partition that it has no replica of. Partitions that wait after a lost answer of ZooKeeper are not judged",
   cites: [
     "kafka.controller-failover",
     "kafka.failover-offline-replicas",

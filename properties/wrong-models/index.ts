@@ -1,4 +1,6 @@
+import type { Property } from "../../src/engine/index.ts"
 import { clusterWrongModels } from "./cluster.ts"
+import { judged } from "./judged.ts"
 import { kip966WrongModels } from "./kip-966.ts"
 import { kraftWrongModels } from "./kraft.ts"
 import { kraftClusterWrongModels } from "./kraft-cluster.ts"
@@ -11,8 +13,7 @@ import type { WrongModel } from "./wrong-model.ts"
 import { zabWrongModels } from "./zab.ts"
 import { zooKeeperWrongModels } from "./zookeeper.ts"
 
-export { judged } from "./judged.ts"
-export type { WrongModel } from "./wrong-model.ts"
+export { judged, type WrongModel }
 
 /** At least one wrong model for each property. The property must fail on it. */
 export const wrongModels: readonly WrongModel[] = [
@@ -28,3 +29,10 @@ export const wrongModels: readonly WrongModel[] = [
   ...kraftQuorumWrongModels,
   ...kip966WrongModels,
 ]
+
+/**
+ * A wrong model that breaks this very promise. Models can share a promise, and then one wrong model serves them all.
+ * They can also promise different things under one name, so the name is not enough.
+ */
+export const wrongModelOf = ({ name, says }: Pick<Property<object>, "name" | "says">): WrongModel | undefined =>
+  wrongModels.find((one) => one.property === name && judged(one, "wrong").property.says === says)

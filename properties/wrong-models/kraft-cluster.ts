@@ -70,6 +70,13 @@ export const kraftClusterWrongModels: readonly WrongModel[] = [
     set: { "kraft.unfencing": "atLogEnd" },
   },
   {
+    property: "cluster-heals",
+    system: "kraft",
+    wrong: "a new controller starts no sessions, so it never fences a broker that is already dead (KAFKA-18138)",
+    config: small(2, 1, { controllerFailovers: 1, brokersRemoved: 1 }),
+    set: { "kraft.failoverSessions": "none" },
+  },
+  {
     property: "registrations-last",
     system: "kraft",
     wrong: "a running broker that registers again gets a new broker epoch (before KAFKA-16952)",

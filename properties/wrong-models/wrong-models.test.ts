@@ -3,7 +3,7 @@ import { exhaustive, explore } from "../../src/engine/index.ts"
 import { configsByGrain } from "../../src/spec/grains.ts"
 import { isThorough, some } from "../../test/thorough.ts"
 import { systems } from "../systems.ts"
-import { judged, wrongModels } from "./index.ts"
+import { judged, wrongModelOf, wrongModels } from "./index.ts"
 
 /** More than enough runs to find each violation with this seed. Traces are shrunk in the slow suite. */
 const find = { runs: 8_000, depth: 80, seed: 1, extraRuns: 0, shrinkStatesMax: 1_000, healEvery: 1 }
@@ -29,12 +29,10 @@ test.each(some(withRightModel))("$property holds without the mistake that $wrong
   expect(steps > 0 ? verdict : exhaustive(model, [property]).verdict).toBe(steps > 0 ? "passed" : "holds")
 })
 
-test("every property has a wrong model", () => {
-  for (const system of systems) {
-    const promises = configsByGrain(system)
-      .flatMap(system.properties)
-      .filter(({ kind }) => kind !== "sometimes")
-    const named = new Set(wrongModels.map(({ property }) => property))
-    expect(promises.map(({ name }) => name).filter((name) => !named.has(name))).toEqual([])
-  }
+test.each(systems)("every promise of $name has a wrong model", (system) => {
+  const promises = configsByGrain(system)
+    .flatMap(system.properties)
+    .filter(({ kind }) => kind !== "sometimes")
+  const distinct = [...new Map(promises.map((promise) => [promise.name + promise.says, promise])).values()]
+  expect(distinct.filter((promise) => wrongModelOf(promise) === undefined).map(({ name }) => name)).toEqual([])
 })

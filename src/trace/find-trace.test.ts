@@ -29,6 +29,11 @@ test("a promise names the trace of its wrong model, and a name that several trac
   expect(findTrace("WeakIsr", packageRoot).shownAs).toBe("WeakIsr")
 })
 
+test("of the traces of a promise in both clusters, the one with KRaft needs its folder", () => {
+  expect(findTrace("cluster-heals", packageRoot).shownAs).toBe("traces/cluster/cluster-heals.yaml")
+  expect(findTrace("kraft/cluster-heals", packageRoot).shownAs).toBe("traces/kraft/cluster-heals.yaml")
+})
+
 test("a file of the user's comes first, whatever it is called", () => {
   const mine = fileIn(toyRoot(), "KIP-101.yaml", "model: cluster")
   expect(findTrace(mine, packageRoot)).toEqual({ path: mine, shownAs: mine })

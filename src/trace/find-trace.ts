@@ -7,14 +7,17 @@ const folder = "traces"
 
 /**
  * A trace by its path, or one that comes with this package: by its path there (`traces/bugs/KIP-101.yaml`), or by the name
- * of its promise or published bug (`KIP-101`), if only one file is called like that. A bug's other ids work too.
+ * of its promise or published bug (`KIP-101`), if only one file is called like that, or one is of the model `cluster`.
+ * A bug's other ids work too.
  */
 export function findTrace(given: string, root: string): Found {
   if (existsSync(given)) return { path: given, shownAs: given }
   const name = given.replace(/^(\.\/)?traces\//, "").replace(/\.ya?ml$/, "")
   const files = shippedTraces(root)
   const called = files.filter((file) => file.endsWith(`/${name}.yaml`))
-  const file = files.find((one) => one === `${name}.yaml`) ?? (called.length === 1 ? called[0] : traceOfBug(name, root))
+  const file =
+    files.find((one) => one === `${name}.yaml` || one === `cluster/${name}.yaml`) ??
+    (called.length === 1 ? called[0] : traceOfBug(name, root))
   return file === undefined
     ? { path: given, shownAs: given }
     : { path: join(root, folder, file), shownAs: `${folder}/${file}` }

@@ -20,11 +20,6 @@ describe.each(terms)("$term", (term) => {
   })
 })
 
-test("no two terms have a word in common", () => {
-  const words = terms.flatMap(({ term, also }) => [term, ...also]).map((word) => word.toLowerCase())
-  expect(words.filter((word, index) => words.indexOf(word) !== index)).toEqual([])
-})
-
 test("an event that is not possible is named with its line", () => {
   const [term] = terms
   const wrong = { ...term, events: [{ action: "CrashBroker", choice: { broker: 99 } }] } as (typeof terms)[number]

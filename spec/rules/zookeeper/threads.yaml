@@ -1,3 +1,5 @@
+# What happens when a server's threads fail or stop, at the level of detail `server`.
+
 - id: zookeeper.failed-leader
   says: >-
     A leader whose log thread has failed steps down.

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { quorate } from "../../../test/toy-io.ts"
+import type { Word } from "../../spec/glossary.ts"
 import { packageRoot } from "../../spec/package-root.ts"
 
 const explain = (...words: readonly string[]) => quorate(packageRoot, ["explain", ...words], {}, undefined, systems)
@@ -11,6 +12,23 @@ test.each([["ISR"], ["isr"], ["In-Sync replicas"], ["in", "sync", "replicas"]])(
   expect(out).toMatch(/^ISR\n {2}The in-sync replicas/)
   expect(out).toContain("broker 3 leaves the ISR")
   expect(out).toContain("Rule kafka.isr-expansion: ")
+})
+
+test.each([
+  ["invariant", "always (also: invariant, safety"],
+  ["Safety", "always ("],
+  ["liveness", "afterHealing ("],
+  ["mutant", "wrong model (also: mutant)\n  A model with a rule that is wrong on purpose."],
+  ["candidate-5", "missed-epoch (also: CANDIDATE-5)\n  A leader that missed"],
+])("%s leads to our own word", (word, start) => {
+  expect(explain(word).out.slice(0, start.length)).toBe(start)
+})
+
+test("no two entries share a word", () => {
+  const { terms }: { terms: readonly Word[] } = JSON.parse(explain("--json").out)
+  const words = terms.flatMap(({ term, also }) => [term, ...also]).map((word) => word.toLowerCase())
+  expect(words).toContain("mutant")
+  expect(words.filter((word, index) => words.indexOf(word) !== index)).toEqual([])
 })
 
 test("a program gets the steps and the sources", () => {

@@ -1,5 +1,7 @@
 import { join } from "node:path"
 import { QuorateError } from "../../errors.ts"
+import { findEntry, readBugs } from "../../spec/bugs.ts"
+import { glossary, type Word } from "../../spec/glossary.ts"
 import { suggestion } from "../../spec/nearest.ts"
 import { readRules } from "../../spec/rules.ts"
 import { readTerms, type Term } from "../../spec/terms.ts"
@@ -15,26 +17,31 @@ import { sourceText } from "./rules.ts"
 export const explainHelp = `quorate explain [TERM]
 
 Explains a word of Kafka or ZooKeeper in two sentences, shows it in a tiny run of the model, and names the rule behind
-it. Without TERM, lists all words.
+it. Also knows Quorate's own words, and the usual words for them. Without TERM, lists all words.
 
 Examples
 $ quorate explain ISR
-$ quorate explain min.insync.replicas`
+$ quorate explain min.insync.replicas
+$ quorate explain liveness`
 
 /** `quorate explain [TERM]`: what a word of Kafka or ZooKeeper means, with a tiny run that shows it. */
 export function explain(args: readonly string[], context: Context): number {
   const { io, root, help } = context
   const { values, positionals } = parse("explain", args, {})
   if (values.help === true) return help(explainHelp)
-  const terms = readTerms(join(root, "spec/terms"))
+  const withRuns = readTerms(join(root, "spec/terms"))
+  const terms = [...withRuns, ...glossary]
   if (positionals.length === 0) {
     if (values.json === true)
       io.out(JSON.stringify({ terms: terms.map(({ term, also, says }) => ({ term, also, says })) }, null, 2))
     else for (const line of overview(terms, context)) io.out(line)
     return 0
   }
-  const found = termCalled(positionals.join(" "), terms)
-  const explained = explanation(found, context)
+  const given = positionals.join(" ")
+  const term = termCalled(given, withRuns)
+  const explained = term
+    ? explanation(term, context)
+    : definition(termCalled(given, glossary) ?? bugCalled(given, context) ?? refuse(given, terms), context)
   if (values.json === true) io.out(JSON.stringify(explained.json, null, 2))
   else for (const line of explained.lines) io.out(line)
   return 0
@@ -43,9 +50,17 @@ export function explain(args: readonly string[], context: Context): number {
 /** Case, spaces, dots and hyphens do not matter. */
 const plain = (word: string): string => word.toLowerCase().replaceAll(/[^a-z0-9=]/g, "")
 
-function termCalled(given: string, terms: readonly Term[]): Term {
-  const found = terms.find(({ term, also }) => [term, ...also].some((word) => plain(word) === plain(given)))
-  if (found !== undefined) return found
+const termCalled = <T extends Word>(given: string, terms: readonly T[]): T | undefined =>
+  terms.find(({ term, also }) => [term, ...also].some((word) => plain(word) === plain(given)))
+
+function bugCalled(given: string, { io, root }: Context): Word | undefined {
+  const bug = findEntry(given, readBugs(join(root, "spec/bugs")))
+  if (bug === undefined) return undefined
+  const says = `${bug.says} To see it happen: ${io.program} bugs ${bug.id}`
+  return { term: bug.id, also: bug.number === undefined ? [] : [bug.number], says }
+}
+
+function refuse(given: string, terms: readonly Word[]): never {
   const words = terms.flatMap(({ term, also }) => [term, ...also])
   throw new QuorateError(
     "USAGE",
@@ -53,16 +68,25 @@ function termCalled(given: string, terms: readonly Term[]): Term {
   )
 }
 
-function overview(terms: readonly Term[], { io }: Context): readonly string[] {
+function overview(terms: readonly Word[], { io }: Context): readonly string[] {
   const { strong } = paintFor(io)
   return [
     ...terms.flatMap(({ term, says }) => [strong(term), ...wrapped(firstSentence(says), io.width, "  ")]),
     "",
-    `With a run that shows it: ${io.program} explain TERM`,
+    `More about one word: ${io.program} explain TERM`,
   ]
 }
 
 const firstSentence = (text: string): string => /^.*?\.(?= [A-Z]|$)/s.exec(text)?.[0] ?? text
+
+/** A word that has no run. Its JSON has the fields of the others. */
+const definition = ({ term, also, says }: Word, { io }: Context) => ({
+  lines: [
+    `${paintFor(io).strong(term)}${also.length === 0 ? "" : ` (also: ${also.join(", ")})`}`,
+    ...wrapped(says, io.width, "  "),
+  ],
+  json: { term, also, says, rules: [], steps: [] },
+})
 
 function explanation(term: Term, { io, root, systems }: Context) {
   const { strong, faint } = paintFor(io)

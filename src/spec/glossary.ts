@@ -1,0 +1,71 @@
+/** One of Quorate's own words. */
+export interface Word {
+  readonly term: string
+  /** What the literature on model checking and testing calls it. */
+  readonly also: readonly string[]
+  readonly says: string
+}
+
+/** `quorate explain` prints these, and `npm run readme` writes them to docs/glossary.md. */
+export const glossary: readonly Word[] = [
+  {
+    term: "promise",
+    also: ["property"],
+    says: "A claim about every run of a model. The flag `--property` and the library use the usual word.",
+  },
+  {
+    term: "always",
+    also: ["invariant", "safety", "safety property"],
+    says: "A promise that must hold in every state: nothing bad happens. `alwaysNext` is the same for every step.",
+  },
+  {
+    term: "afterHealing",
+    also: ["liveness", "liveness property"],
+    says: "A promise that something good happens in the end, once faults stop. It assumes that the system keeps taking its own steps (fairness).",
+  },
+  {
+    term: "goal",
+    also: ["reachability property"],
+    says: "A state that some run should reach, written with `sometimes`. It shows that a check met the cases that its promises are about.",
+  },
+  {
+    term: "notice",
+    also: ["allowed outcome"],
+    says: "Something bad that no promise forbids, such as a lost record with acks=1. A check reports it, and still passes.",
+  },
+  {
+    term: "trace",
+    also: ["counterexample"],
+    says: "The steps that break a promise or reach a goal. `replay` runs them again.",
+  },
+  {
+    term: "wrong model",
+    also: ["mutant"],
+    says: "A model with a rule that is wrong on purpose. It shows that a promise can fail.",
+  },
+  {
+    term: "grain",
+    also: ["level of abstraction"],
+    says: "The level of detail of ZooKeeper or of the KRaft quorum. A finer one shows more bugs, and has more states.",
+  },
+  {
+    term: "prompt",
+    also: ["synchronous delivery"],
+    says: "The kinds of messages that arrive as soon as they are sent. This makes a search smaller.",
+  },
+  {
+    term: "late",
+    also: ["delay bound"],
+    says: "The number of channels on which prompt messages may be delayed in one run.",
+  },
+  {
+    term: "budgets",
+    also: ["fault bounds"],
+    says: "How often each fault or request may happen in one run. The flag `--budget` is something else: a time limit.",
+  },
+  {
+    term: "unreported defect",
+    also: ["candidate bug"],
+    says: "A bug that the model predicts and no issue reports. It has a name such as `missed-epoch`, and commands also accept its number, CANDIDATE-5.",
+  },
+]

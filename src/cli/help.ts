@@ -8,7 +8,7 @@ export const mainHelp = `quorate: a model checker for Kafka and ZooKeeper
   quorate survive [FILE…]      which failures stop your cluster, and which lose a record?
   quorate judge HISTORY…       could a correct cluster have given the answers that your clients recorded?
   quorate vectors              requests with all their right answers, to test another implementation
-  quorate list                 models, their promises, and the scenarios of the package
+  quorate list [MODEL]         models and scenarios; or the promises, budgets and actions of one model
   quorate bugs [ID…]           published bugs, reproduced; --matrix shows which version has which
   quorate explain [TERM]       what ISR, quorum, leader epoch and others mean, with a tiny run that shows it
   quorate rules [ID]           the modelled rules, each with its source

@@ -37,7 +37,8 @@ describe("a mistake on the command line exits 64 and says what is near", () => {
     [["rules", "jugs.poor"], "did you mean jugs.pour?"],
     [["replay"], "expected a trace file, found none"],
     [["help", "chekc"], "did you mean check?"],
-    [["list", "all"], "expected no more words"],
+    [["list", "jug"], "expected a model, found jug; did you mean jugs?"],
+    [["list", "jugs", "lamp"], "expected one model, found jugs lamp"],
     [["demo", "--json"], "the demo is for people"],
   ])("%s", (argv, says) => {
     const { code, err } = run(...argv)

@@ -1,5 +1,6 @@
 import { QuorateError } from "../../errors.ts"
 import { scenarioFile, scenarioNames } from "../../spec/find-scenario.ts"
+import { suggestion } from "../../spec/nearest.ts"
 import { readScenario, type Scenario } from "../../spec/scenario.ts"
 import type { System } from "../../spec/system.ts"
 import { wrapped } from "../../trace/text.ts"
@@ -7,13 +8,20 @@ import type { Context } from "../context.ts"
 import { parse } from "../input/arguments.ts"
 import { type Io, paintFor } from "../io.ts"
 import { listHelp } from "./help.ts"
+import { listedModel } from "./model.ts"
+import { entry, modelLines } from "./model-lines.ts"
 
-/** `quorate list`: the models with their promises, and the scenarios of the package. */
+/** `quorate list [MODEL]`: the models and the scenarios of the package, or all that one model has. */
 export function list(args: readonly string[], { io, root, systems, help }: Context): number {
   const { values, positionals } = parse("list", args, {})
   if (values.help === true) return help(listHelp)
-  if (positionals.length > 0)
-    throw new QuorateError("USAGE", `list: expected no more words, found ${positionals.join(" ")}`)
+  const [wanted, ...more] = positionals
+  if (more.length > 0) throw new QuorateError("USAGE", `list: expected one model, found ${positionals.join(" ")}`)
+  if (wanted !== undefined) {
+    const model = listedModel(systemCalled(wanted, systems))
+    for (const line of values.json === true ? [JSON.stringify(model, null, 2)] : modelLines(model, io)) io.out(line)
+    return 0
+  }
   const models = systems.map(modelOf)
   const scenarios = scenarioNames(root).map((name) => {
     const { path, shownAs } = scenarioFile(name, root)
@@ -22,6 +30,16 @@ export function list(args: readonly string[], { io, root, systems, help }: Conte
   if (values.json === true) io.out(JSON.stringify({ models, scenarios }, null, 2))
   else for (const line of lines(models, scenarios, io)) io.out(line)
   return 0
+}
+
+function systemCalled(wanted: string, systems: readonly System[]): System {
+  const found = systems.find(({ name }) => name === wanted)
+  if (found !== undefined) return found
+  const valid = suggestion(
+    wanted,
+    systems.map(({ name }) => name),
+  )
+  throw new QuorateError("UNKNOWN_MODEL", `list: expected a model, found ${wanted}${valid}`)
 }
 
 /** A model with its default configuration; its promises do not depend on sizes. */
@@ -43,18 +61,18 @@ function lines(
   io: Io,
 ): readonly string[] {
   const { strong } = paintFor(io)
-  const entry = (name: string, says: string): readonly string[] => [`  ${name}`, ...wrapped(says, io.width, "      ")]
   return [
     ...models.flatMap(({ name, about, actions, properties }) => [
       strong(`Model ${name}`),
       ...wrapped(about, io.width, "  "),
       `  ${actions.length} actions, ${properties.length} promises and goals:`,
-      ...properties.flatMap((property) => entry(property.name, property.says)),
+      ...properties.flatMap((property) => entry(property.name, [], property.says, io)),
       "",
     ]),
     strong("Scenarios"),
-    ...scenarios.flatMap(({ name, about }) => entry(name, about)),
+    ...scenarios.flatMap(({ name, about }) => entry(name, [], about, io)),
     "",
     `Run one: ${io.program} check NAME`,
+    `The budgets, actions and further promises of a model: ${io.program} list MODEL`,
   ]
 }

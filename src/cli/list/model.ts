@@ -1,0 +1,87 @@
+import type { ActionKind, Property } from "../../engine/index.ts"
+import { isNotice } from "../../engine/property.ts"
+import { keysAt, shapeOf, shapesAt } from "../../spec/shape.ts"
+import type { System } from "../../spec/system.ts"
+import { choicesOf, type Field, fieldsOf } from "./choices.ts"
+import { foundIn, type Variant, variantsOf } from "./variants.ts"
+
+export interface ListedProperty {
+  readonly name: string
+  readonly kind: Property<object>["kind"]
+  readonly says: string
+  /** Whether it is judged only where it is named. */
+  readonly onRequest: boolean
+  readonly isNotice: boolean
+  readonly faultsStay: boolean
+  readonly needs: readonly string[]
+}
+
+export interface ListedAction {
+  readonly name: string
+  readonly kind: ActionKind
+  readonly spends: string | null
+  readonly fields: readonly Field[]
+  /** One whole choice. */
+  readonly example: unknown
+  readonly dependsOnState: boolean
+  readonly needs: readonly string[]
+}
+
+export interface ListedBudget {
+  readonly name: string
+  readonly default: number
+  readonly says: string
+  readonly spentBy: readonly string[]
+}
+
+/** All that a model has, in any configuration. `quorate list MODEL --json` prints this. */
+export interface ListedModel {
+  readonly name: string
+  readonly about: string
+  readonly properties: readonly ListedProperty[]
+  readonly budgets: readonly ListedBudget[]
+  readonly actions: readonly ListedAction[]
+}
+
+export function listedModel(system: System): ListedModel {
+  const variants = variantsOf(system)
+  const actions = actionsOf(variants)
+  const properties = [...propertiesOf(variants, false), ...propertiesOf(variants, true)]
+  return { name: system.name, about: system.about, properties, budgets: budgetsOf(system, actions), actions }
+}
+
+const propertiesOf = (variants: readonly Variant[], onRequest: boolean): readonly ListedProperty[] =>
+  foundIn(variants, (variant) => (onRequest ? variant.onRequest : variant.properties)).map(({ all: [one], needs }) => ({
+    name: one.name,
+    kind: one.kind,
+    says: one.says,
+    onRequest,
+    isNotice: isNotice(one),
+    faultsStay: one.kind === "afterHealing" && one.faultsStay === true,
+    needs,
+  }))
+
+function actionsOf(variants: readonly Variant[]): readonly ListedAction[] {
+  // A model may keep an action that its settings give no choice.
+  const found = foundIn(variants, ({ model }) =>
+    model.actions
+      .map((one) => ({ ...one, examples: choicesOf(one, model) }))
+      .filter(({ examples }) => examples.length > 0),
+  )
+  return found
+    .map(({ all, needs }): ListedAction => {
+      const [{ name, kind, spends = null, choices, examples }] = all
+      const fields = fieldsOf(all.map((one) => one.examples))
+      return { name, kind, spends, fields, example: examples[0], dependsOnState: typeof choices === "function", needs }
+    })
+    .sort((a, b) => (a.name < b.name ? -1 : 1))
+}
+
+function budgetsOf({ config }: System, actions: readonly ListedAction[]): readonly ListedBudget[] {
+  const shape = shapeOf(config)
+  return keysAt(shape, ["budgets"]).map((name) => {
+    const [{ default: standard = 0, description = "" } = {}] = shapesAt(shape, ["budgets", name])
+    const spentBy = actions.filter(({ spends }) => spends === name).map((action) => action.name)
+    return { name, default: Number(standard), says: description, spentBy }
+  })
+}

@@ -1,0 +1,87 @@
+import { groupedBy } from "../../collections.ts"
+import type { Model, Property } from "../../engine/index.ts"
+import { ruleChoices } from "../../spec/choices.ts"
+import { override, parseOverride } from "../../spec/overrides.ts"
+import { shapeOf, shapesAt } from "../../spec/shape.ts"
+import type { System } from "../../spec/system.ts"
+
+/**
+ * Settings that give a model more actions, fields or promises than its defaults do. To try every value of every key would take
+ * seconds. A test fails when an action or a promise of the package needs an entry here.
+ */
+export const addingSettings: readonly (readonly string[])[] = [
+  ["prompt=[clients]", "late=1"],
+  ["sites={east: {processes: [client1]}}"],
+  ["kafka.producer=retries"],
+  ["kafka.produceRequests=2"],
+  ["kafka.pipelining=true", "kafka.produceRequests=2"],
+  ["kafka.uncleanElection=on"],
+  ["kafka.altersUncleanElection=true"],
+  ["kafka.reassignsThroughZooKeeper=true"],
+  ["kafka.autoLeaderRebalance=true"],
+  ["kafka.divergingResponse=highWatermarkFirst"],
+  ["kafka.interruptedResignation=barsBroker"],
+  ["kraft.snapshotFlush=later"],
+  ["zookeeper.flush=afterAck"],
+  ["zookeeper.sessionEnd=removesEphemeralsLater"],
+  ["zookeeper.sessionProgress=zxidFirst"],
+  ["zookeeper.missingSnapshot=startsEmpty"],
+  ["zookeeper.learnerSnapshot=unsynced"],
+  ["budgets.lostTails=1"],
+  ["budgets.diskFailures=1"],
+  ["budgets.missingTopicsCreated=1"],
+  ["budgets.interruptedLoads=1"],
+  ["budgets.snapshotsDeleted=1"],
+  ["budgets.stalledCommits=1"],
+  ["budgets.staleConnections=1"],
+  ["noDataLossShutdownLimit=1"],
+]
+
+/** A model with some settings, at one level of detail. */
+export interface Variant {
+  readonly settings: readonly string[]
+  /** The setting of the level, where the model has several. */
+  readonly grain: string | undefined
+  readonly model: Model<object>
+  readonly properties: readonly Property<object>[]
+  readonly onRequest: readonly Property<object>[]
+}
+
+/** The default configuration first, then each of `addingSettings` that the system knows. Each comes at every level of detail. */
+export function variantsOf(system: System): readonly Variant[] {
+  const shape = shapeOf(system.config)
+  const isKnown = (text: string): boolean => shapesAt(shape, parseOverride(text).path).length > 0
+  const levels = ruleChoices(system).find(({ path }) => path.at(-1) === "grain")
+  const grains = levels?.values.map((value) => `${levels.id}=${value}`) ?? [undefined]
+  // A cold start has the same actions, and saves the steps that settle the model.
+  const quick = ["start=cold"].filter(isKnown)
+  const defaults = system.config.parse({})
+  return [[], ...addingSettings.filter((settings) => settings.every(isKnown))].flatMap((settings) =>
+    grains.map((grain) => {
+      const config = override(system, defaults, [...quick, ...(grain ? [grain] : []), ...settings].map(parseOverride))
+      const onRequest = system.unpromised?.(config) ?? []
+      return { settings, grain, model: system.model(config), properties: system.properties(config), onRequest }
+    }),
+  )
+}
+
+/** An action or a promise, in each variant that has it. */
+export interface Found<T> {
+  readonly all: readonly [T, ...T[]]
+  /** Settings with which the model has it. In `kraft.grain=quorum|voters`, either value will do. */
+  readonly needs: readonly string[]
+}
+
+/** The things that `among` finds in any variant, once for each name. */
+export function foundIn<T extends { readonly name: string }>(
+  variants: readonly Variant[],
+  among: (variant: Variant) => readonly T[],
+): readonly Found<T>[] {
+  const levels = new Set(variants.map(({ grain }) => grain)).size
+  const everywhere = variants.flatMap((variant) => among(variant).map((one) => ({ one, ...variant })))
+  return [...groupedBy(everywhere, ({ one }) => one.name).values()].map(([first, ...others]) => {
+    const more = others.filter(({ settings }) => settings === first.settings).map(({ grain }) => grain?.split("=")[1])
+    const level = more.length + 1 < levels ? [[first.grain, ...more].join("|")] : []
+    return { all: [first.one, ...others.map(({ one }) => one)], needs: [...level, ...first.settings] }
+  })
+}

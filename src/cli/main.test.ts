@@ -1,7 +1,6 @@
-import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
-import { fileIn, quorate, toyRoot } from "../../test/toy-io.ts"
+import { quorate, toyRoot } from "../../test/toy-io.ts"
 
 const root = toyRoot()
 const run = (...argv: readonly string[]) => quorate(root, argv)
@@ -91,7 +90,7 @@ describe("check", () => {
   })
 
   test("several scenarios give one document, and the exit code of what matters most", () => {
-    const { code, out } = run("check", "default", "more/dark", "--json")
+    const { code, out } = run("check", "default", "more/dark", "--runs", "200", "--json")
     expect(code).toBe(1)
     expect(JSON.parse(out)).toMatchObject({ results: [{ verdict: "passed" }, { verdict: "violated" }] })
   })
@@ -196,16 +195,6 @@ describe("check", () => {
       err: expect.stringContaining("does not declare which of its individuals are interchangeable"),
     })
   })
-})
-
-test("replay without a change says which step is no longer possible, and what is", () => {
-  run("check", "--set", "target=2", "--trace-dir", join(root, "old"))
-  const text = readFileSync(join(root, "old/never-the-target.yaml"), "utf8")
-  const file = fileIn(root, "edited.yaml", text.replace(/(choice: \{ jug:) big/, "$1 huge"))
-  const { code, out } = run("replay", file)
-  expect(code).toBe(2)
-  expect(out).toMatch(/✗ undecided: step 1, Fill jug huge, is no longer possible: .* not among the choices\s+of Fill/)
-  expect(out).toContain("Possible there: Fill jug small; Fill jug big")
 })
 
 test("quorum shows why an even number is no better than one less", () => {

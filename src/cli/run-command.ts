@@ -76,9 +76,12 @@ function nextStep({ code, message }: QuorateError, command: string | undefined, 
     case "USAGE":
       return [`See ${program} help${command === undefined ? "" : ` ${command}`}`]
     case "UNKNOWN_MODEL":
-    case "UNKNOWN_PROPERTY":
     case "UNKNOWN_SCENARIO":
       return [`To see what exists: ${program} list`]
+    case "UNKNOWN_PROPERTY":
+      return [`To see what exists: ${program} list MODEL`]
+    case "BAD_TRACE":
+      return [`Fix it and try again. For the promises, the actions and their fields: ${program} list MODEL`]
     case "UNKNOWN_RULE":
       return [`To see what exists: ${program} rules`]
     default:

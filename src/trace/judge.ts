@@ -11,7 +11,7 @@ import {
   type Step,
   type Where,
 } from "../engine/index.ts"
-import { enabledOf, initialState } from "../engine/walk.ts"
+import { initialState } from "../engine/walk.ts"
 import { unreachable } from "../errors.ts"
 import type { Trace } from "./read.ts"
 
@@ -54,7 +54,7 @@ export function judgeTrace({ model, property, data, config, overrides }: Trace):
   if (found !== null && property.kind === "sometimes") return { kind: "reached", step: found.step }
   if (found !== null) return { kind: "violated", ...found, leftOut: isChanged ? leftOut : [] }
   const [refusal] = leftOut
-  if (refusal !== undefined && !isChanged) return { kind: "refused", refusal, enabled: enabledNow(model, refusal, run) }
+  if (refusal !== undefined && !isChanged) return { kind: "refused", refusal, enabled: refusal.possible }
   if (property.kind === "sometimes") return { kind: "unreached" }
   if (property.kind === "noDeadlock" && isStuck(model, property, run.last))
     return { kind: "violated", step: run.steps.length, where: {}, leftOut }
@@ -144,10 +144,4 @@ function judgeHealing(
     if (where !== null) return { where, healing: steps, ...(healed.settled ? {} : { unsettledAfter: steps.length }) }
   }
   return null
-}
-
-/** The choices that are possible where a step was refused, for the same action. */
-function enabledNow(model: Model<object>, { step }: Refusal, { last }: Run): readonly unknown[] {
-  const action = model.actions.find(({ name }) => name === step.action)
-  return action === undefined ? [] : enabledOf([action], last).map(({ choice }) => choice)
 }

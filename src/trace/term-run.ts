@@ -1,5 +1,5 @@
 import { runFairly } from "../engine/healing.ts"
-import { applyStep, initialState, type Model, type Step } from "../engine/index.ts"
+import { initialState, type Model, replay, type Step } from "../engine/index.ts"
 import { configurationOf } from "../spec/configuration.ts"
 import { refusal } from "../spec/problem.ts"
 import type { System } from "../spec/system.ts"
@@ -25,12 +25,12 @@ export function runOf(
   const start = runFairly(own, initialState(model), stepsMax).state
   let state = start
   for (const [index, { action, choice }] of events.entries()) {
-    const after = applyStep(model, state, { action, choice })
-    if (after === undefined)
+    const run = replay({ ...model, initial: state }, [{ action, choice }])
+    if (run.kind === "refused")
       throw refusal("BAD_SPEC", document.file, [
-        { ...document.place(["events", index]), says: `events: ${action} is not possible there` },
+        { ...document.place(["events", index]), says: `events: ${action} is not possible there: ${run.refusal.why}` },
       ])
-    const rest = runFairly(own, after, stepsMax)
+    const rest = runFairly(own, run.states[1] ?? state, stepsMax)
     steps.push({ action, choice }, ...rest.steps.map((step) => ({ action: step.action, choice: step.choice })))
     state = rest.state
   }

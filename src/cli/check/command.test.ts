@@ -38,3 +38,16 @@ test("random runs that passed name the search that proves it, where there are fe
   expect(few).toMatch(/^Prove it: .*--engine exhaustive --property partitions-are-led$/m)
   expect(passed("default", "--property", "epochs-never-fall")).not.toContain("Prove it")
 })
+
+test("actions whose budget is 0 are not counted as uncovered", () => {
+  const words = ["check", "ensemble", "--engine", "random", "--runs", "1", "--depth", "2", "--changes"]
+  const check = (...more: readonly string[]): string =>
+    quorate(packageRoot, [...words, "--set", "budgets.cuts=0", ...more], { width: 2_000 }, toyDemonstration, systems)
+      .out
+  const { actions, withoutBudget } = JSON.parse(check("--json")).coverage
+  const out = check()
+  expect(out).toContain(` of ${Object.keys(actions).length - withoutBudget.length} actions`)
+  expect(out.split("\n").filter((line) => line.includes("CutLink"))).toEqual([
+    expect.stringContaining("not counted, because their budget is 0"),
+  ])
+})

@@ -136,7 +136,12 @@ function outcome({ kind, verdict, runs }: PropertyReport): string {
   return kind === "afterHealing" && runs !== undefined ? ` (judged in ${counted(runs, "run")})` : ""
 }
 
-function coverageLines({ actions, neverEnabled, healed }: Coverage, io: Io): readonly string[] {
+/** The actions that have a budget or need none, and were still never possible. */
+const neverPossible = ({ neverEnabled, withoutBudget = [] }: ExhaustiveReport["coverage"]): readonly string[] =>
+  neverEnabled.filter((name) => !withoutBudget.includes(name))
+
+function coverageLines(coverage: Coverage, io: Io): readonly string[] {
+  const { actions, neverEnabled, withoutBudget = [], healed } = coverage
   const taken = Object.entries(actions).filter(([, count]) => count > 0)
   const counts = taken.map(([name, count]) => `${name} ${grouped(count)}`).join(", ")
   const missed = Object.keys(actions).filter((name) => actions[name] === 0 && !neverEnabled.includes(name))
@@ -149,14 +154,15 @@ function coverageLines({ actions, neverEnabled, healed }: Coverage, io: Io): rea
   return [
     "",
     ...wrapped(
-      `Covered: ${taken.length} of ${counted(Object.keys(actions).length, "action")}${healing}`,
+      `Covered: ${taken.length} of ${counted(Object.keys(actions).length - withoutBudget.length, "action")}${healing}`,
       io.width,
       "",
       "  ",
     ),
     ...part("ran", counts),
-    ...part("not possible wherever these runs tried them", neverEnabled.join(", ")),
+    ...part("not possible wherever these runs tried them", neverPossible(coverage).join(", ")),
     ...part("did not run, and may be possible", missed.join(", ")),
+    ...part("not counted, because their budget is 0", withoutBudget.join(", ")),
   ]
 }
 
@@ -171,14 +177,13 @@ function searchLines(
     symmetry === undefined
       ? []
       : [`  symmetry of ${symmetry.of.join(" and ")}: these states stand for ${counted(symmetry.represented, "state")}`]
+  const unused = neverPossible(coverage)
   const never = graph.expanded === states.distinct ? "never possible" : "not possible in the states searched"
   return [
     "",
     `Searched: ${outDegree.mean.toFixed(1)} steps possible in a state on average, ${outDegree.max} at most; none in ${counted(ends, "state")}`,
     ...merged,
-    ...(coverage.neverEnabled.length === 0
-      ? []
-      : wrapped(`${never}: ${coverage.neverEnabled.join(", ")}`, io.width, "  ", "    ")),
+    ...(unused.length === 0 ? [] : wrapped(`${never}: ${unused.join(", ")}`, io.width, "  ", "    ")),
     `  ${bytesPerState} bytes per state, ${counted(workers, "thread")}; ${(share * 100).toFixed(2)} % of guards and effects answered from memory`,
   ]
 }

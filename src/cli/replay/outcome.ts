@@ -39,7 +39,11 @@ export function outcome(trace: Trace, judgement: Judgement): Outcome {
       return { verdict: "fixed", exitCode: 0, sentences }
     }
     case "refused":
-      return { verdict: "undecided", exitCode: exitCodes.undecided, sentences: refusalSentences(judgement) }
+      return {
+        verdict: "undecided",
+        exitCode: exitCodes.undecided,
+        sentences: refusalSentences(judgement.refusal, trace),
+      }
     case "reached":
       return { verdict: "reached", exitCode: 0, sentences: [`${property.name} is reached at step ${judgement.step}`] }
     case "unreached":
@@ -55,18 +59,26 @@ function leftOutSentences(leftOut: readonly Refusal[], { overrides }: Trace): re
   const under = overrides.map(({ text }) => text).join(", ")
   const later =
     more.length === 0 ? "" : `, and neither ${more.length === 1 ? "is" : "are"} ${counted(more.length, "later step")}`
-  return [`step ${first.index + 1}, ${stepText(first.step)}, is no longer possible with ${under}${later}`]
+  return [
+    `step ${first.index + 1}, ${stepText(first.step)}, is no longer possible with ${under}${later}`,
+    `Why: ${first.why}`,
+  ]
 }
 
-function refusalSentences({ refusal, enabled }: Extract<Judgement, { kind: "refused" }>): readonly string[] {
-  const { index, step, why } = refusal
-  const shown = enabled.slice(0, 5).map((choice) => stepText({ action: step.action, choice }))
-  const more = enabled.length > shown.length ? ` and ${enabled.length - shown.length} more` : ""
+function refusalSentences(refusal: Refusal, trace: Trace): readonly string[] {
+  const { index, step, why, instead } = refusal
   return [
-    `step ${index + 1}, ${stepText(step)}, is no longer possible: ${why}`,
-    shown.length === 0 ? `No ${step.action} is possible there.` : `Possible there: ${shown.join("; ")}${more}`,
-    "The model has changed since the trace was written, or somebody edited the trace. Run quorate check to find a new one.",
+    `step ${index + 1}, ${stepText(step)}, is not possible: ${why}`,
+    `${instead.replace(/^no /, "No ")}.`,
+    advice(refusal, trace),
   ]
+}
+
+function advice({ kind, budget }: Refusal, { system }: Trace): string {
+  if (budget !== undefined) return `Raise budgets.${budget} in the config of the trace.`
+  if (kind !== "not-enabled")
+    return `quorate list ${system.name} shows the actions, their fields, and the settings that they need.`
+  return "An earlier step may be missing: --changes shows what each step changed. If the model has changed since the trace was written, quorate check finds a new one."
 }
 
 /** What `replay --json` prints of one trace. */
@@ -89,10 +101,14 @@ export function replayJson(trace: Trace, judgement: Judgement) {
   }
 }
 
-const refusedJson = ({ index, step, kind, why }: Refusal) => ({
+const refusedJson = ({ index, step, kind, why, budget, field, reads, possible }: Refusal) => ({
   step: index + 1,
   action: step.action,
   choice: step.choice,
   kind,
   why,
+  budget: budget ?? null,
+  field: field ?? null,
+  reads,
+  possible,
 })

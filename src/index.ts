@@ -6,6 +6,8 @@
  */
 
 export { kafkaProperties } from "../properties/kafka/index.ts"
+export { copyOf as replicaOf, storedMetadata as committedMetadata } from "../properties/kafka/stored-partitions.ts"
+export { kraftClusterProperties } from "../properties/kraft/index.ts"
 export { zooKeeperProperties } from "../properties/zookeeper/index.ts"
 export {
   type Action,
@@ -96,13 +98,22 @@ export { type History, historyOf } from "./judge/read/history.ts"
 export { type HistoryFileOptions, type HistoryFormat, historyInFile } from "./judge/read/history-file.ts"
 export type { HistoryReport, HistoryViolation, ToldOperation } from "./judge/report.ts"
 export type { JudgeHistoryOptions } from "./judge/report-on.ts"
-export { clusterConfig, systems, zooKeeperConfig } from "./library-configs.ts"
+export {
+  clusterConfig,
+  kraftClusterConfig,
+  kraftClusterPropertiesOnRequest,
+  systems,
+  zooKeeperConfig,
+} from "./library-configs.ts"
+export { type KraftCluster, type KraftClusterConfig, kraftCluster } from "./model/kraft/index.ts"
 export { isQuorum, majority, overlap, tolerated } from "./model/quorum/index.ts"
 export { type ClusterConfig, type ClusterState, cluster } from "./model/zk-mode/index.ts"
 export { type ZooKeeperConfig, type ZooKeeperState, zooKeeper } from "./model/zookeeper/index.ts"
 export { type Override, parseOverride } from "./spec/overrides.ts"
 export { type RunSettings, readScenario, type Scenario } from "./spec/scenario.ts"
 export { type System, type SystemDefinition, system } from "./spec/system.ts"
+export type { SurviveOptions } from "./survive/options.ts"
+export { type ClusterReport, type SurviveReport, survive } from "./survive/survive.ts"
 export { type Judgement, judgeTrace } from "./trace/judge.ts"
 export { readTrace, type Trace } from "./trace/read.ts"
 export { storyText } from "./trace/story-text.ts"

@@ -1,4 +1,6 @@
 import { systems as plainSystems } from "../properties/systems.ts"
+import type { Property } from "./engine/index.ts"
+import { type KraftCluster, type KraftClusterConfig, kraftClusterConfig as plainKraft } from "./model/kraft/index.ts"
 import { clusterConfig as plainCluster } from "./model/zk-mode/index.ts"
 import { zooKeeperConfig as plainZooKeeper } from "./model/zookeeper/index.ts"
 import { profiledConfig } from "./spec/profiled-config.ts"
@@ -6,6 +8,13 @@ import type { System } from "./spec/system.ts"
 
 /** Configuration of the model `cluster`. `kafka.profile` decides the choices that are left out. */
 export const clusterConfig: typeof plainCluster = profiledConfig(plainCluster, plainSystems)
+
+/** Configuration of the model `kraft`. `kafka.profile` decides the choices that are left out. */
+export const kraftClusterConfig: typeof plainKraft = profiledConfig(plainKraft, plainSystems)
+
+/** What users may expect of a KRaft cluster, and Kafka does not always give. `check` judges these only where they are named. */
+export const kraftClusterPropertiesOnRequest = (config: KraftClusterConfig): readonly Property<KraftCluster>[] =>
+  plainSystems.find((system) => system.config === plainKraft)?.unpromised?.(config) ?? []
 
 /** Configuration of the model `zookeeper`. `zookeeper.profile` decides the choices that are left out. */
 export const zooKeeperConfig: typeof plainZooKeeper = profiledConfig(plainZooKeeper, plainSystems)

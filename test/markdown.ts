@@ -14,6 +14,14 @@ export function fencedBlocks(markdown: string, language?: string): readonly Fenc
     .filter((block) => language === undefined || block.language === language)
 }
 
+/** Each TypeScript example of a page, with what it prints: the text block that follows it, or nothing. */
+export const examplesOf = (markdown: string): readonly { readonly code: string; readonly prints: string }[] =>
+  fencedBlocks(markdown).flatMap(({ language, text }, index, all) =>
+    language === "ts"
+      ? [{ code: text, prints: all[index + 1]?.language === "text" ? (all[index + 1]?.text ?? "") : "" }]
+      : [],
+  )
+
 /** Where the links of a Markdown text lead, without those in fenced blocks. */
 export function linksOf(markdown: string): readonly string[] {
   const prose = markdown.replaceAll(/^```.*?^```$/gms, "")

@@ -16,7 +16,7 @@ import { basename, join } from "node:path"
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
 import { systems } from "../properties/systems.ts"
 import { packageRoot } from "../src/spec/package-root.ts"
-import { deadLinks, fencedBlocks } from "./markdown.ts"
+import { deadLinks, examplesOf } from "./markdown.ts"
 import { copyProject } from "./project-files.ts"
 
 interface Packed {
@@ -134,9 +134,9 @@ describe.each([
     ]
     for (const source of sources) cpSync(source, join(app, basename(source)))
     const snippets = ["README.md", "docs/library.md"].flatMap((page) =>
-      fencedBlocks(readFileSync(join(installed, page), "utf8"), "ts"),
+      examplesOf(readFileSync(join(installed, page), "utf8")),
     )
-    for (const [index, { text }] of snippets.entries()) writeFileSync(join(app, `snippet${index + 1}.ts`), text)
+    for (const [index, { code }] of snippets.entries()) writeFileSync(join(app, `snippet${index + 1}.ts`), code)
 
     const options = {
       strict: true,
@@ -162,7 +162,8 @@ describe.each([
       systems: systems.length,
       arbitrary: "object",
     })
-    for (const index of snippets.keys()) run(app, process.execPath, `out/snippet${index + 1}.js`)
+    for (const [index, { prints }] of snippets.entries())
+      expect(run(app, process.execPath, `out/snippet${index + 1}.js`)).toBe(prints)
   })
 
   test("tests of a model of one's own run in vitest", () => {

@@ -35,3 +35,9 @@ test("a model with a story decides what is shown, and which steps share a line",
       Where: committed alice, aborted bob"
   `)
 })
+
+test("a report in place of the model or the violation is refused, with the right call", () => {
+  const report = exhaustive(model, [atomic])
+  for (const given of [[report], [model, report], [model, undefined]])
+    expect(() => Reflect.apply(storyText, null, given)).toThrow("storyText(model, report.violation)")
+})

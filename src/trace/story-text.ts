@@ -1,4 +1,5 @@
 import type { Model, Violation } from "../engine/index.ts"
+import { QuorateError } from "../errors.ts"
 import { storyOf } from "./story.ts"
 import { storyLines } from "./story-lines.ts"
 import { wrapped } from "./text.ts"
@@ -11,6 +12,11 @@ const plain = (text: string): string => text
  * A model decides with its `story` what is shown of a state. Without one, every step has a line with what it changed.
  */
 export function storyText<S extends object>(model: Model<S>, violation: Violation, width = 120): string {
+  if (!Array.isArray(model?.actions) || !Array.isArray(violation?.steps))
+    throw new QuorateError(
+      "USAGE",
+      "storyText: expected a model and a violation. Write: if (report.violation) storyText(model, report.violation)",
+    )
   const { steps, healing, loop, where, unsettledAfter } = violation
   const emphasis = { strong: plain, faint: plain, bad: plain }
   const place = whereText(where)

@@ -10,7 +10,7 @@ const rise = action<Lift, number>("Rise", {
     lift.floor += by
   },
 })
-const model: Model<Lift> = { name: "lift", initial: { floor: 0 }, components: { floor: "one" }, actions: [rise] }
+const model: Model<Lift> = { name: "lift", initial: { floor: 0 }, actions: [rise] }
 const says = "It stops at the third floor"
 const stops = always<Lift>({ name: "stops", says, broken: ({ floor }) => (floor > 3 ? { floor } : null) })
 

@@ -5,10 +5,14 @@ import {
   clusterConfig,
   explore,
   kafkaProperties,
+  kraftCluster,
+  kraftClusterConfig,
+  kraftClusterProperties,
   type Model,
   majority,
   modelRun,
   type Property,
+  survive,
   systems,
   type Verdict,
 } from "quorate"
@@ -36,11 +40,17 @@ const cannotFall: Property<State> = {
 /** Mistakes that the types must catch. */
 export function wrong(): void {
   // @ts-expect-error: a model has actions
-  explore({ name: "none", initial: {}, components: {} }, [])
+  explore({ name: "none", initial: {} }, [])
   // @ts-expect-error: an action whose choices have parameters lists them
   action<State, { readonly by: number }>("CountBy", { kind: "protocol", guard: () => true, effect: () => {} })
   // @ts-expect-error: a property of another state
   explore(model, kafkaProperties)
+  const config = kraftClusterConfig.parse({})
+  explore(kraftCluster(config), kraftClusterProperties(config))
+  // @ts-expect-error: a KRaft cluster has no ZooKeeper for these promises to read
+  explore(kraftCluster(config), kafkaProperties)
+  // @ts-expect-error: a size is a number
+  survive({ brokers: "3" })
 }
 
 assertModel(model, [cannotFall])

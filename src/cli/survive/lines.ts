@@ -1,7 +1,7 @@
+import type { Answer } from "../../survive/survive.ts"
 import { wrapped } from "../../trace/text.ts"
 import { type Io, paintFor } from "../io.ts"
 import { adviceLines } from "./advice.ts"
-import type { Answer } from "./answer.ts"
 import { atRiskLines } from "./at-risk.ts"
 import { assumedLines, noteLines, readingLines } from "./reading.ts"
 import { fullSearch } from "./search.ts"

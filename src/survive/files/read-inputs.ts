@@ -5,12 +5,14 @@ import { embedsSettings, refusalOf } from "./foreign.ts"
 import { mistakeAt } from "./mistake.ts"
 import { type ServerFile, serverFile, serversOf } from "./server-files.ts"
 import type { Described, Unused } from "./setting.ts"
-import { type Source, sourcesOf } from "./sources.ts"
+import { type Source, sourcesOf, textSource } from "./sources.ts"
 import { isToolOutput, ToolOutputs } from "./tools/outputs.ts"
 import { type Outcome, readYaml } from "./yaml-inputs.ts"
 
-/** Choices that the files leave open. */
+/** More input, and choices that the files leave open. */
 export interface InputOptions {
+  /** The contents of files by their names. They follow the files at `paths`. */
+  readonly texts?: Readonly<Record<string, string>>
   /** As `docker compose --profile` takes them. */
   readonly composeProfiles?: readonly string[]
 }
@@ -21,9 +23,9 @@ export interface InputOptions {
  */
 export function readInputs(
   paths: readonly string[],
-  { composeProfiles = [] }: InputOptions = {},
+  { texts: given = {}, composeProfiles = [] }: InputOptions = {},
 ): readonly Described[] {
-  const sources = sourcesOf(paths)
+  const sources = [...sourcesOf(paths), ...Object.entries(given).map(textSource)]
   const outcome: Outcome = { described: [], used: new Set(), mistakes: new Map() }
   const outputs = new Set(sources.filter(isOutput))
   const texts = sources.filter((source) => source.text !== undefined && !outputs.has(source))

@@ -67,6 +67,14 @@ export function sourcesOf(paths: readonly string[], bytesMost = megabytesMost * 
   })
 }
 
+/** A text in place of the file of this name. It is decoded as a file is, so a byte order mark does no harm. */
+export const textSource = ([file, text]: readonly [string, string]): Source => ({
+  file,
+  folder: dirname(file),
+  identity: `text ${file}`,
+  text: inputText(Buffer.from(text), file),
+})
+
 function plan(path: string): readonly Planned[] {
   if (path === "-" || path === "/dev/stdin") return [{ file: standardInput, folder: ".", identity: "-", size: 0 }]
   const stat = statSync(path, { bigint: true })

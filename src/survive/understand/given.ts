@@ -1,10 +1,12 @@
-/** What the command line says of the cluster. It wins over the files. */
+/** What the options say of the cluster. It wins over the files. */
 export interface Given {
   readonly brokers?: number | undefined
   readonly replicationFactor?: number | undefined
   readonly minInsyncReplicas?: number | undefined
   readonly uncleanElection?: boolean | undefined
+  /** The number of ZooKeeper servers. */
   readonly zookeeper?: number | undefined
+  /** The number of KRaft controllers, for a cluster without ZooKeeper. */
   readonly controllers?: number | undefined
   /** The number of racks or sites, over which brokers and servers are spread. */
   readonly racks?: number | undefined

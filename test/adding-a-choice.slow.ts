@@ -22,8 +22,8 @@ const rule = `
 `
 
 const behaviour = `  deleteRecords: choice(
-    ["supported", "unsupported"],
-    "Whether an administrator can delete the records of a partition below an offset",
+    { supported: "current", unsupported: "older" },
+    "Whether an administrator can delete the records of a partition below an offset.",
   ),
 `
 

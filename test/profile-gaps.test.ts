@@ -25,10 +25,13 @@ test("the profile of 0.10 says that its controller had several threads", () => {
 test("no default is a rule that every release lacks", () => {
   const profiles = readProfiles(packageRoot, systems)
   const lacking = systems.flatMap((system) =>
-    ruleChoices(system).filter(({ id, values, unreleased }) => {
+    ruleChoices(system).filter(({ id, values, labels }) => {
       const deciding = new Set(profiles.filter(({ choices }) => id in choices).map((one) => one.system))
       const versions = profiles.filter((one) => deciding.has(one.system))
-      return values[0] === unreleased || (versions.length > 0 && versions.every(({ choices }) => id in choices))
+      return (
+        labels?.[String(values[0])] === "unreleased" ||
+        (versions.length > 0 && versions.every(({ choices }) => id in choices))
+      )
     }),
   )
   expect(lacking.map(({ id }) => id)).toEqual([])

@@ -1,19 +1,37 @@
 import { z } from "zod"
 
-interface More<Value> {
+/** What a value of a choice stands for, with the words that users read. */
+const meanings = {
+  /** The newest release does this by default. In a published specification, the specification does. */
+  current: "current",
+  /** A user can choose it: in the real system, in its surroundings, or as the model's level of detail. */
+  setting: "a setting",
+  older: "an older release",
+  /** A mistake that no release has: made up to test a promise, found between two releases, or found in another product. */
+  wrong: "wrong",
+  unreleased: "a fix that no release has",
+} as const
+
+type Label = keyof typeof meanings
+
+interface More {
   /** The value of `grain` with which the choice has no effect. A saved search at that level continues whatever the value. */
   readonly idleWith?: string
-  /** The value that corrects a defect, and that no release has. A check says when a scenario uses it. */
-  readonly unreleased?: Value
 }
 
-/** A behaviour that differs between versions, as a named choice. The first value is the current behaviour. */
-export const choice = <const V extends readonly [string, ...string[]]>(
-  values: V,
+/** A behaviour that can be chosen: each value with its label. The first value is the default. */
+export function choice<const Value extends string>(
+  labels: Readonly<Record<Value, Label>>,
   about: string,
-  more: More<NoInfer<V[number]>> = {},
-) =>
-  z
+  more: More = {},
+): z.ZodDefault<z.ZodEnum<{ [Name in Value]: Name }>> {
+  const values = Object.keys(labels) as [Value, ...Value[]]
+  const labelled = Object.entries(meanings)
+    .map(([label, meaning]) => [values.filter((value) => labels[value] === label).join(", "), meaning])
+    .flatMap(([names, meaning]) => (names === "" ? [] : [`${names} (${meaning})`]))
+    .join("; ")
+  return z
     .enum(values)
-    .default(values[0] as z.output<z.ZodEnum<{ [K in V[number]]: K }>>)
-    .meta({ description: about, ...more })
+    .default(values[0] as z.output<z.ZodEnum<{ [Name in Value]: Name }>>)
+    .meta({ description: `${about} Values: ${labelled}.`, labels, labelled, ...more })
+}

@@ -7,12 +7,14 @@ export interface RuleChoice {
   /** As `--set` takes it: `kafka.truncation`. */
   readonly id: string
   readonly path: Path
-  /** All values; the first is the current behaviour. */
+  /** All values; the first is the default. */
   readonly values: readonly string[]
   /** The value of `grain` beside it with which the choice has no effect. */
   readonly idleWith?: string
-  /** The value that corrects a defect, and that no release has. */
-  readonly unreleased?: string
+  /** By value: `current`, `setting`, `older`, `wrong` or `unreleased`. The choices of a user's model have no labels. */
+  readonly labels?: Readonly<Record<string, string>>
+  /** The values with their labels, in words. */
+  readonly labelled?: string
 }
 
 /** The rule choices of a system, in the order of its definition. */
@@ -36,11 +38,11 @@ export function profileChoices(system: System): readonly RuleChoice[] {
 
 const isListed = (shape: Shape, path: Path): boolean => shapesAt(shape, path).some((one) => one.enum !== undefined)
 
-const moreKeys = ["idleWith", "unreleased"] as const
+const moreKeys = ["idleWith", "labels", "labelled"] as const
 
 function moreAt(shape: Shape, path: Path): Pick<RuleChoice, (typeof moreKeys)[number]> {
   const given = shapesAt(shape, path).flatMap((one) =>
-    moreKeys.flatMap((key) => (one[key] === undefined ? [] : [[key, String(one[key])] as const])),
+    moreKeys.flatMap((key) => (one[key] === undefined ? [] : [[key, one[key]] as const])),
   )
   return Object.fromEntries(given)
 }

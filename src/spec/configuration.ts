@@ -111,8 +111,8 @@ export function inEffect(system: System, config: unknown): unknown {
 export function notesOnUnreleased(system: System, config: unknown): readonly string[] {
   const used = inEffect(system, config)
   const safer = ruleChoices(system)
-    .filter(({ path, unreleased }) => unreleased !== undefined && partAt(used, path) === unreleased)
-    .map(({ id, unreleased }) => `${id}=${unreleased}`)
+    .filter(({ path, labels }) => labels?.[String(partAt(used, path))] === "unreleased")
+    .map(({ id, path }) => `${id}=${partAt(used, path)}`)
   return safer.length === 0 ? [] : [`With corrections that no release has: ${safer.join(", ")}`]
 }
 

@@ -78,7 +78,8 @@ function plain(schema: z.ZodType): Record<string, unknown> {
     unrepresentable: "any",
     override: ({ jsonSchema }) => {
       delete jsonSchema.idleWith
-      delete jsonSchema.unreleased
+      delete jsonSchema.labels
+      delete jsonSchema.labelled
     },
   })
   return rest

@@ -8,8 +8,10 @@ export interface Shape {
   readonly description?: string
   readonly default?: unknown
   /** The value of `grain` with which this choice has no effect. */
-  readonly idleWith?: unknown
-  readonly unreleased?: unknown
+  readonly idleWith?: string
+  /** What each value of this choice stands for, by value, and the same in words. */
+  readonly labels?: Readonly<Record<string, string>>
+  readonly labelled?: string
   readonly const?: unknown
   readonly enum?: readonly unknown[]
   readonly properties?: Readonly<Record<string, Shape>>

@@ -95,6 +95,15 @@ describe("a trace that we write", () => {
   })
 })
 
+test("a note says that a baseline outranks a profile, where the file does not show that", () => {
+  const config = { kafka: { profile: "kafka-2.0" } }
+  const byHand = { baseline: "defaults-2026", config }
+  const note = expect.stringMatching(/ and \d+ more from its baseline, .* use --set kafka.profile=kafka-2.0.$/)
+  expect(read(cluster, byHand)).toMatchObject({ config: { kafka: { truncation: "fetch" } }, notes: [note] })
+  expect(read(cluster, byHand, ["kafka.profile=kafka-2.0"]).notes).toEqual([])
+  expect(traceFrom(parseText(traceText(read(cluster, { config }).data), "t.yaml"), systems).notes).toEqual([])
+})
+
 test("an unknown baseline is refused with its place", () => {
   expect(() => read(cluster, { baseline: "defaults-2031" })).toThrow(
     /^t\.yaml:1:\d+: baseline: expected one of defaults-2026, format-1, none, found defaults-2031; if a newer version/,

@@ -1,9 +1,10 @@
 import { asMeant } from "../spec/as-meant.ts"
 import { partAt } from "../spec/check.ts"
-import { type Configuration, readConfiguration } from "../spec/configuration.ts"
+import { type Configuration, choicesOf, profileIn, profilePath, readConfiguration } from "../spec/configuration.ts"
 import type { SpecDocument } from "../spec/document.ts"
 import type { Override } from "../spec/overrides.ts"
-import { refusal } from "../spec/problem.ts"
+import { dotted, refusal } from "../spec/problem.ts"
+import { profileFor } from "../spec/profiles.ts"
 import { defaultsIn, shapeOf, shapesAt } from "../spec/shape.ts"
 import type { System } from "../spec/system.ts"
 import { addedKeys, type Baseline, baselineOf, completed, fixedPaths, missingIn, valuesOf } from "./baseline.ts"
@@ -33,8 +34,31 @@ export function readTraceConfig(
   const recorded = readConfiguration(document, system, systems, how)
   const { config, notes } =
     overrides.length === 0 ? recorded : readConfiguration(document, system, systems, { ...how, overrides })
-  return { config, notes: note === undefined ? notes : [note, ...notes], recorded: recorded.config }
+  const unapplied = data.baseline === undefined ? [] : notesOnProfile({ written, config }, system, systems, root)
+  return { config, notes: [...(note === undefined ? [] : [note]), ...unapplied, ...notes], recorded: recorded.config }
 }
+
+/** A baseline outranks a profile. That is easy to miss where the file does not show the rules in which the two differ. */
+function notesOnProfile(
+  { written, config }: { readonly written: unknown; readonly config: unknown },
+  system: System,
+  systems: readonly System[],
+  root: string,
+): readonly string[] {
+  const name = profileIn(system, config)
+  const named = name === null || name !== profileIn(system, written) ? "" : profileFor(root, name, system, systems)
+  const unlike = (typeof named === "string" ? [] : choicesOf(named.profile))
+    .filter(({ path, value }) => partAt(written, path) === undefined && partAt(config, path) !== value)
+    .map(({ path }) => dotted(path))
+  if (unlike.length === 0) return []
+  const set = `--set ${dotted(profilePath(system) ?? [])}=${name}`
+  return [
+    `This trace takes ${firstOf(unlike)} from its baseline, not from its profile. To apply the profile, use ${set}.`,
+  ]
+}
+
+const firstOf = (names: readonly string[]): string =>
+  `${names.slice(0, 3).join(", ")}${names.length > 3 ? ` and ${names.length - 3} more` : ""}`
 
 /** The baseline of a system. A user's model has none, even if it has the name of one of ours. */
 function ownBaseline({ name, config }: System): Baseline | undefined {
@@ -67,8 +91,7 @@ function readingOf(written: unknown, { found }: TraceData, system: System): Read
   if (missing.length === 0) return { baseline: baseline === undefined ? "none" : "format-1" }
   if (Object.keys(added).length === 0) return {}
   if (missing.length * 2 < always.length) {
-    const lacks = `${missing.slice(0, 3).join(", ")}${missing.length > 3 ? ` and ${missing.length - 3} more` : ""}`
-    const note = `Read as a trace of an earlier version, although its config lacks ${lacks}. Keys that it lacks have their former values, whatever the profile. Add \`baseline: format-1\` to confirm that, or keep only the keys that a scenario would have.`
+    const note = `Read as a trace of an earlier version, although its config lacks ${firstOf(missing)}. Keys that it lacks have their former values, whatever the profile. Add \`baseline: format-1\` to confirm that, or keep only the keys that a scenario would have.`
     return { baseline: "format-1", note }
   }
   if (found === undefined || found.by === "hand") return {}

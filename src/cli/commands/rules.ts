@@ -93,9 +93,11 @@ const paragraphs = (text = ""): readonly string[] => text.split("\n").filter((pa
 
 /** A choice with its values, of which the first is the default. */
 function choiceText(id: string, systems: readonly System[]): string {
-  const [first, ...others] = systems.flatMap(ruleChoices).find((choice) => choice.id === id)?.values ?? []
+  const { values: [first, ...others] = [], labelled } = systems.flatMap(ruleChoices).find((one) => one.id === id) ?? {}
   const rest = others.length === 0 ? "" : `; other values: ${others.join(", ")}`
-  return first === undefined ? id : `${id}, by default ${first}${rest}`
+  return first === undefined
+    ? id
+    : `${id}, by default ${first}${labelled === undefined ? rest : `; values: ${labelled}`}`
 }
 
 /** What older versions did, a line for each: `kip101 from 0.11.0 until 2.0.0 (KIP-279)`. */

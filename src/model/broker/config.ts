@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { choice } from "../choice.ts"
 import { upTo } from "../up-to.ts"
 import { fixedInKraft } from "./behaviour/fixed-in-kraft.ts"
 import { sharedChoices } from "./behaviour/index.ts"
@@ -13,12 +14,10 @@ export const brokersAndClients = z.strictObject({
   spareBrokers: count(0, 6, 0, "The number of brokers that can be added during a run. They have the ids that follow."),
   clients: count(0, 3, 1, "The number of clients. Each is a producer and a consumer."),
   topics: topicsConfig,
-  producer: z
-    .enum(["givesUp", "retries", "idempotent"])
-    .default("givesUp")
-    .describe(
-      "What a producer does with a record that is not acknowledged. `givesUp`: it does not send the record again (retries=0). `retries`: it sends the record again, which can store it twice. `idempotent`: it sends the record again with its sequence number, so that the leader stores it once (enable.idempotence, the default since 3.0).",
-    ),
+  producer: choice(
+    { givesUp: "setting", retries: "setting", idempotent: "setting" },
+    "What a producer does with a record that is not acknowledged. `givesUp`: it does not send the record again (retries=0). `retries`: it sends the record again, which can store it twice. `idempotent`: it sends the record again with its sequence number, so that the leader stores it once (enable.idempotence, the default since 3.0).",
+  ),
   acks: z
     .array(z.enum(["all", "1", "0"]))
     .min(1)
@@ -38,18 +37,14 @@ export const brokersAndClients = z.strictObject({
     .describe(
       "Whether several produce requests can be under way for one partition, as in the Java client. `produceRequests` is then the limit for each broker, and must be above 1 for this to have an effect. A retry can change the order of records.",
     ),
-  consumer: z
-    .enum(["reads", "idle"])
-    .default("reads")
-    .describe(
-      "Whether clients consume. `reads`: they read every record that they can. `idle`: they read nothing, which leaves far fewer states to search if a scenario is only about writes.",
-    ),
-  consumerReplica: z
-    .enum(["leader", "follower"])
-    .default("leader")
-    .describe(
-      "Which replica consumers read from. `leader`: the leader. `follower`: the in-sync follower that the leader names (replica.selector.class, KIP-392).",
-    ),
+  consumer: choice(
+    { reads: "setting", idle: "setting" },
+    "Whether clients consume. `reads`: they read every record that they can. `idle`: they read nothing, which leaves far fewer states to search if a scenario is only about writes.",
+  ),
+  consumerReplica: choice(
+    { leader: "setting", follower: "setting" },
+    "Which replica consumers read from. `leader`: the leader. `follower`: the in-sync follower that the leader names (replica.selector.class, KIP-392).",
+  ),
   flushesEveryRecord: z
     .boolean()
     .optional()

@@ -5,7 +5,7 @@ import { quorumBehaviour } from "./quorum/behaviour.ts"
 /** Every choice between the current behaviour of KRaft and that of an older version, or a wrong one. */
 export const kraftBehaviour = z.strictObject({
   grain: choice(
-    ["log", "raft", "voters"],
+    { log: "setting", raft: "setting", voters: "setting" },
     "The level of detail of the quorum. `log`: one metadata log, whose active controller can be replaced at any time. `raft`: several controllers that vote, fetch from their leader, crash and restart. `voters`: controllers also join and leave the voters, and can lose what is not on their disks.",
   ),
   controllers: z.int().min(1).max(5).default(3).describe("The number of voters. Not with `grain: log`."),
@@ -17,127 +17,123 @@ export const kraftBehaviour = z.strictObject({
     .describe("The number of controllers that do not vote at first. Only with `grain: voters`."),
   ...quorumBehaviour,
   eligibleLeaderReplicas: choice(
-    ["on", "off"],
+    { on: "current", off: "setting" },
     "Whether the controller remembers replicas outside the ISR that have all acknowledged records (KIP-966). `on`: it does, as in new clusters since 4.1. `off`: only members of the ISR can lead.",
   ),
   lastKnownLeader: choice(
-    ["ifActive", "always"],
+    { ifActive: "current", always: "older" },
     "When the last known leader is elected, if no other replica is eligible. `ifActive`: once it may lead. `always`: also while it is fenced (4.0, KAFKA-19522).",
   ),
   uncleanElectionSetting: choice(
-    ["obeyed", "ignored"],
+    { obeyed: "current", ignored: "older" },
     "Whether the controller obeys `kafka.uncleanElection`. `obeyed`: it does. `ignored`: it makes no other replica the leader, whatever the setting says (before 3.9, KAFKA-12670).",
   ),
   elrAfterReassignment: choice(
-    ["unchanged", "onlyReplicas"],
+    { unchanged: "current", onlyReplicas: "unreleased" },
     "What happens to eligible replicas that a reassignment removes. `onlyReplicas`: they are eligible no more. `unchanged`: they stay eligible, as in all releases. If the partition is given back to such a broker, it can lead without any record.",
-    { unreleased: "onlyReplicas" },
   ),
   elrOnMinIsrChange: choice(
-    ["cleared", "kept"],
+    { cleared: "current", kept: "wrong" },
     "What happens to eligible replicas when `min.insync.replicas` of their topic changes. `cleared`: they are eligible no more. `kept`: they stay, though they may lack records that were acknowledged under the new value (KAFKA-16540).",
   ),
   uncleanStop: choice(
-    ["noticed", "unnoticed"],
+    { noticed: "current", unnoticed: "wrong" },
     "What the controller does with the replicas of a broker that registers after it was killed. `noticed`: they are no longer eligible, since they may have lost records. `unnoticed`: they stay eligible (KAFKA-18635).",
   ),
   returnBeforeFencing: choice(
-    ["cleanedUp", "ignored"],
+    { cleanedUp: "current", ignored: "older" },
     "What the controller does with the partitions of a broker that registers again before it was fenced. `cleanedUp`: the broker leaves all ISRs, and others lead in its place. `ignored`: everything stays as it is, so that the broker leads on in the same epoch, perhaps without its last records (before 4.0, KAFKA-18106).",
   ),
   registeredAgain: choice(
-    ["amended", "newEpoch", "fenced"],
+    { amended: "current", newEpoch: "older", fenced: "older" },
     "What happens to the registration of a running broker that registers again, as after an upgrade. `amended`: its epoch and state stay. `newEpoch`: it gets a new broker epoch, as if it had restarted (before 3.9, KAFKA-16952). `fenced`: it is fenced, too (3.7.0, KAFKA-16757).",
   ),
   isrEligibility: choice(
-    ["checked", "unchecked"],
+    { checked: "current", unchecked: "older" },
     "Whether the controller accepts an ISR with a broker that is fenced or shutting down. `checked`: it does not (KIP-841). `unchecked`: it does (before 3.3, KAFKA-13916).",
   ),
   isrMemberEpochs: choice(
-    ["compared", "ignored"],
+    { compared: "current", ignored: "older" },
     "Whether the controller compares the broker epochs of a new ISR's members. `compared`: it refuses a follower that has restarted since its last fetch (KIP-903). `ignored`: it cannot tell the two lives apart (before 3.5, KAFKA-14617).",
   ),
   followerReadings: choice(
-    ["once", "twice"],
+    { once: "current", twice: "older" },
     "How often a leader reads what it knows of a follower that it adds to the ISR. `once`: the position and the broker epoch are those of one fetch. `twice`: the broker epoch can be that of the follower's next life, which may have no records (3.5 and 3.6, KAFKA-15221).",
   ),
   isrShrinkEpoch: choice(
-    ["kept", "raised"],
+    { kept: "current", raised: "older" },
     "Whether a smaller ISR means a new leader epoch. `kept`: it does not. `raised`: it does (before 3.6).",
   ),
   newIsr: choice(
-    ["active", "assigned"],
+    { active: "current", assigned: "older" },
     "Which replicas are in the ISR of a new partition. `active`: those whose broker may lead. `assigned`: all, even if their broker is fenced (before 3.0, KAFKA-13083).",
   ),
   failoverSessions: choice(
-    ["unfenced", "none"],
+    { unfenced: "current", none: "wrong" },
     "Which brokers have a session at a new controller. `unfenced`: all that are not fenced, so that dead ones are fenced in the end. `none`: only those that it hears of, so that a broker that died with the controller stays the leader (KAFKA-18138).",
   ),
   expiredSessions: choice(
-    ["oneByOne", "together"],
+    { oneByOne: "current", together: "older" },
     "How the controller fences brokers whose sessions have ended. `oneByOne`: each after the effects of the last. `together`: all from the same state, so that one broker can be made the leader by the fencing of another, and be fenced itself (before 3.0, KAFKA-13173).",
   ),
   unfencing: choice(
-    ["atRegistration", "atLogEnd"],
+    { atRegistration: "current", atLogEnd: "older" },
     "How much metadata a broker must have read to be unfenced. `atRegistration`: up to its own registration. `atLogEnd`: everything, which it may never reach while the log grows (before 3.3, KAFKA-13959).",
   ),
   shutdownOffset: choice(
-    ["kept", "moved"],
+    { kept: "current", moved: "older" },
     "What the other brokers must have read before a broker may stop. `kept`: that it shuts down. `moved`: everything up to its last heartbeat, so that it waits longer while the log grows (before 3.3.2, KAFKA-14292).",
   ),
   answers: choice(
-    ["whenCommitted", "atOnce"],
+    { whenCommitted: "current", atOnce: "wrong" },
     "When the controller answers a request. `whenCommitted`: once a majority has the records behind the answer. `atOnce`: before that, which is wrong.",
   ),
   knownChange: choice(
-    ["dropsPending", "keepsPending"],
+    { dropsPending: "current", keepsPending: "unreleased" },
     "What a leader does with its request for another ISR when the metadata log brings the last change, which it already knows from the controller's answer. `keepsPending`: it goes on waiting for the members that it has asked for. `dropsPending`: it forgets them, though the controller can still grant the request, as in all releases since 3.3.",
-    { unreleased: "keepsPending" },
   ),
   olderChange: choice(
-    ["skipped", "applied"],
+    { skipped: "current", applied: "older" },
     "What a leader does when the metadata log brings a change of its partition that is older than the answer that it has from the controller. `skipped`: nothing. `applied`: it goes back to the ISR from before, and commits records without the newest member (before 3.3, KAFKA-13790). Not if `isrAnswers` is `afterMetadata`, as it has read the older change by then.",
   ),
   isrAnswers: choice(
-    ["atOnce", "afterMetadata"],
+    { atOnce: "current", afterMetadata: "unreleased" },
     "When a leader uses the controller's answer about its ISR. `afterMetadata`: once it has read the metadata before that change. `atOnce`: when the answer arrives, as in all releases. Then it may not know yet that `min.insync.replicas` is larger now, and acknowledge a record that eligible replicas lack.",
-    { unreleased: "afterMetadata" },
   ),
   createdAndDeleted: choice(
-    ["ignored", "created"],
+    { ignored: "current", created: "older" },
     "What a broker does with a topic that was created and deleted since it last read metadata. `ignored`: nothing. `created`: it lists the topic, and keeps it for ever (before 4.2, KAFKA-19497).",
   ),
   snapshotLoad: choice(
-    ["replaces", "merges"],
+    { replaces: "current", merges: "older" },
     "What a broker does with the metadata that it has when it loads a snapshot. `replaces`: it forgets what is not in the snapshot. `merges`: it keeps topics that were deleted in between (3.4.0, KAFKA-14894).",
   ),
   clearedTopics: choice(
-    ["existing", "alsoDeleted"],
+    { existing: "current", alsoDeleted: "older" },
     "Which topic a broker looks up by name when `min.insync.replicas` is written, which clears the eligible replicas. `existing`: the one that exists. `alsoDeleted`: the one that it knew, even if it has been deleted since, and then that one is there again (4.0, KAFKA-19383).",
   ),
   strayReplicas: choice(
-    ["deletedFirst", "deletedLast", "inverted"],
+    { deletedFirst: "current", deletedLast: "older", inverted: "older" },
     "What a broker does at its start with replicas that it should not have. `deletedFirst`: it deletes them, and then creates those that it lacks. `deletedLast`: the other way round, so that a replica of a deleted topic is in the way of a new topic of the same name (before 3.7, KAFKA-14616). `inverted`: it deletes those that it should have (before 3.0, KAFKA-13127).",
   ),
   fencedFollower: choice(
-    ["skipped", "named"],
+    { skipped: "current", named: "older" },
     "Whether a leader can send a consumer to a fenced follower. `skipped`: no. `named`: yes, although clients get no address for it (before 3.7, KAFKA-15390).",
   ),
   failedDirectory: choice(
-    ["staysOffline", "createsAgain", "stopsBroker"],
+    { staysOffline: "current", createsAgain: "older", stopsBroker: "older" },
     "What happens to a replica whose log directory fails. `staysOffline`: the broker does not use it until it restarts. `createsAgain`: the broker creates an empty one in another directory when the partition next changes (3.7.0, KAFKA-16234). `stopsBroker`: the broker stops, because it has only one directory (before 3.7, KIP-858).",
   ),
   secondReassignment: choice(
-    ["keepsAdding", "replaces"],
+    { keepsAdding: "current", replaces: "unreleased" },
     "What a reassignment does with one that is not complete. `replaces`: it takes its place. `keepsAdding`: replicas that were being added still count as such if no others are added, as in all releases. If they are to be removed again, nothing ends the reassignment, except from 3.8 to 4.2.",
-    { unreleased: "replaces" },
   ),
   reassignmentEnds: choice(
-    ["isrKept", "allInSync", "addedInSync"],
+    { isrKept: "current", allInSync: "older", addedInSync: "older" },
     "When a reassignment is complete. `isrKept`: once the added replicas are in the ISR, and, if there will be fewer replicas, all that stay. `allInSync`: once all that stay are in the ISR, even if one of them is down for good (3.8 to 4.2, KAFKA-19975). `addedInSync`: once the added ones are, even if the ISR gets smaller (before 3.8, KAFKA-15665).",
   ),
   removedReplicas: choice(
-    ["stopped", "kept"],
+    { stopped: "current", kept: "older" },
     "What a broker does with its replica of a partition that was given to other brokers. `stopped`: it deletes the replica. `kept`: it goes on with it (before 3.0, KAFKA-13198).",
   ),
 })

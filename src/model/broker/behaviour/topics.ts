@@ -3,15 +3,15 @@ import { choice } from "../../choice.ts"
 /** How topics are created, and which replicas may lead them. */
 export const topicsBehaviour = {
   autoCreateTopics: choice(
-    ["on", "off"],
+    { on: "current", off: "setting" },
     "auto.create.topics.enable. `on`: a topic is created when a client asks for it, as often as `budgets.missingTopicsCreated` says, so a deleted topic can come back. `off`: only administrators create topics.",
   ),
   replicaAssignment: choice(
-    ["rackUnaware", "withRepetition"],
+    { rackUnaware: "current", withRepetition: "wrong" },
     "How replicas are assigned to brokers. `rackUnaware`: as Kafka does without racks. `withRepetition`: two replicas of a partition can be on the same broker, which is wrong.",
   ),
   uncleanElection: choice(
-    ["off", "on"],
+    { off: "current", on: "setting" },
     "unclean.leader.election.enable, for all topics. `off`: only a member of the ISR can become the leader. `on`: if no member is alive, any live replica can, and the records that it lacks are lost.",
   ),
 }

@@ -3,95 +3,95 @@ import { choice } from "../../choice.ts"
 /** Every choice between the current behaviour of the voters and that of an older version, or a wrong one. */
 export const quorumBehaviour = {
   preVote: choice(
-    ["on", "off"],
+    { on: "current", off: "older" },
     "Whether a voter asks who would vote for it before it stands for election. `on`: it does, and raises no epoch if it would lose (KIP-996). `off`: it stands at once (before 4.0). Not with `grain: log`.",
   ),
   preVoteAfterResignation: choice(
-    ["refused", "granted"],
+    { refused: "current", granted: "unreleased" },
     "How a follower answers a pre-vote after its leader has resigned. `granted`: as if it had no leader. `refused`: with no, since it has fetched from that leader, as in all releases since 4.0 (KAFKA-20895). Not with `grain: log`.",
-    { idleWith: "log", unreleased: "granted" },
+    { idleWith: "log" },
   ),
   votes: choice(
-    ["forGoodLogs", "forAnyLog"],
+    { forGoodLogs: "current", forAnyLog: "wrong" },
     "Which candidate gets a controller's vote. `forGoodLogs`: one whose log is at least as good as its own. `forAnyLog`: the first that asks, which is wrong. Not with `grain: log`.",
   ),
   restartedLeader: choice(
-    ["resigned", "unattached", "leads"],
+    { resigned: "current", unattached: "wrong", leads: "wrong" },
     "What a leader of the quorum does after a restart, in the epoch that it has led. `resigned`: neither leads nor votes. `unattached`: it can vote for another one (KAFKA-10661). `leads`: it goes on leading (KAFKA-10527). Not with `grain: log`.",
   ),
   electionState: choice(
-    ["onDisk", "forgotten"],
+    { onDisk: "current", forgotten: "wrong" },
     "What a controller knows of elections after a restart. `onDisk`: its epoch, its vote and the leader. `forgotten`: the epoch of its last record, which is wrong: it can vote again. Not with `grain: log`.",
   ),
   olderRecords: choice(
-    ["afterOwn", "atOnce"],
+    { afterOwn: "current", atOnce: "wrong" },
     "When a new leader of the quorum commits records of older epochs. `afterOwn`: with the first record of its own epoch. `atOnce`: as soon as a majority has them, which is wrong: the next leader can lack them. Not with `grain: log`.",
   ),
   controllerClaim: choice(
-    ["whenCommitted", "whenElected"],
+    { whenCommitted: "current", whenElected: "older" },
     "When the leader of the quorum becomes the active controller. `whenCommitted`: once the first record of its epoch is committed. `whenElected`: at once (before 3.6, KAFKA-15345). Not with `grain: log`.",
   ),
   restartedController: choice(
-    ["inactive", "active"],
+    { inactive: "current", active: "older" },
     "Whether a restarted leader of the quorum is the active controller. `inactive`: it is not, as it no longer leads. `active`: it is (before 3.9, KAFKA-17333). Not with `grain: log`.",
   ),
   checkQuorum: choice(
-    ["on", "off", "evenAlone"],
+    { on: "current", off: "older", evenAlone: "wrong" },
     "What a leader of the quorum does that a majority does not fetch from. `on`: it resigns. `off`: it goes on leading (before 3.7, KAFKA-15489). `evenAlone`: it resigns even if it is the only voter, from which nobody else ever fetches (KAFKA-16144). Not with `grain: log`.",
   ),
   laterRecords: choice(
-    ["refused", "appended"],
+    { refused: "current", appended: "older" },
     "What a follower in the quorum does with records of a later epoch than its own, in an answer that its leader gave too late. `refused`: it leaves them out. `appended`: it appends them, where the leader may have other records before them (before 3.9.1, KAFKA-18723). Not with `grain: log`.",
   ),
   voterChange: choice(
-    ["oneAtATime", "atOnce"],
+    { oneAtATime: "current", atOnce: "wrong" },
     "When the leader accepts a change of the voters. `oneAtATime`: when the last one is committed. `atOnce`: before that, which is wrong: two majorities need not have a controller in common. Only with `grain: voters`.",
   ),
   voterIdentity: choice(
-    ["directory", "number"],
+    { directory: "current", number: "setting" },
     "What identifies a voter. `directory`: its number and the id of its metadata directory, so a controller with a new disk is no voter (KIP-853). `number`: its number alone, so it votes although it has lost its log (before 3.9, and in every quorum with controller.quorum.voters). Only with `grain: voters`.",
   ),
   newcomerFlush: choice(
-    ["always", "knownVoters"],
+    { always: "current", knownVoters: "wrong" },
     "Which controllers write records to disk before they fetch the next ones. `always`: all. `knownVoters`: those that have read that they are voters, while the leader counts a new one at once (before 3.9, KAFKA-17332). Only with `grain: voters`.",
   ),
   snapshotFlush: choice(
-    ["beforeUse", "later"],
+    { beforeUse: "current", later: "older" },
     "When a controller has a snapshot of its metadata on disk. `beforeUse`: before it deletes the records in it. `later`: perhaps after that, so a power failure can leave the rest of a log without its beginning (before 3.6, KAFKA-15312). Only with `grain: voters`.",
   ),
   missingSnapshot: choice(
-    ["refusesStart", "starts"],
+    { refusesStart: "current", starts: "older" },
     "What a controller does whose log lacks its first records, if it has no snapshot of them. `refusesStart`: it does not start. `starts`: it takes part in elections, and fails when it has to load the metadata (before 3.3, KAFKA-14240). Only with `grain: voters`.",
   ),
   failedReplay: choice(
-    ["stops", "skips"],
+    { stops: "current", skips: "older" },
     "What a standby controller does that fails to apply a record. `stops`: it stops. `skips`: it goes on without the record, and can become the active controller (before 3.3.2, KAFKA-14275). Only with `grain: voters`.",
   ),
   soleVoterFlush: choice(
-    ["afterCommit", "beforeCommit"],
+    { afterCommit: "current", beforeCommit: "unreleased" },
     "When the only voter writes a record to disk. `beforeCommit`: before it counts as committed. `afterCommit`: after that, as in all releases. Only with `grain: voters`.",
-    { idleWith: "log", unreleased: "beforeCommit" },
+    { idleWith: "log" },
   ),
   removedLeader: choice(
-    ["notCounted", "counted"],
+    { notCounted: "current", counted: "wrong" },
     "Whether a leader that is being removed counts itself when it commits records. `notCounted`: it does not. `counted`: it does, so that a minority of the new voters is enough (before 3.8, KAFKA-16530). Only with `grain: voters`.",
   ),
   removedVoter: choice(
-    ["waits", "stands"],
+    { waits: "current", stands: "unreleased" },
     "What a controller does that has read of its removal from the voters, while that is not committed. `stands`: it can still stand for election. `waits`: it cannot, as in all releases. If the others need it, because only its log has that record, nobody is elected any more. Only with `grain: voters`.",
-    { idleWith: "log", unreleased: "stands" },
+    { idleWith: "log" },
   ),
   observerElection: choice(
-    ["waits", "stands"],
+    { waits: "current", stands: "wrong" },
     "What a controller does that is no voter, has voted for a candidate, and learns of no leader. `waits`: it goes on waiting. `stands`: it stands for election, where Kafka then stops it (KAFKA-17067). Only with `grain: voters`.",
   ),
   lateRemoval: choice(
-    ["leadsOn", "resigns"],
+    { leadsOn: "current", resigns: "unreleased" },
     "What a leader does whose own removal from the voters is committed after the request for it has timed out. `resigns`: it resigns. `leadsOn`: it goes on leading, as in all releases. Only with `grain: voters`.",
-    { idleWith: "log", unreleased: "resigns" },
+    { idleWith: "log" },
   ),
   addVoterAnswer: choice(
-    ["atAppend", "atCommit"],
+    { atAppend: "current", atCommit: "older" },
     "When a controller that joins the voters has an answer, before which it fetches nothing. `atAppend`: when the leader has appended its record. `atCommit`: when that is committed, which can need its own fetch (before 4.2, KAFKA-19400). Only with `grain: voters`.",
   ),
 } as const

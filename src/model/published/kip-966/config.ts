@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { choice } from "../../choice.ts"
 
 const limit = (about: string) => z.int().min(0).max(9).default(0).describe(about)
 const count = z.int().min(1).max(6)
@@ -26,48 +27,34 @@ export const kip966Config = z
     fenceBrokerLimit: limit("How often the controller can fence a running broker (FenceBrokerLimit)."),
     leaderShrinkIsrLimit: limit("How often a leader can remove slow followers from the ISR (LeaderShrinkIsrLimit)."),
     reassignmentLimit: limit("How often the partition can be reassigned (ReassignmentLimit)."),
-    highWatermark: z
-      .enum(["minIsr", "anyIsr"])
-      .default("minIsr")
-      .describe(
-        "When a leader can raise its high watermark. `minIsr`: only while its ISR has at least `minIsr` members. `anyIsr`: always, as before KIP-966, which is wrong.",
-      ),
-    pendingIsr: z
-      .enum(["oldAndNew", "newOnly"])
-      .default("oldAndNew")
-      .describe(
-        "Which replicas must have a record while the leader waits for another ISR. `oldAndNew`: the members of both. `newOnly`: those that it has requested, which is wrong.",
-      ),
-    uncleanBrokers: z
-      .enum(["removed", "kept"])
-      .default("removed")
-      .describe(
-        "What happens when a broker registers after an unclean stop. `removed`: it leaves the ISR and the ELR. `kept`: it stays, although it may have lost records, which is wrong.",
-      ),
-    brokerEpochs: z
-      .enum(["checked", "ignored"])
-      .default("checked")
-      .describe(
-        "Whether the controller compares the broker epochs of new members of an ISR. `ignored` is wrong, because a member may have restarted and lost its log since its last fetch.",
-      ),
-    divergence: z
-      .enum(["checked", "ignored"])
-      .default("checked")
-      .describe(
-        "Whether a leader compares the last epoch of a follower with its own log. `ignored` is wrong, because the follower then keeps records that the leader lacks.",
-      ),
-    metadataRecords: z
-      .enum(["all", "last"])
-      .default("all")
-      .describe(
-        "What a broker adds to its metadata log when it reads several records at once. `all`: each of them. `last`: only the last one, which is wrong.",
-      ),
-    lastKnownElr: z
-      .enum(["all", "latest"])
-      .default("all")
-      .describe(
-        "Which former members of the ELR the controller remembers. `all`: each of them, until the ISR is large enough. `latest`: only those that left in the last change, which is wrong.",
-      ),
+    highWatermark: choice(
+      { minIsr: "current", anyIsr: "wrong" },
+      "When a leader can raise its high watermark. `minIsr`: only while its ISR has at least `minIsr` members. `anyIsr`: always, as before KIP-966, which is wrong.",
+    ),
+    pendingIsr: choice(
+      { oldAndNew: "current", newOnly: "wrong" },
+      "Which replicas must have a record while the leader waits for another ISR. `oldAndNew`: the members of both. `newOnly`: those that it has requested, which is wrong.",
+    ),
+    uncleanBrokers: choice(
+      { removed: "current", kept: "wrong" },
+      "What happens when a broker registers after an unclean stop. `removed`: it leaves the ISR and the ELR. `kept`: it stays, although it may have lost records, which is wrong.",
+    ),
+    brokerEpochs: choice(
+      { checked: "current", ignored: "wrong" },
+      "Whether the controller compares the broker epochs of new members of an ISR. `ignored` is wrong, because a member may have restarted and lost its log since its last fetch.",
+    ),
+    divergence: choice(
+      { checked: "current", ignored: "wrong" },
+      "Whether a leader compares the last epoch of a follower with its own log. `ignored` is wrong, because the follower then keeps records that the leader lacks.",
+    ),
+    metadataRecords: choice(
+      { all: "current", last: "wrong" },
+      "What a broker adds to its metadata log when it reads several records at once. `all`: each of them. `last`: only the last one, which is wrong.",
+    ),
+    lastKnownElr: choice(
+      { all: "current", latest: "wrong" },
+      "Which former members of the ELR the controller remembers. `all`: each of them, until the ISR is large enough. `latest`: only those that left in the last change, which is wrong.",
+    ),
   })
   .refine(({ brokers, replicas = brokers }) => replicas <= brokers, {
     path: ["replicas"],

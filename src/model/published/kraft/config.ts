@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { choice } from "../../choice.ts"
 
 const count = (most: number) => z.int().min(0).max(most)
 
@@ -15,24 +16,18 @@ export const kraftConfig = z
       .describe(
         "How often servers can restart (MaxRestarts). With one restart the specification breaks its own promise NoIllegalState.",
       ),
-    quorum: z
-      .enum(["majority", "half"])
-      .default("majority")
-      .describe(
-        "How many servers make a quorum. `majority`: more than half. `half`: half of them, rounded up, which is wrong.",
-      ),
-    votes: z
-      .enum(["upToDate", "anyLog"])
-      .default("upToDate")
-      .describe(
-        "Which candidates get a vote. `upToDate`: those whose log does not end before the voter's. `anyLog`: also those that lack records, which is wrong.",
-      ),
-    fetchPosition: z
-      .enum(["checked", "unchecked"])
-      .default("checked")
-      .describe(
-        "What a leader does with a fetch from a position that its log does not have. `checked`: it answers where the logs diverge. `unchecked`: it accepts the fetch, which is wrong.",
-      ),
+    quorum: choice(
+      { majority: "current", half: "wrong" },
+      "How many servers make a quorum. `majority`: more than half. `half`: half of them, rounded up, which is wrong.",
+    ),
+    votes: choice(
+      { upToDate: "current", anyLog: "wrong" },
+      "Which candidates get a vote. `upToDate`: those whose log does not end before the voter's. `anyLog`: also those that lack records, which is wrong.",
+    ),
+    fetchPosition: choice(
+      { checked: "current", unchecked: "wrong" },
+      "What a leader does with a fetch from a position that its log does not have. `checked`: it answers where the logs diverge. `unchecked`: it accepts the fetch, which is wrong.",
+    ),
   })
   .readonly()
 

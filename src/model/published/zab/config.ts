@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { choice } from "../../choice.ts"
 
 const count = z.int().min(0)
 
@@ -14,60 +15,42 @@ export const zabConfig = z
       .default(1)
       .describe("How often a leader and a follower can lose each other. Restarts count too (MaxTimeoutFailures)."),
     maxRestarts: count.max(9).default(0).describe("How often servers can restart (MaxRestarts)."),
-    proposeTo: z
-      .enum(["newLeaderSent", "newLeaderAcked"])
-      .default("newLeaderSent")
-      .describe(
-        "Which followers receive PROPOSE. `newLeaderSent`: all to which the leader has sent NEWLEADER. `newLeaderAcked`: only those that have acknowledged it, which is wrong. This is the first ambiguity that model checking found.",
-      ),
-    redundantPropose: z
-      .enum(["ignored", "error"])
-      .default("ignored")
-      .describe(
-        "What a follower does with a PROPOSE for a transaction that NEWLEADER has already brought. `ignored`: nothing. `error`: it counts as an error, which is wrong. This is the second ambiguity.",
-      ),
-    commitLdZxid: z
-      .enum(["lastCommitted", "acknowledged"])
-      .default("lastCommitted")
-      .describe(
-        "How much COMMIT-LD commits for a follower that joins late. `lastCommitted`: everything that the leader has committed. `acknowledged`: everything that the follower has acknowledged, which is wrong. This is the third ambiguity.",
-      ),
-    quorum: z
-      .enum(["majority", "half", "anyServer"])
-      .default("majority")
-      .describe(
-        "How many servers make a quorum. `majority`: more than half. `half`: half of them, rounded up, which is wrong. `anyServer`: one, which is wrong.",
-      ),
-    newEpoch: z
-      .enum(["aboveAll", "highest"])
-      .default("aboveAll")
-      .describe(
-        "Which epoch a new leader proposes. `aboveAll`: one more than the highest epoch that its quorum has accepted. `highest`: that epoch itself, but at least 1, which is wrong.",
-      ),
-    initialHistory: z
-      .enum(["mostRecent", "own"])
-      .default("mostRecent")
-      .describe(
-        "The history that a leader begins with. `mostRecent`: the most recent one in its quorum. `own`: its own, which is wrong.",
-      ),
-    leaderDelivers: z
-      .enum(["beforeBroadcast", "later"])
-      .default("beforeBroadcast")
-      .describe(
-        "When a leader delivers its initial history. `beforeBroadcast`: before it accepts requests. `later`: with the next commit, which is wrong.",
-      ),
-    tail: z
-      .enum(["dropped", "delivered"])
-      .default("dropped")
-      .describe(
-        "What happens to transactions that a follower has and its new leader lacks. `dropped`: the follower removes them. `delivered`: it keeps them after the leader's and delivers them too, which is wrong.",
-      ),
-    proposeGaps: z
-      .enum(["refused", "accepted"])
-      .default("refused")
-      .describe(
-        "What a follower does with a transaction if it lacks the one before. `refused`: it reports an error. `accepted`: it adds the transaction to its history, which is wrong.",
-      ),
+    proposeTo: choice(
+      { newLeaderSent: "current", newLeaderAcked: "wrong" },
+      "Which followers receive PROPOSE. `newLeaderSent`: all to which the leader has sent NEWLEADER. `newLeaderAcked`: only those that have acknowledged it, which is wrong. This is the first ambiguity that model checking found.",
+    ),
+    redundantPropose: choice(
+      { ignored: "current", error: "wrong" },
+      "What a follower does with a PROPOSE for a transaction that NEWLEADER has already brought. `ignored`: nothing. `error`: it counts as an error, which is wrong. This is the second ambiguity.",
+    ),
+    commitLdZxid: choice(
+      { lastCommitted: "current", acknowledged: "wrong" },
+      "How much COMMIT-LD commits for a follower that joins late. `lastCommitted`: everything that the leader has committed. `acknowledged`: everything that the follower has acknowledged, which is wrong. This is the third ambiguity.",
+    ),
+    quorum: choice(
+      { majority: "current", half: "wrong", anyServer: "wrong" },
+      "How many servers make a quorum. `majority`: more than half. `half`: half of them, rounded up, which is wrong. `anyServer`: one, which is wrong.",
+    ),
+    newEpoch: choice(
+      { aboveAll: "current", highest: "wrong" },
+      "Which epoch a new leader proposes. `aboveAll`: one more than the highest epoch that its quorum has accepted. `highest`: that epoch itself, but at least 1, which is wrong.",
+    ),
+    initialHistory: choice(
+      { mostRecent: "current", own: "wrong" },
+      "The history that a leader begins with. `mostRecent`: the most recent one in its quorum. `own`: its own, which is wrong.",
+    ),
+    leaderDelivers: choice(
+      { beforeBroadcast: "current", later: "wrong" },
+      "When a leader delivers its initial history. `beforeBroadcast`: before it accepts requests. `later`: with the next commit, which is wrong.",
+    ),
+    tail: choice(
+      { dropped: "current", delivered: "wrong" },
+      "What happens to transactions that a follower has and its new leader lacks. `dropped`: the follower removes them. `delivered`: it keeps them after the leader's and delivers them too, which is wrong.",
+    ),
+    proposeGaps: choice(
+      { refused: "current", accepted: "wrong" },
+      "What a follower does with a transaction if it lacks the one before. `refused`: it reports an error. `accepted`: it adds the transaction to its history, which is wrong.",
+    ),
   })
   .readonly()
 

@@ -3,36 +3,35 @@ import { choice } from "../../choice.ts"
 /** How brokers register in ZooKeeper, stop and start. */
 export const brokersBehaviour = {
   brokerRegistration: choice(
-    ["exclusive", "removed", "overwrite"],
+    { exclusive: "current", removed: "older", overwrite: "wrong" },
     "What happens if a second broker starts with an id that is registered. `exclusive`: it is refused. `removed`: it is refused, and deletes the registration of the first broker when it stops (0.8.2.0, KAFKA-1971). `overwrite`: it takes over the id, which is wrong.",
   ),
   unknownRegistration: choice(
-    ["refused", "awaited"],
+    { refused: "current", awaited: "unreleased" },
     "What a running broker does with a node of its id that an earlier session of it has created without the broker learning of it, because the answer was lost. `refused`: it fails to register, and runs on without. `awaited`: it registers when the node is gone. All releases do `refused`.",
-    { unreleased: "awaited" },
   ),
   formerRegistration: choice(
-    ["replaced", "awaited", "refused", "counted"],
+    { replaced: "current", awaited: "older", refused: "older", counted: "older" },
     "What a broker does with the node of its id that its own last session has left. `replaced`: it deletes the node and registers again. `awaited`: it waits until the node is gone (0.8). `refused`: it fails to register, and continues without. `counted`: it takes the node for its registration, even if an earlier process of this broker has left it (before KAFKA-992).",
   ),
   clusterId: choice(
-    ["compared", "ignored"],
+    { compared: "current", ignored: "older" },
     "What a broker with data does when it starts and ZooKeeper has no cluster, or another one. `compared`: it refuses to start, because its data name another cluster. `ignored`: it joins with its old data (before 2.4, KAFKA-7335).",
   ),
   shutdownLookup: choice(
-    ["metadata", "zooKeeper"],
+    { metadata: "current", zooKeeper: "older" },
     "Where a broker that shuts down looks up the controller. `metadata`: in its own metadata. `zooKeeper`: in ZooKeeper, so it does not stop while it has no connection (before 3.0, KAFKA-9189).",
   ),
   refusedStart: choice(
-    ["restarted", "final"],
+    { restarted: "current", final: "setting" },
     "What happens to a broker that starts while the session of its earlier process still holds its id. Kafka exits. `restarted`: a supervisor starts it again until it can register. `final`: nobody does.",
   ),
   diskFailure: choice(
-    ["stopsReplica", "stopsBroker"],
+    { stopsReplica: "current", stopsBroker: "older" },
     "What a broker does if a disk with one of its replicas fails. `stopsReplica`: it stops using that replica, and goes on with the others. `stopsBroker`: it stops (before 1.0, KIP-112).",
   ),
   interruptedLoad: choice(
-    ["rebuildsIndexes", "trustsIndexes"],
+    { rebuildsIndexes: "current", trustsIndexes: "older" },
     "What a broker does at its next start if it crashed while it loaded cleanly closed logs. `rebuildsIndexes`: it recovers the logs. `trustsIndexes`: it reads a timestamp of 0 from a time index, so retention deletes new records (2.3 to 2.7, KAFKA-10471).",
   ),
 }

@@ -3,84 +3,83 @@ import { choice } from "../../choice.ts"
 /** How the controller is elected, what it sends, and which replicas it makes leaders. */
 export const controllerBehaviour = {
   controllerResignation: choice(
-    ["replaced", "deleted"],
+    { replaced: "current", deleted: "older" },
     "When a controller resigns after a change of /controller. `replaced`: if the node is gone or belongs to another broker. `deleted`: only if the node is gone, so two controllers can be active (before KAFKA-2437).",
   ),
   laterReigns: choice(
-    ["listen", "areDeaf"],
+    { listen: "current", areDeaf: "wrong" },
     "Whether a broker that becomes the controller again notices changes of brokers and topics. `listen`: it does. `areDeaf`: it ignores them after it has resigned once (before KAFKA-928).",
   ),
   controllerEpoch: choice(
-    ["elected", "watched"],
+    { elected: "current", watched: "older" },
     "Which controller epoch a controller uses. `elected`: that of its own election. `watched`: the latest in /controller_epoch, even if another controller has raised it (before KAFKA-1096).",
   ),
   controllerWriteFencing: choice(
-    ["on", "off"],
+    { on: "current", off: "older" },
     "Whether ZooKeeper refuses the writes of a controller that has been replaced. `on`: every write checks the controller epoch. `off`: a replaced controller can still write.",
   ),
   bounceDetection: choice(
-    ["on", "off"],
+    { on: "current", off: "older" },
     "Whether the controller notices a broker that has restarted between two reads of the registered brokers. `on`: it compares broker epochs. `off`: it compares only ids.",
   ),
   brokerChanges: choice(
-    ["inOrder", "together"],
+    { inOrder: "current", together: "older" },
     "How the controller handles brokers that have started, restarted and left, if it reads all of that at once. `inOrder`: one after the other, and dead brokers count as live until the end. `together`: it removes all that have left, before it brings others online (before 2.2).",
   ),
   failoverRequests: choice(
-    ["metadataFirst", "leaderAndIsrFirst"],
+    { metadataFirst: "current", leaderAndIsrFirst: "older" },
     "What a new controller sends first. `metadataFirst`: UpdateMetadata with the live brokers, and then LeaderAndIsr. `leaderAndIsrFirst`: the reverse, so brokers do not know yet that their leaders are alive (before KAFKA-4443).",
   ),
   failoverReplicas: choice(
-    ["removed", "kept"],
+    { removed: "current", kept: "older" },
     "What a new controller does with replicas whose broker died before its election. `removed`: they leave the ISR and lose leadership. `kept`: they stay, unless the partition gets another leader.",
   ),
   repeatedCreation: choice(
-    ["refused", "recognised"],
+    { refused: "current", recognised: "unreleased" },
     "What the controller does if the state of a new partition exists already, because the answer to its first request was lost. `refused`: it sends the state to no broker, so the partition has no leader until another controller is elected. `recognised`: it reads the state and sends it to the replicas, as no release does.",
-    { unreleased: "recognised" },
   ),
   stoppingLeader: choice(
-    ["informed", "uninformed"],
+    { informed: "current", uninformed: "older" },
     "Whether a broker that shuts down learns who leads its partitions now. `informed`: it gets the new state, and stops leading. `uninformed`: it goes on as the leader until it stops (1.1 and 2.0, KAFKA-7482).",
   ),
   unsentRequests: choice(
-    ["cleared", "kept"],
+    { cleared: "older", kept: "current" },
     "What becomes of the requests that a controller has prepared when it learns that another one has been elected. `cleared`: they are dropped. `kept`: if it was removing replicas from ISRs, they stay, and this broker changes no replicas the next time that it is the controller (since 2.1, KAFKA-12315).",
   ),
   shrunkIsr: choice(
-    ["toReplicas", "toLeader"],
+    { toReplicas: "current", toLeader: "older" },
     "Who receives the new leader epoch when the controller removes dead brokers from an ISR. `toReplicas`: all live replicas. `toLeader`: only the leader (before KAFKA-1188).",
   ),
   uncleanElectionEnabled: choice(
-    ["elects", "waits"],
+    { elects: "current", waits: "older" },
     "What the controller does when an administrator allows unclean elections for a topic. `elects`: it elects the missing leaders. `waits`: nothing, until a broker starts or fails or another controller is elected (before KAFKA-6835).",
   ),
   electionEpoch: choice(
-    ["raised", "kept"],
+    { raised: "current", kept: "wrong" },
     "What an election does to the leader epoch. `raised`: it adds one. `kept`: the epoch stays the same, which is wrong.",
   ),
   offlineLeader: choice(
-    ["cleared", "kept"],
+    { cleared: "current", kept: "wrong" },
     "What happens to a dead leader that no replica can replace. `cleared`: the partition has no leader. `kept`: the broker stays the leader without being in the ISR, which is wrong.",
   ),
   brokerNews: choice(
-    ["always", "unlessLeaderless", "withStates"],
+    { always: "current", unlessLeaderless: "older", withStates: "older" },
     "When brokers learn that others have started or stopped. `always`: at once. `unlessLeaderless`: at once, except when a broker has stopped and a partition has no live leader. `withStates`: only with the next change of a partition (before KAFKA-972).",
   ),
   emptyMetadata: choice(
-    ["sent", "dropped"],
+    { sent: "current", dropped: "older" },
     "Whether the controller sends UpdateMetadata in a cluster without partitions. `sent`: it does. `dropped`: it does not, so brokers do not learn of each other (before KAFKA-1867).",
   ),
   pendingDeletions: choice(
-    ["takenUp", "left"],
+    { takenUp: "current", left: "wrong" },
     "What a new controller does with topics that are marked for deletion. `takenUp`: it continues to delete them. `left`: it waits until something else happens to a topic (before KAFKA-1681).",
   ),
   offlineIsr: choice(
-    ["lastMember", "emptiedIfUnclean", "emptied"],
+    { lastMember: "current", emptiedIfUnclean: "older", emptied: "older" },
     "What happens to the ISR when its last member dies. `lastMember`: that broker stays in the ISR, and can lead again when it returns. `emptiedIfUnclean`: it leaves the ISR if unclean elections are allowed (before 1.1, KAFKA-5083). `emptied`: it always leaves the ISR, so only an unclean election can find a leader (before KAFKA-1028).",
   ),
   startupMetadata: choice(
-    ["full", "none"],
+    { full: "current", none: "wrong" },
     "What the controller sends to a broker that starts. `full`: the metadata of all partitions. `none`: no metadata, so the broker cannot answer clients, which is wrong.",
   ),
 }

@@ -3,27 +3,27 @@ import { choice } from "../../choice.ts"
 /** How the replicas of a partition are changed. */
 export const reassignmentBehaviour = {
   runningReassignment: choice(
-    ["replaceable", "final"],
+    { replaceable: "current", final: "older" },
     "What an administrator can do while a reassignment is running. `replaceable`: cancel it, replace it, and start others. `final`: nothing, so all wait until it is complete (before KIP-455).",
   ),
   reassignmentEpoch: choice(
-    ["remembered", "forgotten"],
+    { remembered: "current", forgotten: "older" },
     "Who learns of the leader epoch that a controller raises for a reassignment. `remembered`: the controller keeps it and sends it to all brokers. `forgotten`: only the replicas, so clients get the old epoch.",
   ),
   addedReassignment: choice(
-    ["left", "dropped", "started"],
+    { left: "current", dropped: "older", started: "older" },
     "What becomes of a request that a tool adds to an existing /admin/reassign_partitions. `left`: it stays there until another controller is elected (KAFKA-9478). `dropped`: the controller overwrites it (1.1 to 2.3). `started`: the controller starts it (before 1.1).",
   ),
   failedReassignment: choice(
-    ["kept", "forgotten"],
+    { kept: "current", forgotten: "older" },
     "What the controller does with a reassignment whose start fails with an unexpected error. `kept`: it continues when a target broker restarts. `forgotten`: it never continues, and the partition keeps old and new replicas (before KAFKA-9089).",
   ),
   rebalanceInReassignment: choice(
-    ["continues", "pauses"],
+    { continues: "current", pauses: "older" },
     "What `autoLeaderRebalance` does while any partition is being reassigned. `continues`: it moves leaders as usual. `pauses`: it moves none (before KAFKA-10149).",
   ),
   resignation: choice(
-    ["forgetsReassignments", "keepsReassignments"],
+    { forgetsReassignments: "current", keepsReassignments: "older" },
     "What a controller does with its reassignments when it resigns. `forgetsReassignments`: it forgets them. `keepsReassignments`: it starts them again when it is next elected, even if they have been cancelled.",
   ),
 }

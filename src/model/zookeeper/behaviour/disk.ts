@@ -3,62 +3,67 @@ import { choice } from "../../choice.ts"
 /** What the levels `zab` and `server` write to disk, and what a leader does at the limits of its epoch. */
 export const diskBehaviour = {
   zxidRollover: choice(
-    ["stepsDown", "goesOn"],
+    { stepsDown: "current", goesOn: "older" },
     "What a leader does when it has used all zxids of its epoch. `stepsDown`: it stops leading. `goesOn`: it continues with the zxids of the next epoch; the first of them looks like the start of an epoch and is never acknowledged. Not with `grain: atomic`.",
   ),
   lastZxid: choice(
-    ["database", "log"],
+    { database: "current", log: "older" },
     "Where a server looks up its last zxid, for its vote and, with `epochs: fromLog`, for its epoch. `database`: in its database. `log`: in its log, so a server with a snapshot and an empty log votes with zxid 0.",
   ),
   missingSnapshot: choice(
-    ["refused", "startsEmpty", "ignoresLog"],
+    { refused: "current", startsEmpty: "older", ignoresLog: "older" },
     "What a server does that has a log but has lost its snapshots. `refused`: it does not start. `startsEmpty`: it replays the log over an empty tree. `ignoresLog`: it starts with an empty tree, as 3.5.6 does with `snapshot.trust.empty` (ZOOKEEPER-3644).",
   ),
   learnerSnapshot: choice(
-    ["synced", "unsynced"],
+    { synced: "current", unsynced: "older" },
     "Whether the snapshot that a learner gets from its leader is on disk when the learner acknowledges NEWLEADER. `synced`: it is. `unsynced`: a loss of power can take it away, and then the server starts from its older snapshot and what it has logged since. Only with `grain: server`.",
   ),
   emptyDatabase: choice(
-    ["votes", "waits"],
+    { votes: "current", waits: "setting" },
     "What a server does that starts without a database (`zookeeper.db.autocreate`). `votes`: it takes part in elections as if nothing had ever been written. `waits`: it has no vote until a leader has synchronised it.",
   ),
   memoryAhead: choice(
-    ["kept", "reloaded"],
+    { kept: "current", reloaded: "unreleased" },
     "What a server does if it looks for a leader and has applied transactions that it could not log. `kept`: it keeps them in memory, so its log gets a gap. `reloaded`: it loads its disk again. No release does `reloaded`. It matters only with `budgets.diskErrors`.",
-    { unreleased: "reloaded" },
   ),
   failedTruncation: choice(
-    ["exits", "goesOn"],
+    { exits: "current", goesOn: "older" },
     "What a learner does that cannot truncate its log. `exits`: its process ends. `goesOn`: it looks for a leader, and silently writes no more snapshots (ZOOKEEPER-3701). It matters only with `budgets.truncationErrors`.",
   ),
   sessionProgress: choice(
-    ["sessionsFirst", "zxidFirst"],
+    { sessionsFirst: "current", zxidFirst: "older" },
     "When a server counts the start or end of a session as applied. `sessionsFirst`: after it has updated its sessions. `zxidFirst`: before that, so a snapshot can claim the transaction and lack it (ZOOKEEPER-3144). It matters only with `budgets.snapshots`.",
   ),
   epochFiles: choice(
-    ["fileFirst", "memoryFirst"],
+    { fileFirst: "current", memoryFirst: "older" },
     "When a server uses an epoch that it accepts. `fileFirst`: after it has written the epoch to disk. `memoryFirst`: before that, so it keeps using an epoch that it could not write.",
   ),
   bootEpoch: choice(
-    ["refused", "fromLog", "fromSnapshot"],
+    { refused: "current", fromLog: "unreleased", fromSnapshot: "older" },
     "What a starting server does if its last transaction is of a later epoch than its current epoch on disk. `fromLog`: it takes the later epoch as its current one. `fromSnapshot`: the same, but only if that transaction comes from a snapshot. `refused`: it does not start, which is what ZooKeeper's code does.",
-    { idleWith: "atomic", unreleased: "fromLog" },
+    { idleWith: "atomic" },
   ),
   snapshotAfterTruncation: choice(
-    ["loaded", "passedOver"],
+    { loaded: "current", passedOver: "unreleased" },
     "Which snapshot a server loads after it has truncated its log. `passedOver`: one from before the cut. `loaded`: the newest one, which may contain the truncated transactions; ZooKeeper's code does this.",
-    { idleWith: "atomic", unreleased: "passedOver" },
+    { idleWith: "atomic" },
   ),
   multiProgress: choice(
-    ["whole", "firstChange"],
+    { whole: "current", firstChange: "older" },
     "When a server counts a multi as applied. `whole`: after its last change. `firstChange`: after its first change, so a snapshot taken in between claims to contain all of them.",
   ),
   replay: choice(
-    ["idempotent", "withoutSessionPzxid", "withoutPzxid", "parentRequired", "counted"],
+    {
+      idempotent: "current",
+      withoutSessionPzxid: "older",
+      withoutPzxid: "older",
+      parentRequired: "older",
+      counted: "older",
+    },
     "What happens when a server replays transactions that its snapshot already contains. `idempotent`: the tree comes out the same. `withoutSessionPzxid`: the end of a session does not update the parent of an ephemeral node that is already gone (ZOOKEEPER-3145). `withoutPzxid`: a deleted child that is already gone does not update the pzxid of its parent. `parentRequired`: in addition, the server does not start if the parent of a created node is gone (ZOOKEEPER-1573). `counted`: each applied change raises the counter for sequential names, so changes that the snapshot already contains are missed (ZOOKEEPER-1046).",
   ),
   multiRollback: choice(
-    ["restoresParents", "forgetsParents"],
+    { restoresParents: "current", forgetsParents: "older" },
     "What a leader still knows about the parent nodes in a multi that has failed. `restoresParents`: every earlier proposal. `forgetsParents`: only applied transactions, so it forgets what other proposals change.",
   ),
 }

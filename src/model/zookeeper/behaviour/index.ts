@@ -12,7 +12,7 @@ import { threadBehaviour } from "./threads.ts"
 export const zooKeeperBehaviour = z
   .strictObject({
     grain: choice(
-      ["atomic", "zab", "server"],
+      { atomic: "setting", zab: "setting", server: "setting" },
       "The level of detail. `atomic`: an election or a write is one step. `zab`: servers exchange the messages of Zab. `server`: servers work as ZooKeeper's code does, with threads, disk and fast leader election.",
     ),
     observers: z
@@ -22,35 +22,35 @@ export const zooKeeperBehaviour = z
       .default(0)
       .describe("The number of observers, which serve clients but do not vote. Only with `grain: server`."),
     electionQuorum: choice(
-      ["majority", "half"],
+      { majority: "current", half: "wrong" },
       "How many voters elect a leader. `majority`: more than half. `half`: half of them, rounded up, which is wrong: two halves of four servers can each elect a leader.",
     ),
     electors: choice(
-      ["all", "anyQuorum"],
+      { all: "current", anyQuorum: "setting" },
       "Which voters take part in an election. `all`: every voter in reach. `anyQuorum`: any quorum, without waiting for the others.",
     ),
     writeQuorum: choice(
-      ["majority", "half"],
+      { majority: "current", half: "wrong" },
       "How many voters must log a transaction before it is committed. `majority`: more than half. `half`: half of them, rounded up, which is wrong.",
     ),
     flush: choice(
-      ["beforeAck", "afterAck"],
-      "When a server flushes a transaction to disk. `beforeAck`: before it acknowledges the transaction. `afterAck`: after that, as with `forceSync=no`, which is wrong: a crash can lose an acknowledged transaction. Only with `grain: atomic`.",
+      { beforeAck: "current", afterAck: "setting" },
+      "When a server flushes a transaction to disk. `beforeAck`: before it acknowledges the transaction. `afterAck`: after that, as with `forceSync=no`, so a crash can lose an acknowledged transaction. Only with `grain: atomic`.",
     ),
     watches: choice(
-      ["eventFirst", "replyFirst", "everyTime"],
+      { eventFirst: "current", replyFirst: "wrong", everyTime: "wrong" },
       "How watches fire. `eventFirst`: once, and the client receives the event before it can see the change. `replyFirst`: the client can see the change before the event, which is wrong. `everyTime`: a watch fires for every change, which is wrong.",
     ),
     reconnection: choice(
-      ["monotonic", "anyServer"],
+      { monotonic: "current", anyServer: "wrong" },
       "Which clients a server accepts. `monotonic`: only those that have seen no later zxid than its own. `anyServer`: all, which is wrong: a client can then see an older state than before.",
     ),
     sessionEnd: choice(
-      ["removesEphemerals", "removesEphemeralsLater", "keepsEphemerals"],
+      { removesEphemerals: "current", removesEphemeralsLater: "wrong", keepsEphemerals: "wrong" },
       "What happens to the ephemeral nodes of a session that ends. `removesEphemerals`: the same transaction deletes them. `removesEphemeralsLater`: they are deleted some time later, as brokers have seen it happen, which is wrong. `keepsEphemerals`: they stay, which is wrong.",
     ),
     synchronisation: choice(
-      ["leadersHistory", "withoutTruncation", "onlyAtElection"],
+      { leadersHistory: "current", withoutTruncation: "wrong", onlyAtElection: "wrong" },
       "How a follower takes over its leader's history. `leadersHistory`: completely, whenever it joins. `withoutTruncation`: a follower that is ahead of its leader keeps its extra transactions, as in ZOOKEEPER-1154, which is wrong. `onlyAtElection`: a server that comes after the election cannot join, which is wrong. Only with `grain: atomic`.",
     ),
     zxidsPerEpoch: z

@@ -4,22 +4,20 @@ import { choice } from "../../choice.ts"
 /** How the levels `zab` and `server` serve sessions, and how much of their history servers keep at hand. */
 export const requestBehaviour = {
   closingSessions: choice(
-    ["refused", "accepted"],
+    { refused: "current", accepted: "older" },
     "What a leader does with a request of a session that it is closing. `refused`: it refuses the request. `accepted`: it accepts requests until the end of the session is applied.",
   ),
   sessionOwner: choice(
-    ["checked", "unchecked"],
+    { checked: "current", unchecked: "older" },
     "What a leader does with a request that comes through a server which the session has left. `checked`: it refuses the request. `unchecked`: it accepts it.",
   ),
   sync: choice(
-    ["leaderAlone", "quorum"],
+    { leaderAlone: "current", quorum: "unreleased" },
     "How a leader answers `sync`. `leaderAlone`: once its proposals are committed, without asking a quorum whether it still leads. `quorum`: by committing a transaction that changes nothing; ZOOKEEPER-1675 asks for a cheaper way.",
-    { unreleased: "quorum" },
   ),
   newEpochZxid: choice(
-    ["shown", "hidden"],
+    { shown: "current", hidden: "unreleased" },
     "Which zxid a new leader reports to clients before the first transaction of its epoch. `shown`: (epoch, 0), which no follower has. `hidden`: the zxid of its last transaction. No release does `hidden`.",
-    { unreleased: "hidden" },
   ),
   commitLogCount: z
     .int()

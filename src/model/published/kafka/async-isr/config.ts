@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { choice } from "../../../choice.ts"
 
 const bound = (most: number, standard: number, about: string) =>
   z.number().int().min(1).max(most).default(standard).describe(about)
@@ -12,12 +13,10 @@ export const asyncIsrConfig = z.strictObject({
     3,
     "How often the controller can write. With this bound and maxOffset the number of states is the same as in TLC under the constraint leaderState.offsets[Leader] <= MaxOffset /\\ controllerState.version <= MaxVersion.",
   ),
-  pendingIsr: z
-    .enum(["counted", "ignored"])
-    .default("counted")
-    .describe(
-      "Which replicas the high watermark waits for. `counted`: also those in ISRs that the leader has requested and that are not confirmed. `ignored`: only those in the last confirmed ISR, which is wrong.",
-    ),
+  pendingIsr: choice(
+    { counted: "current", ignored: "wrong" },
+    "Which replicas the high watermark waits for. `counted`: also those in ISRs that the leader has requested and that are not confirmed. `ignored`: only those in the last confirmed ISR, which is wrong.",
+  ),
 })
 
 export type AsyncIsrConfig = z.output<typeof asyncIsrConfig>

@@ -34,14 +34,14 @@ const suite = (test: TestProjectInlineConfiguration["test"]): TestProjectInlineC
     server: { deps: { external: [/\/\.compiled\//] } },
     testTimeout: hangs,
     hookTimeout: hangs,
-    // By default vitest leaves one core free, which is half of the time on two cores.
-    maxWorkers: "100%",
     ...test,
   },
 })
 
 export default defineConfig({
   test: {
+    // By default vitest leaves one core free, which is half of the time on two cores.
+    maxWorkers: "100%",
     globalSetup: "test/compile.ts",
     projects: [
       // Files share what they import. A test that changes something global puts it back.

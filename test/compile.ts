@@ -32,8 +32,8 @@ async function compile(source: string): Promise<void> {
     sourcesContent: false,
   })
   const linked = code
-    .replaceAll(/(?<=\b(?:from |import[ (])"\.[^"]*)\.ts"/g, '.js"')
-    .replaceAll(/(?<= from )"quorate";$/gm, `"${pathToFileURL(compiled(library))}";`)
+    .replaceAll(/\b((?:from |import[ (])"\.[^"]*)\.ts"/g, '$1.js"')
+    .replaceAll(/ from "quorate";$/gm, ` from "${pathToFileURL(compiled(library))}";`)
   // Another run may be reading the file.
   const temporary = `${target}.${process.pid}`
   mkdirSync(dirname(target), { recursive: true })

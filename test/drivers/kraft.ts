@@ -2,6 +2,7 @@ import { runFairly } from "../../src/engine/healing.ts"
 import type { Model, Step } from "../../src/engine/index.ts"
 import { invariant } from "../../src/errors.ts"
 import { kraftClusterConfig, noKraftBudgets } from "../../src/model/kraft/config.ts"
+import { committedVersion } from "../../src/model/kraft/metadata-log.ts"
 import { kraftCluster } from "../../src/model/kraft/model.ts"
 import type { KraftCluster } from "../../src/model/kraft/state.ts"
 
@@ -22,6 +23,22 @@ export const threeReplicas = (budgets: Given = {}, { kraft = {}, kafka = {}, sta
       budgets: { ...noKraftBudgets, ...budgets },
     }),
   )
+
+/** For tests: the same, with controllers that vote and fetch. */
+export const withVoters = (budgets: Given, kraft: object = {}, start = "settled") =>
+  threeReplicas(budgets, { kraft: { grain: "raft", ...kraft }, start })
+
+/** For tests: the partition as the committed metadata has it. */
+export const ordersPartition = (state: KraftCluster) => committedVersion(state).metadata.partitions["orders-0"]
+
+/** For tests: a broker's replica of the partition. */
+export const ordersReplica = (state: KraftCluster, broker: number) => state.replicas[`${broker}/orders-0`]
+
+/** For tests: whether a broker reads metadata in a step. */
+export const readsOf =
+  (broker: number) =>
+  ({ action, choice }: Step): boolean =>
+    action === "ReadMetadata" && (choice as { readonly broker: number }).broker === broker
 
 /** For tests: the cluster goes on by itself, without some steps, until something is so or nothing is left to do. */
 export function goOn(

@@ -1,6 +1,7 @@
 import type { Draft } from "immer"
 import { current, original } from "../../engine/draft/index.ts"
 import { invariant } from "../../errors.ts"
+import { type PartitionMetadata, type PartitionName, topicOf } from "../broker/index.ts"
 import type { KraftCluster, Metadata, MetadataLog, Version } from "./state.ts"
 
 type Log = Pick<KraftCluster, "metadataLog">
@@ -53,3 +54,17 @@ export function forgetOldVersions(draft: Draft<Pick<KraftCluster, "metadataLog" 
     if (oldest > 0) voter.log.splice(0, oldest)
   }
 }
+
+/** How a broker gets newer metadata: as records, or as a snapshot of what they come to. */
+export type MetadataSource = "records" | "snapshot"
+
+export type PartitionsKnown = Readonly<Record<PartitionName, PartitionMetadata>>
+
+/** The partitions as a broker lists them for its clients. */
+export const partitionsIn = ({ topics, partitions }: Metadata): PartitionsKnown =>
+  Object.fromEntries(
+    Object.entries(partitions).map(([partition, { leader, leaderEpoch }]) => [
+      partition,
+      { topicId: topics[topicOf(partition)]?.topicId ?? 0, leader, leaderEpoch },
+    ]),
+  )

@@ -80,11 +80,11 @@ function heartbeatOf(kraft: Kraft, state: Visible<KraftCluster>, broker: BrokerI
   if (process.shutdown !== null) {
     if (registration.isFenced || mayStop(state, broker)) return "stops"
     if (state.controller.stopping[broker] === undefined) return "beginsToStop"
-    if (kraft.rules.shutdownOffset === "moved" && state.controller.stopping[broker] < newestVersion(state).offset)
+    if (movesShutdownOffset(kraft) && state.controller.stopping[broker] < newestVersion(state).offset)
       return "waitsLonger"
   } else if (registration.isFenced && (position ?? -1) >= registration.epoch) {
     const { committed } = state.metadataLog
-    if (kraft.rules.unfencing === "atRegistration" || position === committed) return "unfences"
+    if (!unfencesAtLogEnd(kraft) || position === committed) return "unfences"
     if (mustRead !== committed) return "mustReadOn"
   }
   return state.controller.sessions.includes(broker) ? null : "renewsSession"
@@ -100,3 +100,9 @@ function mayStop(state: Visible<KraftCluster>, broker: BrokerId): boolean {
     .filter((other) => other !== broker && brokers[other]?.isFenced === false)
     .every((other) => (state.followers[other]?.position ?? -1) >= offset)
 }
+
+/** Before 3.3.2 (KAFKA-14292), the other brokers had to read everything up to the last heartbeat of one that stopped. */
+const movesShutdownOffset = ({ rules }: Kraft): boolean => rules.shutdownOffset === "moved"
+
+/** Before 3.3 (KAFKA-13959), a broker stayed fenced until it had read the whole log, which may keep growing. */
+const unfencesAtLogEnd = ({ rules }: Kraft): boolean => rules.unfencing === "atLogEnd"

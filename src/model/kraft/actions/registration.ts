@@ -4,7 +4,7 @@ import type { BrokerId } from "../../broker/index.ts"
 import { isServing, isUp } from "../../broker/liveness.ts"
 import { canAnswer } from "../active-controller.ts"
 import { reachesController } from "../brokers/reaches-controller.ts"
-import { registered, registeredAgain } from "../controller/brokers.ts"
+import { registered, registeredAgain, renewsEpoch } from "../controller/brokers.ts"
 import type { Kraft } from "../kraft.ts"
 import { append, newestVersion } from "../metadata-log.ts"
 import type { KraftCluster } from "../state.ts"
@@ -98,6 +98,6 @@ export const registerAgain = (kraft: Kraft): Action<KraftCluster> =>
       const { offset, metadata } = newestVersion(draft)
       append(draft, registeredAgain(kraft.rules, metadata, broker, offset + 1))
       const follower = draft.followers[broker]
-      if (follower && kraft.rules.registeredAgain !== "amended") follower.registering = offset + 1
+      if (follower && renewsEpoch(kraft.rules)) follower.registering = offset + 1
     },
   })

@@ -3,7 +3,7 @@ import { type Action, action, type Visible } from "../../../engine/model.ts"
 import { type BrokerId, brokerProcess } from "../../broker/index.ts"
 import { isUp } from "../../broker/liveness.ts"
 import { carries } from "../../network/channels.ts"
-import { withExpired } from "../controller/expired-sessions.ts"
+import { fencesTogether, withExpired } from "../controller/expired-sessions.ts"
 import type { Kraft } from "../kraft.ts"
 import { append, newestVersion } from "../metadata-log.ts"
 import { controllerProcess } from "../names.ts"
@@ -43,10 +43,10 @@ function isHeard(state: Visible<KraftCluster>, broker: BrokerId): boolean {
   return epoch === (state.brokers[broker]?.brokerEpoch ?? state.followers[broker]?.registering)
 }
 
-/** The session of a broker ends. Under `together`, so do those of all others that the controller has not heard of. */
+/** The session of a broker ends. */
 function expire({ rules }: Kraft, draft: Draft<KraftCluster>, broker: BrokerId): void {
   const { controller } = draft
-  const isLost = (other: BrokerId): boolean => rules.expiredSessions === "together" && !isHeard(draft, other)
+  const isLost = (other: BrokerId): boolean => fencesTogether(rules) && !isHeard(draft, other)
   const expired = controller.sessions.filter((other) => other === broker || isLost(other))
   const { metadata } = newestVersion(draft)
   const unfenced = expired.filter((other) => metadata.brokers[other]?.isFenced === false)

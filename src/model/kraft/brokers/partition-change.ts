@@ -11,7 +11,7 @@ import type { KraftBehaviour } from "../behaviour.ts"
 /** A broker that leads or follows a partition learns what has become of it. Only a new leader epoch changes its role. */
 export function applyPartition(
   kafka: Kafka,
-  { knownChange, olderChange }: Pick<KraftBehaviour, "knownChange" | "olderChange">,
+  rules: KraftBehaviour,
   draft: Draft<DataPlane>,
   broker: BrokerId,
   next: PartitionState,
@@ -22,9 +22,9 @@ export function applyPartition(
   const before = draft.replicas[name]
   const known = { leader: before?.leader ?? null, leaderEpoch: before?.leaderEpoch ?? -1 }
   if (next.leaderEpoch < known.leaderEpoch) return
-  if (before && next.partitionEpoch < before.partitionEpoch && olderChange === "skipped") return
-  // The controller's answer can come before the record behind it.
-  if (before?.leadership && next.partitionEpoch === before.partitionEpoch && knownChange === "keepsPending") return
+  // The controller's answer can come before the record behind it, so a leader may know this change or a later one.
+  if (before && next.partitionEpoch < before.partitionEpoch && !appliesOlderChange(rules)) return
+  if (before?.leadership && next.partitionEpoch === before.partitionEpoch && skipsKnownChange(rules)) return
   const { topicId, leader, leaderEpoch, partitionEpoch } = next
   const replicas = [...next.replicas]
   Object.assign(takeIntoUse(kafka, draft, broker, next), { topicId, leader, leaderEpoch, partitionEpoch, replicas })
@@ -60,7 +60,7 @@ export function deleteReplica(draft: Draft<DataPlane>, broker: BrokerId, partiti
  * for one of a deleted topic, it forgets it (ReplicaManager.getOrCreatePartition).
  */
 export function staysOffline(
-  behaviour: Pick<KraftBehaviour, "failedDirectory">,
+  rules: KraftBehaviour,
   draft: Draft<DataPlane>,
   broker: BrokerId,
   partition: PartitionName,
@@ -68,7 +68,16 @@ export function staysOffline(
 ): boolean {
   const replica = draft.replicas[replicaName(broker, partition)]
   if (replica?.isOffline !== true) return false
-  if (replica.topicId === topicId && behaviour.failedDirectory !== "createsAgain") return true
+  if (replica.topicId === topicId && !createsOfflineAgain(rules)) return true
   deleteReplica(draft, broker, partition)
   return false
 }
+
+/** Before 3.3 (KAFKA-13790), a leader went back to the older ISR, and committed records without the newest member. */
+const appliesOlderChange = (rules: KraftBehaviour): boolean => rules.olderChange === "applied"
+
+/** A fix that no release has: a change that a leader knows already does not end its next request for an ISR. */
+const skipsKnownChange = (rules: KraftBehaviour): boolean => rules.knownChange === "keepsPending"
+
+/** In 3.7.0 (KAFKA-16234), a broker created an empty replica in another directory. */
+const createsOfflineAgain = (rules: KraftBehaviour): boolean => rules.failedDirectory === "createsAgain"

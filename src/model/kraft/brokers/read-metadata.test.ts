@@ -1,11 +1,10 @@
 import { describe, expect, test } from "vitest"
-import { goOn, threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { goOn, ordersPartition, ordersReplica, readsOf, threeReplicas } from "../../../../test/drivers/kraft.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import type { Step } from "../../../engine/index.ts"
 import type { KraftCluster } from "../state.ts"
 
 const listed = ({ metadata }: KraftCluster, broker: number) => metadata[broker]?.partitions["orders-0"]?.topicId
-const stored = ({ replicas }: KraftCluster, broker: number) => replicas[`${broker}/orders-0`]
 const commit = ["CommitMetadata", {}] as const
 const read = (broker: number) => ["ReadMetadata", { broker, upTo: "newest" }] as const
 
@@ -18,16 +17,16 @@ describe("a broker that loads a snapshot", () => {
 
   test("forgets a topic that is not in it", () => {
     const { after } = loaded({})
-    expect([listed(after, 1), stored(after, 1)]).toEqual([undefined, null])
+    expect([listed(after, 1), ordersReplica(after, 1)]).toEqual([undefined, null])
   })
 
   test("keeps that topic under merges (KAFKA-14894), until there is another of the same name", () => {
     const { model, after } = loaded({ snapshotLoad: "merges" })
-    expect([listed(after, 1), stored(after, 1)?.topicId]).toEqual([1, 1])
+    expect([listed(after, 1), ordersReplica(after, 1)?.topicId]).toEqual([1, 1])
     const rest = goOn(model, after)
     expect([1, 2, 3].map((broker) => listed(rest, broker))).toEqual([1, undefined, undefined])
     const created = run(model, rest, ["CreateTopic", { topic: "orders", startIndex: 0 }], commit, read(1))
-    expect([listed(created, 1), stored(created, 1)?.topicId]).toEqual([2, 2])
+    expect([listed(created, 1), ordersReplica(created, 1)?.topicId]).toEqual([2, 2])
   })
 })
 
@@ -69,19 +68,45 @@ describe("a broker that starts", () => {
   }
 
   test("keeps its replicas, and replaces those of deleted topics", () => {
-    expect(stored(restarted({}, false), 3)).toMatchObject({ topicId: 1, log: [expect.anything()] })
-    expect(stored(restarted({}, true), 3)).toMatchObject({ topicId: 2, log: [] })
+    expect(ordersReplica(restarted({}, false), 3)).toMatchObject({ topicId: 1, log: [expect.anything()] })
+    expect(ordersReplica(restarted({}, true), 3)).toMatchObject({ topicId: 2, log: [] })
   })
 
   test("gets no replica of the new topic under deletedLast (KAFKA-14616)", () => {
     const kraft = { strayReplicas: "deletedLast" }
-    expect(stored(restarted(kraft, false), 3)).toMatchObject({ topicId: 1, log: [expect.anything()] })
-    expect(stored(restarted(kraft, true), 3)).toBeNull()
+    expect(ordersReplica(restarted(kraft, false), 3)).toMatchObject({ topicId: 1, log: [expect.anything()] })
+    expect(ordersReplica(restarted(kraft, true), 3)).toBeNull()
   })
 
   test("deletes its own replicas under inverted, and keeps the others (KAFKA-13127)", () => {
     const kraft = { strayReplicas: "inverted" }
-    expect(stored(restarted(kraft, false), 3)).toBeNull()
-    expect(stored(restarted(kraft, true), 3)).toMatchObject({ topicId: 1, log: [expect.anything()] })
+    expect(ordersReplica(restarted(kraft, false), 3)).toBeNull()
+    expect(ordersReplica(restarted(kraft, true), 3)).toMatchObject({ topicId: 1, log: [expect.anything()] })
   })
+})
+
+test("a leader that reads two changes at once never learns of the leader in between", () => {
+  const model = threeReplicas({ sessionExpiries: 1, preferredElections: 1 })
+  const fenced = run(model, model.initial, ["ExpireSession", { broker: 1 }])
+  const others = goOn(model, fenced, readsOf(1), (state) => ordersReplica(state, 2)?.leadership != null)
+  const epoch = ordersReplica(model.initial, 1)?.leaderEpoch ?? 0
+  const again = goOn(model, others, readsOf(1), (state) => ordersPartition(state)?.isr.length === 2)
+  expect(ordersReplica(again, 1)).toMatchObject({ leaderEpoch: epoch, leadership: expect.anything() })
+})
+
+test("a broker notices a new topic that looks like the one before it", () => {
+  const model = threeReplicas({ topicsDeleted: 2, topicsCreated: 2 })
+  const replaced = (from: KraftCluster) =>
+    run(
+      model,
+      from,
+      ["DeleteTopic", { topic: "orders" }],
+      ["CreateTopic", { topic: "orders", startIndex: 0 }],
+      ["CommitMetadata", {}],
+      ["ReadMetadata", { broker: 1, upTo: "newest" }],
+    )
+  const once = replaced(model.initial)
+  const twice = replaced(once)
+  expect(ordersPartition(twice)).toEqual(ordersPartition(once))
+  expect([once, twice].map((state) => ordersReplica(state, 1)?.topicId)).toEqual([2, 3])
 })

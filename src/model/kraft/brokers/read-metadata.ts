@@ -2,11 +2,15 @@ import type { Draft } from "immer"
 import { sameData } from "../../../engine/data.ts"
 import { type BrokerId, type Kafka, type PartitionName, replicaName, topicOf } from "../../broker/index.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
-import { forgetOldVersions, versionAt } from "../metadata-log.ts"
+import { forgetOldVersions, type MetadataSource, partitionsIn, versionAt } from "../metadata-log.ts"
 import type { KraftCluster } from "../state.ts"
-import { deletedButListed, type MetadataSource, partitionsIn, withRevivedTopics } from "./deleted-topics.ts"
 import { applyPartition, deleteReplica, staysOffline } from "./partition-change.ts"
-import { strayAtStart } from "./stray-replicas.ts"
+import {
+  deletedButListed,
+  keepsRemovedReplica,
+  mishandlesStrayReplica,
+  withRevivedTopics,
+} from "./read-metadata.variants.ts"
 
 /**
  * A broker applies all metadata up to an offset as one change: it compares what it knew with what it knows now, and sees nothing
@@ -49,11 +53,11 @@ export function readMetadata(
     const isSameTopic = before?.metadata.topics[topicOf(partition)]?.topicId === topicId
     if (before !== null && isSameTopic && sameData(before.metadata.partitions[partition] ?? null, next ?? null))
       continue
-    if (before === null && strayAtStart(behaviour, draft, broker, partition, { next, topicId })) continue
+    if (before === null && mishandlesStrayReplica(behaviour, draft, broker, partition, { next, topicId })) continue
     if (staysOffline(behaviour, draft, broker, partition, topicId)) continue
     if (next !== undefined && topicId !== undefined && next.replicas.includes(broker))
       applyPartition(kafka, behaviour, draft, broker, { partition, topicId, controllerEpoch: 0, ...next })
-    else if (next === undefined ? !isListed(partition) : behaviour.removedReplicas === "stopped")
+    else if (next === undefined ? !isListed(partition) : !keepsRemovedReplica(behaviour))
       deleteReplica(draft, broker, partition)
   }
   follower.position = offset

@@ -29,8 +29,8 @@ export function registered(
   const registration = { epoch, isFenced: true, isStopping: false }
   const before = metadata.brokers[broker]
   if (before === undefined) return withBroker(metadata, broker, registration)
-  if (!before.isFenced && rules.returnBeforeFencing === "ignored") return withBroker(metadata, broker, registration)
-  const isNoticed = rules.uncleanStop === "noticed" && rules.eligibleLeaderReplicas === "on"
+  if (!before.isFenced && ignoresEarlyReturn(rules)) return withBroker(metadata, broker, registration)
+  const isNoticed = !overlooksUncleanStop(rules) && rules.eligibleLeaderReplicas === "on"
   const cleaned =
     hasStoppedCleanly || !isNoticed
       ? withoutReplicasOf(rules, metadata, broker)
@@ -42,15 +42,11 @@ export function registered(
   return withBroker(cleaned, broker, registration)
 }
 
-/** A process that is registered registers again (ClusterControlManager.registerBroker, with the same incarnation). */
+/** A process that is registered registers again, and keeps its epoch and state (ClusterControlManager.registerBroker). */
 export function registeredAgain(rules: Rules, metadata: Metadata, broker: BrokerId, epoch: number): Metadata {
   const before = metadata.brokers[broker]
-  if (before === undefined || rules.registeredAgain === "amended") return metadata
-  return withBroker(metadata, broker, {
-    ...before,
-    epoch,
-    isFenced: before.isFenced || rules.registeredAgain === "fenced",
-  })
+  if (before === undefined || !renewsEpoch(rules)) return metadata
+  return withBroker(metadata, broker, { ...before, epoch, isFenced: before.isFenced || fencesAgain(rules) })
 }
 
 /** The controller has not heard of a broker for too long (ReplicationControlManager.handleBrokerFenced). */
@@ -97,3 +93,15 @@ export function unregistered(rules: Rules, metadata: Metadata, broker: BrokerId)
   const { [broker]: _, ...brokers } = cleaned.brokers
   return { ...cleaned, brokers }
 }
+
+/** Before 4.0 (KAFKA-18106), a broker that returned before it was fenced led on, perhaps without its last records. */
+const ignoresEarlyReturn = (rules: Rules): boolean => rules.returnBeforeFencing === "ignored"
+
+/** KAFKA-18635: the replicas of a broker that was killed stayed eligible. */
+const overlooksUncleanStop = (rules: Rules): boolean => rules.uncleanStop === "unnoticed"
+
+/** Before 3.9 (KAFKA-16952), a running broker that registered again got a new broker epoch. */
+export const renewsEpoch = (rules: Rules): boolean => rules.registeredAgain !== "amended"
+
+/** In 3.7.0 (KAFKA-16757), it was fenced too. */
+const fencesAgain = (rules: Rules): boolean => rules.registeredAgain === "fenced"

@@ -7,11 +7,14 @@ import type { PartitionRegistration } from "./partition.ts"
 
 /** Brokers that the controller has not heard of for too long are fenced (ReplicationControlManager.maybeFenceOneStaleBroker). */
 export const withExpired = (rules: Rules, metadata: Metadata, brokers: readonly BrokerId[]): Metadata =>
-  rules.expiredSessions === "together"
+  fencesTogether(rules)
     ? fencedTogether(rules, metadata, brokers)
     : brokers.reduce((now, broker) => fenced(rules, now, broker), metadata)
 
-/** Each broker is fenced as if the others were not, and the changes are made one after another (KAFKA-13173). */
+/** Before 3.0 (KAFKA-13173), the controller fenced all brokers without a session from the same state. */
+export const fencesTogether = (rules: Rules): boolean => rules.expiredSessions === "together"
+
+/** Each broker is fenced as if the others were not, and the changes are made one after another. */
 function fencedTogether(rules: Rules, metadata: Metadata, brokers: readonly BrokerId[]): Metadata {
   const each = brokers.map((broker) => fenced(rules, metadata, broker))
   const registrations = brokers.map((broker, index) => [broker, each[index]?.brokers[broker]])

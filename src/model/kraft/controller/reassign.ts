@@ -27,7 +27,7 @@ export function withReplicas(
   const change = { replicas: [...target, ...removing], adding, removing }
   return withChange(rules, metadata, partition, {
     ...change,
-    ...(rules.secondReassignment === "keepsAdding" && before && stillNoted(before, change)),
+    ...(!replacesEarlierLists(rules) && before && stillNoted(before, change)),
   })
 }
 
@@ -51,3 +51,6 @@ export function withoutReassignment(rules: Rules, metadata: Metadata, partition:
   if (isr.length === 0) return undefined
   return withChange(rules, metadata, partition, { replicas: originReplicas(before), isr, adding: [], removing: [] })
 }
+
+/** A fix that no release has: a reassignment leaves nothing of the one before it. */
+const replacesEarlierLists = (rules: Rules): boolean => rules.secondReassignment === "replaces"

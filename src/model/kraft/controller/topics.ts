@@ -18,7 +18,7 @@ function newPartition(rules: Rules, metadata: Metadata, replicas: readonly Broke
     replicas,
     adding: [],
     removing: [],
-    isr: rules.newIsr === "active" ? active : replicas,
+    isr: admitsFencedReplicas(rules) ? replicas : active,
     elr: [],
     lastLeader: null,
     leader: active[0] ?? null,
@@ -61,7 +61,7 @@ export function withoutTopic({ brokers, topics, partitions }: Metadata, topic: T
 
 /**
  * Changes `min.insync.replicas`. Replicas that were eligible under the old value may lack records that were acknowledged under
- * the new one, so none stays eligible (KAFKA-16540).
+ * the new one, so none stays eligible.
  */
 export function withMinInsyncReplicas(
   rules: Rules,
@@ -73,8 +73,14 @@ export function withMinInsyncReplicas(
   if (known === undefined) return metadata
   const topics = { ...metadata.topics, [topic]: { ...known, minInsyncReplicas } }
   const partitions = Object.entries(metadata.partitions).map(([partition, registration]) => {
-    const isKept = topicOf(partition) !== topic || registration.elr.length === 0 || rules.elrOnMinIsrChange === "kept"
+    const isKept = topicOf(partition) !== topic || registration.elr.length === 0 || keepsEligibleReplicas(rules)
     return [partition, isKept ? registration : { ...registration, elr: [] }]
   })
   return { ...metadata, topics, partitions: Object.fromEntries(partitions) }
 }
+
+/** Before 3.0 (KAFKA-13083), all replicas of a new partition were in its ISR, even those of fenced brokers. */
+const admitsFencedReplicas = (rules: Rules): boolean => rules.newIsr === "assigned"
+
+/** KAFKA-16540: replicas stayed eligible when `min.insync.replicas` changed. */
+const keepsEligibleReplicas = (rules: Rules): boolean => rules.elrOnMinIsrChange === "kept"

@@ -10,7 +10,7 @@ import { type OneVoter, type Quorum, type Voter, type VoterId, voterIn } from ".
 const halt = (draft: Draft<KraftCluster>, id: VoterId): void => change(draft, id, { isUp: false, role: "unattached" })
 
 /** A standby controller applies committed records some time after it has fetched them, and that can fail. */
-export const failedReplayActions = ({ rules }: Kraft, ids: readonly VoterId[]): Action<KraftCluster>[] => [
+export const failedReplayActions = (kraft: Kraft, ids: readonly VoterId[]): Action<KraftCluster>[] => [
   action<KraftCluster, OneVoter>("FailToApplyRecord", {
     kind: "fault",
     spends: "failedReplays",
@@ -18,8 +18,8 @@ export const failedReplayActions = ({ rules }: Kraft, ids: readonly VoterId[]): 
     choices: ids.map((voter) => ({ voter })),
     guard: (state, { voter }) => voterIn(state, voter).hasFetched && hasCommitted(state, voter),
     effect(draft, { voter }) {
-      if (rules.failedReplay === "stops") halt(draft, voter)
-      else (draft.quorum[voter] as Draft<Voter>).hasSkippedRecord = true
+      if (skipsFailedRecord(kraft)) (draft.quorum[voter] as Draft<Voter>).hasSkippedRecord = true
+      else halt(draft, voter)
     },
   }),
 ]
@@ -67,3 +67,6 @@ const knowsHighWatermark = (state: Quorum, id: VoterId): boolean =>
   state.controller.voter === id
     ? committedVersion(state).epoch === state.controller.epoch
     : voterIn(state, id).hasFetched
+
+/** Before 3.3.2 (KAFKA-14275), a standby controller went on without the record, and could become the active one. */
+const skipsFailedRecord = ({ rules }: Kraft): boolean => rules.failedReplay === "skips"

@@ -46,7 +46,7 @@ export function lead(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId): voi
     return
   }
   takeOver(draft, id, versions)
-  if (kraft.rules.controllerClaim === "whenElected") activate(kraft, draft)
+  if (claimsWhenElected(kraft)) activate(kraft, draft)
   advance(kraft, draft)
 }
 
@@ -76,7 +76,7 @@ export function advance(kraft: Kraft, draft: Draft<KraftCluster>): void {
   const { metadataLog } = draft
   const { ends } = draft.quorum[id] as Voter
   const voters = votersOf(draft, id)
-  const counted = kraft.rules.removedLeader === "counted" && !voters.includes(id) ? [...voters, id] : voters
+  const counted = countsRemovedLeader(kraft) && !voters.includes(id) ? [...voters, id] : voters
   const newest = newestVersion(draft)
   const reached = counted
     .map((other) => (other === id ? newest.offset : (ends[listedKey(newest, other)] ?? -1)))
@@ -84,11 +84,24 @@ export function advance(kraft: Kraft, draft: Draft<KraftCluster>): void {
   const first = metadataLog.versions.find((version) => version.epoch === epoch)
   if (reached === undefined || first === undefined) return
   const hasOwn = reached >= first.offset
-  if (reached > metadataLog.committed && (hasOwn || kraft.rules.olderRecords === "atOnce"))
+  if (reached > metadataLog.committed && (hasOwn || commitsOlderRecordsAlone(kraft)))
     commit(draft, versionAt(metadataLog, reached))
   if (hasOwn && draft.controller.isActive !== true) activate(kraft, draft)
   // A leader that was removed from the voters leads until that is committed (RemoveVoterHandler.highWatermarkUpdated).
   const { voters: committed = voters } = committedVersion(draft)
-  const leadsOn = draft.controller.hasForgottenRemoval === true && kraft.rules.lateRemoval === "leadsOn"
+  // If the request for that removal has timed out, nobody notices the commit.
+  const leadsOn = draft.controller.hasForgottenRemoval === true && !noticesLateRemoval(kraft)
   if (!committed.includes(id) && !voters.includes(id) && !leadsOn) change(draft, id, { role: "resigned" })
 }
+
+/** Before 3.6 (KAFKA-15345), a leader became the active controller before its first record was committed. */
+const claimsWhenElected = ({ rules }: Kraft): boolean => rules.controllerClaim === "whenElected"
+
+/** Before 3.8 (KAFKA-16530), a leader that was being removed counted itself, so a minority of the new voters could commit. */
+const countsRemovedLeader = ({ rules }: Kraft): boolean => rules.removedLeader === "counted"
+
+/** Wrong: the next leader can lack records of older epochs, although a majority has them. */
+const commitsOlderRecordsAlone = ({ rules }: Kraft): boolean => rules.olderRecords === "atOnce"
+
+/** A fix that no release has: a removed leader resigns even if the request for its removal has timed out. */
+const noticesLateRemoval = ({ rules }: Kraft): boolean => rules.lateRemoval === "resigns"

@@ -32,7 +32,7 @@ export function membershipActions(kraft: Kraft, ids: readonly VoterId[]): Action
         const hasNewDisk = directory !== undefined && voters.includes(voter)
         const listed = hasNewDisk && { directories: { ...newest.directories, [voter]: directory } }
         draft.metadataLog.versions.push({ ...newest, ...listed, offset, voters: [...voters] } as Draft<Version>)
-        if (kraft.rules.addVoterAnswer === "atCommit" && voters.includes(voter))
+        if (answersNewVoterAtCommit(kraft) && voters.includes(voter))
           Object.assign(draft.quorum[voter] as Draft<Voter>, { joining: offset })
         advance(kraft, draft)
       },
@@ -66,9 +66,9 @@ export function membershipActions(kraft: Kraft, ids: readonly VoterId[]): Action
 const votersNow = (state: Visible<KraftCluster>): readonly VoterId[] => newestVersion(state).voters ?? []
 
 /** There is one change at a time, and the last one must be committed (AddVoterHandler, RemoveVoterHandler). */
-const canChange = ({ isActive, rules }: Kraft, state: Visible<KraftCluster>): boolean =>
-  isActive(state) &&
-  (rules.voterChange === "atOnce" || String(committedVersion(state).voters) === String(votersNow(state)))
+const canChange = (kraft: Kraft, state: Visible<KraftCluster>): boolean =>
+  kraft.isActive(state) &&
+  (overlapsChanges(kraft) || String(committedVersion(state).voters) === String(votersNow(state)))
 
 /** A controller can join once it has fetched what is committed. */
 function hasCaughtUp(state: Quorum, id: VoterId): boolean {
@@ -76,3 +76,9 @@ function hasCaughtUp(state: Quorum, id: VoterId): boolean {
   if (voter == null || !reach(state, voter, id)) return false
   return (voterIn(state, voter).ends[ownKey(state, id)] ?? -1) >= state.metadataLog.committed
 }
+
+/** Before 4.2 (KAFKA-19400), a new voter fetched nothing until its record was committed, which could need that fetch. */
+const answersNewVoterAtCommit = ({ rules }: Kraft): boolean => rules.addVoterAnswer === "atCommit"
+
+/** Wrong: after two changes, an old and a new majority need not have a controller in common. */
+const overlapsChanges = ({ rules }: Kraft): boolean => rules.voterChange === "atOnce"

@@ -12,8 +12,8 @@ const emptyLog = (voters: readonly VoterId[]): Version => ({
   voters: [...voters],
 })
 
-/** A controller loses its log, its epoch and its vote. In a static quorum, its configuration still names the voters. */
-export const newDiskActions = ({ rules }: Kraft, ids: readonly VoterId[]): Action<KraftCluster>[] => [
+/** A controller loses its log, its epoch and its vote. Its new disk has another id, so it is no voter. */
+export const newDiskActions = (kraft: Kraft, ids: readonly VoterId[]): Action<KraftCluster>[] => [
   action<KraftCluster, OneVoter>("RestartControllerWithoutDisk", {
     kind: "fault",
     spends: "controllerDiskLosses",
@@ -22,11 +22,16 @@ export const newDiskActions = ({ rules }: Kraft, ids: readonly VoterId[]): Actio
     guard: (state, { voter }) => !voterIn(state, voter).isUp,
     effect(draft, { voter }) {
       const { directory = 0 } = voterIn(draft, voter)
-      const formatted: Voter =
-        rules.voterIdentity === "directory"
-          ? { ...freshVoter(emptyLog([])), directory: directory + 1 }
-          : freshVoter(emptyLog(votersOf(draft, voter)))
+      const formatted: Voter = hasStaticVoters(kraft)
+        ? freshVoter(emptyLog(votersOf(draft, voter)))
+        : { ...freshVoter(emptyLog([])), directory: directory + 1 }
       draft.quorum[voter] = formatted as Draft<Voter>
     },
   }),
 ]
+
+/**
+ * With controller.quorum.voters, and before 3.9 (KIP-853), a voter is known by its number alone. So it votes although
+ * it has lost its log.
+ */
+const hasStaticVoters = ({ rules }: Kraft): boolean => rules.voterIdentity === "number"

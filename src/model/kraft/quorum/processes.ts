@@ -3,7 +3,19 @@ import { type Action, action } from "../../../engine/model.ts"
 import type { Kraft } from "../kraft.ts"
 import type { KraftCluster } from "../state.ts"
 import { reachesVoter } from "./directories.ts"
-import { activate, change, enterEpoch, takeOver } from "./leadership.ts"
+import { change, enterEpoch } from "./leadership.ts"
+import {
+  flushesSnapshotLate,
+  forgetsElections,
+  grantsAfterResignation,
+  leaderWithoutResigning,
+  leadsWithoutMajority,
+  resignsAsSoleVoter,
+  resumeOffice,
+  startsWithoutSnapshot,
+  staysActive,
+  withoutElectionState,
+} from "./processes.variants.ts"
 import { majorityOf, type OneVoter, type Quorum, reach, type Voter, type VoterId, voterIn, votersOf } from "./voters.ts"
 
 /** Controllers crash and restart, and leaders resign. */
@@ -66,7 +78,7 @@ export function controllerProcessActions(kraft: Kraft, ids: readonly VoterId[]):
     kind: "protocol",
     cites: ["kraft.check-quorum"],
     choices,
-    guard: (state, { voter }) => rules.checkQuorum !== "off" && isLeftAlone(kraft, state, voter),
+    guard: (state, { voter }) => !leadsWithoutMajority(kraft) && isLeftAlone(kraft, state, voter),
     effect: (draft, { voter }) => change(draft, voter, { role: "resigned" }),
   })
 
@@ -81,8 +93,7 @@ export function controllerProcessActions(kraft: Kraft, ids: readonly VoterId[]):
       const follows = (id: VoterId) => id !== voter && draft.quorum[id]?.leader === voter
       const told = ids.filter((id) => follows(id) && reach(draft, voter, id))
       change(draft, voter, { role: "resigned", told })
-      if (rules.preVoteAfterResignation === "refused") return
-      for (const id of told) (draft.quorum[id] as Draft<Voter>).hasFetched = false
+      if (grantsAfterResignation(kraft)) for (const id of told) (draft.quorum[id] as Draft<Voter>).hasFetched = false
     },
   })
 
@@ -95,13 +106,13 @@ export function controllerProcessActions(kraft: Kraft, ids: readonly VoterId[]):
     effect: (draft, { voter }) => enterEpoch(draft, voter, voterIn(draft, voter).epoch + 1),
   })
 
-  const powerFailures = [restartWithoutTail, ...(rules.snapshotFlush === "later" ? [loseSnapshot] : [])]
+  const powerFailures = [restartWithoutTail, ...(flushesSnapshotLate(kraft) ? [loseSnapshot] : [])]
   return [crash, restart, ...(rules.grain === "voters" ? powerFailures : []), resign, stop, leaveEpoch]
 }
 
 /** A controller checks its snapshots before it joins the quorum (KafkaMetadataLog.recoverSnapshots). */
-const canStart = ({ rules }: Kraft, voter: Voter): boolean =>
-  !voter.isUp && (voter.isSnapshotDeleted !== true || rules.missingSnapshot === "starts")
+const canStart = (kraft: Kraft, voter: Voter): boolean =>
+  !voter.isUp && (voter.isSnapshotDeleted !== true || startsWithoutSnapshot(kraft))
 
 /** How many records at the end of a log are not on disk. */
 const lostIn = ({ log, onDisk }: Voter): number =>
@@ -115,38 +126,27 @@ export const hasCommitted = ({ quorum, metadataLog }: Quorum, id: VoterId): bool
 function comeBack(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId): void {
   const known = voterIn(draft, id)
   if (known.hasSkippedRecord) delete draft.quorum[id]?.hasSkippedRecord
-  const forgotten = { epoch: known.log.at(-1)?.epoch ?? 0, votedFor: null, leader: null }
-  const before = kraft.rules.electionState === "onDisk" ? known : { ...known, ...forgotten }
+  const before = forgetsElections(kraft) ? withoutElectionState(known) : known
   const { epoch, leader, votedFor } = before
   change(draft, id, { isUp: true, onDisk: null, epoch, leader, votedFor, ...afterRestart(kraft, id, before) })
-  const { controller, quorum } = draft
-  const { role, log = [] } = quorum[id] ?? {}
-  const wasActive = leader === id && controller.epoch === epoch && controller.voter === null
-  if (!wasActive || (kraft.rules.restartedController === "inactive" && role !== "leader")) return
-  takeOver(draft, id, [...log])
-  activate(kraft, draft)
+  if (leader === id && staysActive(kraft, draft, id)) resumeOffice(kraft, draft, id)
 }
 
-/** What a controller does with the election state on its disk (QuorumState.initialize). */
-function afterRestart({ rules }: Kraft, id: VoterId, { epoch, votedFor, leader }: Voter): Partial<Voter> {
-  if (leader === id)
-    switch (rules.restartedLeader) {
-      case "resigned":
-        return { role: "resigned" }
-      case "unattached":
-        return { role: "unattached", votedFor: null, leader: null }
-      case "leads":
-        return { role: "leader" }
-    }
+/**
+ * What a controller does with the election state on its disk. A leader has lost what it knew of its followers, so it resigns
+ * (QuorumState.initialize).
+ */
+function afterRestart(kraft: Kraft, id: VoterId, { epoch, votedFor, leader }: Voter): Partial<Voter> {
+  if (leader === id) return leaderWithoutResigning(kraft) ?? { role: "resigned" }
   if (votedFor === id && leader === null) return { role: "candidate", votes: [id], epoch }
   return { role: leader === null ? "unattached" : "follower" }
 }
 
-function isLeftAlone({ rules }: Kraft, state: Quorum, id: VoterId): boolean {
+function isLeftAlone(kraft: Kraft, state: Quorum, id: VoterId): boolean {
   const { isUp, role, epoch } = voterIn(state, id)
   if (!isUp || role !== "leader") return false
   const voters = votersOf(state, id)
-  if (voters.length === 1) return rules.checkQuorum === "evenAlone"
+  if (voters.length === 1) return resignsAsSoleVoter(kraft)
   const left = voters.filter(
     (other) =>
       reachesVoter(state, id, other) && voterIn(state, other).epoch <= epoch && voterIn(state, other).joining === null,

@@ -49,10 +49,7 @@ export function replicationActions(kraft: Kraft, ids: readonly VoterId[]): Actio
       const { ends } = draft.quorum[leader] as Draft<Voter>
       ends[ownKey(draft, voter)] = lastOf(draft, voter).offset
       follower.hasFetched = true
-      const isFlushed =
-        kraft.rules.grain !== "voters" ||
-        kraft.rules.newcomerFlush === "always" ||
-        votersOf(draft, voter).includes(voter)
+      const isFlushed = !skipsFlush(kraft, draft, voter)
       const records = upTo === "next" ? missing.slice(0, 1) : missing
       const { offset } = lastOf(draft, voter)
       follower.onDisk = isFlushed ? null : (follower.onDisk ?? offset)
@@ -74,7 +71,8 @@ export function replicationActions(kraft: Kraft, ids: readonly VoterId[]): Actio
     effect(draft) {
       const leader = draft.quorum[draft.controller.voter ?? 0] as Draft<Voter>
       const { metadataLog } = draft
-      const isLate = kraft.rules.grain === "voters" && kraft.rules.soleVoterFlush === "afterCommit"
+      // It writes its records to disk only after it has committed them.
+      const isLate = kraft.rules.grain === "voters" && !flushesBeforeCommit(kraft)
       leader.onDisk = isLate ? metadataLog.committed : null
       advance(kraft, draft)
     },
@@ -103,12 +101,12 @@ export function replicationActions(kraft: Kraft, ids: readonly VoterId[]): Actio
 }
 
 /** The records that a follower takes from a late answer. Its former leader has filled that from the log that it has now. */
-function laterRecords({ rules }: Kraft, state: Quorum, from: VoterId, to: VoterId): readonly Version[] {
+function laterRecords(kraft: Kraft, state: Quorum, from: VoterId, to: VoterId): readonly Version[] {
   const { epoch } = voterIn(state, to)
   if (voterIn(state, from).epoch <= epoch) return []
   const { offset } = lastOf(state, to)
   const later = logOf(state, from).filter((version) => version.offset > offset)
-  return rules.laterRecords === "appended" ? later : later.filter((version) => (version.epoch ?? 0) <= epoch)
+  return appendsLaterEpochs(kraft) ? later : later.filter((version) => (version.epoch ?? 0) <= epoch)
 }
 
 /** The leader from which a controller can fetch. */
@@ -135,3 +133,13 @@ function inCommon(state: Quorum, id: VoterId, leader: VoterId): readonly Version
   if (at !== -1) return mine.slice(0, at + 1)
   return all.filter(({ offset }, index) => index === 0 || offset <= state.metadataLog.committed)
 }
+
+/** Before 3.9 (KAFKA-17332), a controller flushed its log only once it had read that it was a voter. */
+const skipsFlush = ({ rules }: Kraft, state: Quorum, id: VoterId): boolean =>
+  rules.grain === "voters" && rules.newcomerFlush === "knownVoters" && !votersOf(state, id).includes(id)
+
+/** A fix that no release has: the only voter commits a record once it is on disk. */
+const flushesBeforeCommit = ({ rules }: Kraft): boolean => rules.soleVoterFlush === "beforeCommit"
+
+/** Before 3.9.1 (KAFKA-18723), a follower also appended records of a later epoch than its own. */
+const appendsLaterEpochs = ({ rules }: Kraft): boolean => rules.laterRecords === "appended"

@@ -20,6 +20,7 @@ import { isEligible } from "./context.ts"
 import { startTask } from "./event-queue.ts"
 import { keepDeadMembers, readResults, updateStates } from "./read-results.ts"
 import type { AlterPartitionRequest, Controller, StoredPartition } from "./state.ts"
+import { writesUnfenced } from "./zookeeper-operations.ts"
 
 /**
  * Checks a leader's request for a new ISR. Returns the answer, or null if the controller must first write the ISR to
@@ -133,10 +134,10 @@ export function handleAlterPartitionWrite(
  * checked that there is no other controller.
  */
 const isOwnWrite = (
-  { behaviour }: ZkKafka,
+  kafka: ZkKafka,
   { states }: Draft<Controller>,
   { partition, change }: AlterPartitionRequest,
-): boolean => behaviour.controllerWriteFencing === "on" && states[partition]?.version === change.partitionEpoch
+): boolean => !writesUnfenced(kafka) && states[partition]?.version === change.partitionEpoch
 
 /**
  * The controller takes its own write for that of another process. It keeps comparing requests with the old version, but

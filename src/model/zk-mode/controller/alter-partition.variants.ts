@@ -32,7 +32,7 @@ export const mismatchOfEpochs = (stored: StoredPartition, change: IsrChange): Al
 /** Before 3.3 the controller did not compare partition epochs. It wrote the ISR, and ZooKeeper refused a wrong version. */
 export const leavesVersionToZooKeeper = ({ behaviour }: ZkKafka): boolean => behaviour.alterPartitionAhead === "written"
 
-/** Before KIP-841 the controller accepted an ISR with a broker that was dead or shutting down. */
+/** Before 3.3 (KAFKA-14140) the controller accepted an ISR with a broker that was dead or shutting down. */
 export const acceptsInactiveMembers = ({ behaviour }: ZkKafka): boolean => behaviour.ineligibleReplicas === "accepted"
 
 /** A fix that no release has: if ZooKeeper refuses the write, the controller reads the state and handles the request again. */

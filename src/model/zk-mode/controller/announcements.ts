@@ -6,10 +6,7 @@ import { activePartitions, liveBrokers } from "./context.ts"
 import { sendLeaderAndIsr, sendUpdateMetadata } from "./control-requests.ts"
 import type { Controller } from "./state.ts"
 
-/**
- * Sends brokers the list of live brokers, and the leaders of some partitions. Before KAFKA-1867 a cluster without
- * partitions got nothing.
- */
+/** Sends brokers the list of live brokers, and the leaders of some partitions. */
 export function sendMetadata(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
@@ -18,25 +15,14 @@ export function sendMetadata(
   partitions: readonly PartitionName[] = [],
 ): void {
   const controller = draft.controllers[me]
-  if (!controller || (kafka.behaviour.emptyMetadata === "dropped" && activePartitions(controller).length === 0)) return
+  if (!controller || dropsEmptyMetadata(kafka, controller)) return
   sendUpdateMetadata(draft, me, brokers, partitions)
 }
 
 /** Sends all live brokers the new list after brokers have left. */
 export function sendMetadataAfterFailure(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): void {
   const controller = draft.controllers[me]
-  if (controller && isSentAfterFailure(kafka, controller)) sendMetadata(kafka, draft, me, liveBrokers(controller))
-}
-
-/**
- * Before KAFKA-13225 the controller sent no list if a partition had no live leader, because it expected to send that
- * partition's new state. There is no new state if nobody can lead. Before KAFKA-972 the list always waited for the next
- * change of a partition.
- */
-function isSentAfterFailure({ behaviour }: ZkKafka, controller: Controller): boolean {
-  if (behaviour.brokerNews === "withStates") return false
-  const isLed = (partition: PartitionName) => controller.live[controller.states[partition]?.leader ?? 0] !== undefined
-  return behaviour.brokerNews === "always" || activePartitions(controller).every(isLed)
+  if (controller && !withholdsFailure(kafka, controller)) sendMetadata(kafka, draft, me, liveBrokers(controller))
 }
 
 /**
@@ -54,4 +40,21 @@ export function sendPartitionStates(
   const live = liveBrokers(controller)
   sendLeaderAndIsr(draft, me, live, partitions, isRecipient)
   sendUpdateMetadata(draft, me, live, partitions)
+}
+
+/** Before KAFKA-1867 a cluster without partitions got no metadata. */
+const dropsEmptyMetadata = ({ behaviour }: ZkKafka, controller: Controller): boolean =>
+  behaviour.emptyMetadata === "dropped" && activePartitions(controller).length === 0
+
+/** Before KAFKA-972 the list of live brokers waited for the next change of a partition. */
+export const delaysBrokerList = ({ behaviour }: ZkKafka): boolean => behaviour.brokerNews === "withStates"
+
+/**
+ * Before KAFKA-13225 the controller sent no list if a partition had no live leader, because it expected to send that
+ * partition's new state. There is no new state if nobody can lead.
+ */
+function withholdsFailure(kafka: ZkKafka, controller: Controller): boolean {
+  if (delaysBrokerList(kafka)) return true
+  const isLed = (partition: PartitionName) => controller.live[controller.states[partition]?.leader ?? 0] !== undefined
+  return kafka.behaviour.brokerNews === "unlessLeaderless" && !activePartitions(controller).every(isLed)
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { clusterHeals } from "../../../../properties/kafka/cluster-heals.ts"
-import { clusterOf, controllerOf, goOn, isOf, storedState } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, controllerOf, goOn, isOf, storedState, threeReplicas } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 
 /** Broker 2 leads a partition, and broker 4 follows it. Broker 1 is the controller. */
@@ -52,4 +52,16 @@ describe("a controller that reads of a restart and of a death at once", () => {
     const { rest } = afterBoth(4, 2, { brokerChanges: "together" })
     expect(storedState(rest, "orders-0")).toMatchObject({ leader: 4, isr: [4] })
   })
+})
+
+test("a broker that has restarted between two reads of the controller gets everything again", () => {
+  const model = clusterOf(threeReplicas(), { brokerCrashes: 1 })
+  const controller = controllerOf(model.initial)
+  const crashed = run(model, model.initial, ["CrashBroker", { broker: 3 }], ["RestartBroker", { broker: 3 }])
+  const returned = goOn(model, crashed, {
+    hold: isOf(controller, "HandleZooKeeper"),
+    until: ({ brokers }) => brokers[3]?.brokerEpoch != null,
+  })
+  expect(returned.controllers[controller]?.live[3]).toBeLessThan(returned.brokers[3]?.brokerEpoch ?? 0)
+  expect(clusterHeals.broken(goOn(model, returned))).toBeNull()
 })

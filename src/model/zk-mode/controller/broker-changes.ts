@@ -2,7 +2,7 @@ import type { Draft } from "immer"
 import type { BrokerId } from "../../broker/state.ts"
 import type { ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
-import { sendMetadata, sendMetadataAfterFailure } from "./announcements.ts"
+import { delaysBrokerList, sendMetadata, sendMetadataAfterFailure } from "./announcements.ts"
 import { activePartitions, liveBrokers, startedPartitions } from "./context.ts"
 import { dropRequests, sendLeaderAndIsr } from "./control-requests.ts"
 import { failsAt } from "./event-queue.ts"
@@ -24,8 +24,7 @@ export function updateBrokers(kafka: ZkKafka, draft: Draft<ClusterState>, me: Br
 
 /**
  * Handles the next kind of change: first the new brokers, then the ones that have restarted, and last the dead ones. Until
- * then a dead broker counts as live, and can be elected (KafkaController.processBrokerChange). Before KIP-380 a
- * controller removed the dead brokers first.
+ * then a dead broker counts as live, and can be elected (KafkaController.processBrokerChange).
  */
 export function continueBrokerChanges(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): void {
   const controller = draft.controllers[me]
@@ -33,7 +32,7 @@ export function continueBrokerChanges(kafka: ZkKafka, draft: Draft<ClusterState>
   const { registered } = controller
   const { started, bounced, dead } = brokerChanges(kafka, controller, registered)
   const kinds = [started, bounced, dead].filter((brokers) => brokers.length > 0)
-  const isTogether = kafka.behaviour.brokerChanges === "together"
+  const isTogether = handlesChangesTogether(kafka)
   const current = isTogether ? kinds.flat() : (kinds[0] ?? [])
   if (isTogether || kinds.length < 2) delete controller.registered
   const gone = current.filter((broker) => !started.includes(broker))
@@ -45,16 +44,16 @@ export function continueBrokerChanges(kafka: ZkKafka, draft: Draft<ClusterState>
   for (const [id, epoch] of Object.entries(registered)) {
     const broker = Number(id)
     if (current.includes(broker)) controller.starting[broker] = epoch
-    else if (kafka.behaviour.bounceDetection === "off") controller.live[broker] = epoch
+    else if (overlooksRestarts(kafka)) controller.live[broker] = epoch
   }
   if (gone.length > 0) sendMetadataAfterFailure(kafka, draft, me)
 }
 
 /**
  * The brokers that have started, restarted, and left since the controller last read them. A broker whose broker epoch
- * (the czxid of its registration) is larger than before has left and returned between two reads (KIP-380).
+ * (the czxid of its registration) is larger than before has left and returned between two reads.
  */
-function brokerChanges({ behaviour }: ZkKafka, controller: Draft<Controller>, registered: Registered) {
+function brokerChanges(kafka: ZkKafka, controller: Draft<Controller>, registered: Registered) {
   const { live } = controller
   const before = liveBrokers(controller)
   const hasNewEpoch = (broker: BrokerId) => (registered[broker] ?? 0) > (live[broker] ?? 0)
@@ -62,7 +61,7 @@ function brokerChanges({ behaviour }: ZkKafka, controller: Draft<Controller>, re
     started: Object.keys(registered)
       .map(Number)
       .filter((broker) => live[broker] === undefined),
-    bounced: behaviour.bounceDetection === "on" ? before.filter(hasNewEpoch) : [],
+    bounced: overlooksRestarts(kafka) ? [] : before.filter(hasNewEpoch),
     dead: before.filter((broker) => registered[broker] === undefined),
   }
 }
@@ -80,10 +79,19 @@ export function bringOnline(kafka: ZkKafka, draft: Draft<ClusterState>, me: Brok
   Object.assign(controller.live, controller.starting)
   controller.leftAlone &&= controller.leftAlone.filter((broker) => !starting.includes(broker))
   controller.starting = {}
-  if (kafka.behaviour.brokerNews !== "withStates") sendMetadata(kafka, draft, me, others)
-  if (kafka.behaviour.startupMetadata === "full") sendMetadata(kafka, draft, me, starting, activePartitions(controller))
+  if (!delaysBrokerList(kafka)) sendMetadata(kafka, draft, me, others)
+  if (!withholdsStartupMetadata(kafka)) sendMetadata(kafka, draft, me, starting, activePartitions(controller))
   if (!controller.failsReplicaChanges) sendLeaderAndIsr(draft, me, starting, startedPartitions(controller))
   if (failsAt(draft, me, "brokerStartup")) return
   resumeReassignments(controller, starting)
   resumeDeletions(kafka, draft, me)
 }
+
+/** Before 2.2 (KIP-380) a controller removed all brokers that had left, before it brought others online. */
+const handlesChangesTogether = ({ behaviour }: ZkKafka): boolean => behaviour.brokerChanges === "together"
+
+/** Before KIP-380 a controller compared only the ids of brokers, and missed a restart between two reads. */
+const overlooksRestarts = ({ behaviour }: ZkKafka): boolean => behaviour.bounceDetection === "off"
+
+/** Wrong: a broker that starts gets no metadata, so it cannot answer clients. */
+const withholdsStartupMetadata = ({ behaviour }: ZkKafka): boolean => behaviour.startupMetadata === "none"

@@ -1,47 +1,31 @@
 import type { Draft } from "immer"
 import { brokerProcess } from "../../broker/names.ts"
 import type { BrokerId } from "../../broker/state.ts"
-import { canRequest, type Operation, type Result, request } from "../../zookeeper/index.ts"
+import type { Operation, Result } from "../../zookeeper/index.ts"
 import type { ZkKafka } from "../kafka.ts"
 import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"
-import type { ZooKeeperPurpose } from "../zookeeper-client/purpose.ts"
+import { requestIfPossible } from "../zookeeper-client/purpose.ts"
 import { alterPartition } from "./alter-partition.ts"
 import { dropRequests } from "./control-requests.ts"
 import { beginShutdown } from "./controlled-shutdown.ts"
-import { enqueue, sendTask } from "./event-queue.ts"
+import {
+  continuesWhenReplaced,
+  remembersReassignments,
+  staysDeafAfterResigning,
+  watchesControllerEpoch,
+} from "./controller-election.variants.ts"
+import { enqueue } from "./event-queue.ts"
 import { recordAbandonedReplicas, targetsOf } from "./reassignment-start.ts"
 import type { AlterPartitionRequest } from "./state.ts"
 
 /** Reads who the controller is, with a watch for changes, and the last controller epoch. */
 export function lookUpController(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): void {
-  sendRequest(draft, me, { kind: "controllerLookup" }, [
+  requestIfPossible(draft, me, { kind: "controllerLookup" }, [
     { op: "exists", path: paths.controller, watch: true },
     { op: "getData", path: paths.controller },
-    { op: "getData", path: paths.controllerEpoch, watch: kafka.behaviour.controllerEpoch === "watched" },
+    { op: "getData", path: paths.controllerEpoch, watch: watchesControllerEpoch(kafka) },
   ])
-}
-
-/** Before KAFKA-1096 every broker watched the controller epoch. Reads it again, with a watch for the next change. */
-export function lookUpEpoch(draft: Draft<ClusterState>, me: BrokerId): void {
-  sendRequest(draft, me, { kind: "controllerEpoch" }, [{ op: "getData", path: paths.controllerEpoch, watch: true }])
-}
-
-/**
- * Before KAFKA-1096 a controller took over that epoch, whoever had raised it, and sent its current task again under the
- * new epoch.
- */
-export function handleControllerEpoch(
-  kafka: ZkKafka,
-  draft: Draft<ClusterState>,
-  me: BrokerId,
-  [epoch]: readonly Result[],
-): void {
-  const controller = draft.controllers[me]
-  if (!controller || !epoch?.ok || epoch.version === undefined || controller.epochVersion === epoch.version) return
-  controller.epoch = Number(epoch.data)
-  controller.epochVersion = epoch.version
-  sendTask(kafka, draft, me)
 }
 
 /**
@@ -67,13 +51,10 @@ export function handleControllerLookup(
     becomeController(kafka, draft, me, Number(epoch.data), epoch.version)
 }
 
-/**
- * Another broker is the controller. Before KAFKA-2437 a replaced controller continued, and stood for election once the
- * other was gone.
- */
+/** Another broker is the controller. */
 function handleOtherController(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): void {
   const controller = draft.controllers[me]
-  if (controller && kafka.behaviour.controllerResignation === "deleted") controller.isReplaced = true
+  if (controller && continuesWhenReplaced(kafka)) controller.isReplaced = true
   else resign(kafka, draft, me)
 }
 
@@ -92,7 +73,7 @@ function standForElection(draft: Draft<ClusterState>, me: BrokerId, epoch: numbe
       ],
     },
   ]
-  sendRequest(draft, me, { kind: "controllerElection", epoch }, operations)
+  requestIfPossible(draft, me, { kind: "controllerElection", epoch }, operations)
 }
 
 export function handleElectionResult(
@@ -143,21 +124,12 @@ export function resign(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId)
   const controller = draft.controllers[me]
   const broker = draft.brokers[me]
   if (!controller || !broker) return
-  if (kafka.behaviour.resignation === "keepsReassignments") broker.remembered = targetsOf(controller)
+  if (remembersReassignments(kafka)) broker.remembered = targetsOf(controller)
   recordAbandonedReplicas(draft, me)
   const { task, leaving } = controller
   draft.controllers[me] = null
-  if (kafka.behaviour.laterReigns === "areDeaf") broker.hasResigned = true
+  if (staysDeafAfterResigning(kafka)) broker.hasResigned = true
   if (leaving) beginShutdown(draft, me, { ...leaving })
   if (task && "asked" in task) alterPartition(kafka, draft, me, task.asked as AlterPartitionRequest)
   for (const broker of kafka.brokers) dropRequests(draft, me, broker)
-}
-
-function sendRequest(
-  draft: Draft<ClusterState>,
-  me: BrokerId,
-  purpose: ZooKeeperPurpose,
-  operations: readonly Operation[],
-): void {
-  if (canRequest(draft, brokerProcess(me))) request(draft, brokerProcess(me), operations, purpose)
 }

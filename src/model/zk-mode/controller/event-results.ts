@@ -46,7 +46,7 @@ export function handleReadResult(
   } else if (event === "brokers") updateBrokers(kafka, draft, me, registeredBrokers(kafka, found))
   else if (event === "topics") {
     const expanded = updateTopics(kafka, controller, storedTopics(kafka, found))
-    if (expanded.length > 0 && kafka.behaviour.expansionInDeletion === "undone") {
+    if (expanded.length > 0 && !ignoresExpansionInDeletion(kafka)) {
       startTask(kafka, draft, me, { kind: "restoring", topics: expanded })
       return
     }
@@ -82,7 +82,7 @@ function takeOffice(
   found: ReadResults,
 ): TopicName[] {
   controller.live = registeredBrokers(kafka, found)
-  if (kafka.behaviour.failoverReplicas === "kept") keepDeadReplicas(kafka, controller)
+  if (leavesDeadReplicas(kafka)) controller.leftAlone = kafka.brokers.filter((id) => controller.live[id] === undefined)
   controller.topics = storedTopics(kafka, found)
   const identified = kafka.behaviour.topicIds === "on" ? giveMissingIds(draft, controller) : []
   updateStates(controller, kafka.partitions, found)
@@ -90,7 +90,7 @@ function takeOffice(
   controller.reassignments = reassignmentsToResume(kafka, controller, draft.brokers[me]?.remembered)
   startRequested(kafka, draft, controller, found)
   sendFirstRequests(kafka, draft, me, controller)
-  if (kafka.behaviour.pendingDeletions === "takenUp") resumeDeletions(kafka, draft, me, "ifAllLive")
+  if (!leavesPendingDeletions(kafka)) resumeDeletions(kafka, draft, me, "ifAllLive")
   return identified
 }
 
@@ -110,15 +110,9 @@ function giveMissingIds(draft: Draft<ClusterState>, { topics }: Draft<Controller
   return without
 }
 
-/** Before KAFKA-3143 a new controller left replicas alone whose brokers were dead at its election. */
-function keepDeadReplicas(kafka: ZkKafka, controller: Draft<Controller>): void {
-  controller.leftAlone = kafka.brokers.filter((broker) => controller.live[broker] === undefined)
-}
-
 /**
  * A new controller sends all live brokers the list of live brokers, and then the state of every partition to its
- * replicas. The order matters, because a broker follows only leaders that it knows to be alive. Before KAFKA-4443 the
- * list came last, at the latest with the results of elections.
+ * replicas. The order matters, because a broker follows only leaders that it knows to be alive.
  */
 function sendFirstRequests(
   kafka: ZkKafka,
@@ -126,9 +120,21 @@ function sendFirstRequests(
   me: BrokerId,
   controller: Draft<Controller>,
 ): void {
-  const isListFirst = kafka.behaviour.failoverRequests === "metadataFirst"
+  const isListFirst = !sendsBrokerListLast(kafka)
   if (isListFirst) sendMetadata(kafka, draft, me, liveBrokers(controller))
   if (!controller.failsReplicaChanges) sendPartitionStates(draft, me, startedPartitions(controller))
   if (!isListFirst && neededTransitions(kafka, controller).length === 0)
     sendMetadata(kafka, draft, me, liveBrokers(controller))
 }
+
+/** Before KAFKA-3143 a new controller left replicas alone whose brokers were dead at its election. */
+const leavesDeadReplicas = ({ behaviour }: ZkKafka): boolean => behaviour.failoverReplicas === "kept"
+
+/** Before KAFKA-4443 the list of live brokers came last, at the latest with the results of elections. */
+const sendsBrokerListLast = ({ behaviour }: ZkKafka): boolean => behaviour.failoverRequests === "leaderAndIsrFirst"
+
+/** Before KAFKA-1681 a new controller did not continue to delete topics. */
+const leavesPendingDeletions = ({ behaviour }: ZkKafka): boolean => behaviour.pendingDeletions === "left"
+
+/** Before 2.0 (KAFKA-6612), partitions that were added to a topic during its deletion stayed in its node. */
+const ignoresExpansionInDeletion = ({ behaviour }: ZkKafka): boolean => behaviour.expansionInDeletion === "ignored"

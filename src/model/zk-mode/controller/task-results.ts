@@ -12,7 +12,13 @@ import { continueWork } from "./next-work.ts"
 import { readResults } from "./read-results.ts"
 import { handleAssignmentWrite, handleReassignmentWrite } from "./reassignment-results.ts"
 import type { AlterPartitionRequest, Controller, ControllerTask, Transition } from "./state.ts"
-import { isElection } from "./transitions.ts"
+import {
+  keepUnsentRequests,
+  leavesStoppingLeaderUninformed,
+  partitionsForLeaderOnly,
+  recognisesOwnCreation,
+} from "./task-results.variants.ts"
+import { writesUnfenced } from "./zookeeper-operations.ts"
 
 /**
  * Handles ZooKeeper's response to the current task. Returns false if it shows that another controller has been elected.
@@ -35,7 +41,7 @@ export function handleTaskResult(
     if (isDone) continueWork(kafka, draft, me)
     return true
   }
-  if (kafka.behaviour.controllerWriteFencing === "on" && results.some(isFenced)) {
+  if (!writesUnfenced(kafka) && results.some(isFenced)) {
     keepUnsentRequests(kafka, draft, me)
     return false
   }
@@ -50,18 +56,6 @@ export function handleTaskResult(
   } else if (task.kind === "deleting") handleTopicRemoval(kafka, draft, me, task.topic)
   else handleReassignmentResult(kafka, draft, me, task, results)
   return true
-}
-
-/**
- * A controller prepares StopReplica requests before it removes replicas from ISRs. If it learns from that write that it has
- * been replaced, it leaves them there (ZkReplicaStateMachine.handleStateChanges, KAFKA-12315). Elections come first, and
- * leave nothing.
- */
-function keepUnsentRequests({ behaviour }: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): void {
-  const [controller, broker] = [draft.controllers[me], draft.brokers[me]]
-  if (behaviour.unsentRequests === "cleared" || !broker || controller?.task?.kind !== "writing") return
-  if (!controller.task.transitions.some((transition) => isElection(controller, transition)))
-    broker.hasUnsentRequests = true
 }
 
 /** Whether a write failed because the controller epoch, which every write checks first, has changed. */
@@ -89,7 +83,7 @@ function handleReassignmentResult(
 /**
  * Sends out the partition states that were written. States that another process has written in the meantime are read
  * again. A broker that is shutting down does not receive the state in which it has left the ISR as a follower
- * (ReplicaStateMachine.doHandleStateChanges). Before KAFKA-7482 it did not learn either who leads in its place.
+ * (ReplicaStateMachine.doHandleStateChanges).
  */
 function handleStateWrites(
   kafka: ZkKafka,
@@ -101,7 +95,7 @@ function handleStateWrites(
   const controller = draft.controllers[me]
   if (!controller) return
   const leaving = controller.leaving?.broker
-  const isUninformed = kafka.behaviour.stoppingLeader === "uninformed"
+  const isUninformed = leavesStoppingLeaderUninformed(kafka)
   const hasLeftIsr = partitionsLeftBy(controller, transitions, leaving)
   const isForLeaderOnly = partitionsForLeaderOnly(kafka, controller, transitions)
   const written = transitions.filter((_, index) => results[index]?.ok)
@@ -129,11 +123,11 @@ function handleStateWrites(
  * takes the refusal for a failure (PartitionStateMachine.initializeLeaderAndIsrForPartitions).
  */
 function withoutRepeated(
-  { behaviour }: ZkKafka,
+  kafka: ZkKafka,
   controller: Draft<Controller>,
   refused: readonly Draft<Transition>[],
 ): PartitionName[] {
-  const isNew = ({ expected }: Draft<Transition>) => behaviour.repeatedCreation === "refused" && expected === null
+  const isNew = ({ expected }: Draft<Transition>) => !recognisesOwnCreation(kafka) && expected === null
   const given = refused.filter(isNew).map(({ partition }) => partition)
   if (given.length > 0) controller.notCreated = [...(controller.notCreated ?? []), ...given]
   return refused.filter((one) => !isNew(one)).map(({ partition }) => partition)
@@ -151,18 +145,6 @@ const partitionsLeftBy = (
         broker !== undefined && states[partition]?.leader !== broker && !next.isr.includes(broker),
     )
     .map(({ partition }) => partition)
-
-/** Before KAFKA-1188 only the leader received the new state, if it stayed the leader. */
-const partitionsForLeaderOnly = (
-  { behaviour }: ZkKafka,
-  { states }: Draft<Controller>,
-  transitions: readonly Draft<Transition>[],
-): PartitionName[] =>
-  behaviour.shrunkIsr === "toLeader"
-    ? transitions
-        .filter(({ partition, next }) => states[partition]?.leader === next.leader)
-        .map(({ partition }) => partition)
-    : []
 
 /** The topic is gone from ZooKeeper, removed by this write or by an earlier one whose response was lost. */
 function handleTopicRemoval(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, topic: TopicName): void {

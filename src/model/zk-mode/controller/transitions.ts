@@ -55,7 +55,7 @@ export function stateInNewEpoch(
   stored: StoredPartition,
   after: LeaderAndIsr,
 ): Transition["next"] {
-  const leaderEpoch = stored.leaderEpoch + (kafka.behaviour.electionEpoch === "raised" ? 1 : 0)
+  const leaderEpoch = stored.leaderEpoch + (keepsLeaderEpoch(kafka) ? 0 : 1)
   return { leader: after.leader, isr: [...after.isr], leaderEpoch, controllerEpoch: controller.epoch }
 }
 
@@ -82,20 +82,19 @@ function nextLeaderAndIsr(
  * keeps at least one member.
  */
 function withoutDeadLeader(
-  { behaviour }: ZkKafka,
+  kafka: ZkKafka,
   controller: Controller,
   partition: PartitionName,
   { leader, isr }: StoredPartition,
   assignment: readonly BrokerId[],
 ): LeaderAndIsr {
   const isUnclean =
-    behaviour.uncleanElection === "on" || controller.uncleanTopics?.includes(topicOf(partition)) === true
+    kafka.behaviour.uncleanElection === "on" || controller.uncleanTopics?.includes(topicOf(partition)) === true
   const elected = offlineElection(assignment, isr, (broker) => isEligible(controller, broker), isUnclean)
   if (elected !== null) return elected
   const staying = isr.filter((broker) => stays(controller, broker))
-  const keepsLeader = behaviour.offlineLeader === "kept" || (leader !== null && stays(controller, leader))
-  const isEmptied = behaviour.offlineIsr === "emptied" || (behaviour.offlineIsr === "emptiedIfUnclean" && isUnclean)
-  const last = isEmptied ? [] : isr.slice(-1)
+  const keepsLeader = keepsDeadLeader(kafka) || (leader !== null && stays(controller, leader))
+  const last = emptiesIsr(kafka, isUnclean) ? [] : isr.slice(-1)
   return { leader: keepsLeader ? leader : null, isr: staying.length > 0 ? staying : last }
 }
 
@@ -105,3 +104,13 @@ function withoutDeadLeader(
  */
 const stays = ({ live, leftAlone }: Controller, broker: BrokerId): boolean =>
   live[broker] !== undefined || leftAlone?.includes(broker) === true
+
+/** Wrong: two leaders can have the same epoch. */
+const keepsLeaderEpoch = ({ behaviour }: ZkKafka): boolean => behaviour.electionEpoch === "kept"
+
+/** Wrong: a dead leader that no replica can replace stays the leader. */
+const keepsDeadLeader = ({ behaviour }: ZkKafka): boolean => behaviour.offlineLeader === "kept"
+
+/** The last member left the ISR too: always before KAFKA-1028, and with unclean elections before 1.1 (KAFKA-5083). */
+const emptiesIsr = ({ behaviour }: ZkKafka, isUnclean: boolean): boolean =>
+  behaviour.offlineIsr === "emptied" || (behaviour.offlineIsr === "emptiedIfUnclean" && isUnclean)

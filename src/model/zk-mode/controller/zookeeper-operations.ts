@@ -34,7 +34,7 @@ export function operationsOf(kafka: ZkKafka, controller: Controller, task: Contr
  */
 function fenced(kafka: ZkKafka, controller: Controller, writes: readonly Write[]): Operation {
   const fence: Write = { op: "check", path: paths.controllerEpoch, version: controller.epochVersion }
-  return { op: "multi", operations: kafka.behaviour.controllerWriteFencing === "on" ? [fence, ...writes] : writes }
+  return { op: "multi", operations: writesUnfenced(kafka) ? writes : [fence, ...writes] }
 }
 
 function stateWrites({ partition, next, expected }: Transition): Write[] {
@@ -139,3 +139,6 @@ function reads(kafka: ZkKafka, event: ControllerEvent, partitions: readonly Part
       return [...brokers, ...topics, ...isrChanges, ...states, ...deletions, ...settings, ...watchedRequests]
   }
 }
+
+/** Before 2.1 (KAFKA-6082), writes did not check the controller epoch, so a replaced controller could still write. */
+export const writesUnfenced = ({ behaviour }: ZkKafka): boolean => behaviour.controllerWriteFencing === "off"

@@ -9,7 +9,7 @@ export type ControlRequest = Extract<ControlMessage, { brokerEpoch: number }>
 
 /**
  * Whether a broker carries out a controller's request. It refuses one that was meant for an earlier registration of
- * itself (KIP-380), and one of an earlier controller than the last that it accepted.
+ * itself, and one of an earlier controller than the last that it accepted.
  */
 export function acceptsRequest(
   kafka: ZkKafka,
@@ -29,18 +29,23 @@ export function acceptsRequest(
   return true
 }
 
-/**
- * The request may name a later registration than the broker knows, because the controller can learn of it first. Such a
- * request was refused before KAFKA-9839 (`exact`).
- */
+/** The request may name a later registration than the broker knows, because the controller can learn of it first. */
 function isRefused(
   behaviour: ZkBehaviour,
   { controllerEpoch }: Pick<Broker, "controllerEpoch">,
   brokerEpoch: number,
   request: ControlRequest,
 ): boolean {
-  const { brokerEpochInControlRequests: check } = behaviour
-  if (request.brokerEpoch < brokerEpoch && check !== "off") return true
-  if (request.brokerEpoch > brokerEpoch && check === "exact") return true
-  return request.controllerEpoch < controllerEpoch && behaviour.controllerEpochCheck === "on"
+  if (request.brokerEpoch < brokerEpoch && !ignoresBrokerEpoch(behaviour)) return true
+  if (request.brokerEpoch > brokerEpoch && refusesLaterBrokerEpoch(behaviour)) return true
+  return request.controllerEpoch < controllerEpoch && !ignoresControllerEpoch(behaviour)
 }
+
+/** Before KIP-380 requests had no broker epoch. */
+const ignoresBrokerEpoch = (behaviour: ZkBehaviour): boolean => behaviour.brokerEpochInControlRequests === "off"
+
+/** Before KAFKA-9839 a broker refused a request for a registration that it did not know yet. */
+const refusesLaterBrokerEpoch = (behaviour: ZkBehaviour): boolean => behaviour.brokerEpochInControlRequests === "exact"
+
+/** Before KAFKA-532 a broker obeyed a controller that had been replaced. */
+const ignoresControllerEpoch = (behaviour: ZkBehaviour): boolean => behaviour.controllerEpochCheck === "off"

@@ -8,7 +8,7 @@ import type { ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
 import type { ZooKeeperPurpose } from "../zookeeper-client/purpose.ts"
 import { submitIsrChange } from "./alter-partition-manager.ts"
-import { writeIsr } from "./isr-in-zookeeper.ts"
+import { writeIsr, writesIsrItself } from "./isr-in-zookeeper.ts"
 
 /** ZooKeeper has the ISR. Leaders write it there, or ask the controller to. */
 export const isrInZooKeeper: StoredIsr = {
@@ -31,7 +31,7 @@ function canChangeIsr(
   { pending }: Leadership,
 ): boolean {
   if (pending !== null) return false
-  if (kafka.behaviour.isrChange === "zooKeeper") return canRequest(state, brokerProcess(broker))
+  if (writesIsrItself(kafka)) return canRequest(state, brokerProcess(broker))
   return (state.brokers[broker]?.isrUpdates[partition]?.unsent ?? null) === null
 }
 
@@ -40,12 +40,12 @@ function canChangeIsr(
  * (Partition.maybeShrinkIsr).
  */
 function isWaitingForZooKeeper(
-  { behaviour }: ZkKafka,
+  kafka: ZkKafka,
   { zkClients, replicas }: Pick<ClusterState, "zkClients" | "replicas">,
   broker: BrokerId,
   partition: PartitionName,
 ): boolean {
-  if (behaviour.isrWriteLock === "released" || behaviour.isrChange !== "zooKeeper") return false
+  if (kafka.behaviour.isrWriteLock === "released" || !writesIsrItself(kafka)) return false
   if ((replicas[replicaName(broker, partition)]?.leadership?.pending ?? null) === null) return false
   const client = zkClients[brokerProcess(broker)]
   const isWrite = (purpose: ZooKeeperPurpose) => purpose.kind === "isrChange" && purpose.partition === partition
@@ -63,6 +63,6 @@ function changeIsr(
   const replica = draft.replicas[replicaName(broker, partition)]
   if (!replica?.leadership) return
   replica.leadership.pending = { isr: [...isr] }
-  if (kafka.behaviour.isrChange === "zooKeeper") writeIsr(kafka, draft, broker, partition, isr)
+  if (writesIsrItself(kafka)) writeIsr(kafka, draft, broker, partition, isr)
   else submitIsrChange(draft, broker, partition, isrChange(kafka, draft, broker, replica, isr))
 }

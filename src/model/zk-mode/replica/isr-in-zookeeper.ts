@@ -69,3 +69,6 @@ export function handleIsrWrite(
   leadership.pending = null
   advance(kafka, draft, broker, partition)
 }
+
+/** Before KIP-497 leaders wrote ISRs to ZooKeeper themselves. */
+export const writesIsrItself = ({ behaviour }: ZkKafka): boolean => behaviour.isrChange === "zooKeeper"

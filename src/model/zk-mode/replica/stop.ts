@@ -24,9 +24,8 @@ export function stopReplicas(
     if (!replica || replica.isOffline || !isAccepted(kafka.behaviour, replica, leaderEpoch)) continue
     if (!deletePartition) replica.fetcher = null
     else {
-      if (replica.leadership?.waiting.length && kafka.behaviour.waitingAtStoppedReplica === "refused")
-        refuseWaiting(draft, broker, partition)
-      const isDeleted = kafka.behaviour.stopReplica === "deletesLog"
+      if (replica.leadership?.waiting.length && !leavesProducersWaiting(kafka)) refuseWaiting(draft, broker, partition)
+      const isDeleted = !keepsLog(kafka)
       if (isDeleted) deleted.push({ partition, topicId: replica.topicId })
       draft.replicas[name] = isDeleted ? null : (restarted(replica as Replica) as Draft<Replica>)
     }
@@ -42,3 +41,9 @@ function isAccepted({ stopReplicaEpoch }: ZkBehaviour, replica: Draft<Replica>, 
   if (stopReplicaEpoch === "none" || leaderEpoch === epochDuringDelete || leaderEpoch === -1) return true
   return stopReplicaEpoch === "above" ? leaderEpoch > replica.leaderEpoch : leaderEpoch >= replica.leaderEpoch
 }
+
+/** Before 2.4 (KAFKA-9198), produce requests that waited at a deleted leader timed out. */
+const leavesProducersWaiting = ({ behaviour }: ZkKafka): boolean => behaviour.waitingAtStoppedReplica === "unanswered"
+
+/** Wrong: the log of a deleted replica stays on disk. */
+const keepsLog = ({ behaviour }: ZkKafka): boolean => behaviour.stopReplica === "keepsLog"

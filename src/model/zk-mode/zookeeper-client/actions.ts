@@ -16,13 +16,12 @@ import {
 } from "../../zookeeper/index.ts"
 import { expandStoredTopic } from "../actions/administration/topic-expansion.ts"
 import {
-  handleControllerEpoch,
   handleControllerLookup,
   handleElectionResult,
   lookUpController,
-  lookUpEpoch,
   resign,
 } from "../controller/controller-election.ts"
+import { handleControllerEpoch, lookUpEpoch } from "../controller/controller-election.variants.ts"
 import { enqueue } from "../controller/event-queue.ts"
 import { handleRequestsEvent } from "../controller/reassignment-node.ts"
 import { handleTaskResult } from "../controller/task-results.ts"

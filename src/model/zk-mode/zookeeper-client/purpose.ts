@@ -1,4 +1,8 @@
-import type { PartitionName, TopicName } from "../../broker/state.ts"
+import type { Draft } from "immer"
+import { brokerProcess } from "../../broker/names.ts"
+import type { BrokerId, PartitionName, TopicName } from "../../broker/state.ts"
+import { canRequest, type Operation, request } from "../../zookeeper/index.ts"
+import type { ClusterState } from "../state.ts"
 
 /** Why a broker sent a request to ZooKeeper. The broker needs it to handle the response. */
 export type ZooKeeperPurpose =
@@ -22,3 +26,13 @@ export type ZooKeeperPurpose =
   | { readonly kind: "expansion"; readonly topic: TopicName }
   /** Store an administrator's change. Nobody waits for the response. */
   | { readonly kind: "administration" }
+
+/** A broker sends a request to ZooKeeper, if its client can send one now. */
+export function requestIfPossible(
+  draft: Draft<ClusterState>,
+  me: BrokerId,
+  purpose: ZooKeeperPurpose,
+  operations: readonly Operation[],
+): void {
+  if (canRequest(draft, brokerProcess(me))) request(draft, brokerProcess(me), operations, purpose)
+}

@@ -1,18 +1,26 @@
 import type { Draft } from "immer"
 import { brokerProcess, replicaName } from "../../broker/names.ts"
 import { advance } from "../../broker/replica/high-watermark.ts"
-import type { BrokerId, PartitionName } from "../../broker/state.ts"
+import type { BrokerId } from "../../broker/state.ts"
 import { type Result, request } from "../../zookeeper/index.ts"
 import { lookUpController } from "../controller/controller-election.ts"
 import { enqueue, sendTask, startNextEvent } from "../controller/event-queue.ts"
 import type { ZkKafka } from "../kafka.ts"
 import { paths } from "../paths.ts"
-import { writeIsr } from "../replica/isr-in-zookeeper.ts"
+import { writesIsrItself } from "../replica/isr-in-zookeeper.ts"
 import { refreshLogSettings } from "../replica/log-settings.ts"
 import type { ClusterState } from "../state.ts"
 import { firstControllerEpoch, topLevelNodes } from "../top-level-nodes.ts"
 import { allowsUncleanElection, type TopicSettings } from "../topic-settings.ts"
 import type { ZooKeeperPurpose } from "./purpose.ts"
+import {
+  adoptsAnyNode,
+  delaysUncleanElection,
+  forgetIsrWrites,
+  givesUpIsrWrites,
+  leavesFormerNode,
+  resumeIsrWrites,
+} from "./registration.variants.ts"
 
 const sendRequest = (
   draft: Draft<ClusterState>,
@@ -60,7 +68,7 @@ function register(draft: Draft<ClusterState>, broker: BrokerId, mode: "new" | "r
 }
 
 /**
- * The zxid of the creation becomes the broker epoch, which distinguishes this registration from earlier ones (KIP-380).
+ * The zxid of the creation becomes the broker epoch, which distinguishes this registration from earlier ones.
  */
 export function handleRegistration(
   kafka: ZkKafka,
@@ -95,7 +103,7 @@ function beginCluster(kafka: ZkKafka, draft: Draft<ClusterState>, broker: Broker
 /**
  * The node of the broker's id existed already. If it belongs to the broker's current session, an earlier attempt had
  * succeeded and its response was lost. If it belongs to the broker's previous session, the broker replaces it, because
- * ZooKeeper may take a while to delete it (KAFKA-7165). If it belongs to another broker, this one waits until the node
+ * ZooKeeper may take a while to delete it. If it belongs to another broker, this one waits until the node
  * is gone.
  */
 export function handleRegistrationOwner(
@@ -104,11 +112,10 @@ export function handleRegistrationOwner(
   broker: BrokerId,
   [owner]: readonly Result[],
 ): void {
-  const { formerRegistration } = kafka.behaviour
   if (!owner?.ok) register(draft, broker)
-  else if (owner.ephemeralOwner === draft.zkClients[brokerProcess(broker)]?.session || formerRegistration === "counted")
+  else if (owner.ephemeralOwner === draft.zkClients[brokerProcess(broker)]?.session || adoptsAnyNode(kafka))
     completeRegistration(kafka, draft, broker, owner.czxid ?? 0)
-  else if (owner.ephemeralOwner === draft.brokers[broker]?.registeredSession && formerRegistration === "replaced")
+  else if (owner.ephemeralOwner === draft.brokers[broker]?.registeredSession && !leavesFormerNode(kafka))
     register(draft, broker, "replacing")
 }
 
@@ -129,7 +136,7 @@ function completeRegistration(kafka: ZkKafka, draft: Draft<ClusterState>, id: Br
   if (!broker) return
   broker.brokerEpoch = brokerEpoch
   broker.registeredSession = draft.zkClients[brokerProcess(id)]?.session ?? null
-  if (kafka.behaviour.isrWriteInNewSession === "forgotten") forgetIsrWrites(kafka, draft, id)
+  if (givesUpIsrWrites(kafka)) forgetIsrWrites(kafka, draft, id)
   resume(kafka, draft, id)
 }
 
@@ -140,35 +147,8 @@ function resume(kafka: ZkKafka, draft: Draft<ClusterState>, broker: BrokerId): v
   const controller = draft.controllers[broker]
   if (controller?.task) sendTask(kafka, draft, broker)
   else if (controller) startNextEvent(kafka, draft, broker)
-  if (kafka.behaviour.isrChange === "zooKeeper") resumeIsrWrites(kafka, draft, broker)
+  if (writesIsrItself(kafka)) resumeIsrWrites(kafka, draft, broker)
 }
-
-/**
- * The write of an ISR fails with the session in which it was sent. The leader keeps the ISR and the version that it knew
- * (KafkaZkClient.conditionalUpdatePath).
- */
-function forgetIsrWrites({ behaviour, partitions }: ZkKafka, draft: Draft<ClusterState>, broker: BrokerId): void {
-  if (behaviour.isrChange !== "zooKeeper") return
-  for (const partition of partitions) {
-    const leadership = draft.replicas[replicaName(broker, partition)]?.leadership
-    if (leadership) leadership.pending = null
-  }
-}
-
-/** Before KIP-497 leaders wrote ISRs to ZooKeeper themselves. */
-function resumeIsrWrites(kafka: ZkKafka, draft: Draft<ClusterState>, broker: BrokerId): void {
-  for (const partition of kafka.partitions) {
-    const pending = draft.replicas[replicaName(broker, partition)]?.leadership?.pending
-    if (pending && !isBeingWritten(draft, broker, partition)) writeIsr(kafka, draft, broker, partition, pending.isr)
-  }
-}
-
-/** Whether the write of a new ISR was sent on the current connection, so that its response will still arrive. */
-const isBeingWritten = (draft: Draft<ClusterState>, broker: BrokerId, partition: PartitionName): boolean =>
-  draft.zkClients[brokerProcess(broker)]?.pending.some((sent) => {
-    const purpose = sent.purpose as ZooKeeperPurpose
-    return purpose.kind === "isrChange" && purpose.partition === partition
-  }) ?? false
 
 /** Reads the configuration of all topics, and watches for the next notification of a change. */
 export function readTopicConfigs(kafka: ZkKafka, draft: Draft<ClusterState>, broker: BrokerId): void {
@@ -197,5 +177,5 @@ export function handleTopicConfigs(
   refreshLogSettings(kafka, draft, id)
   for (const partition of kafka.partitions) advance(kafka, draft, id, partition)
   const isUnclean = results.some((result) => result.ok && allowsUncleanElection(result))
-  if (isUnclean && kafka.behaviour.uncleanElectionEnabled === "elects") enqueue(kafka, draft, id, "uncleanElections")
+  if (isUnclean && !delaysUncleanElection(kafka)) enqueue(kafka, draft, id, "uncleanElections")
 }

@@ -1,28 +1,23 @@
+import type { Draft } from "immer"
 import {
   type BrokerId,
+  type DataPlane,
   type PartitionMetadata,
   type PartitionName,
+  replicaName,
   type TopicName,
   topicOf,
 } from "../../broker/index.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
-import { versionAt } from "../metadata-log.ts"
+import type { PartitionRegistration } from "../controller/partition.ts"
+import { type MetadataSource, type PartitionsKnown, partitionsIn, versionAt } from "../metadata-log.ts"
 import type { KraftCluster, Metadata } from "../state.ts"
+import { deleteReplica } from "./partition-change.ts"
 
-/** How a broker gets newer metadata: as records, or as a snapshot of what they come to. */
-export type MetadataSource = "records" | "snapshot"
-
-export type PartitionsKnown = Readonly<Record<PartitionName, PartitionMetadata>>
-
-export const partitionsIn = ({ topics, partitions }: Metadata): PartitionsKnown =>
-  Object.fromEntries(
-    Object.entries(partitions).map(([partition, { leader, leaderEpoch }]) => [
-      partition,
-      { topicId: topics[topicOf(partition)]?.topicId ?? 0, leader, leaderEpoch },
-    ]),
-  )
-
-/** Partitions that a broker goes on listing although their topics are gone. By the current rules, there are none. */
+/**
+ * Partitions that a broker goes on listing although their topics are gone (KAFKA-14894, KAFKA-19383, KAFKA-19497). By the
+ * current rules, there are none.
+ */
 export function deletedButListed(
   behaviour: KraftBehaviour,
   state: KraftCluster,
@@ -86,3 +81,31 @@ export function withRevivedTopics(
     partitions: { ...metadata.partitions, ...Object.fromEntries(ofRevived) },
   } as Metadata
 }
+
+interface Stored {
+  readonly next: PartitionRegistration | undefined
+  readonly topicId: number | undefined
+}
+
+/**
+ * Before 3.7 (KAFKA-14616) a broker deleted stray replicas too late at its start, and before 3.0 it deleted the wrong ones
+ * (KAFKA-13127). False if the replica gets the state of its partition like any other, which also replaces those of deleted
+ * topics (LogManager.deleteStrayKRaftReplicas).
+ */
+export function mishandlesStrayReplica(
+  { strayReplicas }: Pick<KraftBehaviour, "strayReplicas">,
+  draft: Draft<DataPlane>,
+  broker: BrokerId,
+  partition: PartitionName,
+  { next, topicId }: Stored,
+): boolean {
+  const replica = draft.replicas[replicaName(broker, partition)]
+  if (strayReplicas === "deletedFirst" || replica == null) return false
+  const isStray = next?.replicas.includes(broker) !== true || replica.topicId !== topicId
+  if (strayReplicas === "deletedLast" && !isStray) return false
+  if (strayReplicas === "deletedLast" || !isStray) deleteReplica(draft, broker, partition)
+  return true
+}
+
+/** Before 3.0 (KAFKA-13198), a broker went on with its replica of a partition that was given to others. */
+export const keepsRemovedReplica = (rules: KraftBehaviour): boolean => rules.removedReplicas === "kept"

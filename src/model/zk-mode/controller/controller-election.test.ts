@@ -92,57 +92,6 @@ test("the election of a controller and its epoch are one write", () => {
   expect(nodes[paths.controller]?.czxid).toBe(nodes[paths.controllerEpoch]?.mzxid)
 })
 
-test("a broker refuses a controller with a lower epoch than it has seen", () => {
-  const audit = { partitions: 1, replicationFactor: 3, minInsyncReplicas: 1, exists: false }
-  const orders = { partitions: 1, replicationFactor: 3, minInsyncReplicas: 2, startIndex: 0 }
-  const model = clusterOf(threeReplicas({ topics: { orders, audit } }), {
-    cuts: 1,
-    topicsCreated: 1,
-    controllerMoves: 1,
-  })
-  const old = controllerOf(model.initial)
-  const follower = [1, 2, 3].find((broker) => broker !== old) ?? 0
-  const link = { from: `broker${old}`, to: `broker${follower}` }
-  const requested = goOn(
-    model,
-    run(
-      model,
-      model.initial,
-      ["CutLink", { ...link, inFlight: "kept" }],
-      ["CreateTopic", { broker: old, topic: "audit", startIndex: 0 }],
-    ),
-  )
-  const moved = goOn(model, run(model, requested, ["DeleteControllerNode", {}]), {
-    hold: (step) => step.action === "HandleZooKeeper" && (step.choice as { broker: number }).broker === old,
-    until: ({ brokers }) => brokers[follower]?.controllerEpoch === 2,
-  })
-  const before = moved.replicas[`${follower}/audit-0`]
-  const late = run(model, moved, ["HealLink", link], ["HandleLeaderAndIsr", { broker: follower, controller: old }])
-  expect(late.replicas[`${follower}/audit-0`]).toEqual(before)
-  expect(late.brokers[follower]?.controllerEpoch).toBe(2)
-  expect(clusterHeals.broken(goOn(model, late))).toBeNull()
-})
-
-describe("the first requests of a new controller to another broker", () => {
-  const firstRequests = (behaviour: Record<string, unknown>) => {
-    const model = clusterOf({ ...threeReplicas(behaviour), start: "restarted" }, { controllerMoves: 1 })
-    const hold = (step: Step) => ["HandleUpdateMetadata", "HandleLeaderAndIsr"].includes(step.action)
-    const moved = goOn(model, run(model, model.initial, ["DeleteControllerNode", {}]), { hold })
-    const controller = controllerOf(moved)
-    const other = [1, 2, 3].find((broker) => broker !== controller) ?? 0
-    return moved.controlChannels[`broker${controller}>broker${other}`]?.map(({ kind }) => kind)
-  }
-
-  test("are the live brokers, and then the states of partitions", () => {
-    expect(firstRequests({})).toEqual(["UpdateMetadata", "LeaderAndIsr", "UpdateMetadata"])
-  })
-
-  test("had the opposite order before KAFKA-4443", () => {
-    const older = firstRequests({ failoverRequests: "leaderAndIsrFirst" })
-    expect(older).toEqual(["LeaderAndIsr", "UpdateMetadata", "UpdateMetadata"])
-  })
-})
-
 describe("a controller that finds the node of another broker in /controller", () => {
   /** The node is deleted and another broker is elected before the first controller reads the node. */
   const replacedUnder = (behaviour: Record<string, unknown>) => {

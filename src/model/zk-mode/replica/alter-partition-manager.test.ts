@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { clusterOf, goOn, isOf, oneByOne, storedState, threeReplicas } from "../../../../../test/drivers/cluster.ts"
-import { run } from "../../../../../test/drivers/zookeeper.ts"
+import { clusterOf, goOn, isOf, oneByOne, storedState, threeReplicas } from "../../../../test/drivers/cluster.ts"
+import { run } from "../../../../test/drivers/zookeeper.ts"
 
 test.each([
   ["retried", { isr: [1, 2, 3] }, [1, 2, 3]],

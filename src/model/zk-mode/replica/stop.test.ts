@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest"
-import { clusterOf, controllerOf, goOn, recordsAt, threeReplicas } from "../../../../../test/drivers/cluster.ts"
-import { run } from "../../../../../test/drivers/zookeeper.ts"
-import { replicaName } from "../../../broker/index.ts"
-import type { ClusterState } from "../../state.ts"
+import { clusterOf, controllerOf, goOn, recordsAt, threeReplicas } from "../../../../test/drivers/cluster.ts"
+import { run } from "../../../../test/drivers/zookeeper.ts"
+import { replicaName } from "../../broker/index.ts"
+import type { ClusterState } from "../state.ts"
 
 const partition = "orders-0"
 

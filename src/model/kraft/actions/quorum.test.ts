@@ -1,0 +1,25 @@
+import { describe, expect, test } from "vitest"
+import { goOn, ordersPartition, threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { run } from "../../../../test/drivers/zookeeper.ts"
+import { newestVersion } from "../metadata-log.ts"
+
+describe("a controller that is replaced", () => {
+  const asked = () => {
+    const model = threeReplicas({ preferredElections: 1, controllerFailovers: 1 }, { start: "restarted" })
+    expect(ordersPartition(model.initial)?.leader).toBe(2)
+    const elected = run(model, model.initial, ["ElectPreferredLeader", { partition: "orders-0" }])
+    return { model, elected, newest: newestVersion(elected).offset }
+  }
+
+  test("can lose what is not committed", () => {
+    const { model, elected, newest } = asked()
+    const after = run(model, elected, ["ChangeController", { keeps: newest - 1 }])
+    expect(ordersPartition(goOn(model, after))).toMatchObject({ leader: 2 })
+  })
+
+  test("or the next one commits it", () => {
+    const { model, elected, newest } = asked()
+    const after = run(model, elected, ["ChangeController", { keeps: newest }])
+    expect(ordersPartition(goOn(model, after))).toMatchObject({ leader: 1 })
+  })
+})

@@ -88,9 +88,10 @@ describe.each([
     const needed = ["dist/src/index.js", "dist/src/index.d.ts", "dist/src/cli/bin.js", "dist/src/cli/worker.js"]
     const data = ["spec/scenarios/default.yaml", "spec/rules/quorum.yaml", "LICENSE", "README.md", "package.json"]
     expect(files).toEqual(expect.arrayContaining([...needed, ...data]))
-    expect(
-      files.filter((path) => /^(src|test|scripts)\/|tsbuildinfo|^dist\/.*(\.(test|slow)\.|toys)/.test(path)),
-    ).toEqual([])
+    // The rules of Kafka come as source, because docs/replication.md links to them.
+    const unwanted =
+      /^(src\/(?!model($|\/(broker|kraft|zk-mode)))|test\/|scripts\/)|tsbuildinfo|^(dist|src)\/.*(\.(test|slow)\.|toys)/
+    expect(files.filter((path) => unwanted.test(path))).toEqual([])
     const bytes = files
       .map((path) => statSync(join(installed, path)))
       .reduce((sum, stat) => sum + (stat.isFile() ? stat.size : 0), 0)

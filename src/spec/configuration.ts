@@ -28,6 +28,8 @@ export interface ConfigurationOptions {
 export interface Configuration {
   readonly config: unknown
   readonly notes: readonly string[]
+  /** Whether the user has chosen the value at a path, in the document or with `--set`. */
+  isChosen(path: Path): boolean
 }
 
 /**
@@ -54,8 +56,11 @@ export function readConfiguration(
     overrides.every((one) => !isAt(one.path, path)) &&
     (ofVersions.includes(dotted(path)) || partAt(written, path) === undefined)
   const changed = override(system, config, overrides, { forgotten: ofVersions.filter((id) => isFree(id.split("."))) })
+  const setFor = (path: Path) => overrides.findLast((one) => isAt(one.path, path))?.text
+  const isChosen = (path: Path) => setFor(path) !== undefined || (!isComplete && partAt(written, path) !== undefined)
   const name = at === undefined ? undefined : partAt(changed, at)
-  if (at === undefined || typeof name !== "string" || (isComplete && !setsProfile)) return { config: changed, notes }
+  if (at === undefined || typeof name !== "string" || (isComplete && !setsProfile))
+    return { config: changed, notes, isChosen }
   const named = profileFor(root, name, system, systems)
   if (typeof named === "string") {
     if (setsProfile) throw new QuorateError("BAD_SPEC", `--set ${dotted(at)}=${name}: ${dotted(at)}: ${named}`)
@@ -65,8 +70,6 @@ export function readConfiguration(
   }
   const { profile, note } = named
   const behaviour = choicesOf(profile).filter(({ path }) => isFree(path))
-  const setFor = (path: Path) => overrides.findLast((one) => isAt(one.path, path))?.text
-  const isChosen = (path: Path) => setFor(path) !== undefined || (!isComplete && partAt(written, path) !== undefined)
   const { refused, without } = newerThan(profile, system, changed, isChosen)
   if (refused.length > 0) {
     const setProfile = setsProfile ? `${dotted(at)}=${name}` : undefined
@@ -75,6 +78,7 @@ export function readConfiguration(
   return {
     config: override(system, changed, [{ text: name, path: at, value: profile.name }, ...behaviour, ...without]),
     notes: note === undefined ? notes : [...notes, note],
+    isChosen,
   }
 }
 

@@ -7,6 +7,7 @@ import { notesOnUnreleased, readConfiguration } from "./configuration.ts"
 import { readDocument, type SpecDocument } from "./document.ts"
 import { hintsFor } from "./known-settings.ts"
 import { suggestion } from "./nearest.ts"
+import { notesOnNoEffect } from "./no-effect.ts"
 import { withoutOtherBudgets } from "./other-budgets.ts"
 import type { Override } from "./overrides.ts"
 import { packageRoot } from "./package-root.ts"
@@ -95,7 +96,10 @@ export function scenarioOf(
   const written = checkDocument(document, scenarioSchema, { hint: hintsFor(shape) })
   const system = systemOf(document, systems, written.model)
   const off = written.otherBudgets === 0 ? withoutOtherBudgets(document, system) : []
-  const { config, notes } = readConfiguration(document, system, systems, { overrides: [...off, ...overrides], root })
+  const { config, notes, isChosen } = readConfiguration(document, system, systems, {
+    overrides: [...off, ...overrides],
+    root,
+  })
   const { model, promised, properties } = build(system, config, document)
   return {
     file: document.file,
@@ -104,6 +108,7 @@ export function scenarioOf(
     config,
     notes: [
       ...notes,
+      ...notesOnNoEffect(system, config, model, isChosen),
       ...notesOnUnreleased(system, config),
       ...(system.notes?.(config, model) ?? []),
       ...notesOnSeed(partAt(document.data, ["run", "seed"]), written.run?.seed),

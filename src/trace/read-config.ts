@@ -32,10 +32,15 @@ export function readTraceConfig(
   const document = { ...meant, data: { config: completed(written, valuesOf(baseline ?? "none", system.name)) } }
   const how = { root, code: "BAD_TRACE", isComplete: baseline !== undefined } as const
   const recorded = readConfiguration(document, system, systems, how)
-  const { config, notes } =
+  const { config, notes, isChosen } =
     overrides.length === 0 ? recorded : readConfiguration(document, system, systems, { ...how, overrides })
   const unapplied = data.baseline === undefined ? [] : notesOnProfile({ written, config }, system, systems, root)
-  return { config, notes: [...(note === undefined ? [] : [note]), ...unapplied, ...notes], recorded: recorded.config }
+  return {
+    config,
+    notes: [...(note === undefined ? [] : [note]), ...unapplied, ...notes],
+    isChosen,
+    recorded: recorded.config,
+  }
 }
 
 /** A baseline outranks a profile. That is easy to miss where the file does not show the rules in which the two differ. */

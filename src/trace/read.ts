@@ -2,6 +2,7 @@ import { type Model, noDeadlockIn, type Property } from "../engine/index.ts"
 import { checkDocument } from "../spec/check.ts"
 import { readDocument, type SpecDocument } from "../spec/document.ts"
 import { suggestion } from "../spec/nearest.ts"
+import { notesOnNoEffect } from "../spec/no-effect.ts"
 import type { Override } from "../spec/overrides.ts"
 import { packageRoot } from "../spec/package-root.ts"
 import { type Problem, refusal } from "../spec/problem.ts"
@@ -44,14 +45,15 @@ export function traceFrom(
 ): Trace {
   const written = checkDocument(document, traceSchema, { code: "BAD_TRACE" })
   const system = systemOf(document, systems, written.model, "BAD_TRACE")
-  const { config, notes, recorded } = readTraceConfig(document, written, system, systems, { overrides, root })
+  const { config, notes, isChosen, recorded } = readTraceConfig(document, written, system, systems, { overrides, root })
   const data = { ...written, baseline: baselineFor(system.name, recorded), config: recorded as TraceData["config"] }
   const { model, properties } = build(system, config, document, "BAD_TRACE")
   const property = [...properties, noDeadlockIn(model)].find(({ name }) => name === data.property)
   const problems = unknownActions(document, model, data)
   if (property === undefined) problems.push(unknownProperty(document, properties, data.property))
   if (property === undefined || problems.length > 0) throw refusal("BAD_TRACE", document.file, problems)
-  return { file: document.file, data, system, config, notes, model, property, overrides }
+  const idle = notesOnNoEffect(system, config, model, isChosen)
+  return { file: document.file, data, system, config, notes: [...notes, ...idle], model, property, overrides }
 }
 
 function unknownProperty(document: SpecDocument, properties: readonly Property<object>[], found: string): Problem {

@@ -38,6 +38,11 @@ test("files and texts describe one cluster together", () => {
   })
 })
 
+test("an error escapes the control characters of an option, in the function and in the command", () => {
+  expect(() => survive({ kafka: "\u001b[31m" })).toThrow("\\u001b[31m")
+  expect(quorate(root, ["survive", "--brokers", "\u001b[31m"]).err).toContain("\\u001b[31m")
+})
+
 test.each([
   [{ brokers: 0 }, "survive: brokers: expected a whole number from 1 to 1000, found 0"],
   [{ events: 2.5 }, "survive: events: expected a whole number from 1 to 8, found 2.5"],

@@ -28,8 +28,10 @@ export interface SurviveReport extends ClusterReport {
 
 /** Which failures stop a cluster, and which lose a record. Wrong input is a `QuorateError`. */
 export function survive(options: SurviveOptions = {}): SurviveReport {
-  checkOptions(options)
-  return reportOf(answersTo(options))
+  return withPrintableErrors(() => {
+    checkOptions(options)
+    return reportOf(answersTo(options))
+  })
 }
 
 /** A cluster, and what it survives. */
@@ -39,18 +41,18 @@ export interface Answer extends Understood {
   readonly title: string
 }
 
-/** An answer for each cluster of the input. There is at least one. */
-export function answersTo(options: SurviveOptions): readonly Answer[] {
+/** Escapes control characters in errors, because a message may quote a file or its name. */
+export function withPrintableErrors<T>(work: () => T): T {
   try {
-    return answers(options)
+    return work()
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error
-    // A message may quote a file.
     throw new QuorateError(error.code, error.message.split("\n").map(printable).join("\n"), { cause: error })
   }
 }
 
-function answers({
+/** An answer for each cluster of the input. There is at least one. */
+export function answersTo({
   files = [],
   texts = {},
   composeProfiles = [],

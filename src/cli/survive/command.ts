@@ -1,5 +1,5 @@
 import { most } from "../../survive/options.ts"
-import { answersTo, reportOf } from "../../survive/survive.ts"
+import { answersTo, reportOf, withPrintableErrors } from "../../survive/survive.ts"
 import type { Context } from "../context.ts"
 import { exitCodes } from "../exit.ts"
 import { parse, wholeNumber } from "../input/arguments.ts"
@@ -9,7 +9,10 @@ import { surviveLines } from "./lines.ts"
 import { survivePage } from "./page.ts"
 
 /** `quorate survive [FILE…]`: which failures stop a cluster, and which lose a record. */
-export function survive(args: readonly string[], { io, help }: Context): number {
+export const survive = (args: readonly string[], context: Context): number =>
+  withPrintableErrors(() => answer(args, context))
+
+function answer(args: readonly string[], { io, help }: Context): number {
   const { values, positionals } = parse("survive", args, {
     brokers: { type: "string" },
     replication: { type: "string" },

@@ -5,8 +5,8 @@ import { isThorough, some } from "../../test/thorough.ts"
 import { systems } from "../systems.ts"
 import { judged, wrongModelOf, wrongModels } from "./index.ts"
 
-/** More than enough runs to find each violation with this seed. Traces are shrunk in the slow suite. */
-const find = { runs: 8_000, depth: 80, seed: 1, extraRuns: 0, shrinkStatesMax: 1_000, healEvery: 1 }
+/** Enough runs to find each violation with this seed. Traces are shrunk in the slow suite. */
+const find = { runs: 20_000, depth: 80, seed: 1, extraRuns: 0, shrinkStatesMax: 1_000, healEvery: 1 }
 
 /** The slow suite shrinks the violations of all wrong models. */
 const third = wrongModels.filter(({ isRare }, at) => !isRare && at % 3 === 0)

@@ -9,7 +9,7 @@ const mend = (unnoticed = ""): string =>
 function lamps(): string {
   const root = toyRoot()
   fileIn(root, "one.yaml", "model: lamp\nabout: A lamp.\nrun: { engine: exhaustive }\n")
-  fileIn(root, "random.yaml", "model: lamp\nabout: A lamp.\nrun: { runs: 20 }\n")
+  fileIn(root, "random.yaml", "model: lamp\nabout: A lamp.\nrun: { runs: 100 }\n")
   fileIn(root, "firm.yaml", "model: lamp\nabout: A lamp.\nconfig: { breaks: 0 }\nrun: { engine: exhaustive }\n")
   return root
 }

@@ -14,16 +14,10 @@ const meanings = {
 
 type Label = keyof typeof meanings
 
-interface More {
-  /** The value of `grain` with which the choice has no effect. A saved search at that level continues whatever the value. */
-  readonly idleWith?: string
-}
-
 /** A behaviour that can be chosen: each value with its label. The first value is the default. */
 export function choice<const Value extends string>(
   labels: Readonly<Record<Value, Label>>,
   about: string,
-  more: More = {},
 ): z.ZodDefault<z.ZodEnum<{ [Name in Value]: Name }>> {
   const values = Object.keys(labels) as [Value, ...Value[]]
   const labelled = Object.entries(meanings)
@@ -33,5 +27,5 @@ export function choice<const Value extends string>(
   return z
     .enum(values)
     .default(values[0] as z.output<z.ZodEnum<{ [Name in Value]: Name }>>)
-    .meta({ description: `${about} Values: ${labelled}.`, labels, labelled, ...more })
+    .meta({ description: `${about} Values: ${labelled}.`, labels, labelled })
 }

@@ -9,8 +9,6 @@ export interface RuleChoice {
   readonly path: Path
   /** All values; the first is the default. */
   readonly values: readonly string[]
-  /** The value of `grain` beside it with which the choice has no effect. */
-  readonly idleWith?: string
   /** By value: `current`, `setting`, `older`, `wrong` or `unreleased`. The choices of a user's model have no labels. */
   readonly labels?: Readonly<Record<string, string>>
   /** The values with their labels, in words. */
@@ -38,7 +36,7 @@ export function profileChoices(system: System): readonly RuleChoice[] {
 
 const isListed = (shape: Shape, path: Path): boolean => shapesAt(shape, path).some((one) => one.enum !== undefined)
 
-const moreKeys = ["idleWith", "labels", "labelled"] as const
+const moreKeys = ["labels", "labelled"] as const
 
 function moreAt(shape: Shape, path: Path): Pick<RuleChoice, (typeof moreKeys)[number]> {
   const given = shapesAt(shape, path).flatMap((one) =>

@@ -2,6 +2,7 @@ import type { ErrorCode } from "../errors.ts"
 import { QuorateError } from "../errors.ts"
 import { checkDocument, partAt } from "./check.ts"
 import { profileChoices, ruleChoices } from "./choices.ts"
+import { unmetCondition } from "./conditions.ts"
 import type { SpecDocument } from "./document.ts"
 import { hintsFor } from "./known-settings.ts"
 import { meantOverrides } from "./meant-overrides.ts"
@@ -103,11 +104,11 @@ function refusalOf(
 export const configurationOf = (...how: Parameters<typeof readConfiguration>): unknown =>
   readConfiguration(...how).config
 
-/** A configuration without the choices that have no effect at its level of detail. */
+/** A configuration without the choices that have no effect in it. */
 export function inEffect(system: System, config: unknown): unknown {
   const data: unknown = JSON.parse(JSON.stringify(config))
-  for (const { path, idleWith } of ruleChoices(system))
-    if (idleWith !== undefined && partAt(config, [...path.slice(0, -1), "grain"]) === idleWith) removeAt(data, path)
+  for (const { path } of ruleChoices(system))
+    if (unmetCondition(system, config, path) !== undefined) removeAt(data, path)
   return data
 }
 

@@ -77,7 +77,6 @@ function plain(schema: z.ZodType): Record<string, unknown> {
     target: "draft-7",
     unrepresentable: "any",
     override: ({ jsonSchema }) => {
-      delete jsonSchema.idleWith
       delete jsonSchema.labels
       delete jsonSchema.labelled
     },

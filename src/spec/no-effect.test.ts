@@ -30,6 +30,7 @@ test.each([
   ["cluster", "budgets.serverTailLosses=1", "without zookeeper.flush=afterAck", "zookeeper.flush=afterAck"],
   ["cluster", "kafka.segmentFlush=fileOnly", "without kafka.flushesEveryRecord", "kafka.flushesEveryRecord=true"],
   ["zookeeper", "budgets.snapshots=1", "without zookeeper.grain=server", "zookeeper.grain=server"],
+  ["zookeeper", "zookeeper.epochs=fromLog", "with zookeeper.grain=atomic", "zookeeper.grain=zab"],
 ])("%s: %s has no effect %s", (model, set, why, remedy) => {
   const config = model === "zookeeper" ? "{}" : "{ start: cold }"
   expect(notes(model, config, set)).toEqual([`No effect ${why}: ${set.split("=")[0]}`])

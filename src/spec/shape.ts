@@ -7,8 +7,6 @@ export interface Shape {
   readonly type?: string
   readonly description?: string
   readonly default?: unknown
-  /** The value of `grain` with which this choice has no effect. */
-  readonly idleWith?: string
   /** What each value of this choice stands for, by value, and the same in words. */
   readonly labels?: Readonly<Record<string, string>>
   readonly labelled?: string

@@ -9,7 +9,6 @@ export const quorumBehaviour = {
   preVoteAfterResignation: choice(
     { refused: "current", granted: "unreleased" },
     "How a follower answers a pre-vote after its leader has resigned. `granted`: as if it had no leader. `refused`: with no, since it has fetched from that leader, as in all releases since 4.0 (KAFKA-20895). Not with `grain: log`.",
-    { idleWith: "log" },
   ),
   votes: choice(
     { forGoodLogs: "current", forAnyLog: "wrong" },
@@ -70,7 +69,6 @@ export const quorumBehaviour = {
   soleVoterFlush: choice(
     { afterCommit: "current", beforeCommit: "unreleased" },
     "When the only voter writes a record to disk. `beforeCommit`: before it counts as committed. `afterCommit`: after that, as in all releases. Only with `grain: voters`.",
-    { idleWith: "log" },
   ),
   removedLeader: choice(
     { notCounted: "current", counted: "wrong" },
@@ -79,7 +77,6 @@ export const quorumBehaviour = {
   removedVoter: choice(
     { waits: "current", stands: "unreleased" },
     "What a controller does that has read of its removal from the voters, while that is not committed. `stands`: it can still stand for election. `waits`: it cannot, as in all releases. If the others need it, because only its log has that record, nobody is elected any more. Only with `grain: voters`.",
-    { idleWith: "log" },
   ),
   observerElection: choice(
     { waits: "current", stands: "wrong" },
@@ -88,7 +85,6 @@ export const quorumBehaviour = {
   lateRemoval: choice(
     { leadsOn: "current", resigns: "unreleased" },
     "What a leader does whose own removal from the voters is committed after the request for it has timed out. `resigns`: it resigns. `leadsOn`: it goes on leading, as in all releases. Only with `grain: voters`.",
-    { idleWith: "log" },
   ),
   addVoterAnswer: choice(
     { atAppend: "current", atCommit: "older" },

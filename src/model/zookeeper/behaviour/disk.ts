@@ -41,12 +41,10 @@ export const diskBehaviour = {
   bootEpoch: choice(
     { refused: "current", fromLog: "unreleased", fromSnapshot: "older" },
     "What a starting server does if its last transaction is of a later epoch than its current epoch on disk. `fromLog`: it takes the later epoch as its current one. `fromSnapshot`: the same, but only if that transaction comes from a snapshot. `refused`: it does not start, which is what ZooKeeper's code does.",
-    { idleWith: "atomic" },
   ),
   snapshotAfterTruncation: choice(
     { loaded: "current", passedOver: "unreleased" },
     "Which snapshot a server loads after it has truncated its log. `passedOver`: one from before the cut. `loaded`: the newest one, which may contain the truncated transactions; ZooKeeper's code does this.",
-    { idleWith: "atomic" },
   ),
   multiProgress: choice(
     { whole: "current", firstChange: "older" },

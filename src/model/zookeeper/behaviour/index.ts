@@ -8,6 +8,19 @@ import { requestBehaviour } from "./requests.ts"
 import { synchronisationBehaviour } from "./synchronisation.ts"
 import { threadBehaviour } from "./threads.ts"
 
+/** These keys stand among those of the detailed levels, and have an effect at every level. */
+const ofEveryLevel = ["newEpochZxid", "emptyDatabase", "replay"]
+
+/** Adds to the description of each key that only servers that exchange messages read it. A check names such a key in a note. */
+function notAtomic<Keys extends Record<string, z.ZodType>>(keys: Keys): Keys {
+  const described = Object.entries(keys).map(([name, schema]) => {
+    const { description = "", ...more } = schema.meta() ?? {}
+    const isSaid = ofEveryLevel.includes(name) || description.includes("with `grain:")
+    return [name, isSaid ? schema : schema.meta({ ...more, description: `${description} Not with \`grain: atomic\`.` })]
+  })
+  return Object.fromEntries(described)
+}
+
 /** How an ensemble behaves: every rule with a history, or with an instructive wrong version, as a named choice. */
 export const zooKeeperBehaviour = z
   .strictObject({
@@ -60,12 +73,12 @@ export const zooKeeperBehaviour = z
       .default(999_999)
       .describe("How many transactions a leader can number before it has to step down. ZooKeeper's limit is 2^32 - 1."),
     ...groupOptions,
-    ...electionBehaviour,
-    ...synchronisationBehaviour,
-    ...requestBehaviour,
+    ...notAtomic(electionBehaviour),
+    ...notAtomic(synchronisationBehaviour),
+    ...notAtomic(requestBehaviour),
     ...lockBehaviour,
-    ...diskBehaviour,
-    ...threadBehaviour,
+    ...notAtomic(diskBehaviour),
+    ...notAtomic(threadBehaviour),
   })
   .readonly()
 

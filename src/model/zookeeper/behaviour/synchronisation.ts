@@ -57,12 +57,10 @@ export const synchronisationBehaviour = {
   truncation: choice(
     { toApplied: "current", toCommitted: "unreleased" },
     "Where a leader truncates the log of a follower that is ahead of it. `toApplied`: after the last transaction that the leader has applied. Later ones may be committed, and the follower loses them until it gets them again. `toCommitted`: after the last committed transaction. No release does `toCommitted`.",
-    { idleWith: "atomic" },
   ),
   earlierAcknowledgements: choice(
     { counted: "current", forgotten: "unreleased" },
     "What a leader does with acknowledgements that a follower sent before it lost its connection. `counted`: they still count, although the follower may have to truncate those transactions. `forgotten`: they no longer count once the leader synchronises the follower again. No release does `forgotten`.",
-    { idleWith: "atomic" },
   ),
   logGap: choice(
     { noticed: "current", missed: "older" },

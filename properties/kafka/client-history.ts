@@ -1,5 +1,6 @@
 import { heal } from "../../src/engine/healing.ts"
 import { applyStep, initialState, type Model, type Step } from "../../src/engine/index.ts"
+import type { ProduceRequest } from "../../src/model/broker/client/state.ts"
 import type { ClientMessage } from "../../src/model/broker/messages.ts"
 import { clientProcess } from "../../src/model/broker/names.ts"
 import type { Client, DataPlane } from "../../src/model/broker/state.ts"
@@ -60,12 +61,12 @@ const deletion = ({ topic }: { readonly topic: string }): readonly Event[] => [
 
 /** The answers to requests that are no longer open. Without a response, nobody knows what became of the request. */
 function answersTo(was: Client, now: Client, process: string, response: ClientMessage | undefined): readonly Event[] {
-  const { producer, consumer } = was.outstanding
-  const answers: Event[] = []
-  if (producer?.kind === "Produce" && now.outstanding.producer !== producer) {
-    const error = response?.kind === "ProduceResponse" ? response.error : "NETWORK_EXCEPTION"
-    answers.push(answer(process, "produce", error))
-  }
+  const { consumer } = was.outstanding
+  const error = response?.kind === "ProduceResponse" ? response.error : "NETWORK_EXCEPTION"
+  const answers: Event[] = requestsOnlyOf(was, now).map(({ value }) => ({
+    ...answer(process, "produce", error),
+    op: value,
+  }))
   if (consumer?.kind === "Fetch" && now.outstanding.consumer !== consumer) {
     const result = response?.kind === "ConsumerFetchResponse" ? response.result : null
     const isRecord = result !== null && "value" in result
@@ -77,6 +78,10 @@ function answersTo(was: Client, now: Client, process: string, response: ClientMe
   return answers
 }
 
+/** The produce requests that a client has open in one state and not in the other. */
+const requestsOnlyOf = (one: Client, other: Client): readonly ProduceRequest[] =>
+  one.pipeline.requests.filter(({ value }) => !other.pipeline.requests.some((request) => request.value === value))
+
 const answer = (process: string, f: string, error: string | null): Event => ({
   process,
   f,
@@ -85,18 +90,16 @@ const answer = (process: string, f: string, error: string | null): Event => ({
 })
 
 function requestsOf(was: Client, now: Client, process: string, choice: unknown): readonly Event[] {
-  const { producer, consumer } = now.outstanding
-  const requests: Event[] = []
-  const { acks = now.batch?.acks } = choice as { readonly acks?: string }
-  if (producer?.kind === "Produce" && producer !== was.outstanding.producer) {
-    const { stamp = null } = now.batch ?? {}
-    const numbered = stamp && {
-      producer: { id: Number(stamp.id.replace(/\D/g, "")), epoch: stamp.epoch },
-      sequence: stamp.sequence,
+  const { consumer } = now.outstanding
+  const requests = requestsOnlyOf(now, was).map(({ partition, value }): Event => {
+    const batch = now.pipeline.batches.find((one) => one.value === value)
+    const { acks = batch?.acks } = choice as { readonly acks?: string }
+    const numbered = batch?.stamp && {
+      producer: { id: Number(batch.stamp.id.replace(/\D/g, "")), epoch: batch.stamp.epoch },
+      sequence: batch.stamp.sequence,
     }
-    const { partition: to, value } = producer
-    requests.push({ process, type: "invoke", f: "produce", partition: to, acks, value: `r${value}`, ...numbered })
-  }
+    return { process, op: value, type: "invoke", f: "produce", partition, acks, value: `r${value}`, ...numbered }
+  })
   if (consumer?.kind === "Fetch" && consumer !== was.outstanding.consumer)
     requests.push({ process, type: "invoke", f: "fetch", partition: consumer.partition, offset: consumer.offset })
   return requests

@@ -51,7 +51,7 @@ export function startClient<S extends KafkaCluster>(
     // A real consumer returns from its preferred follower to the leader after metadata.max.age.ms.
     for (const [process, one] of Object.entries(clients)) clients[process] = { ...one, preferred: {} }
     if (!forgets) return
-    clients[name] = { ...newClient, ...(clients[name]?.sending && { sending: {} }) }
+    clients[name] = newClient
     for (const link of Object.keys(clientChannels)) if (link.split(">").includes(name)) clientChannels[link] = []
   })
   const mayRun = ({ action, choice }: Step): boolean =>

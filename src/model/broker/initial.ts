@@ -52,7 +52,7 @@ export const newClient: Client = {
   metadata: null,
   stale: false,
   outstanding: { producer: null, consumer: null },
-  batch: null,
+  pipeline: { batches: [], requests: [] },
   numbering: { epoch: 0, partitions: {} },
   positions: {},
   lastEpochs: {},
@@ -79,7 +79,6 @@ export function coldDataPlane(kafka: Kafka): ColdDataPlane {
       linkName(clientProcess(client), process),
     ]),
   )
-  const sending = kafka.behaviour.produceRequests > 1 ? { sending: {} } : {}
   const positions = kafka.behaviour.offsetReset === "latest" ? firstPositions(kafka) : {}
   return {
     brokers: byBroker((broker) => ({ ...freshBroker(), status: initialBrokers.includes(broker) ? "up" : "absent" })),
@@ -88,9 +87,7 @@ export function coldDataPlane(kafka: Kafka): ColdDataPlane {
       brokers.flatMap((broker) => partitions.map((partition) => [replicaName(broker, partition), null])),
     ),
     checkpoints: byBroker(() => ({})),
-    clients: Object.fromEntries(
-      clients.map((client) => [clientProcess(client), { ...newClient, ...sending, positions }]),
-    ),
+    clients: Object.fromEntries(clients.map((client) => [clientProcess(client), { ...newClient, positions }])),
     fetchChannels: emptyChannels(allLinks(processes)),
     clientChannels: emptyChannels(toClients),
     counters: { topicIds: existing(kafka).length, records: 0 },

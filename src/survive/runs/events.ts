@@ -40,7 +40,7 @@ function comeBack(trial: Trial, situation: Situation, event: Required<Event>, la
 /** With acks=1 the leader alone acknowledges a record. No follower has copied it yet. */
 function writeToLeader(trial: Trial, situation: Situation): Situation | undefined {
   const sent = happen(trial, situation, "Produce", { partition, acks: "1" })
-  const isAnswered = ({ clients }: DataPlane): boolean => clients[clientProcess(1)]?.outstanding.producer === null
+  const isAnswered = ({ clients }: DataPlane): boolean => clients[clientProcess(1)]?.pipeline.requests.length === 0
   return sent && settled(trial, sent, { without: copying, until: isAnswered })
 }
 

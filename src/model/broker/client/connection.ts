@@ -8,22 +8,26 @@ import { brokerProcess, replicaName } from "../names.ts"
 import { hasTooFewInSync } from "../replica/append.ts"
 import { mayAdvance } from "../replica/high-watermark.ts"
 import type { Batch, BrokerId, DataPlane, Outstanding } from "../state.ts"
+import { addRequest } from "./pipeline.ts"
 import type { ProduceRequest, SentRecord } from "./state.ts"
 
 /** Whether a client can exchange messages with a broker now. */
 export const canReach = (state: Visible<DataPlane>, name: ProcessName, broker: BrokerId): boolean =>
   isServing(state, broker) && connected(state.links, name, brokerProcess(broker))
 
-/** Sends a record, for the first time or again. Returns the request, unless no response will come. */
+/** Sends a record to the leader that the producer knows, for the first time or again. With acks=0 no response will come. */
 export function sendProduce(
+  kafka: Kafka,
   draft: Draft<DataPlane>,
   name: ProcessName,
-  broker: BrokerId,
   { partition, value, acks, stamp }: SentRecord,
-): ProduceRequest | null {
+): void {
+  const producer = draft.clients[name]
+  const broker = producer?.metadata?.partitions[partition]?.leader
+  if (!producer || broker == null) return
   const numbered = stamp == null ? {} : { stamp: { ...stamp } }
   send(draft.clientChannels, name, brokerProcess(broker), { kind: "Produce", partition, value, acks, ...numbered })
-  return acks === "0" ? null : { kind: "Produce", broker, partition, value }
+  if (acks !== "0") addRequest(kafka, producer.pipeline, { kind: "Produce", broker, partition, value })
 }
 
 /** Whether a request can still get a response: it is in a channel, its response is, or it waits at the leader. */

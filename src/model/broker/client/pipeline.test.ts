@@ -45,7 +45,7 @@ describe("a producer with several requests for one partition", () => {
     const after = goOn(model, run(model, model.initial, produce, produce, cut("client1", "broker1")), { healing: true })
     expect(recordsAt(after, 1, "orders-0")).toEqual(records)
     expect(recordsKeepTheirOrder.broken(after) === null).toBe(isOrdered)
-    expect(after.clients.client1?.pipeline).toBeUndefined()
+    expect(after.clients.client1?.pipeline).toEqual({ batches: [], requests: [] })
   })
 
   test("numbers all its batches again after a gap, in one new epoch", () => {

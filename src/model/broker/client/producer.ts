@@ -1,8 +1,76 @@
 import type { Draft } from "immer"
 import type { ProcessName } from "../../network/state.ts"
 import type { Kafka } from "../config.ts"
-import type { Acks, ProduceError } from "../messages.ts"
-import type { Batch, Client, DataPlane, PartitionName, ProducerStamp } from "../state.ts"
+import type { Acks, ClientMessage, ProduceError } from "../messages.ts"
+import type { Batch, Client, Metadata, PartitionName, ProducerStamp } from "../state.ts"
+import { batchesOf, isPipelined } from "./pipeline.ts"
+import type { SentRecord } from "./state.ts"
+
+/**
+ * Handles the result for a batch (Sender.completeBatch, TransactionManager.canRetry). An acknowledgement ends it, and
+ * so does a producer epoch that is too old. After any other error it waits for its retry. If the oldest batch shows a gap
+ * in the sequence numbers, the producer starts a new epoch. But if a later batch was acknowledged first, the leader
+ * refuses every retry, and the batch expires.
+ */
+export function completeBatch(
+  kafka: Kafka,
+  client: Draft<Client>,
+  { partition, value, error }: Extract<ClientMessage, { kind: "ProduceResponse" }>,
+): void {
+  const batches = batchesOf(client.pipeline, partition)
+  const at = batches.findIndex((one) => one.value === value)
+  const batch = batches[at]
+  if (batch === undefined) return
+  if (error === null) {
+    for (const earlier of batches.slice(0, at)) earlier.isOvertaken = true
+    removeBatch(client, batch)
+  } else if (error === "INVALID_PRODUCER_EPOCH") {
+    removeBatch(client, batch)
+    startNewEpoch(client, partition)
+  } else if ((isGap(error) && batch.isOvertaken) || failsAsUnknownProducer(kafka, error)) {
+    removeBatch(client, batch)
+    client.failure = { partition, error }
+  } else if (isGap(error) && at === 0 && !batch.renumbered) startNewEpoch(client, partition)
+}
+
+/** Whether a leader lacks the batch before this one, or does not know the producer. */
+const isGap = (error: ProduceError): boolean =>
+  error === "OUT_OF_ORDER_SEQUENCE_NUMBER" || error === "UNKNOWN_PRODUCER_ID"
+
+function removeBatch({ pipeline }: Draft<Client>, { value }: Batch): void {
+  pipeline.batches = pipeline.batches.filter((batch) => batch.value !== value)
+}
+
+/**
+ * A producer raises its epoch itself, without a request to a broker, and numbers the batches of one partition from 0
+ * (TransactionManager.bumpIdempotentProducerEpoch, TxnPartitionEntry.startSequencesAtBeginning).
+ */
+function startNewEpoch(client: Draft<Client>, partition: PartitionName): void {
+  client.numbering.epoch += 1
+  client.numbering.partitions[partition] = { epoch: client.numbering.epoch, next: 0 }
+  for (const batch of batchesOf(client.pipeline, partition)) {
+    renumber(client, batch)
+    batch.renumbered = true
+  }
+}
+
+function renumber(client: Draft<Client>, batch: Draft<Batch>): void {
+  if (batch.stamp === null) return
+  batch.stamp = nextStamp(client, batch.stamp.id, batch.partition)
+  delete batch.isOvertaken
+}
+
+/**
+ * The stamp of the next record in a partition. The first record after the producer epoch has changed gets number 0
+ * (TransactionManager.maybeUpdateProducerIdAndEpoch).
+ */
+function nextStamp(client: Draft<Client>, id: ProcessName, partition: PartitionName): ProducerStamp {
+  const { epoch, partitions } = client.numbering
+  const known = partitions[partition]
+  const sequence = known?.epoch === epoch ? known.next : 0
+  partitions[partition] = { epoch, next: sequence + 1 }
+  return { id, epoch, sequence }
+}
 
 /**
  * The acks that a producer can use in this scenario. An idempotent producer needs acks=all
@@ -13,90 +81,42 @@ export const allowedAcks = ({ behaviour }: Kafka): readonly Acks[] =>
     ? ["all"]
     : (["all", "1", "0"] as const).filter((acks) => behaviour.acks.includes(acks))
 
-/** The value of a new record. Values rise in the order in which records are first sent. */
-export function nextValue(draft: Draft<DataPlane>): number {
-  draft.counters.records += 1
-  return draft.counters.records
-}
-
-/** The batch that a producer keeps for retries, if it retries. An idempotent producer also numbers it. */
-export function batchFor(
-  kafka: Kafka,
-  client: Draft<Client>,
-  name: ProcessName,
-  record: { readonly partition: PartitionName; readonly value: number; readonly acks: Acks },
-): Batch | null {
-  if (kafka.behaviour.producer === "givesUp" || record.acks === "0") return null
+/** A producer that retries keeps a new record as a batch. An idempotent one also numbers it. Returns what it sends. */
+export function addRecord(kafka: Kafka, client: Draft<Client>, name: ProcessName, record: SentRecord): SentRecord {
+  if (kafka.behaviour.producer === "givesUp" || record.acks === "0") return record
   const stamp = kafka.behaviour.producer === "idempotent" ? nextStamp(client, name, record.partition) : null
-  return { ...record, stamp, renumbered: false }
+  const batch = { ...record, stamp, renumbered: false }
+  client.pipeline.batches.push(batch)
+  return batch
 }
 
 /**
- * The stamp of the next record in a partition. The first record after the producer epoch has changed gets number 0
- * (TransactionManager.maybeUpdateProducerIdAndEpoch; KAFKA-12152).
+ * A retry keeps the number of its batch, and the next response is about that number (ProducerBatch.close). Without
+ * `pipelining`, a request that has timed out can still get a response, so a batch starts a new epoch only once.
  */
-export function nextStamp(client: Draft<Client>, id: ProcessName, partition: PartitionName): ProducerStamp {
-  const { epoch, partitions } = client.numbering
-  const known = partitions[partition]
-  const sequence = known?.epoch === epoch ? known.next : 0
-  partitions[partition] = { epoch, next: sequence + 1 }
-  return { id, epoch, sequence }
+export function prepareRetry(kafka: Kafka, client: Draft<Client>, batch: Draft<Batch>): void {
+  if (renumbersEveryRetry(kafka, client, batch)) renumber(client, batch)
+  if (isPipelined(kafka)) batch.renumbered = false
 }
 
-/** Whether a leader lacks the batch before this one, or does not know the producer. */
-export const isGap = (error: ProduceError): boolean =>
-  error === "OUT_OF_ORDER_SEQUENCE_NUMBER" || error === "UNKNOWN_PRODUCER_ID"
+/**
+ * Gives up the batches of partitions that the metadata lacks. They may or may not be in the log, so no later record may
+ * reuse their numbers (TransactionManager.maybeResolveSequences).
+ */
+export function dropMissing(client: Draft<Client>, { partitions }: Metadata): void {
+  const missing = client.pipeline.batches.filter(({ partition }) => partitions[partition] === undefined)
+  const numbered = new Set(missing.filter(({ stamp }) => stamp !== null).map(({ partition }) => partition))
+  for (const batch of missing) removeBatch(client, batch)
+  for (const partition of numbered) startNewEpoch(client, partition)
+}
 
-/** Whether a producer passes an error to its application, and numbers its next records as if nothing had happened. */
-export const isFatal = ({ behaviour }: Kafka, error: ProduceError): boolean =>
+/** aiokafka passes this error to its application, and numbers its next records as if nothing had happened (its issue 510). */
+const failsAsUnknownProducer = ({ behaviour }: Kafka, error: ProduceError): boolean =>
   error === "UNKNOWN_PRODUCER_ID" && behaviour.unknownProducer === "fails"
 
 /**
- * Handles the result for the record that a producer keeps for retries. An acknowledgement ends it. After a gap in the
- * sequence numbers the producer raises its epoch and numbers the record from 0, but only once (KIP-360). A record of an
- * earlier producer epoch has failed. After any other error the record is only sent again (Sender.completeBatch,
- * TransactionManager.canRetry).
+ * librdkafka numbers a batch again if another partition has raised the producer epoch since (its issue 4953). The leader
+ * may have the batch already, and does not recognize it under its new number.
  */
-export function handleProduceResult(kafka: Kafka, client: Draft<Client>, error: ProduceError | null): void {
-  const { batch } = client
-  if (batch === null) return
-  if (error === null) client.batch = null
-  else if (error === "INVALID_PRODUCER_EPOCH") failBatch(client)
-  else if (isFatal(kafka, error)) {
-    client.failure = { partition: batch.partition, error }
-    client.batch = null
-  } else if (isGap(error) && batch.stamp !== null && !batch.renumbered) {
-    raiseEpoch(client, batch.partition, 1)
-    client.batch = { ...batch, stamp: { ...batch.stamp, epoch: client.numbering.epoch, sequence: 0 }, renumbered: true }
-  }
-}
-
-/**
- * Numbers a record from 0 if another partition has raised the producer epoch since. This is wrong: the leader may have the record
- * already, and does not recognize it under its new number.
- */
-export function renumberForEpoch(client: Draft<Client>): void {
-  const { batch, numbering } = client
-  if (batch === null || batch.stamp === null || batch.stamp.epoch === numbering.epoch) return
-  client.batch = { ...batch, stamp: { ...batch.stamp, epoch: numbering.epoch, sequence: 0 } }
-  numbering.partitions[batch.partition] = { epoch: numbering.epoch, next: 1 }
-}
-
-/**
- * Gives up a record. It may or may not be in the log, so no later record may reuse its number
- * (TransactionManager.maybeResolveSequences).
- */
-export function failBatch(client: Draft<Client>): void {
-  const { batch } = client
-  if (batch === null) return
-  if (batch.stamp !== null) raiseEpoch(client, batch.partition, 0)
-  client.batch = null
-}
-
-/**
- * A producer raises its epoch itself, without a request to a broker (TransactionManager.bumpIdempotentProducerEpoch).
- */
-export function raiseEpoch(client: Draft<Client>, partition: PartitionName, next: number): void {
-  client.numbering.epoch += 1
-  client.numbering.partitions[partition] = { epoch: client.numbering.epoch, next }
-}
+const renumbersEveryRetry = ({ behaviour }: Kafka, client: Client, { stamp }: Batch): boolean =>
+  behaviour.epochBump === "allPartitions" && stamp?.epoch !== client.numbering.epoch

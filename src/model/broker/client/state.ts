@@ -23,7 +23,7 @@ export interface Batch {
   readonly acks: Acks
   /** Null if the producer is not idempotent. */
   readonly stamp: ProducerStamp | null
-  /** Whether it got a new number, under a later epoch of its producer. */
+  /** Whether it got a new number under a later producer epoch, while a response can still be about the old one. */
   readonly renumbered: boolean
   /** Set if a batch with a later sequence number was acknowledged first. */
   readonly isOvertaken?: true
@@ -35,11 +35,11 @@ export type SentRecord = Pick<Batch, "partition" | "value" | "acks"> & Partial<P
 /** A produce request that has no response yet. */
 export type ProduceRequest = Extract<Outstanding, { kind: "Produce" }>
 
-/** The unfinished work of a producer with `pipelining`. */
+/** The unfinished work of a producer. `produceRequests` and `pipelining` limit its size. */
 export interface Pipeline {
   /** The records that it keeps for retries, in the order in which it would repeat them. */
   readonly batches: readonly Batch[]
-  /** Oldest first. */
+  /** The requests without a response. With `pipelining` the oldest is first. */
   readonly requests: readonly ProduceRequest[]
 }
 
@@ -52,27 +52,17 @@ interface Numbering {
   readonly partitions: Readonly<Record<PartitionName, { readonly epoch: number; readonly next: number }>>
 }
 
-/** What a producer sends to one partition: the record that it keeps for retries, and its request without a response. */
-export interface Sending {
-  readonly batch: Batch | null
-  readonly request: Outstanding | null
-}
-
 /** A program that produces and consumes. */
 export interface Client {
   readonly metadata: Metadata | null
   /** Whether a response has shown that the metadata is out of date. */
   readonly stale: boolean
-  readonly outstanding: { readonly producer: Outstanding | null; readonly consumer: Outstanding | null }
-  /** The record that the producer keeps for retries. */
-  readonly batch: Batch | null
-  /**
-   * What it sends to each partition, if it can have several produce requests under way. Then `batch` is null, and
-   * `outstanding.producer` is only for requests for metadata.
-   */
-  readonly sending?: Readonly<Record<PartitionName, Sending>>
-  /** Replaces `sending` if several requests can be for one partition. Absent while it is empty. */
-  readonly pipeline?: Pipeline
+  /** The producer's request for metadata, and the consumer's request. */
+  readonly outstanding: {
+    readonly producer: Extract<Outstanding, { kind: "Metadata" }> | null
+    readonly consumer: Outstanding | null
+  }
+  readonly pipeline: Pipeline
   /** The last error that the client could not handle. */
   readonly failure?: { readonly partition: PartitionName; readonly error: ProduceError | "NullPointerException" }
   readonly numbering: Numbering

@@ -80,6 +80,6 @@ test.each([
       until: ({ replicas }) => replicas[replicaName(1, partition)] === null,
     })
     expect(deleted.clientChannels["broker1>client1"]).toMatchObject(answers)
-    expect(goOn(model, deleted).clients.client1?.outstanding.producer).toBeNull()
+    expect(goOn(model, deleted).clients.client1?.pipeline.requests).toEqual([])
   },
 )

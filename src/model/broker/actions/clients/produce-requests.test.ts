@@ -28,12 +28,15 @@ describe("a producer with several requests under way", () => {
   test("writes to a partition while another does not answer", () => {
     const model = clusterWith({})
     const waiting = run(model, model.initial, ["CutLink", answersOf2], produce("orders-1"))
-    expect(waiting.clients.client1?.sending).toMatchObject({ "orders-1": { request: { kind: "Produce", broker: 2 } } })
+    expect(waiting.clients.client1?.pipeline.requests).toMatchObject([{ partition: "orders-1", broker: 2 }])
     expect(canRun(model, waiting, "Produce", produce("orders-1")[1])).toBe(false)
     const more = run(model, waiting, produce("orders-0"))
     expect(more.history.acknowledged["orders-0"]).toHaveLength(1)
     const after = goOn(model, more, { healing: true })
-    expect(after.clients.client1).toMatchObject({ sending: {}, batch: null, outstanding: { producer: null } })
+    expect(after.clients.client1).toMatchObject({
+      pipeline: { batches: [], requests: [] },
+      outstanding: { producer: null },
+    })
     expect(recordsAt(after, 2, "orders-1")).toEqual([1])
   })
 
@@ -44,26 +47,38 @@ describe("a producer with several requests under way", () => {
   })
 })
 
-/** The answer of orders-1 is lost. Then orders-0 refuses a record, because it has lost the one before. */
-function afterGap(epochBump: string) {
-  const model = clusterWith({ epochBump })
+/** The leader of orders-0 has lost the second of two records. */
+function withoutTail(model: ReturnType<typeof clusterWith>) {
   const written = run(model, model.initial, produce("orders-0"), produce("orders-0"), ["CrashBroker", { broker: 1 }])
-  const back = goOn(model, run(model, written, ["RestartBrokerWithoutTail", { broker: 1 }]))
-  const refused = run(model, back, ["CutLink", answersOf2], produce("orders-1"), produce("orders-0"))
+  return goOn(model, run(model, written, ["RestartBrokerWithoutTail", { broker: 1 }]))
+}
+
+/** The answer of orders-1 is lost. Then orders-0 refuses a record, because it has lost the one before. */
+function afterGap(epochBump: string, pipelining: boolean) {
+  const model = clusterWith({ epochBump, pipelining })
+  const refused = run(model, withoutTail(model), ["CutLink", answersOf2], produce("orders-1"), produce("orders-0"))
   expect(refused.clients.client1?.numbering.epoch).toBe(1)
   return goOn(model, refused, { healing: true })
 }
 
-describe("a producer that raises its epoch for one partition", () => {
+describe.each([false, true])("a producer that raises its epoch for one partition (pipelining: %s)", (pipelining) => {
   test("sends the records of other partitions again under their old numbers", () => {
-    const after = afterGap("onePartition")
+    const after = afterGap("onePartition", pipelining)
     expect(recordsAt(after, 2, "orders-1")).toEqual([3])
     expect(idempotentRecordsAppearOnce.broken(after)).toBeNull()
   })
 
   test("stores a record twice if it numbers all of them again (librdkafka, issue 4953)", () => {
-    const after = afterGap("allPartitions")
+    const after = afterGap("allPartitions", pipelining)
     expect(recordsAt(after, 2, "orders-1")).toEqual([3, 3])
     expect(idempotentRecordsAppearOnce.broken(after)).toMatchObject({ partition: "orders-1", record: 3 })
+  })
+
+  test("keeps the number of a record that is still under way", () => {
+    const model = clusterWith({ epochBump: "allPartitions", pipelining })
+    const slow = run(model, withoutTail(model), ["CutLink", answersOf2], produce("orders-1"))
+    const refused = run(model, slow, produce("orders-0"))
+    expect(refused.clients.client1?.numbering.epoch).toBe(1)
+    expect(refused.clients.client1?.pipeline.batches[0]).toMatchObject({ partition: "orders-1", stamp: { epoch: 0 } })
   })
 })

@@ -36,7 +36,7 @@ describe("a record", () => {
   test("with acks=0 is appended without a response", () => {
     const after = run(model, model.initial, produce("0"), ["HandleProduce", delivery])
     expect(recordsAt(after, leader, "orders-0")).toEqual([1])
-    expect(after.clients.client1?.outstanding.producer).toBeNull()
+    expect(after.clients.client1?.pipeline.requests).toEqual([])
     expect(answers(after, leader)).toEqual([])
   })
 
@@ -101,7 +101,7 @@ describe("with fewer in-sync replicas than min.insync.replicas", () => {
     const sent = run(model, model.initial, produce("all"), ["HandleProduce", { broker: leader, client: 1 }])
     const rest = goOn(model, run(model, sent, ["RemoveBroker", { broker: a }], ["RemoveBroker", { broker: b }]))
     expect(leadership(rest, leader)).toMatchObject({ isr: [leader], waiting: [{ value: 1 }] })
-    expect(rest.clients.client1?.outstanding.producer).toBeNull()
+    expect(rest.clients.client1?.pipeline.requests).toEqual([])
     expect(rest.history.acknowledged["orders-0"]).toBeUndefined()
   })
 })
@@ -123,7 +123,7 @@ test("a producer that is refused by a former leader refreshes its metadata and f
     ["HandleProduce", { broker: 2, client: 1 }],
     ["HandleProduceResponse", { broker: 2, client: 1 }],
   )
-  expect(refused.clients.client1).toMatchObject({ stale: true, outstanding: { producer: null } })
+  expect(refused.clients.client1).toMatchObject({ stale: true, pipeline: { requests: [] } })
   const found = goOn(model, refused)
   expect(found.clients.client1?.metadata?.partitions["orders-0"]?.leader).toBe(1)
   expect(recordsAt(goOn(model, run(model, found, produce("all"))), 1, "orders-0")).toEqual([2])
@@ -140,7 +140,7 @@ test("a request that times out may still have succeeded", () => {
     ["CutLink", { from: `broker${leader}`, to: "client1", inFlight: "kept" }],
     ["RequestTimesOut", { client: 1, role: "producer" }],
   )
-  expect(sent.clients.client1?.outstanding.producer).toBeNull()
+  expect(sent.clients.client1?.pipeline.requests).toEqual([])
   const rest = goOn(model, sent)
   expect(rest.history.acknowledged["orders-0"]).toMatchObject([{ value: 1 }])
   expect(acknowledgedRecordsSurvive.broken(rest)).toBeNull()

@@ -1,102 +1,49 @@
-import { type Action, action } from "../../../../engine/model.ts"
-import { canReach, sendProduce, wouldAccept } from "../../client/connection.ts"
-import { allowedAcks, batchFor, handleProduceResult, nextValue, renumberForEpoch } from "../../client/producer.ts"
-import { maySendAnother, sendingTo, whileSendingTo } from "../../client/sending.ts"
+import type { Draft } from "immer"
+import { type Action, action, type Visible } from "../../../../engine/model.ts"
+import type { ProcessName } from "../../../network/state.ts"
+import { canReach, isAlive, sendProduce, wouldAccept } from "../../client/connection.ts"
+import { endRequest, hasOneRequest, isPipelined, mayFollow, nextRetry, requestsTo } from "../../client/pipeline.ts"
+import { addRecord, allowedAcks, completeBatch, prepareRetry } from "../../client/producer.ts"
 import type { Kafka } from "../../config.ts"
 import type { Acks } from "../../messages.ts"
 import { clientProcess } from "../../names.ts"
 import { appendAsLeader } from "../../replica/append.ts"
-import type { DataPlane } from "../../state.ts"
+import type { Batch, BrokerId, DataPlane, PartitionName } from "../../state.ts"
 import { type ClientAndPartition, clientsAndPartitions } from "../participants.ts"
 import { handleRequest, handleResponse } from "./channels.ts"
 
 /** A producer sends a record to the leader that it knows. The response depends on the record's acks. */
-export function produceActions(kafka: Kafka): Action<DataPlane>[] {
-  const { clients } = kafka
-  const allAcks = allowedAcks(kafka)
-  const retried =
-    kafka.behaviour.produceRequests > 1 ? clientsAndPartitions(kafka) : clients.map((client) => ({ client }))
+export const produceActions = (kafka: Kafka): Action<DataPlane>[] => [
+  produce(kafka),
+  handleProduce(kafka),
+  handleProduceResponse(kafka),
+  retryProduce(kafka),
+]
 
-  const produce = action<DataPlane, ClientAndPartition & { readonly acks: Acks }>("Produce", {
+/** A producer sends a new record. Values rise in the order in which records are first sent. */
+const produce = (kafka: Kafka): Action<DataPlane> =>
+  action<DataPlane, ClientAndPartition & { readonly acks: Acks }>("Produce", {
     kind: "workload",
     spends: "records",
     cites: ["kafka.produce", "kafka.stale-metadata"],
-    choices: clientsAndPartitions(kafka).flatMap((choice) => allAcks.map((acks) => ({ ...choice, acks }))),
+    choices: clientsAndPartitions(kafka).flatMap((choice) => allowedAcks(kafka).map((acks) => ({ ...choice, acks }))),
     guard(state, { client, partition }) {
-      const producer = state.clients[clientProcess(client)]
-      if (!producer || producer.stale || producer.outstanding.producer !== null || producer.batch !== null) return false
-      if (!maySendAnother(producer, partition, kafka.behaviour.produceRequests)) return false
-      return producer.metadata?.partitions[partition]?.leader != null
+      const name = clientProcess(client)
+      const producer = state.clients[name]
+      return !!producer && mayFollow(kafka, producer, partition) && readyLeader(kafka, state, name, partition) !== null
     },
     effect(draft, { client, partition, acks }) {
       const name = clientProcess(client)
       const producer = draft.clients[name]
-      const broker = producer?.metadata?.partitions[partition]?.leader
-      if (!producer || broker == null) return
-      const value = nextValue(draft)
-      whileSendingTo(producer, partition, () => {
-        producer.batch = batchFor(kafka, producer, name, { partition, value, acks })
-        producer.outstanding.producer = sendProduce(draft, name, broker, producer.batch ?? { partition, value, acks })
-      })
+      if (!producer) return
+      draft.counters.records += 1
+      const record = addRecord(kafka, producer, name, { partition, value: draft.counters.records, acks })
+      sendProduce(kafka, draft, name, record)
     },
   })
 
-  const retryProduce = action<DataPlane, Pick<ClientAndPartition, "client"> & Partial<ClientAndPartition>>(
-    "RetryProduce",
-    {
-      kind: "protocol",
-      cites: ["kafka.produce-retry", "kafka.stale-metadata"],
-      choices: kafka.behaviour.producer === "givesUp" ? [] : retried,
-      guard(state, { client, partition }) {
-        const name = clientProcess(client)
-        const producer = state.clients[name]
-        if (!producer || producer.stale || producer.outstanding.producer !== null) return false
-        const { batch, request } = sendingTo(producer, partition)
-        if (batch === null || request !== null) return false
-        const leader = producer.metadata?.partitions[batch.partition]?.leader
-        return leader != null && canReach(state, name, leader) && wouldAccept(kafka, state, leader, batch)
-      },
-      effect(draft, { client, partition }) {
-        const name = clientProcess(client)
-        const producer = draft.clients[name]
-        if (!producer) return
-        whileSendingTo(producer, partition, () => {
-          if (kafka.behaviour.epochBump === "allPartitions") renumberForEpoch(producer)
-          const { batch, metadata } = producer
-          const broker = batch && metadata?.partitions[batch.partition]?.leader
-          if (batch && broker != null) producer.outstanding.producer = sendProduce(draft, name, broker, batch)
-        })
-      },
-    },
-  )
-
-  const handleProduceResponse = handleResponse(
-    kafka,
-    "HandleProduceResponse",
-    "ProduceResponse",
-    [
-      "kafka.produce",
-      "kafka.produce-retry",
-      "kafka.producer-epoch-bump",
-      "kafka.unknown-producer",
-      "kafka.stale-metadata",
-    ],
-    (_draft, { broker }, { partition, value, error }, producer) =>
-      whileSendingTo(producer, partition, () => {
-        const request = producer.outstanding.producer
-        if (request?.kind !== "Produce" || request.value !== value) return
-        if (producer.batch !== null && request.broker !== broker) return
-        producer.outstanding.producer = null
-        handleProduceResult(kafka, producer, error)
-        if (error === "NOT_LEADER") producer.stale = true
-      }),
-  )
-
-  return [produce, retryProduce, handleProduce(kafka), handleProduceResponse]
-}
-
 /** A broker appends a record or refuses it. */
-export const handleProduce = (kafka: Kafka): Action<DataPlane> =>
+const handleProduce = (kafka: Kafka): Action<DataPlane> =>
   handleRequest(
     kafka,
     "HandleProduce",
@@ -119,3 +66,71 @@ export const handleProduce = (kafka: Kafka): Action<DataPlane> =>
         : { kind: "ProduceResponse", partition, value, error }
     },
   )
+
+/** A producer receives a response. It ignores one to a request that it has given up. */
+const handleProduceResponse = (kafka: Kafka): Action<DataPlane> =>
+  handleResponse(
+    kafka,
+    "HandleProduceResponse",
+    "ProduceResponse",
+    [
+      "kafka.produce",
+      "kafka.produce-retry",
+      "kafka.producer-epoch-bump",
+      "kafka.unknown-producer",
+      "kafka.stale-metadata",
+    ],
+    (_draft, { broker }, response, producer) => {
+      const at = requestsTo(producer.pipeline, broker).findIndex(({ value }) => value === response.value)
+      // A pipelined connection that has lost one response delivers no later one.
+      if (at === -1 || (at > 0 && isPipelined(kafka))) return
+      endRequest(kafka, producer.pipeline, response.value)
+      completeBatch(kafka, producer, response)
+      if (response.error === "NOT_LEADER") producer.stale = true
+    },
+  )
+
+/** A producer sends a batch again, to the leader that it knows by now. The choice has a partition if several can wait. */
+function retryProduce(kafka: Kafka): Action<DataPlane> {
+  const choices = hasOneRequest(kafka) ? kafka.clients.map((client) => ({ client })) : clientsAndPartitions(kafka)
+  return action<DataPlane, { readonly client: number; readonly partition?: PartitionName }>("RetryProduce", {
+    kind: "protocol",
+    cites: ["kafka.produce-retry", "kafka.stale-metadata"],
+    choices: kafka.behaviour.producer === "givesUp" ? [] : choices,
+    guard(state, { client, partition }) {
+      const name = clientProcess(client)
+      const producer = state.clients[name]
+      const batch = producer && nextRetry(producer.pipeline, partition)
+      if (batch === undefined) return false
+      const leader = readyLeader(kafka, state, name, batch.partition)
+      return leader !== null && canReach(state, name, leader) && wouldAccept(kafka, state, leader, batch)
+    },
+    effect(draft, { client, partition }) {
+      const name = clientProcess(client)
+      const producer = draft.clients[name]
+      const batch: Draft<Batch> | undefined = producer && nextRetry(producer.pipeline, partition)
+      if (!producer || batch === undefined) return
+      prepareRetry(kafka, producer, batch)
+      sendProduce(kafka, draft, name, batch)
+    },
+  })
+}
+
+/**
+ * The leader of a partition, unless the producer waits for metadata. With `pipelining`, the connection to the leader
+ * must have room for a request, and must have lost none.
+ */
+function readyLeader(
+  kafka: Kafka,
+  state: Visible<DataPlane>,
+  name: ProcessName,
+  partition: PartitionName,
+): BrokerId | null {
+  const producer = state.clients[name]
+  if (!producer || producer.stale || producer.outstanding.producer !== null) return null
+  const leader = producer.metadata?.partitions[partition]?.leader ?? null
+  if (leader === null || !isPipelined(kafka)) return leader
+  const requests = requestsTo(producer.pipeline, leader)
+  const hasRoom = requests.length < kafka.behaviour.produceRequests
+  return hasRoom && requests.every((request) => isAlive(kafka, state, name, request)) ? leader : null
+}

@@ -24,7 +24,10 @@ describe("a record whose acknowledgement was lost", () => {
     const model = clusterWith({ producer: "idempotent" })
     const state = goOn(model, run(model, model.initial, ...appended, cut, lost, healed))
     expect([1, 2, 3].map((broker) => recordsAt(state, broker, "orders-0"))).toEqual([[1], [1], [1]])
-    expect(state.clients.client1).toMatchObject({ batch: null, outstanding: { producer: null } })
+    expect(state.clients.client1).toMatchObject({
+      pipeline: { batches: [], requests: [] },
+      outstanding: { producer: null },
+    })
     expect(state.history.acknowledged["orders-0"]?.map(({ offset }) => offset)).toEqual([0])
     const next = goOn(model, run(model, state, produce))
     expect(next.replicas["2/orders-0"]?.log[1]).toEqual({
@@ -58,7 +61,7 @@ describe("a record whose acknowledgement was lost", () => {
     const moved = goOn(model, run(model, replicated, cut, lost, elect), { healing: true })
     expect(moved.replicas["1/orders-0"]?.leadership).not.toBeNull()
     expect(recordsAt(moved, 1, "orders-0")).toEqual([1])
-    expect(moved.clients.client1?.batch).toBeNull()
+    expect(moved.clients.client1?.pipeline.batches).toEqual([])
   })
 })
 
@@ -91,13 +94,13 @@ describe("a record that was deleted before its producer sends it again", () => {
   test("is recognized by its number", () => {
     const after = deleted("kept")
     expect(after.replicas["1/orders-0"]).toMatchObject({ logStart: 2, log: [null, null] })
-    expect(after.clients.client1).toMatchObject({ batch: null, numbering: { epoch: 0 } })
+    expect(after.clients.client1).toMatchObject({ pipeline: { batches: [] }, numbering: { epoch: 0 } })
   })
 
   test("was stored again before KAFKA-7190, because the leader no longer knew its producer", () => {
     const after = deleted("refused")
     expect(after.replicas["1/orders-0"]?.log).toEqual([null, null, expect.objectContaining({ value: 2 })])
-    expect(after.clients.client1).toMatchObject({ batch: null, numbering: { epoch: 1 } })
+    expect(after.clients.client1).toMatchObject({ pipeline: { batches: [] }, numbering: { epoch: 1 } })
   })
 })
 
@@ -105,9 +108,9 @@ test("a producer does not retry while the ISR is too small for its record", () =
   const model = clusterOf(threeReplicas({ producer: "idempotent" }), { records: 1, brokerCrashes: 2 })
   const alone = goOn(model, run(model, model.initial, ["CrashBroker", { broker: 2 }], ["CrashBroker", { broker: 3 }]))
   const refused = goOn(model, run(model, alone, produce))
-  expect(refused.clients.client1?.batch).toMatchObject({ value: 1 })
+  expect(refused.clients.client1?.pipeline.batches).toMatchObject([{ value: 1 }])
   expect(recordsAt(refused, 1, "orders-0")).toEqual([])
   const back = goOn(model, refused, { healing: true })
   expect(recordsAt(back, 1, "orders-0")).toEqual([1])
-  expect(back.clients.client1?.batch).toBeNull()
+  expect(back.clients.client1?.pipeline.batches).toEqual([])
 })

@@ -1,22 +1,22 @@
-# Broken: Once faults stop, the cluster recovers. There is one ZooKeeper leader and one controller, and all ZooKeeper trees are equal. All running brokers are registered. Exactly the partitions with a live replica in the ISR have a leader, and all live replicas are in sync. Deletions and reassignments are complete, unless they wait for a missing broker. A replica whose disk has failed counts as dead until its broker restarts. No broker leads or follows a partition that it has no replica of. A partition is not judged while its leader waits because the controller has lost the answer to a change of the ISR (lost-isr-answer). Nor is a new partition whose state the controller has created without knowing it (leaderless-partition). Wrong here: the controller does not notice a broker that has restarted between two reads (KAFKA-7235)
+# Broken: Once faults stop, the cluster recovers. ZooKeeper has one leader and equal trees, there is one controller, and all running brokers are registered. A partition with a live ISR member, or whose replicas all run, has a leader, and its live replicas are in sync. Deletions and reassignments are complete, unless they wait for a missing broker or a failed disk. No broker serves a partition that it has no replica of. Partitions that wait after a lost answer of ZooKeeper are not judged. Wrong here: the controller does not notice a broker that has restarted between two reads (KAFKA-7235)
 # by 6 steps, and 12 of healing.
 # See it happen: quorate replay traces/cluster/cluster-heals.yaml
 
 property: cluster-heals
-says: "Once faults stop, the cluster recovers. There is one ZooKeeper leader and one controller, and all ZooKeeper trees are equal. All running brokers are registered. Exactly the partitions with a live replica in the ISR have a leader, and all live replicas are in sync. Deletions and reassignments are complete, unless they wait for a missing broker. A replica whose disk has failed counts as dead until its broker restarts. No broker leads or follows a partition that it has no replica of. A partition is not judged while its leader waits because the controller has lost the answer to a change of the ISR (lost-isr-answer). Nor is a new partition whose state the controller has created without knowing it (leaderless-partition). Wrong here: the controller does not notice a broker that has restarted between two reads (KAFKA-7235)"
+says: "Once faults stop, the cluster recovers. ZooKeeper has one leader and equal trees, there is one controller, and all running brokers are registered. A partition with a live ISR member, or whose replicas all run, has a leader, and its live replicas are in sync. Deletions and reassignments are complete, unless they wait for a missing broker or a failed disk. No broker serves a partition that it has no replica of. Partitions that wait after a lost answer of ZooKeeper are not judged. Wrong here: the controller does not notice a broker that has restarted between two reads (KAFKA-7235)"
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: { clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    unknownFollower: waits, fetchAfterDeletion: applied, bounceDetection: "off", expansionWrite: conditional }
+    bounceDetection: "off" }
   start: settled
   inFlight: kept
   prompt: [ checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "32:0:0", runs: 233, steps: 3724, shrunkFrom: 18, shortest: true }
+found: { by: random, seed: 1, path: "22:0:0", runs: 163, steps: 2471, shrunkFrom: 16, shortest: true }
 where: { what: an ISR outside the replicas, partition: orders-0, broker: 2, isr: [ 2, 1 ], replicas: [ 2, 1 ] }
 steps:
   - action: CrashBroker # 1
@@ -53,13 +53,7 @@ steps:
     changes:
       zkClients.broker2.alive: false → true
       brokers.2.status: crashed → up
-  - action: ConnectToZooKeeper # 3
-    choice: { broker: 2, server: 1 }
-    changes:
-      zkClients.broker2.phase: disconnected → connecting
-      zkClients.broker2.server: none → 1
-      zkChannels.broker2>zk1: "+ {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
-  - action: ExpireLostSession # 4
+  - action: ExpireLostSession # 3
     choice: { client: broker2 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000019 → 1000022
@@ -73,6 +67,12 @@ steps:
       servers.1.connections.broker1.childWatches: "[/admin/delete_topics, /brokers/ids, /brokers/topics, /config/changes… → [/admin/delete_topics, /brokers/topics, /config/changes, /isr_change_…"
       zkChannels.zk1>broker1: "+ {kind: WatchEvent, event: {type: NodeChildrenChanged, path: /brokers/…"
       history.zkCompacted: 1000021 → 1000022
+  - action: ConnectToZooKeeper # 4
+    choice: { broker: 2, server: 1 }
+    changes:
+      zkClients.broker2.phase: disconnected → connecting
+      zkClients.broker2.server: none → 1
+      zkChannels.broker2>zk1: "+ {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
   - action: ServeRequest # 5
     choice: { server: 1, client: broker2 }
     changes:

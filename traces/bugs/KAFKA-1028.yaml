@@ -15,7 +15,9 @@ config:
   zookeeper: { servers: 1 }
   kafka: { clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    offlineIsr: emptied }
+    autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named, producerState: forgotten,
+    unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten, brokerChanges: together,
+    repeatedCreation: recognised, offlineIsr: emptied, unknownRegistration: awaited, expansionWrite: conditional }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, checkpoints ]

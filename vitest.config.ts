@@ -1,29 +1,24 @@
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config"
+import { BaseSequencer, type TestSpecification } from "vitest/node"
 import { compiledImports } from "./test/compile.ts"
+import { projectFiles } from "./test/project-files.ts"
 
 const folders = "{src,properties,examples,test}"
 
-/** Tests of which `npm test` runs a part, and the slow suite all. They ask `test/thorough.ts`. */
-const runInPart = [
-  "properties/published/{kip-966/,}tlc.test.ts",
-  "properties/wrong-models/wrong-models.test.ts",
-  "properties/zookeeper/{client-history,refinement,zookeeper}.test.ts",
-  "src/cli/process/search-threads.test.ts",
-  "src/engine/search/kernel/kernel.test.ts",
-  "src/engine/random/{explore,priorities}.test.ts",
-  "src/engine/search/{fair-runs,reference-generated,threads}.test.ts",
-  "src/judge/kafka/agreement.test.ts",
-  "src/judge/{register,zookeeper}/{compared,long}.test.ts",
-  "src/judge/kafka/simulated.test.ts",
-  "src/model/zk-mode/sizes.test.ts",
-  "src/model/published/kraft/symmetry.test.ts",
-  "src/model/zookeeper/peer/election.test.ts",
-  "src/model/published/zab/symmetry.test.ts",
-  "src/picture/picture.test.ts",
-  "src/spec/fuzz.test.ts",
-  "src/survive/table.test.ts",
-  "test/reports.test.ts",
-]
+/** Tests of which `npm test` runs a part, and the slow suite all. */
+const runInPart = projectFiles()
+  .filter(({ path, text }) => path.endsWith(".test.ts") && text.includes('/thorough.ts"'))
+  .map(({ path }) => path)
+
+/** These take minutes. If one of them started last, the other cores would wait for it. */
+const longest = /\/(shrinking|matrix|node-versions|scenarios|adding-a-choice|package)\.slow\.ts$/
+
+class LongestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId }: TestSpecification): number => (longest.test(moduleId) ? 0 : 1)
+    return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b))
+  }
+}
 
 /** Milliseconds. This limit only ends a test that hangs. A test of speed measures CPU time, with `test/time.ts`. */
 const hangs = 1_800_000
@@ -43,6 +38,7 @@ export default defineConfig({
     // By default vitest leaves one core free, which is half of the time on two cores.
     maxWorkers: "100%",
     globalSetup: "test/compile.ts",
+    sequence: { sequencer: LongestFirst },
     projects: [
       // Files share what they import. A test that changes something global puts it back.
       { name: "unit", include: [`${folders}/**/*.test.ts`], isolate: false },

@@ -24,20 +24,20 @@ beforeAll(async () => {
   client = new KafkaClient(cluster, new History("kafka", {}, {}), "operator")
   expect(await canCreate("two", 2)).toBe(true)
   expect(await canCreate("one", 1)).toBe(true)
-}, 360_000)
+})
 afterAll(async () => {
   client?.close()
   await cluster?.close()
   await ensemble?.close()
 })
 
-/** Longer than the cluster needs to get over a fault. */
-const patience = { seconds: 15, pause: 300 }
+/** Seconds. A busy machine can delay a success, so we wait long for one that we expect. */
+const patience = { forSuccess: 120, forFailure: 15 }
 
 /** Whether something is possible once the cluster has got over a fault. */
-async function isPossible(attempt: () => Promise<boolean>): Promise<boolean> {
+async function isPossible(seconds: number, attempt: () => Promise<boolean>): Promise<boolean> {
   try {
-    return await waitFor("an answer", attempt, patience)
+    return await waitFor("an answer", attempt, { seconds, pause: 300 })
   } catch {
     return false
   }
@@ -46,8 +46,8 @@ async function isPossible(attempt: () => Promise<boolean>): Promise<boolean> {
 let written = 0
 
 /** Asks every running broker, because one of them leads. */
-const canWrite = (partition: Partition): Promise<boolean> =>
-  isPossible(async () => {
+const canWrite = (partition: Partition, seconds = patience.forSuccess): Promise<boolean> =>
+  isPossible(seconds, async () => {
     for (const broker of cluster.running) {
       written += 1
       const value = `r${written}`
@@ -58,8 +58,8 @@ const canWrite = (partition: Partition): Promise<boolean> =>
     return false
   })
 
-const canCreate = (name: string, minInsyncReplicas: number): Promise<boolean> =>
-  isPossible(async () => {
+const canCreate = (name: string, minInsyncReplicas: number, seconds = patience.forSuccess): Promise<boolean> =>
+  isPossible(seconds, async () => {
     const configs = [{ name: "min.insync.replicas", value: `${minInsyncReplicas}` }]
     const topic = { name, numPartitions: 1, replicationFactor: 3, assignments: [], configs }
     const controller = await cluster.controller()
@@ -73,7 +73,10 @@ test("two of four ZooKeeper servers are down: writes go on, and no topic can be 
   const down = ["zookeeper-3", "zookeeper-4"]
   await Promise.all(down.map((server) => ensemble.processes.kill(server)))
   const { writes, newTopics } = predicted(cluster, "2 ZooKeeper servers")
-  expect({ writes: await canWrite("two-0"), newTopics: await canCreate("refused", 2) }).toEqual({ writes, newTopics })
+  expect({ writes: await canWrite("two-0"), newTopics: await canCreate("refused", 2, patience.forFailure) }).toEqual({
+    writes,
+    newTopics,
+  })
   expect({ writes, newTopics }).toEqual({ writes: true, newTopics: false })
   for (const server of down) ensemble.restart(server)
   await ensemble.ready()
@@ -85,14 +88,17 @@ test("one of three brokers is down: writes go on, and no topic with three copies
   await inSync(cluster, "two", 1)
   await cluster.processes.kill("1")
   const { writes, newTopics } = predicted(cluster, "1 broker")
-  expect({ writes: await canWrite("two-0"), newTopics: await canCreate("missing", 2) }).toEqual({ writes, newTopics })
+  expect({ writes: await canWrite("two-0"), newTopics: await canCreate("missing", 2, patience.forFailure) }).toEqual({
+    writes,
+    newTopics,
+  })
   expect({ writes, newTopics }).toEqual({ writes: true, newTopics: false })
 })
 
 test("two of three brokers are down: writes stop with min.insync.replicas=2, and go on with 1", async () => {
   expect(await canWrite("one-0")).toBe(true)
   await cluster.processes.kill("2")
-  expect([await canWrite("one-0"), await canWrite("two-0")]).toEqual([
+  expect([await canWrite("one-0"), await canWrite("two-0", patience.forFailure)]).toEqual([
     predicted(cluster, "2 brokers", "--min-isr", "1").writes,
     predicted(cluster, "2 brokers").writes,
   ])

@@ -6,6 +6,7 @@ import { kraftCluster, kraftClusterConfig, noKraftBudgets } from "../src/model/k
 import type { Networked } from "../src/model/network/faults.ts"
 import type { WithLateChannels } from "../src/model/network/late-channels.ts"
 import { clusterOf } from "./drivers/cluster.ts"
+import { some } from "./thorough.ts"
 
 type State = Networked & Partial<WithLateChannels>
 type Build = (timing: object) => Model<State>
@@ -44,19 +45,21 @@ function reachable(model: Model<State>): ReadonlySet<string> {
   )
 }
 
-describe.each<[string, Build]>([
-  ["a record", withZooKeeper({ kafka: kafka(1, 1), prompt: ["clients", "checkpoints"] }, { records: 1 })],
-  [
-    "a cut with KRaft",
-    withKraft({ kafka: kafka(1, 1), prompt: ["clients"], inFlight: "dropped" }, { records: 1, cuts: 1 }),
-  ],
-  ["replication", withZooKeeper({ kafka: kafka(2, 1), prompt: ["fetches"] }, { records: 1 })],
-  ["a cold start", withZooKeeper({ kafka: kafka(1, 0), prompt: ["zookeeper", "fromController"], start: "cold" })],
-  [
-    "a crash with KRaft",
-    withKraft({ kafka: kafka(1, 0), prompt: ["control"], start: "settled" }, { brokerCrashes: 1 }),
-  ],
-])("%s", (_, build) => {
+describe.each(
+  some<[string, Build]>([
+    ["a record", withZooKeeper({ kafka: kafka(1, 1), prompt: ["clients", "checkpoints"] }, { records: 1 })],
+    [
+      "a cut with KRaft",
+      withKraft({ kafka: kafka(1, 1), prompt: ["clients"], inFlight: "dropped" }, { records: 1, cuts: 1 }),
+    ],
+    ["replication", withZooKeeper({ kafka: kafka(2, 1), prompt: ["fetches"] }, { records: 1 })],
+    ["a cold start", withZooKeeper({ kafka: kafka(1, 0), prompt: ["zookeeper", "fromController"], start: "cold" })],
+    [
+      "a crash with KRaft",
+      withKraft({ kafka: kafka(1, 0), prompt: ["control"], start: "settled" }, { brokerCrashes: 1 }),
+    ],
+  ]),
+)("%s", (_, build) => {
   test("`late: 0` changes neither the state nor the actions", () => {
     const [without, none] = [build({}), build({ late: 0 })]
     expect(none.initial).toStrictEqual(without.initial)

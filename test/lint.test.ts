@@ -17,9 +17,9 @@ interface Lint {
   readonly summary: { readonly changed: number; readonly unchanged: number }
 }
 
-function lint(folder: string): Lint {
+function lint(folder: string, ...options: readonly string[]): Lint {
   const biome = join(packageRoot, "node_modules/.bin/biome")
-  const args = ["lint", "--reporter=json", "--max-diagnostics=none", "."]
+  const args = ["lint", "--reporter=json", "--max-diagnostics=none", ...options, "."]
   const { stdout } = spawnSync(biome, args, { cwd: folder, encoding: "utf8", maxBuffer: 2 ** 26 })
   return JSON.parse(stdout) as Lint
 }
@@ -158,6 +158,7 @@ describe("what belongs to the command line, and cycles", () => {
 })
 
 test("the linter looks at the whole project", () => {
-  const { changed, unchanged } = lint(packageRoot).summary
+  // One rule is enough to count the files. `npm run check` applies all.
+  const { changed, unchanged } = lint(packageRoot, "--only=suspicious/noDebugger").summary
   expect(changed + unchanged).toBeGreaterThan(200)
 })

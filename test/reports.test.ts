@@ -4,7 +4,7 @@ import { expect, test } from "vitest"
 import { parse } from "yaml"
 import { systems } from "../properties/systems.ts"
 import { packageRoot } from "../src/spec/package-root.ts"
-import { some } from "./thorough.ts"
+import { isThorough } from "./thorough.ts"
 import { quorate, toyDemonstration } from "./toy-io.ts"
 
 interface Outcome {
@@ -15,8 +15,22 @@ interface Outcome {
 
 const folder = join(packageRoot, "spec/reports")
 
+/** The reports that `npm test` checks: searches and replays that end quickly. */
+const quick = [
+  "acks-1-planned",
+  "broker-gone-for-good",
+  "consumer-fenced",
+  "ephemeral-node-gone",
+  "leader-cannot-log",
+  "negative-position",
+  "new-broker-id",
+  "restarted-too-soon",
+  "two-servers",
+]
+const files = isThorough ? readdirSync(folder) : quick.map((name) => `${name}.yaml`)
+
 /** Each report, with each of its outcomes. A file with steps is a trace, and is replayed. */
-const outcomes = readdirSync(folder).flatMap((file) => {
+const outcomes = files.flatMap((file) => {
   const { steps, report } = parse(readFileSync(join(folder, file), "utf8"))
   return (report.outcomes as readonly Outcome[]).map((outcome) => ({
     ...outcome,
@@ -26,7 +40,7 @@ const outcomes = readdirSync(folder).flatMap((file) => {
   }))
 })
 
-test.each(some(outcomes))("$command $file $options: $verdict", ({ command, file, options, verdict, steps }) => {
+test.each(outcomes)("$command $file $options: $verdict", ({ command, file, options, verdict, steps }) => {
   const words = [command, join(packageRoot, file), "--json", ...options.split(" ").filter((word) => word !== "")]
   const { out, err } = quorate(packageRoot, words, {}, toyDemonstration, systems)
   expect(out, err).not.toBe("")

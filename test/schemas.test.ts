@@ -4,6 +4,7 @@ import { Ajv } from "ajv"
 import { expect, test } from "vitest"
 import { parse } from "yaml"
 import { packageRoot } from "../src/spec/package-root.ts"
+import { sample } from "./thorough.ts"
 
 /** A validator of its own, as editors have one. */
 const ajv = new Ajv({ allErrors: true, strictTypes: false })
@@ -29,10 +30,11 @@ test.each([
   ["rule", "spec/rules"],
   ["term", "spec/terms"],
 ])("the schema of a %s accepts every file in %s", (schema, place) => {
-  const files = readdirSync(join(packageRoot, place), { recursive: true, encoding: "utf8" })
-  const found = files
-    .filter((file) => file.endsWith(".yaml"))
-    .map((file) => [file, mistakes(schema, readFileSync(join(packageRoot, place, file), "utf8"))] as const)
+  const names = readdirSync(join(packageRoot, place), { recursive: true, encoding: "utf8" })
+  const files = names.filter((file) => file.endsWith(".yaml"))
+  const found = (files.length > 100 ? sample(files) : files).map(
+    (file) => [file, mistakes(schema, readFileSync(join(packageRoot, place, file), "utf8"))] as const,
+  )
   expect(found.length).toBeGreaterThan(10)
   expect(found.filter(([, wrong]) => wrong.length > 0)).toEqual([])
 })

@@ -49,7 +49,7 @@ test("a queue on Redis gives the report of one machine, although one shard is lo
     spawnSync("redis-cli", ["-u", env.REDIS_URL, ...words], { encoding: "utf8" }).stdout.trim()
   const script = join(examples, "redis-queue.sh")
   const queue = (...words: readonly string[]) =>
-    spawnSync("sh", [script, ...words], { env, cwd: folder, encoding: "utf8", timeout: 150_000 })
+    spawnSync("sh", [script, ...words], { env, cwd: folder, encoding: "utf8", timeout: 900_000 })
   async function workerWith(shard: string): Promise<ChildProcess> {
     const worker = await start("sh", [script, "work", ...check], { ...env, LEASE: "5" })
     await waitFor(`the lease of ${shard}`, () => redis("EXISTS", `quorate:lease:${shard}`) === "1", { pause: 10 })
@@ -88,7 +88,7 @@ test.each([
 ])("in the commands for %s, a violation fails the merge and no shard", (_name, shard, merge) => {
   const cwd = mkdtempSync(join(folder, "reports-"))
   const shell = (script: string, more: object) =>
-    spawnSync("sh", ["-ec", script], { cwd, env: { ...environment, ...more }, encoding: "utf8", timeout: 150_000 })
+    spawnSync("sh", ["-ec", script], { cwd, env: { ...environment, ...more }, encoding: "utf8", timeout: 900_000 })
   for (const index of [1, 2]) {
     const given = { CHECK: check.join(" "), SHARDS: "2", INDEX: `${index}`, JOB_COMPLETION_INDEX: `${index - 1}` }
     expect(shell(shard, given).status).toBe(0)

@@ -31,7 +31,6 @@ const clusters = (["3.9.1", "4.4.0"] as const).flatMap((version) => [
 
 describe.each(clusters)(
   "Kafka $version, copies of the offsets: $offsets, of the transaction log: $transactionLog",
-  { timeout: 600_000 },
   ({ version, offsets, transactionLog }) => {
     let cluster: KafkaCluster
     let application: Application
@@ -53,7 +52,7 @@ describe.each(clusters)(
         __consumer_offsets: nodes,
         __transaction_state: nodes,
       })
-    }, 360_000)
+    })
     afterAll(() => cluster?.close())
 
     /** What goes on while a node is down, and whether all records are there once it is back. */
@@ -111,4 +110,4 @@ test("the offsets have more copies than there are brokers: their topic is not cr
     groups,
     transactions: true,
   })
-}, 360_000)
+})

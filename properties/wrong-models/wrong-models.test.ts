@@ -1,17 +1,35 @@
 import { describe, expect, test } from "vitest"
 import { exhaustive, explore } from "../../src/engine/index.ts"
 import { configsByGrain } from "../../src/spec/grains.ts"
-import { isThorough, some } from "../../test/thorough.ts"
+import { isThorough } from "../../test/thorough.ts"
 import { systems } from "../systems.ts"
 import { judged, wrongModelOf, wrongModels } from "./index.ts"
 
 /** Enough runs to find each violation with this seed. Traces are shrunk in the slow suite. */
 const find = { runs: 20_000, depth: 80, seed: 1, extraRuns: 0, shrinkStatesMax: 1_000, healEvery: 1 }
 
-/** The slow suite shrinks the violations of all wrong models. */
-const third = wrongModels.filter(({ isRare }, at) => !isRare && at % 3 === 0)
+/** The promises whose wrong models `npm test` searches: one or two of each system, which random runs break quickly. */
+const quick = [
+  "no-split-brain-in-zookeeper",
+  "proposed-epochs-are-new",
+  "epochs-never-fall",
+  "consumers-read-what-stays",
+  "reads-go-on",
+  "StrongIsr",
+  "ShouldNotBeTriggered",
+  "NoIllegalState",
+  "leaders-wait-for-eligible-replicas",
+  "roles-change-as-allowed",
+  "MetadataLogMatchingProperty",
+]
+const chosen = wrongModels.filter(({ property, isRare }) => quick.includes(property) && !isRare)
 
-describe.skipIf(isThorough).each(third)("$property, where $wrong", (wrongModel) => {
+test("each of the chosen promises has a wrong model", () => {
+  expect(new Set(chosen.map(({ property }) => property))).toEqual(new Set(quick))
+})
+
+// The slow suite finds and shrinks the violations of all wrong models, in `shrinking.slow.ts`.
+describe.skipIf(isThorough).each(chosen)("$property, where $wrong", (wrongModel) => {
   test("is broken", () => {
     const { model, property } = judged(wrongModel, "wrong")
     const { verdict, violation } = explore(model, [property], find)
@@ -20,9 +38,9 @@ describe.skipIf(isThorough).each(third)("$property, where $wrong", (wrongModel) 
 })
 
 /** All except LeaderInIsr, which is false from the start in every published model. */
-const withRightModel = wrongModels.filter(({ rightSystem }) => rightSystem !== null)
+const withRightModel = (isThorough ? wrongModels : chosen).filter(({ rightSystem }) => rightSystem !== null)
 
-test.each(some(withRightModel))("$property holds without the mistake that $wrong", (wrongModel) => {
+test.each(withRightModel)("$property holds without the mistake that $wrong", (wrongModel) => {
   const { model, property } = judged(wrongModel, "right")
   const { verdict, steps } = explore(model, [property], { ...find, runs: 100 })
   // Some mistakes show in the initial state already, so their scenarios need no step: a search judges those.

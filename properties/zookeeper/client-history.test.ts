@@ -20,8 +20,10 @@ function* histories({ budgets = {}, ...given }: Given, numRuns: number) {
   const model = zooKeeper(
     zooKeeperConfig.parse({ clients: 2, ...given, budgets: { ...failures, ...requests, ...budgets } }),
   )
-  const runs = fc.sample(modelRun(model, [], { depth: 200 }), { seed: 1, numRuns })
-  for (const { steps } of runs) yield clientHistory(model, steps)
+  const run = modelRun(model, [], { depth: 200 })
+  // One run at a time, since a search for a violation ends early.
+  for (let seed = 1; seed <= numRuns; seed += 1)
+    for (const { steps } of fc.sample(run, { seed, numRuns: 1 })) yield clientHistory(model, steps)
 }
 
 test.each(["atomic", "zab", "server"])("clients see nothing impossible of an ensemble with grain %s", (grain) => {
@@ -35,8 +37,8 @@ test.each(["atomic", "zab", "server"])("clients see nothing impossible of an ens
 
 test.each(
   some([
-    ["a response arrives before the event of a watch", { zookeeper: { watches: "replyFirst" } }],
     ["a watch fires more than once", { zookeeper: { watches: "everyTime" } }],
+    ["a response arrives before the event of a watch", { zookeeper: { watches: "replyFirst" } }],
     [
       "two of four servers elect a leader, and two commit a write",
       {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { some } from "../../test/thorough.ts"
+import { isThorough } from "../../test/thorough.ts"
 import { type Comparison, compared } from "./refinement.ts"
 
 const noBudgets = { serverCrashes: 0, writes: 0 }
@@ -19,11 +19,14 @@ const cases: readonly (readonly [what: string, Comparison])[] = [
 ]
 
 describe("clients see nothing with a finer grain that they cannot see with grain atomic", () => {
-  test.each(some(cases))("%s", (_what, comparison) => {
-    const { excluded, pairs } = compared(comparison)
-    expect(excluded).toBeNull()
-    expect(pairs).toBeGreaterThan(2000)
-  })
+  test.each(isThorough ? cases : cases.filter(([what]) => what === "a write and a close"))(
+    "%s",
+    (_what, comparison) => {
+      const { excluded, pairs } = compared(comparison)
+      expect(excluded).toBeNull()
+      expect(pairs).toBeGreaterThan(2000)
+    },
+  )
 })
 
 describe("with a wrong choice they do see something else", () => {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { zooKeeperConfig } from "../../src/model/zookeeper/index.ts"
+import { some } from "../../test/thorough.ts"
 import { visibleToClients } from "./visible-to-clients.ts"
 
 const small = { clients: 1, attachedTo: 1 }
@@ -9,15 +10,17 @@ const none = { serverCrashes: 0, writes: 0 }
 const coarser = { election: "oracleWithEpoch", newLeaderSteps: "atOnce", snapshotTransfer: "atOnce" }
 
 describe("all histories of a small ensemble are allowed", () => {
-  test.each([
-    ["a write and a watch", {}, { writes: 1, watches: 1 }],
-    ["a node and an expiry", {}, { creates: 1, sessionExpiries: 1 }],
-    ["a node, a watch and a close", {}, { creates: 1, closes: 1, watches: 1 }],
-    ["a write, a watch and a crash", {}, { serverCrashes: 1, writes: 1, watches: 1 }],
-    ["two clients, a write and a watch", { clients: 2 }, { writes: 1, watches: 1 }],
-    ["grain zab", { zookeeper: { ...coarser, grain: "zab" } }, { writes: 1, watches: 1 }],
-    ["grain server", { zookeeper: { ...coarser, grain: "server" } }, { writes: 1, watches: 1 }],
-  ])("%s", (_what, given, budgets) => {
+  test.each(
+    some([
+      ["a write and a watch", {}, { writes: 1, watches: 1 }],
+      ["a node and an expiry", {}, { creates: 1, sessionExpiries: 1 }],
+      ["a node, a watch and a close", {}, { creates: 1, closes: 1, watches: 1 }],
+      ["a write, a watch and a crash", {}, { serverCrashes: 1, writes: 1, watches: 1 }],
+      ["two clients, a write and a watch", { clients: 2 }, { writes: 1, watches: 1 }],
+      ["grain zab", { zookeeper: { ...coarser, grain: "zab" } }, { writes: 1, watches: 1 }],
+      ["grain server", { zookeeper: { ...coarser, grain: "server" } }, { writes: 1, watches: 1 }],
+    ] as const),
+  )("%s", (_what, given, budgets) => {
     const config = zooKeeperConfig.parse({ ...small, ...given, budgets: { ...none, ...budgets } })
     const { excluded, pairs } = visibleToClients(config)
     expect(excluded).toBeNull()

@@ -4,7 +4,7 @@ import { exhaustive, explore } from "../../src/engine/index.ts"
 import type { Property } from "../../src/engine/property.ts"
 import { tolerated } from "../../src/model/quorum/index.ts"
 import { soundBehaviour, type ZooKeeperState, zooKeeper, zooKeeperConfig } from "../../src/model/zookeeper/index.ts"
-import { isThorough, runs } from "../../test/thorough.ts"
+import { isThorough, runs, some } from "../../test/thorough.ts"
 import {
   acknowledgedWritesSurvive,
   anElectionIsRefused,
@@ -50,13 +50,13 @@ const wrongModels: readonly Wrong[] = [
 ]
 
 describe("wrong models", () => {
-  test.each(wrongModels)("$promise.name is broken by $wrong", ({ promise, wrong, given, steps }) => {
+  test.each(some(wrongModels))("$promise.name is broken by $wrong", ({ promise, wrong, given, steps }) => {
     const { verdict, violation } = check({ ...given, zookeeper: wrong }, promise)
     expect([verdict, violation?.length]).toEqual(["violated", steps])
   })
 
-  test.each(wrongModels)("$promise.name holds without $wrong", ({ promise, given }) => {
-    expect(explore(model(given), [promise], { runs: 150 }).verdict).toBe("passed")
+  test.each(some(wrongModels))("$promise.name holds without $wrong", ({ promise, given }) => {
+    expect(explore(model(given), [promise], { runs: runs(150) }).verdict).toBe("passed")
   })
 
   test("with a majority of lost disks, acknowledged writes are lost even without a wrong choice", () => {
@@ -66,17 +66,19 @@ describe("wrong models", () => {
 })
 
 describe("the right model", () => {
-  test.each([
-    ["one crash of three", { budgets: { serverCrashes: 1 } }, 4722],
-    ["three crashes of five", { servers: 5, clients: 0, budgets: { serverCrashes: 3, writes: 0 } }, 19_146],
-    ["one cut", { clients: 0, budgets: { cuts: 3, serverCrashes: 0, writes: 0 } }, null],
-  ] as const)("keeps every promise: %s", (_what, given, states) => {
+  test.each(
+    some([
+      ["one crash of three", { budgets: { serverCrashes: 1 } }, 4722],
+      ["three crashes of five", { servers: 5, clients: 0, budgets: { serverCrashes: 3, writes: 0 } }, 19_146],
+      ["one cut", { clients: 0, budgets: { cuts: 3, serverCrashes: 0, writes: 0 } }, null],
+    ] as const),
+  )("keeps every promise: %s", (_what, given, states) => {
     const report = check(given, ...promises)
     expect(report.verdict).toBe("holds")
     if (states !== null) expect(report.states.distinct).toBe(states)
   })
 
-  test("passes random runs with every fault except lost disks, and reaches every goal", () => {
+  test.runIf(isThorough)("passes random runs with every fault except lost disks, and reaches every goal", () => {
     const budgets = { serverCrashes: 2, cuts: 3, sessionExpiries: 1, clientCrashes: 1, writes: 2, creates: 2, reads: 2 }
     const busy = model({
       clients: 2,
@@ -84,7 +86,7 @@ describe("the right model", () => {
       zookeeper: { electors: "anyQuorum" },
       budgets: { ...budgets, watches: 2 },
     })
-    expect(explore(busy, zooKeeperProperties, { runs: runs(1000) }).verdict).toBe("passed")
+    expect(explore(busy, zooKeeperProperties, { runs: 1_000 }).verdict).toBe("passed")
   })
 
   test("recovers from every state", () => {
@@ -113,11 +115,11 @@ describe("odd ensembles", () => {
     },
   )
 
-  test.each([2, 4, 6])("an ensemble of %i tolerates no more crashes than one with a server less", (size) => {
+  test.each(some([4, 2, 6]))("an ensemble of %i tolerates no more crashes than one with a server less", (size) => {
     expect(toleratedBy(size)).toBe(toleratedBy(size - 1))
   })
 
-  describe.each(["zab", "server"] as const)("with grain %s", (grain) => {
+  describe.each(some(["server", "zab"] as const))("with grain %s", (grain) => {
     const behaviour = { ...soundBehaviour, grain, election: "oracle" } as const
 
     test.each([3, 4, 5])("an ensemble of %i tolerates as many crashes as arithmetic says", (size) => {

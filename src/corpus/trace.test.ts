@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
+import { sample } from "../../test/thorough.ts"
 import { exhaustive } from "../engine/index.ts"
 import { entryOf, readBugs } from "../spec/bugs.ts"
 import { packageRoot } from "../spec/package-root.ts"
@@ -48,7 +49,7 @@ test("steps that no longer break the promise are not kept", () => {
   expect(bugTraceAgain(bug, pair.after, fresh)).toBeNull()
 })
 
-test.each(bugs)("the recorded trace of $id says what its steps change now", (one) => {
+test.each(sample(bugs, ({ id }) => id))("the recorded trace of $id says what its steps change now", (one) => {
   const recorded = readFileSync(join(packageRoot, "traces/bugs", `${one.id}.yaml`), "utf8")
   expect(keptTraceText(one, pairOf(one, systems).before, recorded), `npm run traces -- ${one.id}`).toBe(recorded)
 })

@@ -2,7 +2,7 @@ import { readdirSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
-import { isThorough } from "../../test/thorough.ts"
+import { sample } from "../../test/thorough.ts"
 import { sameData } from "../engine/data.ts"
 import { action, type Model, replay } from "../engine/index.ts"
 import { packageRoot } from "../spec/package-root.ts"
@@ -12,7 +12,7 @@ import { pictureOf } from "./picture.ts"
 const folder = join(packageRoot, "traces")
 const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".yaml"))
 /** Some traces of every kind. */
-const some = files.filter((_, index) => isThorough || index % 12 === 0)
+const some = sample(files)
 
 const traceIn = (name: string) => readTrace(join(folder, name), systems)
 

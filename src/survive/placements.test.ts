@@ -1,5 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
+import { runs } from "../../test/thorough.ts"
 import { upTo } from "../model/up-to.ts"
 import { someFail, someRacks, theseFail } from "./failures.ts"
 import { brokersOf, isQuorumIn, type Layout, racksOf, type Server, type Topic } from "./layout.ts"
@@ -81,8 +82,8 @@ test("the model, run once for each group, stops the same partitions as counting 
       seen.going += (layout.topics[0]?.partitions?.length ?? 0) - found.length
     }
   })
-  fc.assert(property, { seed: 1, numRuns: 40 })
-  expect(Math.min(seen.stopped, seen.going)).toBeGreaterThan(200)
+  fc.assert(property, { seed: 1, numRuns: runs(40) })
+  expect(Math.min(seen.stopped, seen.going)).toBeGreaterThan(runs(200))
 })
 
 const inRacks = (racks: readonly string[], topic: Topic, isRackAware = true): Layout => ({

@@ -2,6 +2,7 @@ import { readdirSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
+import { sample } from "../../test/thorough.ts"
 import { packageRoot } from "../spec/package-root.ts"
 import { readTrace } from "./read.ts"
 import { storyOf, type TraceStory } from "./story.ts"
@@ -73,7 +74,7 @@ describe("the story of a trace", () => {
   })
 
   test("fits a screen for every trace: each line within its width, and few of them up to 15 steps", () => {
-    for (const file of files) {
+    for (const file of sample(files)) {
       const trace = storyIn(file)
       const last = [...trace.steps, ...trace.healing, ...trace.loop].at(-1)?.last ?? 0
       for (const width of [80, 120]) {

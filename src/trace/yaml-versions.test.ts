@@ -2,6 +2,7 @@ import { readdirSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { parse } from "yaml"
+import { sample } from "../../test/thorough.ts"
 import { parseText } from "../spec/document.ts"
 import { readText } from "../spec/file.ts"
 import { packageRoot } from "../spec/package-root.ts"
@@ -47,10 +48,10 @@ test("a trace has only characters that every reader accepts", () => {
 test("so do the traces that come with the package", () => {
   const folder = join(packageRoot, "traces")
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".yaml"))
-  const texts = files.map((file) => [file, readText(join(folder, file))] as const)
+  const texts = sample(files).map((file) => [file, readText(join(folder, file))] as const)
   const differing = texts.filter(
     ([, text]) => JSON.stringify(parse(text, { version: "1.1" })) !== JSON.stringify(parse(text)),
   )
-  expect(texts.length).toBeGreaterThan(100)
+  expect(files.length).toBeGreaterThan(100)
   expect(differing.map(([file]) => file)).toEqual([])
 })

@@ -1,12 +1,16 @@
 import { expect, test } from "vitest"
+import { some } from "../../../test/thorough.ts"
 import { figuresOf, searchedAs, smallStates } from "./driver.ts"
 import { zabFigures } from "./tlc.ts"
 
 const small = zabFigures.filter(({ distinct }) => distinct <= smallStates)
 
-test.each(small)("Zab within $bounds, symmetry $symmetry, has the states and the depth that TLC finds", (figures) => {
-  expect(searchedAs(figures)).toMatchObject(figuresOf(figures))
-})
+test.each(some(small))(
+  "Zab within $bounds, symmetry $symmetry, has the states and the depth that TLC finds",
+  (figures) => {
+    expect(searchedAs(figures)).toMatchObject(figuresOf(figures))
+  },
+)
 
 test("symmetry represents every state", () => {
   const alike = small.filter(({ symmetry }) => symmetry)

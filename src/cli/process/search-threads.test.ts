@@ -111,8 +111,9 @@ function randomRuns(words: readonly string[], threads?: SearchThreads): object {
     },
     isInterrupted() {
       // The first word of the board counts the runs that threads have claimed.
+      // Vitest cannot end a loop that hangs, so this one ends itself after half an hour.
       for (let waits = 0; board !== undefined && Atomics.load(board, 0) < 10n; waits += 1) {
-        expect(waits).toBeLessThan(5_000)
+        expect(waits).toBeLessThan(180_000)
         Atomics.wait(board, 0, Atomics.load(board, 0), 10)
       }
       return false
@@ -144,7 +145,7 @@ test.runIf(isThorough)("random runs go on without a thread that has failed, unti
   const note = "note: a thread has failed, and the others make its runs: no luck today"
   const { code, out, err } = await search(
     "fails while it starts",
-    [...atRandom, "--runs", "100m", "--budget", "5m"],
+    [...atRandom, "--runs", "100m", "--budget", "30m"],
     note,
   )
   expect([code, JSON.parse(out).verdict, err]).toEqual([130, "undecided", expect.stringContaining(note)])

@@ -1,6 +1,7 @@
 import fc from "fast-check"
 import { Immer, current as immersCurrent, original as immersOriginal, isDraft } from "immer"
 import { describe, expect, test } from "vitest"
+import { runs } from "../../../test/thorough.ts"
 import { frozen } from "../data.ts"
 import { changed, current, original } from "./index.ts"
 
@@ -90,7 +91,7 @@ describe("a draft", () => {
       if (isFrozen) expect(frozenThrough(ours)).toBe(true)
       expect(before).toEqual(base())
     })
-    fc.assert(check, { seed: 1, numRuns: 3_000 })
+    fc.assert(check, { seed: 1, numRuns: runs(3_000) })
   })
 
   test("shows its value before and now, by our functions and by those of immer", () => {
@@ -103,7 +104,7 @@ describe("a draft", () => {
       })
       expect(seen).toEqual([after, after, before, before])
     })
-    fc.assert(check, { seed: 1, numRuns: 500 })
+    fc.assert(check, { seed: 1, numRuns: runs(500) })
   })
 
   test("changes only one of two parts that are the same object", () => {

@@ -1,6 +1,7 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
 import { effects, modelOf } from "../../../test/generated/any-effect.ts"
+import { runs } from "../../../test/thorough.ts"
 import { exhaustive } from "../search/exhaustive.ts"
 
 test("any effect changes a row and a plain state in the same way", () => {
@@ -8,5 +9,5 @@ test("any effect changes a row and a plain state in the same way", () => {
     const { verdict } = exhaustive(modelOf(all), [], { verify: true, depth: 4 })
     expect(["holds", "holds-to-bound"]).toContain(verdict)
   })
-  fc.assert(check, { seed: 1, numRuns: 1_000 })
+  fc.assert(check, { seed: 1, numRuns: runs(1_000) })
 })

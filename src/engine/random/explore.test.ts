@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { some } from "../../../test/thorough.ts"
+import { runs, some } from "../../../test/thorough.ts"
 import { dieHard, neverFour } from "../../../test/toys/jugs.ts"
 import { budgetsFall, everyoneServed, oneToken, ring, tokenMadeAgain } from "../../../test/toys/ring.ts"
 import { consistent, twoPhase } from "../../../test/toys/two-phase.ts"
@@ -9,7 +9,7 @@ import { exhaustive } from "../search/exhaustive.ts"
 import { strategies } from "../strategies.ts"
 import { explore } from "./explore.ts"
 
-const seeds = some(Array.from({ length: 20 }, (_, seed) => seed + 1))
+const seeds = Array.from({ length: runs(20) }, (_, seed) => seed + 1)
 const lengths = {
   jugs: exhaustive(dieHard, [neverFour]).violation?.length,
   promise: exhaustive(twoPhase(4, "broken"), [consistent]).violation?.length,
@@ -179,7 +179,7 @@ describe("a caller can stop the shrinking too, and gets the best trace so far", 
     expect(whole.bounds).toEqual([])
   })
 
-  test.each([0.02, 0.1, 0.3, 0.6, 0.9])("after %d of the questions", (part) => {
+  test.each(some([0.02, 0.1, 0.6, 0.3, 0.9]))("after %d of the questions", (part) => {
     const { violation, bounds, asked, effectsAfter } = stopAfter(Math.floor(whole.asked * part))
     expect(violation).toMatchObject({ property: "consistent", shrinkingStopped: true })
     expect(bounds).toEqual([{ bound: "stopped" }])

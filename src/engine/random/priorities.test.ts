@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { some } from "../../../test/thorough.ts"
+import { isThorough, runs, some } from "../../../test/thorough.ts"
 import { consistent, twoPhase } from "../../../test/toys/two-phase.ts"
 import { action, type Model } from "../model.ts"
 import { always } from "../property.ts"
@@ -37,13 +37,16 @@ const notOvertaken = (letters: number) =>
       a === 0 && Object.values(others).every((count) => count === letters) ? { a } : null,
   })
 
+/** Shrinking takes most of the time of these tests, and they are not about it. */
+const effort = isThorough ? {} : { extraRuns: 0, shrinkStatesMax: 300, certifyStatesMax: 0 }
+
 test.each(some([1, 2]))(
   "a step waits while others are taken over and over, which chance alone does not do (seed %i)",
   (seed) => {
-    const found = (strategy: "priorities" | "swarm" | "uniform", runs: number) =>
-      explore(post(13), [notOvertaken(13)], { seed, runs, strategy }).violation?.length
+    const found = (strategy: "priorities" | "swarm" | "uniform", count: number) =>
+      explore(post(13), [notOvertaken(13)], { ...effort, seed, runs: count, strategy }).violation?.length
     expect(found("priorities", 200)).toBe(39)
-    expect([found("swarm", 1_000), found("uniform", 1_000)]).toEqual([undefined, undefined])
+    expect([found("swarm", runs(1_000)), found("uniform", runs(1_000))]).toEqual([undefined, undefined])
   },
 )
 
@@ -70,15 +73,15 @@ const oneReturned = (letters: number) =>
   })
 
 test.each(some([1, 2]))("all steps of an action wait while others are taken (seed %i)", (seed) => {
-  const found = (strategy: "actionPriorities" | "uniform", runs: number) =>
-    explore(postWithReturns(13), [oneReturned(13)], { seed, runs, strategy }).violation?.length
-  expect([found("actionPriorities", 200), found("uniform", 1_000)]).toEqual([52, undefined])
+  const found = (strategy: "actionPriorities" | "uniform", count: number) =>
+    explore(postWithReturns(13), [oneReturned(13)], { ...effort, seed, runs: count, strategy }).violation?.length
+  expect([found("actionPriorities", 200), found("uniform", runs(1_000))]).toEqual([52, undefined])
 })
 
 const strategies = ["priorities", "actionPriorities"] as const
 
 test.each(strategies)("the path of a violation comes to it again, from the seed alone (%s)", (strategy) => {
-  const options = { seed: 3, strategy }
+  const options = { ...effort, seed: 3, strategy }
   const { violation } = explore(twoPhase(5, "broken"), [consistent], options)
   expect(violation).toBeDefined()
   const again = explore(twoPhase(5, "broken"), [consistent], { ...options, path: violation?.path ?? "" })
@@ -125,6 +128,6 @@ test.each(strategies)(
         if (picked[index] !== undefined) expect(tried).toContain(kind)
       }
     })
-    fc.assert(check, { seed: 1, numRuns: 300 })
+    fc.assert(check, { seed: 1, numRuns: runs(300) })
   },
 )

@@ -3,6 +3,7 @@ import { expect, test } from "vitest"
 import { modelOf as anyModelOf, effects, type State } from "../../../test/generated/any-effect.ts"
 import { described } from "../../../test/generated/arbitrary.ts"
 import { modelOf, propertiesOf } from "../../../test/generated/described.ts"
+import { runs } from "../../../test/thorough.ts"
 import { everyoneServed, oneToken, ring, tokenMadeAgain } from "../../../test/toys/ring.ts"
 import { sameData } from "../data.ts"
 import { type Healed, heal } from "../healing.ts"
@@ -86,7 +87,7 @@ test("a walk over rows is a walk over plain states: the same steps, hashes, prom
   const check = fc.property(models, draws, (given, chosen) => {
     expectSameWalks(modelOf(given), propertiesOf(given), chosen)
   })
-  fc.assert(check, { seed: 1, numRuns: 100 })
+  fc.assert(check, { seed: 1, numRuns: runs(100) })
 })
 
 test("both walks offer the same steps in the same order, whatever effects do and however records list their names", () => {
@@ -102,7 +103,7 @@ test("both walks offer the same steps in the same order, whatever effects do and
   const check = fc.property(effects, draws, (all, chosen) => {
     expectSameWalks(anyModelOf(all), properties, chosen)
   })
-  fc.assert(check, { seed: 1, numRuns: 150 })
+  fc.assert(check, { seed: 1, numRuns: runs(150) })
   const set = (what: "set" | "delete", name: "x" | "a.b") =>
     ({ what, key: "each", name, field: "p", to: "1", value: 0 }) as const
   const turned = {
@@ -128,5 +129,5 @@ test("states of a ring have hashes of their own, by which they are counted", () 
     }
     expect(seen.count()).toBe(texts.size)
   })
-  fc.assert(check, { seed: 2, numRuns: 60 })
+  fc.assert(check, { seed: 2, numRuns: runs(60) })
 })

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { loaderOf, memoryPlace } from "../../../test/memory-place.ts"
+import { some } from "../../../test/thorough.ts"
 import { everyoneServed, oneToken, ring, tokenMadeAgain } from "../../../test/toys/ring.ts"
 import { consistent, someoneCommits, twoPhase } from "../../../test/toys/two-phase.ts"
 import { QuorateError } from "../../errors.ts"
@@ -34,7 +35,7 @@ describe("an interrupted search resumes where it was saved", () => {
   const [model, properties] = [twoPhase(6), [consistent, someoneCommits]]
   const undisturbed = result(exhaustive(model, properties))
 
-  test.each([2, 5, 11])("killed during save %i", (killedAt) => {
+  test.each(some([5, 2, 11]))("killed during save %i", (killedAt) => {
     const place = killed(model, properties, killedAt)
     const known = knownStates(loaderOf(place.bytes()))
     expect(known).toMatchObject({ model: "two-phase", isComplete: false, symmetry: false })
@@ -42,7 +43,7 @@ describe("an interrupted search resumes where it was saved", () => {
     expect(knownStates(loaderOf(place.bytes()))).toMatchObject({ distinct: 50_816, isComplete: true })
   })
 
-  test.each([1, 3, 8])("stopped after %i rounds, twice", (rounds) => {
+  test.each(some([3, 1, 8]))("stopped after %i rounds, twice", (rounds) => {
     const place = memoryPlace()
     const stopAfter = (): ExhaustiveOptions => {
       let calls = 0

@@ -5,7 +5,7 @@ import { alike } from "../../../test/generated/alike-arbitrary.ts"
 import { described } from "../../../test/generated/arbitrary.ts"
 import { modelOf, propertiesOf } from "../../../test/generated/described.ts"
 import { type ReferenceReport, referenceSearch } from "../../../test/reference-search.ts"
-import { runs } from "../../../test/thorough.ts"
+import { isThorough, runs } from "../../../test/thorough.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
 import { replay } from "../replay.ts"
@@ -110,7 +110,7 @@ test("bounds of depth and states are exact", () => {
   fc.assert(check, { seed: 5, numRuns: runs(60) })
 })
 
-test("the generated models are not too simple", () => {
+test.runIf(isThorough)("the generated models are not too simple", () => {
   const models = fc.sample(described({ promises, statesMax: 600 }), { seed: 1, numRuns: 120 })
   const found = models.map((given) => referenceSearch(modelOf(given), propertiesOf(given)))
   const sizes = models.map((given) => referenceSearch(modelOf(given), []).distinct)

@@ -57,7 +57,7 @@ test("several threads find the same trace as one", () => {
   expect(expectSame(broken).violation).toMatchObject({ property: "consistent", shortest: true })
 })
 
-test.each(["none", "hasty", "forgetful", "restless"] as const)(
+test.each(some(["none", "hasty", "restless", "forgetful"] as const))(
   "several threads judge a ring the same (fault: %s)",
   (fault) => {
     expectSame(ringOf(fault))
@@ -67,7 +67,7 @@ test.each(["none", "hasty", "forgetful", "restless"] as const)(
 
 test("bounds cut off the same states", () => {
   expect(expectSame(kept, { depth: 6 }).bounds).toEqual([{ bound: "depth", limit: 6 }])
-  for (const maxStates of [1, 2, 100, 5_000]) {
+  for (const maxStates of some([1, 2, 5_000, 100])) {
     const { states, bounds } = expectSame(kept, { maxStates })
     expect(states.distinct).toBe(maxStates)
     expect(bounds).toEqual([{ bound: "states", limit: maxStates }])
@@ -98,7 +98,7 @@ test("a search can stop before it has expanded all states of a round", () => {
 })
 
 test("the other threads can join at any level, or never", () => {
-  for (const source of [broken, ringOf("none"), { of: "counters", upTo: 150, failsAt: 1_000 }] as const) {
+  for (const source of some([broken, ringOf("none"), { of: "counters", upTo: 150, failsAt: 1_000 }] as const)) {
     const alone = resultBy(1, source, {})
     for (const joinsAt of some([30, 300, 100, 1_000, 10 ** 9, 2_000])) {
       const crew = { ...(helpers.crew(3, source, {}).crew as Crew), joinsAt }
@@ -157,9 +157,9 @@ const smallNumbers = () => ({ numbers: new SharedArrayBuffer(400) })
 
 test("rounds that end early because mailboxes are full change no result", () => {
   for (const source of some([kept, broken, ringOf("none"), ringOf("hasty")]))
-    for (const options of [{}, { all: true }, { maxStates: 700 }, { depth: 5 }]) {
+    for (const options of some([{ maxStates: 700 }, { all: true }, { depth: 5 }, {}])) {
       const alone = resultBy(1, source, options)
-      for (const threads of [2, 3])
+      for (const threads of some([2, 3]))
         for (const loops of [{}, { kernelBytes: 0 }])
           expect(resultBy(threads, source, { ...options, ...loops }, smallMailboxes)).toEqual(alone)
     }

@@ -2,8 +2,9 @@ import { expect, test } from "vitest"
 import { verdictOn } from "../../../test/generated/judge-quickly.ts"
 import { alterations } from "../../../test/generated/wrong-zookeeper-history.ts"
 import { zooKeeperHistory } from "../../../test/generated/zookeeper-history.ts"
+import { runs } from "../../../test/thorough.ts"
 
-const histories = 40
+const histories = runs(40)
 
 const generated = (seed: number) => [...zooKeeperHistory({ operations: 40, seed, lost: 0.05, watches: true })]
 

@@ -2,9 +2,10 @@ import { expect, test } from "vitest"
 import { verdictOn } from "../../../test/generated/judge-quickly.ts"
 import { explainedByOneLog } from "../../../test/generated/one-log.ts"
 import { type ZooKeeperEvent, zooKeeperHistory } from "../../../test/generated/zookeeper-history.ts"
+import { runs } from "../../../test/thorough.ts"
 import { newRandom } from "../vectors/random.ts"
 
-const histories = 300
+const histories = runs(300)
 
 /** A small history, often with one answer that may be wrong. */
 function smallHistory(seed: number): readonly ZooKeeperEvent[] {

@@ -14,7 +14,7 @@ const topics = (brokers: number) => ({
 
 describe.each(["cold", "settled", "restarted"])("a cluster with `start: %s`", (start) => {
   test.each(some(sizes))("comes to rest with %i ZooKeeper servers and one to seven brokers", (servers) => {
-    for (const brokers of sizes) {
+    for (const brokers of some(sizes)) {
       const model = clusterOf({ start, zookeeper: { servers }, kafka: { brokers, topics: topics(brokers) } })
       const rest = goOn(model, model.initial)
       expect(clusterHeals.broken(rest)).toBeNull()

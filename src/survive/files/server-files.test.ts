@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest"
+import { cpuSeconds } from "../../../test/time.ts"
 import { propertiesIn } from "./properties.ts"
 import { serverFile, serversOf } from "./server-files.ts"
 
@@ -16,7 +17,8 @@ describe("Java's format", () => {
   })
 
   test("a long run of backslashes is read in linear time", () => {
-    expect(propertiesIn(`a=${"\\".repeat(400_000)}x`, "f")[0]?.value).toHaveLength(200_001)
+    const read = () => expect(propertiesIn(`a=${"\\".repeat(400_000)}x`, "f")[0]?.value).toHaveLength(200_001)
+    expect(cpuSeconds(read)).toBeLessThan(5)
   })
 })
 

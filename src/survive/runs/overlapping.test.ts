@@ -1,5 +1,6 @@
 import { expect, test } from "vitest"
 import { meaning } from "../../../test/operator-files.ts"
+import { runs } from "../../../test/thorough.ts"
 import { type AfterHealing, explore } from "../../engine/index.ts"
 import type { DataPlane } from "../../model/broker/index.ts"
 import { upTo } from "../../model/up-to.ts"
@@ -50,7 +51,7 @@ function asRowsSay(given: Given): AfterHealing<DataPlane> {
 test.each(clusters)("failures that overlap leave the same: %j", (given) => {
   const { model } = trialWith(meaning([], given).cluster, { brokerCrashes: crashes, records: 1 })
   const { verdict, violation } = explore(model, [asRowsSay(given)], {
-    ...{ seed: 1, runs: 80, depth: 40, healEvery: 1, strategy: "uniform" },
+    ...{ seed: 1, runs: runs(80), depth: 40, healEvery: 1, strategy: "uniform" },
   })
   expect({ verdict, where: violation?.where }).toEqual({ verdict: "passed", where: undefined })
 })

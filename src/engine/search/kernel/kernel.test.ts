@@ -5,7 +5,7 @@ import { described } from "../../../../test/generated/arbitrary.ts"
 import { startHelpers } from "../../../../test/generated/helpers.ts"
 import { from, type Source } from "../../../../test/generated/source.ts"
 import { memoryPlace } from "../../../../test/memory-place.ts"
-import { runs } from "../../../../test/thorough.ts"
+import { runs, some } from "../../../../test/thorough.ts"
 import { exhaustive } from "../exhaustive.ts"
 import { MailboxLoops } from "../mailbox-loops.ts"
 import type { ExhaustiveOptions } from "../options.ts"
@@ -65,13 +65,13 @@ describe("the kernel gives the report of the loops in TypeScript", () => {
     fc.assert(check, { seed: 20, numRuns: runs(100) })
   })
 
-  test.each([1, 2])("while the table doubles and components get more bits (threads: %i)", (threads) => {
+  test.each(some([2, 1]))("while the table doubles and components get more bits (threads: %i)", (threads) => {
     const used = watchLoops()
     for (const [source, report] of expected) expect(search(source, {}, threads)).toEqual(report)
     expect(used()).toEqual({ kernel: true, typeScript: false })
   })
 
-  test.each([1, 2])("with fingerprints (threads: %i)", (threads) => {
+  test.each(some([2, 1]))("with fingerprints (threads: %i)", (threads) => {
     for (const [source, report] of expected) {
       let calls = 0
       const memoryLeft = () => (++calls > 9 && calls <= 9 + threads ? 0 : Number.POSITIVE_INFINITY)
@@ -79,7 +79,7 @@ describe("the kernel gives the report of the loops in TypeScript", () => {
     }
   })
 
-  test.each([1, 2])("at addresses above 2 GB, which are negative as 32-bit integers (threads: %i)", (threads) => {
+  test.each(some([2, 1]))("at addresses above 2 GB, which are negative as 32-bit integers (threads: %i)", (threads) => {
     const { take } = Memory.prototype
     vi.spyOn(Memory.prototype, "take").mockImplementationOnce(function (this: Memory, bytes) {
       take.call(this, 2 ** 31)
@@ -89,7 +89,7 @@ describe("the kernel gives the report of the loops in TypeScript", () => {
   })
 })
 
-describe.each([1, 2, 3, 4, 5, 8, 9])("rows of %i words", (words) => {
+describe.each(some([1, 2, 3, 4, 8, 9, 5]))("rows of %i words", (words) => {
   const count = words * 32 - 12
 
   test("are written whole, whichever value a step overwrites", () => {
@@ -120,10 +120,10 @@ describe("the loops in TypeScript", () => {
     expect(used()).toEqual({ kernel: true, typeScript: true })
   })
 
-  test.each([1, 2])("can take over after any round (threads: %i)", (threads) => {
+  test.each(some([2, 1]))("can take over after any round (threads: %i)", (threads) => {
     const source: Source = { of: "two-phase", managers: 4, promise: "broken" }
     const report = reference(source)
-    for (let full = 0; full < 16; full += 1) {
+    for (const full of some([...Array(16).keys()])) {
       let calls = 0
       vi.spyOn(KernelLoops.prototype, "hasRoom").mockImplementation(() => calls++ < full)
       expect(search(source, {}, threads)).toEqual(report)
@@ -132,11 +132,13 @@ describe("the loops in TypeScript", () => {
   })
 })
 
-test.each([
-  { saved: {}, continued: { kernelBytes: 0 } },
-  { saved: { kernelBytes: 0 }, continued: {} },
-  { saved: {}, continued: { kernelBytes: 1 } },
-])("a search that was saved with $saved goes on with $continued", ({ saved, continued }) => {
+test.each(
+  some([
+    { saved: {}, continued: { kernelBytes: 0 } },
+    { saved: { kernelBytes: 0 }, continued: {} },
+    { saved: {}, continued: { kernelBytes: 1 } },
+  ] as const),
+)("a search that was saved with $saved goes on with $continued", ({ saved, continued }) => {
   const place = memoryPlace()
   const checkpoint = () => ({ ...place.checkpoint(), isDue: () => false })
   search(twoPhase, { ...saved, maxStates: 20_000, checkpoint: checkpoint() })

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest"
+import { some } from "../../../../test/thorough.ts"
 import { enabledSteps, type Image, initialState, type Model, type Symmetry } from "../../../engine/index.ts"
 import { take } from "../../../engine/walk.ts"
 import { asyncIsrConfig } from "./async-isr/config.ts"
@@ -74,7 +75,7 @@ function expectAlike<S extends object>(model: Model<S>): void {
 }
 
 describe("interchangeable replicas", () => {
-  test.each(publishedSpecs)("can swap their ids in $module", ({ model }) => {
+  test.each(some(publishedSpecs))("can swap their ids in $module", ({ model }) => {
     expectAlike(model(publishedConfig.parse({ replicas: 2, maxLeaderEpoch: 1 })))
     expectAlike(model(publishedConfig.parse({ replicas: 3, logSize: 1, maxRecords: 1, maxLeaderEpoch: 0 })))
   })

@@ -1,5 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are variables of Compose
 import { expect, test } from "vitest"
+import { cpuSeconds } from "../../../../test/time.ts"
 import { variablesIn } from "./env-file.ts"
 import { interpolated, type Scope } from "./interpolation.ts"
 
@@ -21,8 +22,11 @@ test.each([
 ])("%s is unknown", (text, value) => expect(interpolated(text, scope)).toEqual({ value, isUnknown: true }))
 
 test("deep nesting and doubling end quickly", () => {
-  expect(interpolated(`${"${B:-".repeat(50_000)}3${"}".repeat(50_000)}`, scope).value).toBe("3")
-  expect(variablesIn(`X=x\n${"X=$X$X\n".repeat(100)}`, ".env", scope).get("X")?.isUnknown).toBe(true)
+  const seconds = cpuSeconds(() => {
+    expect(interpolated(`${"${B:-".repeat(50_000)}3${"}".repeat(50_000)}`, scope).value).toBe("3")
+    expect(variablesIn(`X=x\n${"X=$X$X\n".repeat(100)}`, ".env", scope).get("X")?.isUnknown).toBe(true)
+  })
+  expect(seconds).toBeLessThan(5)
 })
 
 test("a file of variables has comments, quotes and earlier variables", () => {

@@ -176,7 +176,7 @@ steps:
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 1 → 0
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 2, partition: orders-0, value: 2}"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 2, partition: orders-0, value: 2}"
       clientChannels.client1>broker2: "+ {kind: Produce, partition: orders-0, value: 2, acks: all}"
       counters.records: 1 → 2
   - action: RestartBroker # 7

@@ -34,7 +34,7 @@ steps:
       budgets.records: 2 → 1
       replicas.2/orders-0.log: "[] → [{epoch: 0, value: 1}]"
       replicas.2/orders-0.leadership.waiting: "+ {client: client1, offset: 0, value: 1}"
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 2, partition: orders-0, value: 1}"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       counters.records: 0 → 1
       history.origins: "{} → {1: [1]}"
   - action: ElectPreferredLeader # 2
@@ -64,7 +64,7 @@ steps:
       replicas.2/orders-0.leadership: "{controllerEpoch: 1, isr: [2, 1], pending: none, startOffset: 0, foll… → none"
       replicas.2/orders-0.fetcher: "none → {state: fetching, awaiting: true}"
       clients.client1.stale: false → true
-      clients.client1.outstanding.producer: "{kind: Produce, broker: 2, partition: orders-0, value: 1} → none"
+      clients.client1.pipeline.requests: "− {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       fetchChannels.broker2>broker1: "+ {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 1, lastFet…"
       controllers.2.states.orders-0.leader: 2 → 1
       controllers.2.states.orders-0.leaderEpoch: 0 → 1

@@ -39,8 +39,8 @@ steps:
       replicas.1/orders-0.log: "[] → [{epoch: 0, value: 1}]"
       replicas.1/orders-0.highWatermark: 0 → 1
       checkpoints.1.orders-0: 0 → 1
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 1, partition: orders-0, value: 1}"
-      clients.client1.batch: "none → {partition: orders-0, value: 1, acks: all, stamp: none, renumbered: f…"
+      clients.client1.pipeline.batches: "+ {partition: orders-0, value: 1, acks: all, stamp: none, renumbered: f…"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: orders-0, value: 1}"
       clientChannels.broker1>client1: "+ {kind: ProduceResponse, partition: orders-0, value: 1, error: none}"
       counters.records: 0 → 1
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
@@ -49,7 +49,7 @@ steps:
     choice: { client: 1, role: producer }
     changes:
       clients.client1.stale: false → true
-      clients.client1.outstanding.producer: "{kind: Produce, broker: 1, partition: orders-0, value: 1} → none"
+      clients.client1.pipeline.requests: "− {kind: Produce, broker: 1, partition: orders-0, value: 1}"
       clientChannels.broker1>client1: "− {kind: ProduceResponse, partition: orders-0, value: 1, error: none}"
   - action: HealLink # 4
     choice: { from: broker1, to: client1 }
@@ -65,5 +65,5 @@ steps:
       replicas.1/orders-0.log: "+ {epoch: 0, value: 1}"
       replicas.1/orders-0.highWatermark: 1 → 2
       checkpoints.1.orders-0: 1 → 2
-      clients.client1.batch: "{partition: orders-0, value: 1, acks: all, stamp: none, renumbered: f… → none"
+      clients.client1.pipeline.batches: "− {partition: orders-0, value: 1, acks: all, stamp: none, renumbered: f…"
       history.acknowledged.orders-0: "+ {topicId: 1, offset: 1, value: 1}"

@@ -37,7 +37,7 @@ steps:
     changes:
       replicas.1/orders-0.log: "[] → [{epoch: 1, value: 1}]"
       replicas.1/orders-0.leadership.waiting: "+ {client: client1, offset: 0, value: 1}"
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 1, partition: orders-0, value: 1}"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: orders-0, value: 1}"
       counters.records: 0 → 1
       budgets.records: 2 → 1
       history.origins: "{} → {1: [1]}"
@@ -75,7 +75,7 @@ steps:
       replicas.1/orders-0.leadership.pending: "{isr: [1]} → none"
       replicas.1/orders-0.leadership.waiting: "− {client: client1, offset: 0, value: 1}"
       checkpoints.1.orders-0: 0 → 1
-      clients.client1.outstanding.producer: "{kind: Produce, broker: 1, partition: orders-0, value: 1} → none"
+      clients.client1.pipeline.requests: "− {kind: Produce, broker: 1, partition: orders-0, value: 1}"
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
       controllerChannels.controller>broker1: "− {kind: AlterPartitionResponse, brokerEpoch: 1, partition: orders-0, r…"
   - action: HandleFetch # 8

@@ -57,8 +57,8 @@ steps:
       replicas.1/orders-0.leadership.waiting: "+ {client: client1, offset: 1, value: 2}"
       replicas.2/orders-0.fetcher.state: fetching → failed
       replicas.2/orders-0.fetcher.awaiting: true → false
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 1, partition: orders-0, value: 2}"
-      clients.client1.batch: "none → {partition: orders-0, value: 2, acks: all, stamp: {id: client1, epoch…"
+      clients.client1.pipeline.batches: "+ {partition: orders-0, value: 2, acks: all, stamp: {id: client1, epoch…"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: orders-0, value: 2}"
       clients.client1.numbering.partitions.orders-0.next: 1 → 2
       fetchChannels.broker2>broker1: "− {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 0, lastFet…"
       counters.records: 1 → 2
@@ -81,8 +81,8 @@ healing:
       replicas.1/orders-0.leadership.isr: "[1, 2] → [1]"
       replicas.1/orders-0.leadership.waiting: "− {client: client1, offset: 1, value: 2}"
       checkpoints.1.orders-0: 1 → 2
-      clients.client1.outstanding.producer: "{kind: Produce, broker: 1, partition: orders-0, value: 2} → none"
-      clients.client1.batch: "{partition: orders-0, value: 2, acks: all, stamp: {id: client1, epoch… → none"
+      clients.client1.pipeline.batches: "− {partition: orders-0, value: 2, acks: all, stamp: {id: client1, epoch…"
+      clients.client1.pipeline.requests: "− {kind: Produce, broker: 1, partition: orders-0, value: 2}"
       controllers.1.states.orders-0.isr: "[1, 2] → [1]"
       controllers.1.states.orders-0.version: 0 → 1
       history.zkCompacted: 1000019 → 1000020

@@ -30,7 +30,7 @@ steps:
       budgets.records: 2 → 1
       replicas.2/orders-0.log: "[] → [{epoch: 0, value: 1}]"
       replicas.2/orders-0.leadership.waiting: "+ {client: client1, offset: 0, value: 1}"
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 2, partition: orders-0, value: 1}"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       counters.records: 0 → 1
       history.origins: "{} → {1: [1]}"
   - action: HandleFetch # 2
@@ -65,7 +65,7 @@ steps:
       replicas.2/orders-0.leadership: "{controllerEpoch: 1, isr: [2, 1], pending: none, startOffset: 0, foll… → none"
       replicas.2/orders-0.fetcher: "none → {state: truncating, awaiting: true}"
       clients.client1.stale: false → true
-      clients.client1.outstanding.producer: "{kind: Produce, broker: 2, partition: orders-0, value: 1} → none"
+      clients.client1.pipeline.requests: "− {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       fetchChannels.broker2>broker1: "+ {kind: OffsetsForLeaderEpoch, partition: orders-0, leaderEpoch: none,…"
       controllers.2.states.orders-0.leader: 2 → 1
       controllers.2.states.orders-0.leaderEpoch: 0 → 1
@@ -131,7 +131,7 @@ steps:
       budgets.records: 1 → 0
       replicas.1/orders-0.log: "[] → [{epoch: 1, value: 2}]"
       replicas.1/orders-0.leadership.waiting: "+ {client: client1, offset: 0, value: 2}"
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 1, partition: orders-0, value: 2}"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: orders-0, value: 2}"
       counters.records: 1 → 2
       history.origins: "{1: [1]} → {1: [1], 2: [1]}"
   - action: ConnectToZooKeeper # 8
@@ -167,7 +167,7 @@ steps:
       replicas.1/orders-0.leadership: "{controllerEpoch: 1, isr: [2, 1], pending: none, startOffset: 0, foll… → none"
       replicas.1/orders-0.fetcher: "none → {state: truncating, awaiting: true}"
       clients.client1.stale: false → true
-      clients.client1.outstanding.producer: "{kind: Produce, broker: 1, partition: orders-0, value: 2} → none"
+      clients.client1.pipeline.requests: "− {kind: Produce, broker: 1, partition: orders-0, value: 2}"
       fetchChannels.broker1>broker2: "+ {kind: OffsetsForLeaderEpoch, partition: orders-0, leaderEpoch: none,…"
       controllers.2.live: "{2: 1000015} → {1: 1000026, 2: 1000015}"
       history.zkCompacted: 1000024 → 1000026

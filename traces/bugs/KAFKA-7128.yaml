@@ -32,7 +32,7 @@ steps:
       budgets.records: 1 → 0
       replicas.2/orders-0.log: "[] → [{epoch: 0, value: 1}]"
       replicas.2/orders-0.leadership.waiting: "+ {client: client1, offset: 0, value: 1}"
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 2, partition: orders-0, value: 1}"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       counters.records: 0 → 1
       history.origins: "{} → {1: [1]}"
   - action: HandleFetch # 2
@@ -71,7 +71,7 @@ steps:
       replicas.2/orders-0.leadership.isr: "[2, 3, 1] → [2, 1]"
       replicas.2/orders-0.leadership.waiting: "− {client: client1, offset: 0, value: 1}"
       checkpoints.2.orders-0: 0 → 1
-      clients.client1.outstanding.producer: "{kind: Produce, broker: 2, partition: orders-0, value: 1} → none"
+      clients.client1.pipeline.requests: "− {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       controllers.2.states.orders-0.isr: "[2, 3, 1] → [2, 1]"
       controllers.2.states.orders-0.version: 1 → 2
       history.zkCompacted: 1000022 → 1000023

@@ -124,7 +124,7 @@ steps:
       replicas.1/orders-0.epochs: "[] → [{epoch: 1, startOffset: 0}]"
       replicas.2/orders-0.leadership.followers.1: 0 → 1
       replicas.2/orders-0.leadership.waiting: "+ {client: client1, offset: 0, value: 1}"
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 2, partition: orders-0, value: 1}"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       fetchChannels.broker1>broker2.0.offset: 0 → 1
       fetchChannels.broker3>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: none, last…"
       counters.records: 0 → 1

@@ -35,8 +35,8 @@ steps:
       replicas.2/orders-0.log: "[] → [{epoch: 0, value: 1}]"
       replicas.2/orders-0.epochs: "[] → [{epoch: 0, startOffset: 0}]"
       replicas.2/orders-0.leadership.waiting: "+ {client: client1, offset: 0, value: 1}"
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 2, partition: orders-0, value: 1}"
-      clients.client1.batch: "none → {partition: orders-0, value: 1, acks: all, stamp: none, renumbered: f…"
+      clients.client1.pipeline.batches: "+ {partition: orders-0, value: 1, acks: all, stamp: none, renumbered: f…"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       counters.records: 0 → 1
       history.origins: "{} → {1: [1]}"
   - action: HandleFetch # 2
@@ -52,8 +52,8 @@ steps:
       replicas.2/orders-0.leadership.followers.1: 0 → 1
       replicas.2/orders-0.leadership.waiting: "− {client: client1, offset: 0, value: 1}"
       checkpoints.2.orders-0: 0 → 1
-      clients.client1.outstanding.producer: "{kind: Produce, broker: 2, partition: orders-0, value: 1} → none"
-      clients.client1.batch: "{partition: orders-0, value: 1, acks: all, stamp: none, renumbered: f… → none"
+      clients.client1.pipeline.batches: "− {partition: orders-0, value: 1, acks: all, stamp: none, renumbered: f…"
+      clients.client1.pipeline.requests: "− {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
   - action: Produce # 4
     choice: { client: 1, partition: orders-0, acks: all }
@@ -61,8 +61,8 @@ steps:
       budgets.records: 1 → 0
       replicas.2/orders-0.log: "+ {epoch: 0, value: 2}"
       replicas.2/orders-0.leadership.waiting: "+ {client: client1, offset: 1, value: 2}"
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 2, partition: orders-0, value: 2}"
-      clients.client1.batch: "none → {partition: orders-0, value: 2, acks: all, stamp: none, renumbered: f…"
+      clients.client1.pipeline.batches: "+ {partition: orders-0, value: 2, acks: all, stamp: none, renumbered: f…"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 2, partition: orders-0, value: 2}"
       counters.records: 1 → 2
       history.origins: "{1: [1]} → {1: [1], 2: [1]}"
   - action: ElectPreferredLeader # 5
@@ -92,7 +92,7 @@ steps:
       replicas.2/orders-0.leadership: "{controllerEpoch: 1, isr: [2, 1], pending: none, startOffset: 0, foll… → none"
       replicas.2/orders-0.fetcher: "none → {state: fetching, awaiting: true}"
       clients.client1.stale: false → true
-      clients.client1.outstanding.producer: "{kind: Produce, broker: 2, partition: orders-0, value: 2} → none"
+      clients.client1.pipeline.requests: "− {kind: Produce, broker: 2, partition: orders-0, value: 2}"
       fetchChannels.broker2>broker1: "+ {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: none, last…"
       controllers.2.states.orders-0.leader: 2 → 1
       controllers.2.states.orders-0.leaderEpoch: 0 → 1
@@ -110,7 +110,7 @@ steps:
       replicas.1/orders-0.log: "+ {epoch: 1, value: 2}"
       replicas.1/orders-0.epochs: "+ {epoch: 1, startOffset: 1}"
       replicas.1/orders-0.leadership.waiting: "+ {client: client1, offset: 1, value: 2}"
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 1, partition: orders-0, value: 2}"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: orders-0, value: 2}"
   - action: ReverseReplicas # 8
     choice: { broker: 2, partition: orders-0 }
     changes:
@@ -170,7 +170,7 @@ steps:
       replicas.2/orders-0.leadership: "none → {controllerEpoch: 1, isr: [2, 1], pending: none, startOffset: 1, foll…"
       replicas.2/orders-0.fetcher: "{state: fetching, awaiting: true} → none"
       clients.client1.stale: false → true
-      clients.client1.outstanding.producer: "{kind: Produce, broker: 1, partition: orders-0, value: 2} → none"
+      clients.client1.pipeline.requests: "− {kind: Produce, broker: 1, partition: orders-0, value: 2}"
       fetchChannels.broker1>broker2: "+ {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: none, last…"
       controllers.2.states.orders-0.leader: 1 → 2
       controllers.2.states.orders-0.leaderEpoch: 2 → 3

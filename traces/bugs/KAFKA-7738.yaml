@@ -70,7 +70,7 @@ steps:
     changes:
       budgets.records: 1 → 0
       clients.client1.stale: false → true
-      clients.client1.batch: "none → {partition: orders-0, value: 1, acks: all, stamp: {id: client1, epoch…"
+      clients.client1.pipeline.batches: "+ {partition: orders-0, value: 1, acks: all, stamp: {id: client1, epoch…"
       clients.client1.numbering.partitions: "{} → {orders-0: {epoch: 0, next: 1}}"
       counters.records: 0 → 1
   - action: RequestMetadata # 5

@@ -32,8 +32,8 @@ steps:
       budgets.records: 1 → 0
       replicas.2/orders-0.log: "[] → [{epoch: 0, value: 1}]"
       replicas.2/orders-0.leadership.waiting: "+ {client: client1, offset: 0, value: 1}"
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 2, partition: orders-0, value: 1}"
-      clients.client1.batch: "none → {partition: orders-0, value: 1, acks: all, stamp: none, renumbered: f…"
+      clients.client1.pipeline.batches: "+ {partition: orders-0, value: 1, acks: all, stamp: none, renumbered: f…"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       counters.records: 0 → 1
       history.origins: "{} → {1: [1]}"
   - action: HandleFetch # 2
@@ -75,7 +75,7 @@ steps:
       replicas.2/orders-0.leadership: "{controllerEpoch: 1, isr: [2, 1], pending: none, startOffset: 0, foll… → none"
       replicas.2/orders-0.fetcher: "none → {state: fetching, awaiting: true}"
       clients.client1.stale: false → true
-      clients.client1.outstanding.producer: "{kind: Produce, broker: 2, partition: orders-0, value: 1} → none"
+      clients.client1.pipeline.requests: "− {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       fetchChannels.broker2>broker1: "+ {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 1, lastFet…"
       controllers.2.states.orders-0.leader: 2 → 1
       controllers.2.states.orders-0.leaderEpoch: 0 → 1
@@ -92,7 +92,7 @@ steps:
     changes:
       replicas.1/orders-0.log: "+ {epoch: 1, value: 1}"
       replicas.1/orders-0.leadership.waiting: "+ {client: client1, offset: 1, value: 1}"
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 1, partition: orders-0, value: 1}"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: orders-0, value: 1}"
   - action: HandleFetch # 7
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:
@@ -115,8 +115,8 @@ steps:
       replicas.1/orders-0.leadership.followers.2: 1 → 2
       replicas.1/orders-0.leadership.waiting: "− {client: client1, offset: 1, value: 1}"
       checkpoints.1.orders-0: 1 → 2
-      clients.client1.outstanding.producer: "{kind: Produce, broker: 1, partition: orders-0, value: 1} → none"
-      clients.client1.batch: "{partition: orders-0, value: 1, acks: all, stamp: none, renumbered: f… → none"
+      clients.client1.pipeline.batches: "− {partition: orders-0, value: 1, acks: all, stamp: none, renumbered: f…"
+      clients.client1.pipeline.requests: "− {kind: Produce, broker: 1, partition: orders-0, value: 1}"
       fetchChannels.broker1>broker2: "+ {kind: FetchResponse, partition: orders-0, offset: 2, leaderEpoch: 1,…"
       fetchChannels.broker2>broker1: "− {kind: Fetch, partition: orders-0, offset: 2, leaderEpoch: 1, lastFet…"
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 1, value: 1}]"

@@ -73,8 +73,9 @@ steps:
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 2 → 1
+      clients.client1.pipeline.batches: "+ {partition: orders-0, value: 1, acks: all, stamp: {id: client1, epoch…"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: orders-0, value: 1}"
       clients.client1.numbering.partitions: "{} → {orders-0: {epoch: 0, next: 1}}"
-      clients.client1.sending.orders-0: "absent → {batch: {partition: orders-0, value: 1, acks: all, stamp: {id: client…"
       clientChannels.broker1>client1: "+ {kind: ProduceResponse, partition: orders-0, value: 1, error: NOT_LEA…"
       counters.records: 0 → 1
   - action: Produce # 4
@@ -84,8 +85,9 @@ steps:
       replicas.1/payments-0.log: "+ {epoch: 0, value: 2, producer: {id: client1, epoch: 0, sequence: 0}}"
       replicas.1/payments-0.highWatermark: 0 → 1
       checkpoints.1.payments-0: 0 → 1
+      clients.client1.pipeline.batches: "+ {partition: payments-0, value: 2, acks: all, stamp: {id: client1, epo…"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: payments-0, value: 2}"
       clients.client1.numbering.partitions.payments-0: "absent → {epoch: 0, next: 1}"
-      clients.client1.sending.payments-0: "absent → {batch: {partition: payments-0, value: 2, acks: all, stamp: {id: clie…"
       clientChannels.broker1>client1: "+ {kind: ProduceResponse, partition: payments-0, value: 2, error: none}"
       counters.records: 1 → 2
       history.acknowledged.payments-0: "absent → [{topicId: 2, offset: 0, value: 2}]"
@@ -94,7 +96,7 @@ steps:
     choice: { client: 1, partition: payments-0, role: producer }
     changes:
       clients.client1.stale: false → true
-      clients.client1.sending.payments-0.request: "{kind: Produce, broker: 1, partition: payments-0, value: 2} → none"
+      clients.client1.pipeline.requests: "[{kind: Produce, broker: 1, partition: orders-0, value: 1}, {kind: Pr… → [{kind: Produce, broker: 1, partition: orders-0, value: 1}]"
       clientChannels.broker1>client1: "− {kind: ProduceResponse, partition: orders-0, value: 1, error: NOT_LEA…  − {kind: ProduceResponse, partition: payments-0, value: 2, error:…"
   - action: HealLink # 6
     choice: { from: broker1, to: client1 }
@@ -105,16 +107,16 @@ steps:
     changes:
       clients.client1.metadata.partitions.orders-0: "{topicId: 1, leader: 1, leaderEpoch: 0} → absent"
       clients.client1.stale: true → false
+      clients.client1.pipeline.batches: "− {partition: orders-0, value: 1, acks: all, stamp: {id: client1, epoch…"
       clients.client1.numbering.epoch: 0 → 1
       clients.client1.numbering.partitions.orders-0.epoch: 0 → 1
       clients.client1.numbering.partitions.orders-0.next: 1 → 0
-      clients.client1.sending.orders-0.batch: "{partition: orders-0, value: 1, acks: all, stamp: {id: client1, epoch… → none"
   - action: RetryProduce # 8
     choice: { client: 1, partition: payments-0 }
     changes:
       replicas.1/payments-0.log: "+ {epoch: 0, value: 2, producer: {id: client1, epoch: 1, sequence: 0}}"
       replicas.1/payments-0.highWatermark: 1 → 2
       checkpoints.1.payments-0: 1 → 2
+      clients.client1.pipeline.batches: "− {partition: payments-0, value: 2, acks: all, stamp: {id: client1, epo…"
       clients.client1.numbering.partitions.payments-0.epoch: 0 → 1
-      clients.client1.sending.payments-0: "{batch: {partition: payments-0, value: 2, acks: all, stamp: {id: clie… → absent"
       history.acknowledged.payments-0: "+ {topicId: 2, offset: 1, value: 2}"

@@ -41,8 +41,8 @@ steps:
       replicas.1/orders-0.log: "+ {epoch: 0, value: 1, producer: {id: client1, epoch: 0, sequence: 0}}"
       replicas.1/orders-0.highWatermark: 0 → 1
       checkpoints.1.orders-0: 0 → 1
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 1, partition: orders-0, value: 1}"
-      clients.client1.batch: "none → {partition: orders-0, value: 1, acks: all, stamp: {id: client1, epoch…"
+      clients.client1.pipeline.batches: "+ {partition: orders-0, value: 1, acks: all, stamp: {id: client1, epoch…"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: orders-0, value: 1}"
       clients.client1.numbering.partitions: "{} → {orders-0: {epoch: 0, next: 1}}"
       clientChannels.broker1>client1: "+ {kind: ProduceResponse, partition: orders-0, value: 1, error: none}"
       counters.records: 0 → 1
@@ -52,7 +52,7 @@ steps:
     choice: { client: 1, role: producer }
     changes:
       clients.client1.stale: false → true
-      clients.client1.outstanding.producer: "{kind: Produce, broker: 1, partition: orders-0, value: 1} → none"
+      clients.client1.pipeline.requests: "− {kind: Produce, broker: 1, partition: orders-0, value: 1}"
       clientChannels.broker1>client1: "− {kind: ProduceResponse, partition: orders-0, value: 1, error: none}"
   - action: HealLink # 4
     choice: { from: broker1, to: client1 }
@@ -65,8 +65,8 @@ steps:
   - action: RetryProduce # 6
     choice: { client: 1 }
     changes:
-      clients.client1.batch.stamp.epoch: 0 → 1
-      clients.client1.batch.renumbered: false → true
+      clients.client1.pipeline.batches.0.stamp.epoch: 0 → 1
+      clients.client1.pipeline.batches.0.renumbered: false → true
       clients.client1.numbering.epoch: 0 → 1
       clients.client1.numbering.partitions.orders-0.epoch: 0 → 1
   - action: RetryProduce # 7
@@ -75,5 +75,5 @@ steps:
       replicas.1/orders-0.log: "+ {epoch: 0, value: 1, producer: {id: client1, epoch: 1, sequence: 0}}"
       replicas.1/orders-0.highWatermark: 1 → 2
       checkpoints.1.orders-0: 1 → 2
-      clients.client1.batch: "{partition: orders-0, value: 1, acks: all, stamp: {id: client1, epoch… → none"
+      clients.client1.pipeline.batches: "− {partition: orders-0, value: 1, acks: all, stamp: {id: client1, epoch…"
       history.acknowledged.orders-0: "+ {topicId: 1, offset: 1, value: 1}"

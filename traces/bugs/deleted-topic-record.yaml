@@ -30,7 +30,7 @@ steps:
       budgets.records: 1 → 0
       replicas.1/orders-0.log: "[] → [{epoch: 0, value: 1}]"
       replicas.1/orders-0.leadership.waiting: "+ {client: client1, offset: 0, value: 1}"
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 1, partition: orders-0, value: 1}"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: orders-0, value: 1}"
       counters.records: 0 → 1
       history.origins: "{} → {1: [1]}"
   - action: HandleFetch # 2
@@ -73,7 +73,7 @@ steps:
       replicas.2/orders-0: "{topicId: 1, log: [], logStart: 0, epochs: [], inUse: true, highWater… → none"
       checkpoints.{1,2}: "{orders-0: 0, payments-0: 0} → {payments-0: 0}"
       clients.client1.stale: false → true
-      clients.client1.outstanding.producer: "{kind: Produce, broker: 1, partition: orders-0, value: 1} → none"
+      clients.client1.pipeline.requests: "− {kind: Produce, broker: 1, partition: orders-0, value: 1}"
       controllers.1.topics.orders: "{topicId: 1, assignment: [[1, 2]], version: 0} → absent"
       controllers.1.states.orders-0: "{leader: 1, isr: [1, 2], leaderEpoch: 0, controllerEpoch: 1, version:… → absent"
       history.zkCompacted: 1000023 → 1000025

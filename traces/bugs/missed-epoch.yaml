@@ -60,7 +60,7 @@ steps:
       replicas.2/orders-0.leadership.followers.3: 0 → 1
       replicas.2/orders-0.leadership.waiting: "+ {client: client1, offset: 0, value: 1}"
       replicas.3/orders-0.epochs: "[] → [{epoch: 1, startOffset: 0}]"
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 2, partition: orders-0, value: 1}"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 1, lastFet…"
       fetchChannels.broker3>broker2.0.offset: 0 → 1
       fetchChannels.broker3>broker2.0.lastFetchedEpoch: none → 1
@@ -83,7 +83,7 @@ steps:
       replicas.3/orders-0.fetcher.state: fetching → fenced
       replicas.3/orders-0.fetcher.awaiting: true → false
       checkpoints.2.orders-0: 0 → 1
-      clients.client1.outstanding.producer: "{kind: Produce, broker: 2, partition: orders-0, value: 1} → none"
+      clients.client1.pipeline.requests: "− {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       fetchChannels.broker3>broker2: "− {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 1, lastFet…"
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
       followers.2.position: 8 → 10

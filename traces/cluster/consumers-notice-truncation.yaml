@@ -26,8 +26,8 @@ steps:
       budgets.records: 3 → 2
       replicas.2/orders-0.log: "+ {epoch: 0, value: 1, producer: {id: client1, epoch: 0, sequence: 0}}"
       replicas.2/orders-0.leadership.waiting: "+ {client: client1, offset: 0, value: 1}"
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 2, partition: orders-0, value: 1}"
-      clients.client1.batch: "none → {partition: orders-0, value: 1, acks: all, stamp: {id: client1, epoch…"
+      clients.client1.pipeline.batches: "+ {partition: orders-0, value: 1, acks: all, stamp: {id: client1, epoch…"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       clients.client1.numbering.partitions: "{} → {orders-0: {epoch: 0, next: 1}}"
       counters.records: 0 → 1
       history.origins: "{} → {1: [1]}"
@@ -49,8 +49,8 @@ steps:
       replicas.2/orders-0.leadership.isr: "[2, 1] → [2]"
       replicas.2/orders-0.leadership.waiting: "− {client: client1, offset: 0, value: 1}"
       checkpoints.2.orders-0: 0 → 1
-      clients.client1.outstanding.producer: "{kind: Produce, broker: 2, partition: orders-0, value: 1} → none"
-      clients.client1.batch: "{partition: orders-0, value: 1, acks: all, stamp: {id: client1, epoch… → none"
+      clients.client1.pipeline.batches: "− {partition: orders-0, value: 1, acks: all, stamp: {id: client1, epoch…"
+      clients.client1.pipeline.requests: "− {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       controllers.1.states.orders-0.isr: "[2, 1] → [2]"
       controllers.1.states.orders-0.version: 0 → 1
       history.zkCompacted: 1000019 → 1000020

@@ -24,8 +24,8 @@ steps:
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 1 → 0
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 1, partition: orders-0, value: 1}"
-      clients.client1.batch: "none → {partition: orders-0, value: 1, acks: all, stamp: {id: client1, epoch…"
+      clients.client1.pipeline.batches: "+ {partition: orders-0, value: 1, acks: all, stamp: {id: client1, epoch…"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: orders-0, value: 1}"
       clients.client1.numbering.partitions: "{} → {orders-0: {epoch: 0, next: 1}}"
       clientChannels.client1>broker1: "+ {kind: Produce, partition: orders-0, value: 1, acks: all, stamp: {id:…"
       counters.records: 0 → 1
@@ -48,7 +48,7 @@ steps:
     choice: { client: 1, role: producer }
     changes:
       clients.client1.stale: false → true
-      clients.client1.outstanding.producer: "{kind: Produce, broker: 1, partition: orders-0, value: 1} → none"
+      clients.client1.pipeline.requests: "− {kind: Produce, broker: 1, partition: orders-0, value: 1}"
       clientChannels.broker1>client1: "− {kind: ProduceResponse, partition: orders-0, value: 1, error: none}"
   - action: HealLink # 5
     choice: { from: broker1, to: client1 }
@@ -73,7 +73,7 @@ steps:
   - action: RetryProduce # 9
     choice: { client: 1 }
     changes:
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 1, partition: orders-0, value: 1}"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: orders-0, value: 1}"
       clientChannels.client1>broker1: "+ {kind: Produce, partition: orders-0, value: 1, acks: all, stamp: {id:…"
   - action: HandleProduce # 10
     choice: { broker: 1, client: 1 }
@@ -83,16 +83,16 @@ steps:
   - action: HandleProduceResponse # 11
     choice: { broker: 1, client: 1 }
     changes:
-      clients.client1.outstanding.producer: "{kind: Produce, broker: 1, partition: orders-0, value: 1} → none"
-      clients.client1.batch.stamp.epoch: 0 → 1
-      clients.client1.batch.renumbered: false → true
+      clients.client1.pipeline.batches.0.stamp.epoch: 0 → 1
+      clients.client1.pipeline.batches.0.renumbered: false → true
+      clients.client1.pipeline.requests: "− {kind: Produce, broker: 1, partition: orders-0, value: 1}"
       clients.client1.numbering.epoch: 0 → 1
       clients.client1.numbering.partitions.orders-0.epoch: 0 → 1
       clientChannels.broker1>client1: "− {kind: ProduceResponse, partition: orders-0, value: 1, error: OUT_OF_…"
   - action: RetryProduce # 12
     choice: { client: 1 }
     changes:
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 1, partition: orders-0, value: 1}"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: orders-0, value: 1}"
       clientChannels.client1>broker1: "+ {kind: Produce, partition: orders-0, value: 1, acks: all, stamp: {id:…"
   - action: HandleProduce # 13
     choice: { broker: 1, client: 1 }

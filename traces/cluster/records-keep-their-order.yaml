@@ -24,7 +24,8 @@ steps:
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 2 → 1
-      clients.client1.pipeline: "absent → {batches: [{partition: orders-0, value: 1, acks: all, stamp: none, re…"
+      clients.client1.pipeline.batches: "+ {partition: orders-0, value: 1, acks: all, stamp: none, renumbered: f…"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: orders-0, value: 1}"
       clientChannels.client1>broker1: "+ {kind: Produce, partition: orders-0, value: 1, acks: all}"
       counters.records: 0 → 1
   - action: Produce # 2

@@ -23,7 +23,7 @@ steps:
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 3 → 2
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 2, partition: orders-0, value: 1}"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       clientChannels.client1>broker2: "+ {kind: Produce, partition: orders-0, value: 1, acks: all}"
       counters.records: 0 → 1
   - action: HandleProduce # 2
@@ -94,7 +94,7 @@ steps:
     choice: { broker: 2, client: 1 }
     changes:
       clients.client1.stale: false → true
-      clients.client1.outstanding.producer: "{kind: Produce, broker: 2, partition: orders-0, value: 1} → none"
+      clients.client1.pipeline.requests: "− {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       clientChannels.broker2>client1: "− {kind: ProduceResponse, partition: orders-0, value: 1, error: NOT_LEA…"
   - action: RequestMetadata # 9
     choice: { broker: 1, client: 1 }
@@ -115,7 +115,6 @@ steps:
   - action: HandleMetadataResponse # 12
     choice: { broker: 1, client: 1 }
     changes:
-      clients.client1.metadata.brokers: "[2, 3] → [1, 2, 3]"
       clients.client1.metadata.partitions.orders-0.leader: 2 → 1
       clients.client1.metadata.partitions.orders-0.leaderEpoch: 0 → 1
       clients.client1.stale: true → false
@@ -125,7 +124,7 @@ steps:
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 2 → 1
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 1, partition: orders-0, value: 2}"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: orders-0, value: 2}"
       clientChannels.client1>broker1: "+ {kind: Produce, partition: orders-0, value: 2, acks: all}"
       counters.records: 1 → 2
   - action: HandleProduce # 14

@@ -25,7 +25,7 @@ steps:
   - action: Produce # 1
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
-      clients.client1.outstanding.producer: "none → {kind: Produce, broker: 1, partition: orders-0, value: 1}"
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: orders-0, value: 1}"
       clientChannels.client1>broker1: "+ {kind: Produce, partition: orders-0, value: 1, acks: all}"
       counters.records: 0 → 1
       budgets.records: 1 → 0

@@ -65,6 +65,6 @@ healing:
   - action: RequestMetadata # 2
     choice: { broker: 2, client: 1 }
     changes:
-      clients.client1.metadata.brokers: "[1] → [2, 3]"
+      clients.client1.metadata.brokers: "[1, 2, 3] → [2, 3]"
       clients.client1.metadata.partitions.orders-0.leader: 1 → 2
       clients.client1.metadata.partitions.orders-0.leaderEpoch: 1 → 2

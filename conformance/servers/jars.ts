@@ -1,8 +1,8 @@
 import { execFileSync } from "node:child_process"
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs"
-import { delimiter, dirname, join } from "node:path"
-import { fileURLToPath } from "node:url"
+import { delimiter, join } from "node:path"
 import { QuorateError } from "../../src/errors.ts"
+import { packageRoot } from "../../src/spec/package-root.ts"
 
 export const releases = ["zookeeper-3.9.4", "kafka-3.9.1", "kafka-4.4.0"] as const
 
@@ -12,8 +12,8 @@ export function isRelease(text: string): text is Release {
   return releases.some((release) => release === text)
 }
 
-const conformance = dirname(dirname(fileURLToPath(import.meta.url)))
-const cache = join(conformance, "../node_modules/.cache/quorate")
+const conformance = join(packageRoot, "conformance")
+const cache = join(packageRoot, "node_modules/.cache/quorate")
 
 const needed =
   "Real servers need Java 17 or later and Maven. On Debian or Ubuntu: apt-get install openjdk-17-jdk-headless maven. " +

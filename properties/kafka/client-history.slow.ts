@@ -11,6 +11,12 @@ test("clients of the modelled cluster never see what a cluster must not show, in
       expect(verdict(events), events.map((event) => JSON.stringify(event)).join("\n")).toBe("allowed")
 })
 
+test.each([false, true])("nor do producers with several requests under way (pipelining: %s)", (pipelining) => {
+  const topics = { orders: { partitions: 2, replicationFactor: 3, minInsyncReplicas: 2 } }
+  for (const events of clusterHistories({ producer: "givesUp", produceRequests: 2, pipelining, topics }, 20))
+    expect(verdict(events), events.map((event) => JSON.stringify(event)).join("\n")).toBe("allowed")
+})
+
 test.each(["log", "raft", "voters"])("nor do clients of a cluster with KRaft of grain %s, in many runs", (grain) => {
   for (const events of kraftHistories({ grain }, 100))
     expect(verdict(events), events.map((event) => JSON.stringify(event)).join("\n")).toBe("allowed")

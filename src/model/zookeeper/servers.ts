@@ -32,3 +32,6 @@ export const holds = ({ log, snapshotZxid }: Server, zxid: Zxid): boolean =>
 
 /** The tree that a server loads at its start: its snapshot with every logged transaction, committed or not. */
 export const treeOnDisk = ({ snapshot, log }: Pick<Server, "snapshot" | "log">): Tree => log.reduce(applyTxn, snapshot)
+
+/** A wrong server accepts a client that has seen a later zxid than its own. */
+export const acceptsClientsAhead = ({ reconnection }: ZooKeeperBehaviour): boolean => reconnection === "anyServer"

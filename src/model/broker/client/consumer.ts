@@ -75,7 +75,7 @@ export function readReplica(state: Visible<DataPlane>, name: ProcessName, partit
 /**
  * Whether a consumer would find, by asking its leader where the epoch of its last record ends, that the leader lacks
  * records that it has read. A real consumer asks when it learns of a new leader or epoch
- * (SubscriptionState.maybeValidatePosition; KIP-320). Here it asks only if the answer changes something. Within one
+ * (SubscriptionState.maybeValidatePosition). Here it asks only if the answer changes something. Within one
  * epoch of a leader the answer stays the same.
  */
 export function wouldFindTruncation(
@@ -84,7 +84,7 @@ export function wouldFindTruncation(
   name: ProcessName,
   partition: PartitionName,
 ): boolean {
-  if (kafka.behaviour.consumerValidation === "none") return false
+  if (skipsValidation(kafka)) return false
   const client = state.clients[name]
   const lastEpoch = client?.lastEpochs[partition]
   const metadata = client?.metadata?.partitions[partition]
@@ -103,18 +103,12 @@ export function completeValidation(
   partition: PartitionName,
   end: EpochEnd | null,
 ): void {
-  if (end === null && kafka.behaviour.undefinedEpochEnd === "seeks") seekToUndefinedOffset(client, partition)
+  if (end === null && mistakesUndefinedOffset(kafka)) seekToUndefinedOffset(client, partition)
   else if (end === null) startOver(kafka, client, partition, 0)
   else if (end.endOffset < positionOf(client, partition)) {
     client.positions[partition] = end.endOffset
     client.lastEpochs[partition] = end.epoch
   }
-}
-
-/** Before KAFKA-9840 a consumer took the −1 in the response for the offset at which the logs diverge. */
-function seekToUndefinedOffset(client: Draft<Client>, partition: PartitionName): void {
-  client.positions[partition] = -1
-  delete client.lastEpochs[partition]
 }
 
 /** Gives up a position. The consumer continues where auto.offset.reset says. */
@@ -137,7 +131,21 @@ export function forgetPreferred(client: Draft<Client>, metadata: Metadata): void
 }
 
 /** Whether a consumer looks for a follower that the leader has named and its metadata lacks, and a broker knows that follower. */
-export const findsFollower = ({ behaviour }: Kafka, client: Client, known: Pick<Metadata, "brokers">): boolean =>
-  behaviour.consumerReplica === "follower" &&
-  behaviour.unknownFollower === "refreshes" &&
+export const findsFollower = (kafka: Kafka, client: Client, known: Pick<Metadata, "brokers">): boolean =>
+  kafka.behaviour.consumerReplica === "follower" &&
+  !waitsForUnknownFollower(kafka) &&
   Object.values(client.preferred).some((one) => !client.metadata?.brokers.includes(one) && known.brokers.includes(one))
+
+/** Before KIP-320 a consumer read on after a change of leader. */
+export const skipsValidation = ({ behaviour }: Kafka): boolean => behaviour.consumerValidation === "none"
+
+/** Before KAFKA-14379 a consumer requested no metadata for a follower that it did not know. */
+const waitsForUnknownFollower = ({ behaviour }: Kafka): boolean => behaviour.unknownFollower === "waits"
+
+/** Before KAFKA-9840 a consumer took the −1 in the response for the offset at which the logs diverge. */
+const mistakesUndefinedOffset = ({ behaviour }: Kafka): boolean => behaviour.undefinedEpochEnd === "seeks"
+
+function seekToUndefinedOffset(client: Draft<Client>, partition: PartitionName): void {
+  client.positions[partition] = -1
+  delete client.lastEpochs[partition]
+}

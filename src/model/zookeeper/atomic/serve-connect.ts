@@ -3,6 +3,7 @@ import type { ProcessName } from "../../network/state.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { leaderFor } from "../leaders.ts"
 import type { ZkMessage } from "../messages.ts"
+import { acceptsClientsAhead } from "../servers.ts"
 import { connectClient, reattachClient, sendExpired } from "../serving/sessions.ts"
 import type { ZooKeeperDraft } from "../state.ts"
 import { commit } from "./broadcast.ts"
@@ -25,7 +26,7 @@ export function serveConnect(
   const leaderId = leaderFor(draft, id)
   const leader = leaderId === null ? undefined : draft.servers[leaderId]
   invariant(server && leader && leaderId !== null, `server ${id} has no leader`)
-  if (server.lastProcessed < lastZxidSeen && behaviour.reconnection === "monotonic") return
+  if (server.lastProcessed < lastZxidSeen && !acceptsClientsAhead(behaviour)) return
   if (session === null) {
     const zxid = nextZxid(leader)
     if (!commit(draft, behaviour, id, leaderId, { zxid, changes: {}, session: { id: zxid, opened: { client } } }))

@@ -39,7 +39,7 @@ export function closing(
   behaviour: ZooKeeperBehaviour = soundBehaviour,
 ): Txn {
   let now = tree
-  if (behaviour.sessionEnd !== "removesEphemerals") return { zxid, changes: {}, session: { id: session, opened: null } }
+  if (leavesEphemerals(behaviour)) return { zxid, changes: {}, session: { id: session, opened: null } }
   for (const path of ephemeralsOf(tree, session))
     now = applyTxn(now, { zxid, changes: deleted(now, path, zxid, behaviour), session: null })
   return { zxid, changes: difference(tree, now), session: { id: session, opened: null } }
@@ -109,11 +109,11 @@ function create(
   return { result: { ok: true, path, version: 0, czxid: zxid, mzxid: zxid }, changes }
 }
 
-/** The parent counts creates only. With `replay: counted` it counts deletes too, as before ZOOKEEPER-1046. */
-function deleted(tree: Tree, path: Path, zxid: Zxid, { replay }: ZooKeeperBehaviour): Record<Path, Znode | null> {
+/** The changes that delete a node. The parent counts creates only. */
+function deleted(tree: Tree, path: Path, zxid: Zxid, behaviour: ZooKeeperBehaviour): Record<Path, Znode | null> {
   const parent = tree.nodes[parentOf(path)]
   if (!parent) return { [path]: null }
-  const creates = parent.creates + (replay === "counted" ? 1 : 0)
+  const creates = parent.creates + (countsDeletes(behaviour) ? 1 : 0)
   return { [parentOf(path)]: { ...parent, pzxid: zxid, creates }, [path]: null }
 }
 
@@ -143,3 +143,9 @@ const failed = (error: Extract<Result, { ok: false }>["error"], path: Path): Cha
   result: { ok: false, error, path },
   changes: null,
 })
+
+/** A wrong server ends a session without deleting its ephemeral nodes. It deletes them later, or never. */
+const leavesEphemerals = ({ sessionEnd }: ZooKeeperBehaviour): boolean => sessionEnd !== "removesEphemerals"
+
+/** Before ZOOKEEPER-1046 a parent counted the deletes of its children too. */
+const countsDeletes = ({ replay }: ZooKeeperBehaviour): boolean => replay === "counted"

@@ -91,7 +91,7 @@ export function applyNext(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, 
   const peer = peerOf(draft, id)
   const txn: Txn | undefined = fromDraft(peer.commitQueue[0])
   if (txn === undefined) return
-  if (!applyParts(draft, behaviour, id, txn)) return
+  if (stopsWithinMulti(draft, behaviour, id, txn)) return
   peer.commitQueue.shift()
   applyIfNew(draft, behaviour, id, txn)
   addToCommittedLog(draft, behaviour, id, withoutAnswer(txn))
@@ -99,25 +99,6 @@ export function applyNext(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, 
   if (peer.state === "leading") return
   for (const { client } of takeFinishedSyncs(draft, id, txn.zxid))
     recordResult(draft, behaviour, id, { client, result: { ok: true } }, null)
-}
-
-/**
- * With `multiProgress: firstChange` the changes of a multi are applied one by one, and after the first the server
- * already counts all of them as applied. Returns false while changes are left.
- */
-function applyParts(
-  draft: ZooKeeperDraft,
-  behaviour: ZooKeeperBehaviour,
-  id: number,
-  { parts = [], ...txn }: Txn,
-): boolean {
-  if (behaviour.multiProgress === "whole" || behaviour.grain !== "server") return true
-  const peer = peerOf(draft, id)
-  const changes = parts[peer.partsApplied]
-  if (changes === undefined) return true
-  applyToServer(draft, behaviour, id, { ...txn, changes })
-  peer.partsApplied = (peer.partsApplied + 1) % parts.length
-  return peer.partsApplied === 0
 }
 
 /** Applies a transaction unless the tree already contains it, as a snapshot taken during the proposal can. */
@@ -137,4 +118,23 @@ function learnersToForwardTo(draft: ZooKeeperDraft, leader: number): readonly nu
   return Object.keys(learners)
     .map(Number)
     .filter((learner) => isForwarding(learners[learner]))
+}
+
+/**
+ * With `multiProgress: firstChange` the changes of a multi are applied one by one, and after the first the server
+ * already counts all of them as applied. Returns true while changes are left.
+ */
+function stopsWithinMulti(
+  draft: ZooKeeperDraft,
+  behaviour: ZooKeeperBehaviour,
+  id: number,
+  { parts = [], ...txn }: Txn,
+): boolean {
+  if (behaviour.multiProgress === "whole" || behaviour.grain !== "server") return false
+  const peer = peerOf(draft, id)
+  const changes = parts[peer.partsApplied]
+  if (changes === undefined) return false
+  applyToServer(draft, behaviour, id, { ...txn, changes })
+  peer.partsApplied = (peer.partsApplied + 1) % parts.length
+  return peer.partsApplied !== 0
 }

@@ -32,10 +32,10 @@ export function loadDatabase(draft: ZooKeeperDraft, { commitLogCount, replay }: 
 
 /**
  * A server that begins to lead writes its tree to a snapshot, committed or not (`ZooKeeperServer.loadData`). The log still
- * reaches back further, so the snapshot only matters if a truncation loads it later: `snapshotAfterTruncation: loaded`.
+ * reaches back further, so the snapshot only matters if a truncation loads it later.
  */
 export function writeLeadersSnapshot(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number): void {
-  if (behaviour.snapshotAfterTruncation === "passedOver" || behaviour.grain === "zab") return
+  if (passesOverNewerSnapshot(behaviour) || behaviour.grain === "zab") return
   if (peerOf(draft, id).skipsSnapshots) return
   const { tree, lastProcessed } = serverOf(draft, id)
   if (lastProcessed > serverOf(draft, id).snapshotZxid)
@@ -85,3 +85,7 @@ export function truncateLog(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour
   server.lastProcessed = to
   if (peerOf(draft, id).skipsSnapshots) delete peerOf(draft, id).skipsSnapshots
 }
+
+/** A fix that no release has: after a truncation a server loads a snapshot from before the cut. */
+const passesOverNewerSnapshot = ({ snapshotAfterTruncation }: ZooKeeperBehaviour): boolean =>
+  snapshotAfterTruncation === "passedOver"

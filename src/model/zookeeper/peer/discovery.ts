@@ -5,6 +5,13 @@ import { serverOf } from "../servers.ts"
 import { serverProcess, type ZooKeeperDraft } from "../state.ts"
 import { loseConnection, sendToLeader, sendToLearner } from "./connections.ts"
 import { writeLeadersSnapshot } from "./database.ts"
+import {
+  acceptsLongerHistory,
+  epochTooLow,
+  keepUnwrittenEpoch,
+  setsEpochBeforeWriting,
+  skipsEpochAcknowledgements,
+} from "./discovery.variants.ts"
 import { establish } from "./leader-synchronisation.ts"
 import { returnToLooking } from "./lifecycle.ts"
 import { handlerOf, isQuorum, peerOf } from "./peers.ts"
@@ -66,24 +73,16 @@ export function beginLeading(draft: ZooKeeperDraft, ensemble: Ensemble, leader: 
   if (peerOf(draft, leader).phase === "discovery") beginSynchronisation(draft, ensemble, leader)
 }
 
+/** A leader proposes an epoch above all that it and its learners have accepted (`Leader.getEpochToPropose`). */
 function proposeEpoch(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number): void {
   const peer = peerOf(draft, leader)
   const server = serverOf(draft, leader)
   const accepted = Object.values(peer.learners).map(({ acceptedEpoch }) => acceptedEpoch)
-  const epoch = epochAbove(ensemble.behaviour.epochChoice, server.acceptedEpoch, accepted)
+  const epoch = epochTooLow(ensemble, server.acceptedEpoch, accepted) ?? 1 + Math.max(server.acceptedEpoch, ...accepted)
   peer.proposedEpoch = epoch
   peer.acceptedOnDisk = null
   server.acceptedEpoch = epoch
-  if (ensemble.behaviour.epochAcknowledgements === "none") beginSynchronisation(draft, ensemble, leader)
-}
-
-/**
- * The epoch that a leader proposes, from the epochs accepted by itself and its learners (`Leader.getEpochToPropose`).
- */
-function epochAbove(choice: Ensemble["behaviour"]["epochChoice"], own: number, accepted: readonly number[]): number {
-  if (choice === "greatest") return Math.max(own, ...accepted)
-  if (choice === "aboveAll") return 1 + Math.max(own, ...accepted)
-  return accepted.reduce((epoch, other) => (other > epoch ? other + 1 : epoch), own + 1)
+  if (skipsEpochAcknowledgements(ensemble)) beginSynchronisation(draft, ensemble, leader)
 }
 
 /** A learner accepts the epoch of its leader, or leaves the leader if it has accepted a later one. */
@@ -104,17 +103,10 @@ export function handleLeaderInfo(draft: ZooKeeperDraft, ensemble: Ensemble, id: 
   })
 }
 
-/**
- * A learner fails to write an epoch to disk, and leaves its leader. With `epochFiles: memoryFirst` it keeps using that
- * epoch.
- */
+/** A learner fails to write an epoch to disk, and leaves its leader. */
 export function failToWriteEpoch(draft: ZooKeeperDraft, ensemble: Ensemble, id: number, epoch: number): void {
-  const server = serverOf(draft, id)
-  const onDisk = peerOf(draft, id).acceptedOnDisk ?? server.acceptedEpoch
   returnToLooking(draft, ensemble, id)
-  if (ensemble.behaviour.epochFiles === "fileFirst") return
-  peerOf(draft, id).acceptedOnDisk = onDisk
-  server.acceptedEpoch = epoch
+  if (setsEpochBeforeWriting(ensemble)) keepUnwrittenEpoch(draft, id, epoch)
 }
 
 /**
@@ -135,7 +127,7 @@ export function handleAckEpoch(
   if (peer.phase === "discovery" && currentEpoch !== null) {
     const isAhead =
       currentEpoch > own.currentEpoch || (currentEpoch === own.currentEpoch && lastZxid > own.lastProcessed)
-    if (isAhead && ensemble.behaviour.historyCheck === "checked") {
+    if (isAhead && !acceptsLongerHistory(ensemble)) {
       loseConnection(draft, learner)
       return
     }

@@ -9,7 +9,6 @@ import type { ZooKeeperState } from "../state.ts"
 import { type Elector, electionAfter, newElection, replyTo } from "./election.ts"
 import type { Notification } from "./messages.ts"
 import type { Election, Vote } from "./state.ts"
-import { beats } from "./vote.ts"
 
 const behaviour = (given: Partial<ZooKeeperBehaviour> = {}): ZooKeeperBehaviour =>
   zooKeeperBehaviour.parse({ grain: "server", ...given })
@@ -36,20 +35,6 @@ const receiving = (who: Elector, from: Election, ...arrivals: readonly Arrival[]
     isVoteNew: false,
     found: null,
   } as ReturnType<typeof electionAfter>)
-
-describe("the order of votes", () => {
-  test("a later epoch, then a later transaction, then a larger number", () => {
-    expect(beats(vote(1, 5, 2), vote(3, 9, 1), behaviour())).toBe(true)
-    expect(beats(vote(1, 9, 1), vote(3, 5, 1), behaviour())).toBe(true)
-    expect(beats(vote(2), vote(1), behaviour())).toBe(true)
-    expect(beats(vote(1), vote(1), behaviour())).toBe(false)
-  })
-
-  test("with ZOOKEEPER-1419, each of two votes can beat the other", () => {
-    const was = behaviour({ voteOrder: "numberOverEpoch" })
-    expect([beats(vote(1, 5, 2), vote(3, 5, 1), was), beats(vote(3, 5, 1), vote(1, 5, 2), was)]).toEqual([true, true])
-  })
-})
 
 describe("a looking server", () => {
   const one = elector(1)

@@ -1,5 +1,13 @@
 import { type Ensemble, seatedIn } from "../ensemble.ts"
 import { mayLead } from "../quorums.ts"
+import {
+  comparesWholeVotes,
+  countedInRound,
+  endsOnceAllHaveVoted,
+  endsWithAnyLeader,
+  leadsInAnyRound,
+  trustsOtherRounds,
+} from "./election.variants.ts"
 import type { Notification } from "./messages.ts"
 import { isQuorum, isVoter } from "./peers.ts"
 import type { Election, ReceivedVote, Vote } from "./state.ts"
@@ -88,16 +96,10 @@ const withDecision = (elector: Elector, election: Election): Election => ({
   isDecided: mayDecide(elector, election),
 })
 
-/**
- * Whether a quorum has voted for the same leader in this round. With `electionEnd: everybody`, hearing from every voter
- * is enough, whoever they voted for.
- */
+/** Whether a quorum has voted for the same leader in this round. */
 export function mayDecide({ ensemble }: Elector, { round, vote, received }: Election): boolean {
   if (vote === null) return false
-  if (agree(ensemble, received, { state: "looking", round, vote })) return true
-  if (ensemble.behaviour.electionEnd === "quorum") return false
-  for (let id = 1; id <= ensemble.servers; id += 1) if (received[id] === undefined) return false
-  return true
+  return agree(ensemble, received, { state: "looking", round, vote }) || endsOnceAllHaveVoted(ensemble, received)
 }
 
 /**
@@ -111,9 +113,8 @@ function afterSettledServer(elector: Elector, election: Election, from: number, 
   let { received } = election
   if (incoming.round === election.round) {
     if (endsWithAnyLeader(ensemble, incoming)) return found
-    const isStrict = ensemble.behaviour.leaderHeard === "inRound"
-    received = { ...received, [from]: isStrict ? incoming : { ...incoming, state: "looking" } }
-    const leaders = isStrict ? received : election.outOfElection
+    received = { ...received, [from]: countedInRound(ensemble, incoming) }
+    const leaders = trustsOtherRounds(ensemble) ? election.outOfElection : received
     if (isKnownToLead(elector, election, leaders, incoming) && agree(ensemble, received, incoming)) return found
   }
   const outOfElection = { ...election.outOfElection, [from]: incoming }
@@ -122,13 +123,9 @@ function afterSettledServer(elector: Elector, election: Election, from: number, 
   return { election: { ...election, received, outOfElection }, isVoteNew: false, found: null }
 }
 
-/** With `electionEnd: everybody`, a server joined any leader of its round without counting votes. */
-const endsWithAnyLeader = ({ behaviour }: Ensemble, { state }: ReceivedVote): boolean =>
-  behaviour.electionEnd === "everybody" && state === "leading"
-
 /**
  * Whether the leader of a vote is known to lead (`FastLeaderElection.checkLeader`). Another server must have said so
- * itself. This server must be in the round in which the others found it, except with `leaderRound: ignored`.
+ * itself. This server must be in the round in which the others found it.
  */
 function isKnownToLead(
   { id, ensemble }: Elector,
@@ -137,7 +134,7 @@ function isKnownToLead(
   incoming: ReceivedVote,
 ): boolean {
   const { leader } = incoming.vote
-  if (leader === id) return ensemble.behaviour.leaderRound === "ignored" || incoming.round === round
+  if (leader === id) return leadsInAnyRound(ensemble) || incoming.round === round
   return votes[leader]?.state === "leading"
 }
 
@@ -147,12 +144,12 @@ const agree = (ensemble: Ensemble, votes: Readonly<Record<number, ReceivedVote>>
 
 /**
  * Whether two votes are equal (`Vote.equals`). For servers that follow or lead only the leader and its epoch count,
- * because they may have found it in different rounds and with different zxids (ZOOKEEPER-1732, ZOOKEEPER-1805).
+ * because they may have found it in different rounds and with different zxids.
  */
-function isSame({ behaviour }: Ensemble, a: ReceivedVote, b: ReceivedVote): boolean {
+function isSame(ensemble: Ensemble, a: ReceivedVote, b: ReceivedVote): boolean {
   if (a.vote.leader !== b.vote.leader || a.vote.epoch !== b.vote.epoch) return false
   const isSettled = a.state !== "looking" && b.state !== "looking"
-  return (isSettled && behaviour.sameVotes === "leaderAndEpoch") || (a.vote.zxid === b.vote.zxid && a.round === b.round)
+  return (isSettled && !comparesWholeVotes(ensemble)) || (a.vote.zxid === b.vote.zxid && a.round === b.round)
 }
 
 /**

@@ -54,16 +54,14 @@ function prepareChange(
 ): Prepared {
   const { owners } = peerOf(draft, leader)
   const owner = owners[session]
-  if (owner !== undefined && owner !== from && ensemble.behaviour.sessionOwner === "checked")
-    return { txn: null, result: moved }
+  if (owner !== undefined && owner !== from && !ignoresSessionOwner(ensemble)) return { txn: null, result: moved }
   if (owner === undefined) owners[session] = from
   const tree = rememberedTree(draft, leader)
-  const sessions =
-    ensemble.behaviour.closingSessions === "refused" ? tree.sessions : unendedSessions(draft, leader, tree)
+  const sessions = acceptsClosingSessions(ensemble) ? unendedSessions(draft, leader, tree) : tree.sessions
   return prepareOperation(draft, ensemble, leader, { ...tree, sessions }, session, operation)
 }
 
-/** With `closingSessions: accepted`, a session counts as open until its end is applied. */
+/** The sessions whose end is not yet applied. */
 const unendedSessions = (draft: ZooKeeperDraft, leader: number, { sessions }: Tree): Tree["sessions"] => ({
   ...fromDraft(draft.servers[leader]?.tree ?? emptyTree()).sessions,
   ...sessions,
@@ -91,3 +89,9 @@ export function answerSync(draft: ZooKeeperDraft, leader: number, learner: numbe
   if (peer.outstanding.length === 0) sendToLearner(draft, leader, learner, { kind: "SYNC", client })
   else peer.syncs.push({ server: learner, client, after: peer.lastProposed })
 }
+
+/** A leader accepted a write from a server that the session had left. */
+const ignoresSessionOwner = ({ behaviour }: Ensemble): boolean => behaviour.sessionOwner === "unchecked"
+
+/** A leader accepted writes of a session whose end it had proposed already. */
+const acceptsClosingSessions = ({ behaviour }: Ensemble): boolean => behaviour.closingSessions === "accepted"

@@ -7,6 +7,12 @@ import type { ZooKeeperDraft } from "../state.ts"
 import { sendToLearner } from "./connections.ts"
 import { refreshVote } from "./notifications.ts"
 import { handlerOf, isQuorum, isVoter, peerOf, recordFault, withoutAnswer } from "./peers.ts"
+import {
+  forgetAcknowledgements,
+  forgetsAcknowledgements,
+  includesUnapplied,
+  queuesNewLeaderEarly,
+} from "./synchronisation.variants.ts"
 import { type LeaderHistory, planOf } from "./synchronisation-plan.ts"
 
 /**
@@ -30,16 +36,16 @@ export function synchroniseLearner(draft: ZooKeeperDraft, ensemble: Ensemble, le
     sendToLearner(draft, leader, learner, { kind: "PROPOSAL", txn: withoutAnswer(txn) })
     sendToLearner(draft, leader, learner, { kind: "COMMIT", zxid: txn.zxid })
   }
-  if (ensemble.behaviour.earlierAcknowledgements === "forgotten") forgetAcknowledgements(draft, leader, learner)
+  if (forgetsAcknowledgements(ensemble)) forgetAcknowledgements(draft, leader, learner)
   if (isVoter(ensemble, learner))
     for (const { txn } of itemsFromDraft(peer.outstanding))
       if (txn.zxid > upTo) sendToLearner(draft, leader, learner, { kind: "PROPOSAL", txn: withoutAnswer(txn) })
-  if (handler.snapshot === null || ensemble.behaviour.newLeaderOrder === "beforeSnapshot")
+  if (handler.snapshot === null || queuesNewLeaderEarly(ensemble))
     sendToLearner(draft, leader, learner, { kind: "NEWLEADER", epoch: peer.proposedEpoch ?? 0 })
 }
 
 /** The leader's tree has been sent, with everything applied meanwhile. The packets that were queued after it follow. */
-export function sendSnapshot(draft: ZooKeeperDraft, { behaviour }: Ensemble, leader: number, learner: number): void {
+export function sendSnapshot(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number, learner: number): void {
   const handler = handlerOf(draft, leader, learner)
   const { snapshot } = handler
   if (snapshot === null) return
@@ -48,18 +54,15 @@ export function sendSnapshot(draft: ZooKeeperDraft, { behaviour }: Ensemble, lea
   const tree = fromDraft(serverOf(draft, leader).tree)
   sendToLearner(draft, leader, learner, { kind: "SNAP", zxid: snapshot.zxid, tree })
   for (const packet of itemsFromDraft(snapshot.queued)) sendToLearner(draft, leader, learner, packet)
-  if (behaviour.newLeaderOrder === "last")
+  if (!queuesNewLeaderEarly(ensemble))
     sendToLearner(draft, leader, learner, { kind: "NEWLEADER", epoch: peerOf(draft, leader).proposedEpoch ?? 0 })
 }
 
-/**
- * The history that a leader synchronises learners to. With `truncation: toCommitted` it includes committed transactions
- * that the leader has not applied yet.
- */
-function historyOf(draft: ZooKeeperDraft, { behaviour }: Ensemble, leader: number): LeaderHistory {
+/** The history that a leader synchronises learners to: the transactions that it has applied. */
+function historyOf(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number): LeaderHistory {
   const { tree, snapshot, snapshotZxid, log, lastProcessed } = serverOf(draft, leader)
   const { committedLog, commitQueue } = peerOf(draft, leader)
-  const toApply = behaviour.truncation === "toCommitted" ? itemsFromDraft(commitQueue).map(withoutAnswer) : []
+  const toApply = includesUnapplied(ensemble) ? itemsFromDraft(commitQueue).map(withoutAnswer) : []
   return {
     tree,
     snapshot,
@@ -69,12 +72,6 @@ function historyOf(draft: ZooKeeperDraft, { behaviour }: Ensemble, leader: numbe
     committed: toApply.at(-1)?.zxid ?? lastProcessed,
     committedLog: [...itemsFromDraft(committedLog), ...toApply],
   }
-}
-
-/** Acknowledgements count again once the follower has received the transactions again. */
-function forgetAcknowledgements(draft: ZooKeeperDraft, leader: number, learner: number): void {
-  for (const proposal of peerOf(draft, leader).outstanding)
-    if (proposal.acks.includes(learner)) proposal.acks = proposal.acks.filter((id) => id !== learner)
 }
 
 /**

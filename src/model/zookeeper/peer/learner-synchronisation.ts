@@ -1,5 +1,4 @@
 import { castDraft } from "immer"
-import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { fromDraft } from "../data/tree.ts"
 import type { Zxid } from "../data/zxid.ts"
 import type { Ensemble } from "../ensemble.ts"
@@ -11,6 +10,7 @@ import { addToCommittedLog, loadDatabase, truncateLog } from "./database.ts"
 import { returnToLooking } from "./lifecycle.ts"
 import { peerOf, recordFault } from "./peers.ts"
 import type { Synchronisation } from "./state.ts"
+import { claimsDifferenceAtOnce, forgetsSynchronised } from "./synchronisation.variants.ts"
 
 /** A learner begins to synchronise: it keeps its log, truncates it, or loads the leader's snapshot into memory. */
 export function beginSynchronising(
@@ -26,7 +26,7 @@ export function beginSynchronising(
     server.lastProcessed = packet.zxid
     peerOf(draft, id).committedLog = []
   }
-  if (packet.kind === "DIFF" && behaviour.differenceZxid === "atOnce") server.lastProcessed = packet.zxid
+  if (packet.kind === "DIFF" && claimsDifferenceAtOnce(behaviour)) server.lastProcessed = packet.zxid
   setSynchronising(draft, id, packet.kind)
 }
 
@@ -70,7 +70,7 @@ export function commitWhileSynchronising(draft: ZooKeeperDraft, ensemble: Ensemb
   }
   if (first.zxid !== of) return
   synchronisation.notLogged.shift()
-  applySynchronised(draft, ensemble, id, first, ["remembered"])
+  applySynchronised(draft, ensemble, id, first, "inMemory")
 }
 
 /** An observer receives INFORM while it synchronises. */
@@ -80,18 +80,18 @@ export function informWhileSynchronising(draft: ZooKeeperDraft, ensemble: Ensemb
   if (writesToLog(synchronisation)) {
     synchronisation.notLogged.push(castDraft(txn))
     synchronisation.committed.push(txn.zxid)
-  } else applySynchronised(draft, ensemble, id, txn, ["remembered"])
+  } else applySynchronised(draft, ensemble, id, txn, "inMemory")
 }
 
-/** Applies a transaction while a learner synchronises. Only some choices of `syncedTransactions` add it to the committed log. */
+/** Applies a transaction while a learner synchronises. It keeps the transaction in its committed log. */
 export function applySynchronised(
   draft: ZooKeeperDraft,
   { behaviour }: Ensemble,
   id: number,
   txn: Txn,
-  remembering: readonly ZooKeeperBehaviour["syncedTransactions"][],
+  kept: "inMemory" | "logged",
 ): void {
-  if (behaviour.differenceZxid === "atOnce") applyToServer(draft, behaviour, id, txn)
+  if (claimsDifferenceAtOnce(behaviour)) applyToServer(draft, behaviour, id, txn)
   else applyIfNew(draft, behaviour, id, txn)
-  if (remembering.includes(behaviour.syncedTransactions)) addToCommittedLog(draft, behaviour, id, txn)
+  if (!forgetsSynchronised(behaviour, kept)) addToCommittedLog(draft, behaviour, id, txn)
 }

@@ -3,21 +3,35 @@ import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { emptyTree, fromDraft, itemsFromDraft } from "../data/tree.ts"
 import { epochOf } from "../data/zxid.ts"
 import type { Ensemble } from "../ensemble.ts"
-import { lastLogged, serverOf } from "../servers.ts"
+import { serverOf } from "../servers.ts"
 import { closeClientConnection } from "../serving/close-connection.ts"
 import type { Txn, ZooKeeperDraft } from "../state.ts"
 import { applyNext } from "./broadcast.ts"
 import { loseConnection } from "./connections.ts"
 import { appendToLog, fastForward, loadDatabase } from "./database.ts"
 import { freshPeer } from "./initial.ts"
+import {
+  closeSnapshotFiles,
+  dropsUnloggedMemory,
+  guessEpochs,
+  hasNoEpochFiles,
+  keepsIncompleteSnapshot,
+  leavesLogThreadRunning,
+  skipsFastForward,
+  staysLeaderWithoutLog,
+  stopsLogThreadLate,
+  survivesFailedTruncation,
+} from "./lifecycle.variants.ts"
 import { beginElection } from "./notifications.ts"
 import { peerOf, recordFault } from "./peers.ts"
 import { startRefusal } from "./start-checks.ts"
 import type { Peer } from "./state.ts"
-import { lastZxidOf } from "./vote.ts"
 import { renewVoteConnections } from "./vote-connections.ts"
 
-/** A server stops following or leading and looks for a leader. Its process keeps running, with the database in memory. */
+/**
+ * A server stops following or leading and looks for a leader. Its process keeps running. It writes what is queued for its
+ * log, and applies the whole log to its database. It discards a leader's snapshot that is not yet on disk.
+ */
 export function returnToLooking(draft: ZooKeeperDraft, ensemble: Ensemble, id: number): void {
   const { behaviour } = ensemble
   const peer = peerOf(draft, id)
@@ -34,16 +48,15 @@ export function returnToLooking(draft: ZooKeeperDraft, ensemble: Ensemble, id: n
     newerSnapshot: fromDraft(newerSnapshot),
     withoutSnapshot: fromDraft(withoutSnapshot),
     acceptedOnDisk,
-    logQueue: behaviour.lookingLogThread === "leftRunning" ? unwritten : [],
+    logQueue: leavesLogThreadRunning(behaviour) ? unwritten : [],
     ...(skipsSnapshots && { skipsSnapshots }),
     ...(stalledCommit && { stalledCommit: fromDraft(stalledCommit) }),
   })
-  if (behaviour.lookingLogThread === "stopped") writeAll(draft, behaviour, id, unwritten)
-  const isAhead =
-    behaviour.memoryAhead === "reloaded" && serverOf(draft, id).lastProcessed > lastLogged(serverOf(draft, id))
-  if (isAhead || (isIncomplete && behaviour.incompleteSnapshot === "cleared")) loadDatabase(draft, behaviour, id)
-  else if (behaviour.lookingDatabase === "woundOn") fastForward(draft, behaviour, id)
-  if (behaviour.lookingLogThread === "stoppedLate") writeAll(draft, behaviour, id, unwritten)
+  if (!leavesLogThreadRunning(behaviour) && !stopsLogThreadLate(behaviour)) writeAll(draft, behaviour, id, unwritten)
+  if (dropsUnloggedMemory(draft, behaviour, id) || (isIncomplete && !keepsIncompleteSnapshot(behaviour)))
+    loadDatabase(draft, behaviour, id)
+  else if (!skipsFastForward(behaviour)) fastForward(draft, behaviour, id)
+  if (stopsLogThreadLate(behaviour)) writeAll(draft, behaviour, id, unwritten)
   beginElection(draft, ensemble, id, fromDraft(vote))
 }
 
@@ -53,11 +66,11 @@ function writeAll(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: numb
 
 /**
  * A server cannot write to its log, as on a full disk. It loses what it had to write, stops serving and looks for a leader. Its
- * memory can contain transactions that its log will never have (ZOOKEEPER-4882).
+ * memory can contain transactions that its log will never have.
  */
 export function failToLog(draft: ZooKeeperDraft, ensemble: Ensemble, id: number): void {
   peerOf(draft, id).logQueue = []
-  if (serverOf(draft, id).role === "leading" && ensemble.behaviour.failedLeader === "stays") hang(draft, id, "pinging")
+  if (serverOf(draft, id).role === "leading" && staysLeaderWithoutLog(ensemble)) hang(draft, id, "pinging")
   else returnToLooking(draft, ensemble, id)
 }
 
@@ -67,15 +80,12 @@ export function hang(draft: ZooKeeperDraft, id: number, hung: NonNullable<Peer["
   Object.assign(peerOf(draft, id), { hung, logQueue: [], commitQueue: [], partsApplied: 0 })
 }
 
-/** A learner cannot truncate its log. With `failedTruncation: goesOn` it runs on with its snapshot files closed. */
+/** A learner cannot truncate its log. Its process ends. */
 export function failToTruncate(draft: ZooKeeperDraft, ensemble: Ensemble, id: number): void {
-  if (ensemble.behaviour.failedTruncation === "exits") {
-    crash(draft, id)
-    return
-  }
-  peerOf(draft, id).skipsSnapshots = true
-  loadDatabase(draft, ensemble.behaviour, id)
-  returnToLooking(draft, ensemble, id)
+  if (survivesFailedTruncation(ensemble)) {
+    closeSnapshotFiles(draft, ensemble.behaviour, id)
+    returnToLooking(draft, ensemble, id)
+  } else crash(draft, id)
 }
 
 /** Whether a server has a leader's snapshot in memory and not yet on disk. */
@@ -131,14 +141,7 @@ export function start(draft: ZooKeeperDraft, ensemble: Ensemble, id: number): vo
   peer.acceptedOnDisk = null
   renewVoteConnections(draft, id)
   loadDatabase(draft, behaviour, id)
-  if (behaviour.epochs === "durable") server.currentEpoch = Math.max(server.currentEpoch, epochOf(server.lastProcessed))
-  else guessEpochs(draft, behaviour, id)
+  if (hasNoEpochFiles(behaviour)) guessEpochs(draft, behaviour, id)
+  else server.currentEpoch = Math.max(server.currentEpoch, epochOf(server.lastProcessed))
   beginElection(draft, ensemble, id, null)
-}
-
-/** With `epochs: fromLog` a server has no epoch files, and takes both epochs from its last transaction. */
-function guessEpochs(draft: ZooKeeperDraft, { lastZxid }: ZooKeeperBehaviour, id: number): void {
-  const server = serverOf(draft, id)
-  server.currentEpoch = epochOf(lastZxidOf(server, lastZxid))
-  server.acceptedEpoch = server.currentEpoch
 }

@@ -5,31 +5,36 @@ import { zxid } from "../data/zxid.ts"
 import type { Ensemble } from "../ensemble.ts"
 import { serverOf } from "../servers.ts"
 import type { Txn, ZooKeeperDraft } from "../state.ts"
-import { queueForLog } from "./broadcast.ts"
 import { sendToLeader } from "./connections.ts"
 import { appendToLog, takeSnapshot } from "./database.ts"
 import { acceptCommit, acceptInform, acceptProposal } from "./learner.ts"
 import { applySynchronised } from "./learner-synchronisation.ts"
+import {
+  diskBeforeUnsyncedSnapshot,
+  logAllReceived,
+  logsOtherTransactions,
+  logsReceived,
+  storesEpochLate,
+  withEpochMisplaced,
+} from "./new-leader.variants.ts"
 import { refreshVote } from "./notifications.ts"
 import { peerOf } from "./peers.ts"
 import type { NewLeaderStep, Synchronisation } from "./state.ts"
 
-/** What a learner does when it receives NEWLEADER, in order. */
+/**
+ * What a learner does when it receives NEWLEADER, in order (`Learner.syncWithLeader`). It writes its leader's history to
+ * disk, then stores the epoch, and then acknowledges.
+ */
 export function newLeaderSteps(
   behaviour: ZooKeeperBehaviour,
-  { mode, committed, notLogged }: Synchronisation,
+  synchronisation: Synchronisation,
   isObserver: boolean,
 ): NewLeaderStep[] {
-  const hasNew = behaviour.newLeaderLog === "committed" ? committed.length > 0 : notLogged.length > 0
-  const log: readonly NewLeaderStep[] = behaviour.newLeaderLog === "none" || isObserver || !hasNew ? [] : ["log"]
-  const epoch: readonly NewLeaderStep[] = ["epoch"]
-  return [
-    ...(mode === "SNAP" || mode === "TRUNC" ? (["snapshot"] as const) : []),
-    ...(behaviour.newLeaderEpoch === "beforeLog" ? epoch : []),
-    ...log,
-    ...(behaviour.newLeaderEpoch === "afterLog" ? epoch : []),
-    "acknowledge",
-  ]
+  const { mode, committed } = synchronisation
+  const hasNew = logsOtherTransactions(behaviour) ? logsReceived(behaviour, synchronisation) : committed.length > 0
+  const snapshot: NewLeaderStep[] = mode === "SNAP" || mode === "TRUNC" ? ["snapshot"] : []
+  const log: NewLeaderStep[] = hasNew && !isObserver ? ["log"] : []
+  return [...snapshot, ...(withEpochMisplaced(behaviour, log) ?? [...log, "epoch" as const]), "acknowledge"]
 }
 
 /** A learner takes the next step towards its acknowledgement of NEWLEADER. */
@@ -40,19 +45,16 @@ export function takeNewLeaderStep(draft: ZooKeeperDraft, ensemble: Ensemble, id:
   if (step === "snapshot") saveTree(draft, ensemble.behaviour, id)
   else if (step === "epoch") serverOf(draft, id).currentEpoch = epoch
   else if (step === "acknowledge") sendToLeader(draft, id, { kind: "ACK", zxid: zxid(epoch, 0) })
-  else if (step === "log" && ensemble.behaviour.newLeaderLog === "committed") logCommitted(draft, ensemble, id)
-  else if (step === "log") logAllReceived(draft, ensemble, id)
+  else if (step === "log" && logsOtherTransactions(ensemble.behaviour)) logAllReceived(draft, ensemble, id)
+  else if (step === "log") logCommitted(draft, ensemble, id)
 }
 
 /** A learner writes its tree to disk, which its leader has sent or has had it truncate. */
-function saveTree(draft: ZooKeeperDraft, { learnerSnapshot }: ZooKeeperBehaviour, id: number): void {
+function saveTree(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number): void {
   const peer = peerOf(draft, id)
   if (peer.skipsSnapshots) return
-  const { snapshot, snapshotZxid, log } = serverOf(draft, id)
-  const isAtRisk = learnerSnapshot === "unsynced" && peer.synchronisation?.mode === "SNAP"
-  const older = { snapshot: fromDraft(snapshot), snapshotZxid, log: fromDraft(log) }
+  peer.withoutSnapshot = castDraft(diskBeforeUnsyncedSnapshot(draft, behaviour, id))
   takeSnapshot(draft, id)
-  peer.withoutSnapshot = isAtRisk ? castDraft(older) : null
 }
 
 /** Logs and applies the transactions that the learner knows to be committed. */
@@ -64,23 +66,9 @@ function logCommitted(draft: ZooKeeperDraft, ensemble: Ensemble, id: number): vo
     if (first?.zxid !== of) continue
     synchronisation.notLogged.shift()
     appendToLog(draft, ensemble.behaviour, id, first)
-    applySynchronised(draft, ensemble, id, first, ["remembered", "whenLogged"])
+    applySynchronised(draft, ensemble, id, first, "logged")
   }
   synchronisation.committed = []
-}
-
-/** With `newLeaderLog: all` every received transaction is logged, and with `queued` it is queued for the log thread. */
-function logAllReceived(draft: ZooKeeperDraft, ensemble: Ensemble, id: number): void {
-  const { newLeaderLog } = ensemble.behaviour
-  const synchronisation = peerOf(draft, id).synchronisation
-  if (synchronisation === null) return
-  for (const txn of itemsFromDraft(synchronisation.notLogged)) {
-    peerOf(draft, id).pending.push(castDraft(txn))
-    if (newLeaderLog === "queued") queueForLog(draft, ensemble, id, txn)
-    else appendToLog(draft, ensemble.behaviour, id, txn)
-    if (newLeaderLog === "all") synchronisation.toAcknowledge.push(txn.zxid)
-  }
-  synchronisation.notLogged = []
 }
 
 /** A learner receives UPTODATE and starts to serve. Packets that it has kept until now are handled in their order. */
@@ -90,7 +78,7 @@ export function startServing(draft: ZooKeeperDraft, ensemble: Ensemble, id: numb
   const epoch = server.acceptedEpoch
   const synchronisation = peer.synchronisation
   if (synchronisation === null) return
-  if (ensemble.behaviour.newLeaderEpoch === "atUpToDate") server.currentEpoch = epoch
+  if (storesEpochLate(ensemble)) server.currentEpoch = epoch
   sendToLeader(draft, id, { kind: "ACK", zxid: zxid(epoch, 0) })
   const notLogged = itemsFromDraft(synchronisation.notLogged)
   const committed = [...synchronisation.committed]

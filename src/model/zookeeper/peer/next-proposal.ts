@@ -12,12 +12,10 @@ export function canPropose({ peers }: ZooKeeperView, { behaviour }: Ensemble, le
 }
 
 /** Whether a leader has used all zxids of its epoch, so that it has to step down. */
-export const isOutOfZxids = (lastProposed: Zxid, { zxidsPerEpoch, zxidRollover }: ZooKeeperBehaviour): boolean =>
-  zxidRollover === "stepsDown" && counterOf(lastProposed) >= zxidsPerEpoch
+export const isOutOfZxids = (lastProposed: Zxid, behaviour: ZooKeeperBehaviour): boolean =>
+  !rollsIntoNextEpoch(behaviour) && counterOf(lastProposed) >= behaviour.zxidsPerEpoch
 
-/**
- * The zxid of a leader's next transaction. With `zxidRollover: goesOn` it continues with the number of the next epoch.
- */
+/** The zxid of a leader's next transaction. Only a leader that rolls into the next epoch passes the last one of its own. */
 export function nextZxid(draft: ZooKeeperDraft, { behaviour }: Ensemble, leader: number): Zxid {
   const { lastProposed } = peerOf(draft, leader)
   return counterOf(lastProposed) < behaviour.zxidsPerEpoch ? lastProposed + 1 : zxid(epochOf(lastProposed) + 1, 0)
@@ -41,3 +39,6 @@ export function rememberedTree(draft: ZooKeeperDraft, leader: number): Tree {
   for (const path of forgotten) if (applied.nodes[path] !== undefined) nodes[path] = applied.nodes[path]
   return { ...newest, nodes }
 }
+
+/** A leader that had used all zxids of its epoch continued with those of the next epoch. */
+const rollsIntoNextEpoch = ({ zxidRollover }: ZooKeeperBehaviour): boolean => zxidRollover === "goesOn"

@@ -5,6 +5,7 @@ import { type Ensemble, serverIds } from "../ensemble.ts"
 import { hasVote } from "../servers.ts"
 import { serverProcess, type ZooKeeperDraft, type ZooKeeperView } from "../state.ts"
 import { type Elector, electionAfter, newElection, notificationOf, replyTo } from "./election.ts"
+import { keepsElectionEpoch } from "./election.variants.ts"
 import type { Notification } from "./messages.ts"
 import { isVoter, peerOf } from "./peers.ts"
 import type { Election, Vote } from "./state.ts"
@@ -109,7 +110,7 @@ export function endElection(
 export function refreshVote(draft: ZooKeeperDraft, ensemble: Ensemble, id: number, epoch: number): void {
   const peer = peerOf(draft, id)
   const { round, vote } = peer.election
-  if (!usesNotifications(ensemble) || ensemble.behaviour.voteRefresh === "never" || vote === null) return
+  if (!usesNotifications(ensemble) || keepsElectionEpoch(ensemble) || vote === null) return
   peer.election = castDraft(concluded(round, { leader: vote.leader, zxid: vote.zxid, epoch }))
 }
 

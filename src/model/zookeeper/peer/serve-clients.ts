@@ -3,6 +3,7 @@ import type { ProcessName } from "../../network/state.ts"
 import { fromDraft } from "../data/tree.ts"
 import type { Ensemble } from "../ensemble.ts"
 import type { ZkMessage } from "../messages.ts"
+import { acceptsClientsAhead } from "../servers.ts"
 import { reattachClient, sendExpired } from "../serving/sessions.ts"
 import type { SessionId, ZooKeeperDraft } from "../state.ts"
 import { sendToLeader } from "./connections.ts"
@@ -67,7 +68,7 @@ function serveConnect(
   { session, lastZxidSeen, watches }: Extract<ZkMessage, { kind: "ConnectRequest" }>,
 ): void {
   const seen = draft.servers[id]?.lastProcessed ?? 0
-  if (seen < lastZxidSeen && ensemble.behaviour.reconnection === "monotonic") return
+  if (seen < lastZxidSeen && !acceptsClientsAhead(ensemble.behaviour)) return
   if (session === null) {
     addRequest(draft, ensemble.behaviour, id, client, { kind: "session", isAbandoned: false })
     forward(draft, ensemble, id, client, "createSession")

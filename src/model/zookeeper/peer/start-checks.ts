@@ -3,12 +3,13 @@ import { fromDraft } from "../data/tree.ts"
 import { epochOf } from "../data/zxid.ts"
 import { lastLogged, serverOf } from "../servers.ts"
 import type { ZooKeeperDraft } from "../state.ts"
+import { adoptsLaterEpoch, hasNoEpochFiles } from "./lifecycle.variants.ts"
 import { peerOf } from "./peers.ts"
 import { replayLog } from "./replay-log.ts"
 
 /** Why a server refuses to start from its disk, or null if it starts (`QuorumPeer.loadDataBase`). */
 export function startRefusal(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number): string | null {
-  const epochs = behaviour.epochs === "durable" ? epochRefusal(draft, behaviour, id) : null
+  const epochs = hasNoEpochFiles(behaviour) ? null : epochRefusal(draft, behaviour, id)
   if (epochs !== null) return epochs
   const server = serverOf(draft, id)
   const { orphan } = replayLog(fromDraft(server.snapshot), fromDraft(server.log), behaviour.replay)
@@ -16,14 +17,12 @@ export function startRefusal(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviou
 }
 
 /** Compares the epoch files with the last transaction. */
-function epochRefusal(draft: ZooKeeperDraft, { bootEpoch }: ZooKeeperBehaviour, id: number): string | null {
+function epochRefusal(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number): string | null {
   const server = serverOf(draft, id)
   const { acceptedOnDisk, newerSnapshot } = peerOf(draft, id)
   if ((acceptedOnDisk ?? server.acceptedEpoch) < server.currentEpoch)
     return "it is of a later epoch than it has accepted"
-  const isAllowed = bootEpoch === "fromLog" || (bootEpoch === "fromSnapshot" && server.log.length === 0)
+  if (adoptsLaterEpoch(behaviour, server)) return null
   const last = Math.max(lastLogged(server), newerSnapshot?.zxid ?? 0)
-  return !isAllowed && epochOf(last) > server.currentEpoch
-    ? "its last transaction is of a later epoch than it is"
-    : null
+  return epochOf(last) > server.currentEpoch ? "its last transaction is of a later epoch than it is" : null
 }

@@ -47,14 +47,14 @@ function fromDisk(
   { log, snapshotZxid }: LeaderHistory,
   learnerZxid: Zxid,
   least: Zxid,
-  { logGap }: ZooKeeperBehaviour,
+  behaviour: ZooKeeperBehaviour,
 ): readonly Txn[] | null {
   if (learnerZxid < snapshotZxid) return null
   const older = fromDraft(log).filter(({ zxid }) => zxid <= least)
   if (older.at(-1)?.zxid === least) return older
   const [first] = older
   const startsEarlier = snapshotZxid > 0 || (first !== undefined && first.zxid <= learnerZxid)
-  return logGap === "missed" && startsEarlier ? older : null
+  return missesLogGap(behaviour) && startsEarlier ? older : null
 }
 
 /**
@@ -65,7 +65,7 @@ function difference(
   committed: readonly Txn[],
   base: Zxid | null,
   learnerZxid: Zxid,
-  { divergence }: ZooKeeperBehaviour,
+  behaviour: ZooKeeperBehaviour,
 ): Plan | null {
   const later = committed.filter(({ zxid }) => zxid > learnerZxid)
   const rest = later.flatMap((txn): QuorumPacket[] => [
@@ -74,7 +74,7 @@ function difference(
   ])
   const upTo = later.at(-1)?.zxid ?? learnerZxid
   const isShared = base === learnerZxid || committed.some(({ zxid }) => zxid === learnerZxid)
-  if (isShared || counterOf(learnerZxid) === 0 || divergence === "kept")
+  if (isShared || counterOf(learnerZxid) === 0 || keepsDivergence(behaviour))
     return { packets: [{ kind: "DIFF", zxid: upTo }, ...rest], upTo }
   const next = later[0]
   if (next === undefined || epochOf(next.zxid) !== epochOf(learnerZxid)) return null
@@ -92,3 +92,9 @@ function wholeHistory({ snapshot: base, snapshotZxid, log, lastProcessed }: Lead
   const applied = fromDraft(log).filter(({ zxid }) => zxid <= lastProcessed)
   return { packets: [{ kind: "HISTORY", snapshot: fromDraft(base), snapshotZxid, log: applied }], upTo: lastProcessed }
 }
+
+/** A leader sent its log and its committed log without the transactions between them. */
+const missesLogGap = ({ logGap }: ZooKeeperBehaviour): boolean => logGap === "missed"
+
+/** A leader sent no TRUNC to a follower whose last transaction is not in its history. */
+const keepsDivergence = ({ divergence }: ZooKeeperBehaviour): boolean => divergence === "kept"

@@ -3,6 +3,13 @@ import type { Zxid } from "../data/zxid.ts"
 import type { Server, ZooKeeperView } from "../state.ts"
 import type { Vote } from "./state.ts"
 
+/** Whether one vote is better than another: by epoch, then zxid, then server number (rule zookeeper.election-order). */
+export function beats(a: Vote, b: Vote, behaviour: Pick<ZooKeeperBehaviour, "voteOrder">): boolean {
+  if (winsByNumberAlone(a, b, behaviour)) return true
+  if (a.epoch !== b.epoch) return a.epoch > b.epoch
+  return a.zxid === b.zxid ? a.leader > b.leader : a.zxid > b.zxid
+}
+
 /** A server's vote for itself, with its current epoch and its last zxid. */
 export function ownVote({ servers }: ZooKeeperView, id: number, source: ZooKeeperBehaviour["lastZxid"]): Vote {
   const server = servers[id]
@@ -14,9 +21,6 @@ export function lastZxidOf({ log, lastProcessed }: Server, source: ZooKeeperBeha
   return source === "log" ? (log.at(-1)?.zxid ?? 0) : lastProcessed
 }
 
-/** Whether one vote is better than another: by epoch, then zxid, then server number (rule zookeeper.election-order). */
-export function beats(a: Vote, b: Vote, { voteOrder }: Pick<ZooKeeperBehaviour, "voteOrder">): boolean {
-  if (voteOrder === "numberOverEpoch" && a.zxid === b.zxid && a.leader > b.leader) return true
-  if (a.epoch !== b.epoch) return a.epoch > b.epoch
-  return a.zxid === b.zxid ? a.leader > b.leader : a.zxid > b.zxid
-}
+/** With equal zxids the larger server number won whatever the epochs, so each of two votes could beat the other. */
+const winsByNumberAlone = (a: Vote, b: Vote, { voteOrder }: Pick<ZooKeeperBehaviour, "voteOrder">): boolean =>
+  voteOrder === "numberOverEpoch" && a.zxid === b.zxid && a.leader > b.leader

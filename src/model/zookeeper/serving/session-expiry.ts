@@ -9,12 +9,13 @@ import { awaitsSession } from "../peer/abandon-requests.ts"
 import { isServing } from "../servers.ts"
 import { type SessionId, serverProcess, type ZkClient, type ZooKeeperState, type ZooKeeperView } from "../state.ts"
 import { endSession, newestTreeOf, writableLeader } from "./leader-writes.ts"
+import { lateRemovalOfEphemerals } from "./session-expiry.variants.ts"
 
 /** The leader ends sessions that their clients have not closed. */
 export const sessionActions = (ensemble: Ensemble): readonly Action<ZooKeeperState>[] => [
   expireLostSession(ensemble),
   expireSession(ensemble),
-  ...(ensemble.behaviour.sessionEnd === "removesEphemeralsLater" ? [removeEphemerals(ensemble)] : []),
+  ...lateRemovalOfEphemerals(ensemble),
 ]
 
 /**
@@ -50,42 +51,6 @@ const expireLostSession = (ensemble: Ensemble): Action<ZooKeeperState> =>
     },
     effect: (draft, { client }) => endSessionOf(draft, ensemble, client, true),
   })
-
-/**
- * With `sessionEnd: removesEphemeralsLater`, the ephemeral nodes of an ended session are deleted in a transaction of
- * their own.
- */
-const removeEphemerals = (ensemble: Ensemble): Action<ZooKeeperState> =>
-  action<ZooKeeperState, Record<string, never>>("RemoveEphemerals", {
-    kind: "protocol",
-    cites: ["zookeeper.ephemeral", "zookeeper.close-session"],
-    choices: [{}],
-    guard: (state) => {
-      const leader = writableLeader(state, ensemble)
-      return leader !== null && endedSessionWithNodes(state, leader) !== null
-    },
-    effect: (draft) => {
-      const leader = writableLeader(draft, ensemble)
-      const session = leader === null ? null : endedSessionWithNodes(draft, leader)
-      invariant(leader !== null && session !== null, "no nodes of a session that has ended")
-      endSession(
-        draft,
-        { ...ensemble, behaviour: { ...ensemble.behaviour, sessionEnd: "removesEphemerals" } },
-        leader,
-        session,
-      )
-    },
-  })
-
-/** An ended session whose ephemeral nodes still exist, or null. */
-function endedSessionWithNodes(state: ZooKeeperView, leaderId: number): SessionId | null {
-  const tree = newestTreeOf(state, leaderId)
-  for (const path in tree.nodes) {
-    const owner = tree.nodes[path]?.ephemeralOwner ?? null
-    if (owner !== null && tree.sessions[owner] === undefined) return owner
-  }
-  return null
-}
 
 function endSessionOf(
   draft: Parameters<typeof endSession>[0],

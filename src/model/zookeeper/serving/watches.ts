@@ -42,9 +42,10 @@ export function fireWatches(
     for (const name of names) if (isWatching(name, event)) fire(draft, behaviour, id, name, event)
 }
 
+/** Sends an event to a client that watches for it. A watch fires once. */
 function fire(
   draft: ZooKeeperDraft,
-  { watches }: ZooKeeperBehaviour,
+  behaviour: ZooKeeperBehaviour,
   id: number,
   name: ProcessName,
   event: WatchEvent,
@@ -55,8 +56,8 @@ function fire(
   const isData = type !== "NodeChildrenChanged" && connection.dataWatches.includes(path)
   const isChild = (type === "NodeChildrenChanged" || type === "NodeDeleted") && connection.childWatches.includes(path)
   if (!isData && !isChild) return
-  if (isData && watches !== "everyTime") connection.dataWatches = connection.dataWatches.filter((p) => p !== path)
-  if (isChild && watches !== "everyTime") connection.childWatches = connection.childWatches.filter((p) => p !== path)
+  if (isData && !keepsWatches(behaviour)) connection.dataWatches = connection.dataWatches.filter((p) => p !== path)
+  if (isChild && !keepsWatches(behaviour)) connection.childWatches = connection.childWatches.filter((p) => p !== path)
   send<ZkMessage>(draft.zkChannels, serverProcess(id), name, { kind: "WatchEvent", event })
 }
 
@@ -107,3 +108,6 @@ function partsOf(watch: WatchName): { readonly table: string; readonly path: Pat
   const at = watch.indexOf(":")
   return { table: watch.slice(0, at), path: watch.slice(at + 1) }
 }
+
+/** A wrong server fires a watch for every change. */
+const keepsWatches = ({ watches }: ZooKeeperBehaviour): boolean => watches === "everyTime"

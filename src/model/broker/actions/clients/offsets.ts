@@ -6,6 +6,7 @@ import {
   positionOf,
   reachableLeader,
   requestLatestOffset,
+  skipsValidation,
   wouldFindTruncation,
 } from "../../client/consumer.ts"
 import type { Kafka } from "../../config.ts"
@@ -68,7 +69,7 @@ export function offsetActions(kafka: Kafka): Action<DataPlane>[] {
   const validatePosition = action<DataPlane, ClientAndPartition>("ValidatePosition", {
     kind: "protocol",
     cites: ["kafka.consumer-validation"],
-    choices: kafka.behaviour.consumerValidation === "none" ? [] : choices,
+    choices: skipsValidation(kafka) ? [] : choices,
     guard(state, { client, partition }) {
       const name = clientProcess(client)
       const consumer = state.clients[name]
@@ -131,8 +132,10 @@ export function offsetActions(kafka: Kafka): Action<DataPlane>[] {
   ]
 }
 
-/** Whether a refused lookup makes a consumer request metadata. Before KAFKA-9535 an old epoch did so only in an offset reset. */
-function needsRefresh({ behaviour }: Kafka, error: string, isReset: boolean): boolean {
-  if (error === "FENCED_LEADER_EPOCH") return isReset || behaviour.fencedLookup === "refreshes"
-  return error !== "OFFSET_NOT_AVAILABLE"
-}
+/** Whether a refused lookup makes a consumer request metadata. It only asks again if the offset is not yet available. */
+const needsRefresh = (kafka: Kafka, error: string, isReset: boolean): boolean =>
+  error !== "OFFSET_NOT_AVAILABLE" && !keepsFencedEpoch(kafka, error, isReset)
+
+/** Before KAFKA-9535 an old leader epoch made a consumer request metadata only in an offset reset. */
+const keepsFencedEpoch = ({ behaviour }: Kafka, error: string, isReset: boolean): boolean =>
+  error === "FENCED_LEADER_EPOCH" && !isReset && behaviour.fencedLookup !== "refreshes"

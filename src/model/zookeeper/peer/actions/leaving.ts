@@ -52,12 +52,9 @@ export const leavingActions = (ensemble: Ensemble): readonly Action<ZooKeeperSta
   }),
 ]
 
-/** With `leaderShutdown: withLock`, a leader without a quorum deadlocks if its log thread still has work. */
+/** A leader stops leading and looks for another one. */
 function stepDown(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number): void {
-  const { phase, logQueue } = peerOf(draft, leader)
-  const isLogging = phase === "broadcast" && logQueue.length > 0
-  if (isLogging && ensemble.behaviour.leaderShutdown === "withLock" && !isSupported(draft, ensemble, leader))
-    hang(draft, leader, "deadlocked")
+  if (deadlocksInShutdown(draft, ensemble, leader)) hang(draft, leader, "deadlocked")
   else returnToLooking(draft, ensemble, leader)
 }
 
@@ -84,10 +81,10 @@ function hasLostLeader({ peers, servers, links }: ZooKeeperView, ensemble: Ensem
 const isComingTo = ({ vote, round }: Election, ensemble: Ensemble, leader: number, found: Election): boolean =>
   vote?.leader === leader && (!usesNotifications(ensemble) || round === found.round)
 
-/** Whether a leader has a quorum behind it. With `leaderSupport: learners`, observers count too. */
+/** Whether a leader has a quorum behind it. */
 function isSupported(state: ZooKeeperView, ensemble: Ensemble, leader: number): boolean {
   const isSupporter = (id: number) => id === leader || supports(state, ensemble, id, leader)
-  if (ensemble.behaviour.leaderSupport === "voters" || state.peers[leader]?.phase !== "broadcast")
+  if (!countsObservers(ensemble) || state.peers[leader]?.phase !== "broadcast")
     return isQuorum(ensemble, "electionQuorum", isSupporter)
   return peerIds(ensemble).filter(isSupporter).length >= quorumSize(ensemble.behaviour.electionQuorum, ensemble.servers)
 }
@@ -123,3 +120,13 @@ function votesFor({ peers, servers, links }: ZooKeeperView, ensemble: Ensemble, 
     isComingTo(peer.election, ensemble, leader, found) && connected(links, serverProcess(id), serverProcess(leader))
   )
 }
+
+/** A leader without a quorum held a lock that its log thread needed to finish its work (ZOOKEEPER-2380). */
+function deadlocksInShutdown(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number): boolean {
+  const { phase, logQueue } = peerOf(draft, leader)
+  const isLogging = phase === "broadcast" && logQueue.length > 0
+  return isLogging && ensemble.behaviour.leaderShutdown === "withLock" && !isSupported(draft, ensemble, leader)
+}
+
+/** A serving leader counted its observers towards its quorum. */
+const countsObservers = ({ behaviour }: Ensemble): boolean => behaviour.leaderSupport === "learners"

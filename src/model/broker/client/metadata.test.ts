@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
-import { clusterOf, goOn } from "../../../../../test/drivers/cluster.ts"
-import { canRun, run } from "../../../../../test/drivers/zookeeper.ts"
+import { clusterOf, goOn } from "../../../../test/drivers/cluster.ts"
+import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
 
 const record = { client: 1, partition: "orders-0", acks: "1" } as const
 

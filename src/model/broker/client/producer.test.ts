@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
-import { idempotentRecordsAppearOnce } from "../../../../../properties/kafka/idempotent-records-appear-once.ts"
-import { clusterOf, controllerOf, goOn, recordsAt, threeReplicas } from "../../../../../test/drivers/cluster.ts"
-import { canRun, run } from "../../../../../test/drivers/zookeeper.ts"
+import { idempotentRecordsAppearOnce } from "../../../../properties/kafka/idempotent-records-appear-once.ts"
+import { clusterOf, controllerOf, goOn, recordsAt, threeReplicas } from "../../../../test/drivers/cluster.ts"
+import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
 
 const produce = ["Produce", { client: 1, partition: "orders-0", acks: "all" }] as const
 const appended = [produce, ["HandleProduce", { broker: 2, client: 1 }]] as const

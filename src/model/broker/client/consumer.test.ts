@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
-import { consumersSkipNothing } from "../../../../../properties/kafka/consumers-skip-nothing.ts"
-import { clusterOf, goOn } from "../../../../../test/drivers/cluster.ts"
-import { run } from "../../../../../test/drivers/zookeeper.ts"
+import { consumersSkipNothing } from "../../../../properties/kafka/consumers-skip-nothing.ts"
+import { clusterOf, goOn } from "../../../../test/drivers/cluster.ts"
+import { run } from "../../../../test/drivers/zookeeper.ts"
 
 const added = { client: 1, partition: "orders-1" }
 const produce = ["Produce", { ...added, acks: "all" }] as const

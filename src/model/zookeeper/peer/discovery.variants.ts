@@ -1,0 +1,28 @@
+import type { Ensemble } from "../ensemble.ts"
+import { serverOf } from "../servers.ts"
+import type { ZooKeeperDraft } from "../state.ts"
+import { peerOf } from "./peers.ts"
+
+/** The epoch of a leader that can propose one that a server has accepted already. Null under the current rule. */
+export function epochTooLow({ behaviour }: Ensemble, own: number, accepted: readonly number[]): number | null {
+  if (behaviour.epochChoice === "aboveAll") return null
+  if (behaviour.epochChoice === "greatest") return Math.max(own, ...accepted)
+  return accepted.reduce((epoch, other) => (other > epoch ? other + 1 : epoch), own + 1)
+}
+
+/** A leader synchronises learners before a quorum has acknowledged its epoch. */
+export const skipsEpochAcknowledgements = ({ behaviour }: Ensemble): boolean =>
+  behaviour.epochAcknowledgements === "none"
+
+/** A leader accepts a follower whose history is longer than its own. */
+export const acceptsLongerHistory = ({ behaviour }: Ensemble): boolean => behaviour.historyCheck === "unchecked"
+
+/** A server changed its epoch in memory before it wrote the file. */
+export const setsEpochBeforeWriting = ({ behaviour }: Ensemble): boolean => behaviour.epochFiles === "memoryFirst"
+
+/** Such a server kept using an epoch that it could not write. */
+export function keepUnwrittenEpoch(draft: ZooKeeperDraft, id: number, epoch: number): void {
+  const server = serverOf(draft, id)
+  peerOf(draft, id).acceptedOnDisk ??= server.acceptedEpoch
+  server.acceptedEpoch = epoch
+}

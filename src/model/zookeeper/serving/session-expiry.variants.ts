@@ -1,0 +1,41 @@
+import { type Action, action } from "../../../engine/model.ts"
+import { invariant } from "../../../errors.ts"
+import type { Ensemble } from "../ensemble.ts"
+import type { SessionId, ZooKeeperState, ZooKeeperView } from "../state.ts"
+import { endSession, newestTreeOf, writableLeader } from "./leader-writes.ts"
+
+/** A wrong leader deletes the ephemeral nodes of an ended session in a transaction of their own. */
+export const lateRemovalOfEphemerals = (ensemble: Ensemble): readonly Action<ZooKeeperState>[] =>
+  ensemble.behaviour.sessionEnd === "removesEphemeralsLater" ? [removeEphemerals(ensemble)] : []
+
+const removeEphemerals = (ensemble: Ensemble): Action<ZooKeeperState> =>
+  action<ZooKeeperState, Record<string, never>>("RemoveEphemerals", {
+    kind: "protocol",
+    cites: ["zookeeper.ephemeral", "zookeeper.close-session"],
+    choices: [{}],
+    guard: (state) => {
+      const leader = writableLeader(state, ensemble)
+      return leader !== null && endedSessionWithNodes(state, leader) !== null
+    },
+    effect: (draft) => {
+      const leader = writableLeader(draft, ensemble)
+      const session = leader === null ? null : endedSessionWithNodes(draft, leader)
+      invariant(leader !== null && session !== null, "no nodes of a session that has ended")
+      endSession(
+        draft,
+        { ...ensemble, behaviour: { ...ensemble.behaviour, sessionEnd: "removesEphemerals" } },
+        leader,
+        session,
+      )
+    },
+  })
+
+/** An ended session whose ephemeral nodes still exist, or null. */
+function endedSessionWithNodes(state: ZooKeeperView, leaderId: number): SessionId | null {
+  const tree = newestTreeOf(state, leaderId)
+  for (const path in tree.nodes) {
+    const owner = tree.nodes[path]?.ephemeralOwner ?? null
+    if (owner !== null && tree.sessions[owner] === undefined) return owner
+  }
+  return null
+}

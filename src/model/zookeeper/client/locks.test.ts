@@ -48,8 +48,8 @@ test("a client that is cut off gives up its lock before its session expires, and
   expect(holders(run(model, cut, ["ExpireLostSession", { client: one }]))).toEqual([])
 })
 
-test("locks and abandoned sessions are actions only where a budget allows them", () => {
+test("locks and abandoned sessions are possible only where a budget allows them", () => {
   const model = zooKeeper(zooKeeperConfig.parse({ attachedTo: 1 }))
-  expect(model.actions.map(({ name }) => name)).not.toContain("ClientLocks")
+  expect(canRun(model, model.initial, "ClientLocks", { client: one })).toBe(false)
   expect(canRun(model, model.initial, "AbandonSession", { client: one })).toBe(false)
 })

@@ -35,8 +35,10 @@ test("keepalive is what renews a connection without a restart while faults last"
   expect([kind("off"), kind("on")]).toEqual(["healing", "protocol"])
 })
 
-test("only a scenario that can lose such connections has these actions", () => {
-  expect(modelOf().actions.filter(({ name }) => name.includes("VoteConnection"))).toEqual([])
+test("without a budget, such a connection is never lost or renewed", () => {
+  const model = modelOf()
+  expect(canRun(model, model.initial, "LoseVoteConnection", { server: 1, other: 2 })).toBe(false)
+  expect(model.actions.map(({ name }) => name)).not.toContain("RenewVoteConnection")
 })
 
 test("with wildcard addresses, a server that restarts hears a larger one only while that one looks for a leader", () => {

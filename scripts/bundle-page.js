@@ -1,6 +1,7 @@
 // Bundles the page of `--html`, with the models and the engine that run in it, to `dist/page.js`. With `--print` it writes
 // the code to stdout instead: in a clone, the command line wants the current sources. `npm pack` has bundled in `prepack`.
 import { readFileSync } from "node:fs"
+import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { build } from "esbuild"
 import { oneLanguage } from "./one-language.js"
@@ -10,12 +11,11 @@ const pathOf = (path) => fileURLToPath(new URL(`../${path}`, import.meta.url))
 /** Nothing happens when a module of ours is loaded, so what the page does not use can be left out. */
 const withoutUnused = {
   name: "without-unused",
-  setup({ onResolve, resolve }) {
-    onResolve({ filter: /^\.{1,2}\// }, async ({ path, pluginData, ...from }) => {
-      if (pluginData === "resolved" || from.importer.includes("node_modules")) return undefined
-      const found = await resolve(path, { ...from, pluginData: "resolved" })
-      return { ...found, sideEffects: false }
-    })
+  setup({ onResolve }) {
+    onResolve({ filter: /^\.{1,2}\/.*\.tsx?$/ }, ({ path, resolveDir }) => ({
+      path: join(resolveDir, path),
+      sideEffects: false,
+    }))
   },
 }
 

@@ -7,6 +7,7 @@ import * as library from "../src/index.ts"
 import { packageRoot } from "../src/spec/package-root.ts"
 import { propertiesByName, type System } from "../src/spec/system.ts"
 import { examplesOf } from "./markdown.ts"
+import { isThorough } from "./thorough.ts"
 
 const { always, committedMetadata, explore, kraftCluster, kraftClusterConfig, replicaOf } = library
 const examples = examplesOf(readFileSync(join(packageRoot, "docs/library.md"), "utf8"))
@@ -44,7 +45,7 @@ test("kraftClusterConfig applies a profile, and refuses a release without KRaft"
   )
 })
 
-test("a wrong promise about the committed metadata and its replicas is broken", () => {
+test.runIf(isThorough)("a wrong promise about the committed metadata and its replicas is broken", () => {
   const neverBehind = always<library.KraftCluster>({
     name: "never-behind",
     says: "All members of an ISR have logs of the same length",

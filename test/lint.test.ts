@@ -4,6 +4,7 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { packageRoot } from "../src/spec/package-root.ts"
+import { isThorough } from "./thorough.ts"
 import { fileIn } from "./toy-io.ts"
 
 interface Diagnostic {
@@ -157,7 +158,7 @@ describe("what belongs to the command line, and cycles", () => {
   })
 })
 
-test("the linter looks at the whole project", () => {
+test.runIf(isThorough)("the linter looks at the whole project", () => {
   // One rule is enough to count the files. `npm run check` applies all.
   const { changed, unchanged } = lint(packageRoot, "--only=suspicious/noDebugger").summary
   expect(changed + unchanged).toBeGreaterThan(200)

@@ -18,11 +18,8 @@ const folder = join(packageRoot, "spec/reports")
 /** The reports that `npm test` checks: searches and replays that end quickly. */
 const quick = [
   "acks-1-planned",
-  "broker-gone-for-good",
-  "consumer-fenced",
   "ephemeral-node-gone",
   "leader-cannot-log",
-  "negative-position",
   "new-broker-id",
   "restarted-too-soon",
   "two-servers",

@@ -8,6 +8,7 @@ import { readBugs } from "../src/spec/bugs.ts"
 import { packageRoot } from "../src/spec/package-root.ts"
 import { judgeTrace } from "../src/trace/judge.ts"
 import { readTrace } from "../src/trace/read.ts"
+import { sample } from "./thorough.ts"
 
 const folder = join(packageRoot, "traces")
 const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".yaml"))
@@ -23,7 +24,7 @@ test("the steps of each begin on the first screen", () => {
 })
 
 test("every trace in traces/ still tells its story", () => {
-  for (const file of files) {
+  for (const file of sample(files)) {
     const trace = readTrace(join(folder, file), systems)
     const told = trace.property.kind === "sometimes" ? "reached" : "violated"
     expect([file, judgeTrace(trace).kind]).toEqual([file, told])

@@ -30,7 +30,7 @@ describe("clients see nothing with a finer grain that they cannot see with grain
 })
 
 describe("with a wrong choice they do see something else", () => {
-  test("an operation that runs after the end of its session", () => {
+  test.runIf(isThorough)("an operation that runs after the end of its session", () => {
     const given = { budgets: { ...noBudgets, closes: 1 } }
     const { excluded } = compared({ grain: "server", given, wrong: { closingSessions: "accepted" } })
     expect(excluded?.at(-1)).toContain('"results":[{"ok":true},{"ok":true')

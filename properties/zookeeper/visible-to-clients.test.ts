@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { zooKeeperConfig } from "../../src/model/zookeeper/index.ts"
-import { some } from "../../test/thorough.ts"
+import { isThorough, some } from "../../test/thorough.ts"
 import { visibleToClients } from "./visible-to-clients.ts"
 
 const small = { clients: 1, attachedTo: 1 }
@@ -37,7 +37,7 @@ describe("with a wrong choice, some are not", () => {
     expect(excluded?.at(-1)).toContain('"f":"set","type":"ok"')
   })
 
-  test("an operation that runs after the end of its session", () => {
+  test.runIf(isThorough)("an operation that runs after the end of its session", () => {
     const zookeeper = { ...coarser, grain: "server", closingSessions: "accepted" }
     const { excluded } = visibleToClients(
       zooKeeperConfig.parse({ ...small, zookeeper, budgets: { ...none, closes: 1 } }),

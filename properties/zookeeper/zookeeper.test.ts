@@ -89,7 +89,7 @@ describe("the right model", () => {
     expect(explore(busy, zooKeeperProperties, { runs: 1_000 }).verdict).toBe("passed")
   })
 
-  test("recovers from every state", () => {
+  test.runIf(isThorough)("recovers from every state", () => {
     expect(exhaustive(model({}), [treesConverge]).verdict).toBe("holds")
   })
 

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
+import { isThorough } from "../../test/thorough.ts"
 import { fileIn, quorate, toyRoot } from "../../test/toy-io.ts"
 import { packageRoot } from "../spec/package-root.ts"
 import { readKeptTraces } from "./kept-traces.ts"
@@ -24,7 +25,7 @@ test("a later choice is not a changed rule if the trace breaks its promise with 
   ])
 })
 
-test("a later choice is a changed rule if the trace needs its former value", () => {
+test.runIf(isThorough)("a later choice is a changed rule if the trace needs its former value", () => {
   const sets = ["budgets.topicsDeleted=1", "budgets.topicsCreated=1"]
   expect(changedRulesOf("deleted-topics-stay-deleted", ...sets)).toEqual([{ "kafka.fetchAfterDeletion": "applied" }])
 })

@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { runs } from "../../test/thorough.ts"
+import { isThorough, runs } from "../../test/thorough.ts"
 import { upTo } from "../model/up-to.ts"
 import { someFail, someRacks, theseFail } from "./failures.ts"
 import { brokersOf, isQuorumIn, type Layout, racksOf, type Server, type Topic } from "./layout.ts"
@@ -64,27 +64,30 @@ function counted(layout: Layout, gone: readonly Server[]): readonly string[] {
   })
 }
 
-test("the model, run once for each group, stops the same partitions as counting does for each partition", () => {
-  const seen = { stopped: 0, going: 0 }
-  const property = fc.property(layouts, (layout) => {
-    const brokers = brokersOf(layout)
-    const pairs = brokers.flatMap((one, at) => brokers.slice(at + 1).map((other) => [one, other]))
-    const questions = [
-      ...brokers.map((one) => [theseFail([one]), [[one]]] as const),
-      [someFail("broker", 1), brokers.map((one) => [one])],
-      [someFail("broker", 2), pairs],
-      [someRacks("fail", 1), [...racksOf(layout).values()]],
-    ] as const
-    for (const [failure, ways] of questions) {
-      const found = judged(layout, "", failure).breaches.find(({ what }) => what === "writes")?.partitions ?? []
-      expect(new Set(found), failure.says).toEqual(new Set(ways.flatMap((gone) => counted(layout, gone))))
-      seen.stopped += found.length
-      seen.going += (layout.topics[0]?.partitions?.length ?? 0) - found.length
-    }
-  })
-  fc.assert(property, { seed: 1, numRuns: runs(40) })
-  expect(Math.min(seen.stopped, seen.going)).toBeGreaterThan(runs(200))
-})
+test.runIf(isThorough)(
+  "the model, run once for each group, stops the same partitions as counting does for each partition",
+  () => {
+    const seen = { stopped: 0, going: 0 }
+    const property = fc.property(layouts, (layout) => {
+      const brokers = brokersOf(layout)
+      const pairs = brokers.flatMap((one, at) => brokers.slice(at + 1).map((other) => [one, other]))
+      const questions = [
+        ...brokers.map((one) => [theseFail([one]), [[one]]] as const),
+        [someFail("broker", 1), brokers.map((one) => [one])],
+        [someFail("broker", 2), pairs],
+        [someRacks("fail", 1), [...racksOf(layout).values()]],
+      ] as const
+      for (const [failure, ways] of questions) {
+        const found = judged(layout, "", failure).breaches.find(({ what }) => what === "writes")?.partitions ?? []
+        expect(new Set(found), failure.says).toEqual(new Set(ways.flatMap((gone) => counted(layout, gone))))
+        seen.stopped += found.length
+        seen.going += (layout.topics[0]?.partitions?.length ?? 0) - found.length
+      }
+    })
+    fc.assert(property, { seed: 1, numRuns: runs(40) })
+    expect(Math.min(seen.stopped, seen.going)).toBeGreaterThan(runs(200))
+  },
+)
 
 const inRacks = (racks: readonly string[], topic: Topic, isRackAware = true): Layout => ({
   servers: racks.map((rack, at) => ({ kind: "broker", id: at + 1, rack })),

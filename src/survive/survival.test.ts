@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { combined, compose, kraftNodes, meaning } from "../../test/operator-files.ts"
+import { isThorough } from "../../test/thorough.ts"
 import { type LossKind, lossesOf } from "./losses.ts"
 import { type Row, rowsOf } from "./rows.ts"
 import type { Given } from "./understand/given.ts"
@@ -58,7 +59,7 @@ describe.each([
     expect(outcomeIn(rows, "2 brokers")).toMatchObject({ writes: true, copies: 1, keepsRecords: true })
   })
 
-  test("unclean election: a broker that lacks the record leads, after five events", () => {
+  test.runIf(isThorough)("unclean election: a broker that lacks the record leads, after five events", () => {
     expect(eventsFor(cluster, "failures", 3)).toBeUndefined()
     expect(eventsFor({ ...cluster, uncleanElection: true }, "failures", 5)).toEqual([
       "broker 1 fails",
@@ -104,12 +105,15 @@ test("two brokers can be restarted in turn, although a client before Kafka 4 nev
   expect(outcomeIn(rows, "rolling restart")).toMatchObject({ writes: true, reads: true })
 })
 
-test("min.insync.replicas above the copies stops writes for good before Kafka 3.7, but not reads", () => {
-  const healthy = (kafka: string) =>
-    outcomeIn(rowsFor({ ...kraft, kafka, replicationFactor: 1, minInsyncReplicas: 2 }), "nothing")
-  expect(healthy("3.6")).toMatchObject({ writes: false, reads: true })
-  expect(healthy("3.7")).toBeUndefined()
-})
+test.runIf(isThorough)(
+  "min.insync.replicas above the copies stops writes for good before Kafka 3.7, but not reads",
+  () => {
+    const healthy = (kafka: string) =>
+      outcomeIn(rowsFor({ ...kraft, kafka, replicationFactor: 1, minInsyncReplicas: 2 }), "nothing")
+    expect(healthy("3.6")).toMatchObject({ writes: false, reads: true })
+    expect(healthy("3.7")).toBeUndefined()
+  },
+)
 
 test("a single copy is out of reach while its broker is down, and comes back with it", () => {
   const cluster = { ...usualCluster, replicationFactor: 1, minInsyncReplicas: 1 }
@@ -118,14 +122,17 @@ test("a single copy is out of reach while its broker is down, and comes back wit
   expect(eventsFor(cluster, "lostDisk", 3)).toHaveLength(3)
 })
 
-test("the rules are those of the version: KRaft ignored unclean election until 3.9, and a lost disk is noticed from 4.1 on", () => {
-  const losses = (kafka: string) => {
-    const cluster = { ...kraft, uncleanElection: true, kafka }
-    return [
-      eventsFor(cluster, "failures", 5)?.length,
-      eventsFor({ ...cluster, uncleanElection: false }, "lostDisk", 5)?.length,
-    ]
-  }
-  expect(losses("kafka-3.8")).toEqual([undefined, 5])
-  expect(losses("kafka-4.1")).toEqual([5, undefined])
-})
+test.runIf(isThorough)(
+  "the rules are those of the version: KRaft ignored unclean election until 3.9, and a lost disk is noticed from 4.1 on",
+  () => {
+    const losses = (kafka: string) => {
+      const cluster = { ...kraft, uncleanElection: true, kafka }
+      return [
+        eventsFor(cluster, "failures", 5)?.length,
+        eventsFor({ ...cluster, uncleanElection: false }, "lostDisk", 5)?.length,
+      ]
+    }
+    expect(losses("kafka-3.8")).toEqual([undefined, 5])
+    expect(losses("kafka-4.1")).toEqual([5, undefined])
+  },
+)

@@ -1,6 +1,7 @@
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
+import { isThorough } from "../../../test/thorough.ts"
 import { fileIn, quorate, toyDemonstration, toyRoot } from "../../../test/toy-io.ts"
 import { packageRoot } from "../../spec/package-root.ts"
 
@@ -25,7 +26,7 @@ test("the exit code is settled by a violation, unless files are still to be writ
   expect(settledBy("--set", "target=5", "--trace-dir", join(root, "found"))).toEqual([])
 })
 
-test("random runs that passed name the search that proves it, where there are few states", () => {
+test.runIf(isThorough)("random runs that passed name the search that proves it, where there are few states", () => {
   const passed = (file: string, ...more: readonly string[]) =>
     quorate(packageRoot, ["check", file, "--runs", "60", ...more], {}, toyDemonstration, systems).out
   const few = passed(

@@ -17,7 +17,7 @@ fileIn(
   status: modelled
 `,
 )
-fileIn(root, "lamp.yaml", "model: lamp\nabout: A lamp.\nrun: { runs: 20 }\n")
+fileIn(root, "lamp.yaml", "model: lamp\nabout: A lamp.\nrun: { runs: 200 }\n")
 const run = (...argv: readonly string[]) => quorate(root, argv)
 
 test("profiles tells what each rule was, and when", () => {

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest"
 import { parse } from "yaml"
 import { systems } from "../../../properties/systems.ts"
 import { isTest, projectFiles } from "../../../test/project-files.ts"
+import { isThorough } from "../../../test/thorough.ts"
 import { quorate, toyDemonstration, toyRoot } from "../../../test/toy-io.ts"
 import { groupedBy } from "../../collections.ts"
 import { findStep } from "../../engine/walk.ts"
@@ -80,16 +81,19 @@ describe("the models of the package", () => {
     expect(addingSettings.flat().filter((one) => !needed.includes(one))).toEqual([])
   })
 
-  test("have the example of each action among its choices, with the settings that the list names", () => {
-    const wrong = models.flatMap(({ actions }, index) => {
-      const system = systems[index] as System
-      const fixed = actions.filter(({ dependsOnState }) => !dependsOnState)
-      return [...groupedBy(fixed, ({ needs }) => needs.join()).values()].flatMap((same) => {
-        const overrides = same[0].needs.map((text) => parseOverride(text.replace(/=.*\|/, "=")))
-        const model = system.model(override(system, system.config.parse({}), overrides))
-        return same.filter(({ name, example }) => !findStep(model, model.initial, { action: name, choice: example }))
+  test.runIf(isThorough)(
+    "have the example of each action among its choices, with the settings that the list names",
+    () => {
+      const wrong = models.flatMap(({ actions }, index) => {
+        const system = systems[index] as System
+        const fixed = actions.filter(({ dependsOnState }) => !dependsOnState)
+        return [...groupedBy(fixed, ({ needs }) => needs.join()).values()].flatMap((same) => {
+          const overrides = same[0].needs.map((text) => parseOverride(text.replace(/=.*\|/, "=")))
+          const model = system.model(override(system, system.config.parse({}), overrides))
+          return same.filter(({ name, example }) => !findStep(model, model.initial, { action: name, choice: example }))
+        })
       })
-    })
-    expect(wrong).toEqual([])
-  })
+      expect(wrong).toEqual([])
+    },
+  )
 })

@@ -85,7 +85,7 @@ test.runIf(isThorough)("--budget and Ctrl-C end a search that waits for a thread
   expect([interrupted.code, JSON.parse(interrupted.out)]).toMatchObject([130, { verdict: "undecided" }])
 })
 
-test("after a thread has failed, the next search gets a new one", async () => {
+test.runIf(isThorough)("after a thread has failed, the next search gets a new one", async () => {
   const threads = newSearchThreads(1)
   onTestFinished(() => threads.end())
   const { model, system, config } = readScenario(join(packageRoot, "spec/scenarios/published/kip-101.yaml"), systems)

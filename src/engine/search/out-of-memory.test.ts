@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { isThorough } from "../../../test/thorough.ts"
 import { consistent, someoneCommits, twoPhase } from "../../../test/toys/two-phase.ts"
 import { action, type Model } from "../model.ts"
 import { afterHealing, type Property, sometimes } from "../property.ts"
@@ -85,23 +86,26 @@ test("fair runs are undecided where memory ended", () => {
   expect(exhaustive(twoPhase(4), [decided]).verdict).toBe("holds")
 })
 
-test("a run that does not heal is reported after memory ended, though a shorter one may exist", () => {
-  const count = action<{ n: number }, null>("Count", {
-    kind: "workload",
-    choices: [null],
-    guard: ({ n }) => n < 17_100,
-    effect: (draft) => {
-      draft.n += 1
-    },
-  })
-  const counter: Model<{ n: number }> = {
-    name: "counter",
-    initial: { n: 0 },
-    components: { n: "one" },
-    actions: [count],
-  }
-  const few = afterHealing<{ n: number }>({ name: "few", says: "", broken: ({ n }) => (n === 17_000 ? { n } : null) })
-  const { violation, fingerprints } = exhaustive(counter, [few], { memoryLeft: endsOnce(16_900) })
-  expect(fingerprints).toBeDefined()
-  expect(violation).toMatchObject({ property: "few", length: 17_000, shortest: null })
-})
+test.runIf(isThorough)(
+  "a run that does not heal is reported after memory ended, though a shorter one may exist",
+  () => {
+    const count = action<{ n: number }, null>("Count", {
+      kind: "workload",
+      choices: [null],
+      guard: ({ n }) => n < 17_100,
+      effect: (draft) => {
+        draft.n += 1
+      },
+    })
+    const counter: Model<{ n: number }> = {
+      name: "counter",
+      initial: { n: 0 },
+      components: { n: "one" },
+      actions: [count],
+    }
+    const few = afterHealing<{ n: number }>({ name: "few", says: "", broken: ({ n }) => (n === 17_000 ? { n } : null) })
+    const { violation, fingerprints } = exhaustive(counter, [few], { memoryLeft: endsOnce(16_900) })
+    expect(fingerprints).toBeDefined()
+    expect(violation).toMatchObject({ property: "few", length: 17_000, shortest: null })
+  },
+)

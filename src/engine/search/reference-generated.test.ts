@@ -64,7 +64,7 @@ test.each([
   fc.assert(check, { seed: verify ? 2 : 1, numRuns: runs(numRuns) })
 })
 
-test("with symmetry, the result and the number of states are the same", () => {
+test.runIf(isThorough)("with symmetry, the result and the number of states are the same", () => {
   const check = fc.property(alike(promises, 600), (given) => {
     const [model, properties] = [alikeModelOf(given), alikePropertiesOf(given)]
     const [whole, plain] = [referenceSearch(model, []), referenceSearch(model, properties)]

@@ -4,7 +4,7 @@ import { alike } from "../../../test/generated/alike-arbitrary.ts"
 import { described } from "../../../test/generated/arbitrary.ts"
 import { startHelpers } from "../../../test/generated/helpers.ts"
 import { from, type Source } from "../../../test/generated/source.ts"
-import { runs, some } from "../../../test/thorough.ts"
+import { isThorough, runs, some } from "../../../test/thorough.ts"
 import type { ExhaustiveReport } from "../report.ts"
 import { exhaustive } from "./exhaustive.ts"
 import type { Crew, ExhaustiveOptions } from "./options.ts"
@@ -155,7 +155,7 @@ const smallMailboxes = ({ sizes }: SharedMemory) => ({ sizes: { ...sizes, mailbo
 const smallFacts = ({ facts }: SharedMemory) => ({ facts: facts.map(() => new SharedArrayBuffer(4_000)) })
 const smallNumbers = () => ({ numbers: new SharedArrayBuffer(400) })
 
-test("rounds that end early because mailboxes are full change no result", () => {
+test.runIf(isThorough)("rounds that end early because mailboxes are full change no result", () => {
   for (const source of some([kept, broken, ringOf("none"), ringOf("hasty")]))
     for (const options of some([{ maxStates: 700 }, { all: true }, { depth: 5 }, {}])) {
       const alone = resultBy(1, source, options)

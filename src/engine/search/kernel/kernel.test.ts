@@ -5,7 +5,7 @@ import { described } from "../../../../test/generated/arbitrary.ts"
 import { startHelpers } from "../../../../test/generated/helpers.ts"
 import { from, type Source } from "../../../../test/generated/source.ts"
 import { memoryPlace } from "../../../../test/memory-place.ts"
-import { runs, some } from "../../../../test/thorough.ts"
+import { isThorough, runs, some } from "../../../../test/thorough.ts"
 import { exhaustive } from "../exhaustive.ts"
 import { MailboxLoops } from "../mailbox-loops.ts"
 import type { ExhaustiveOptions } from "../options.ts"
@@ -154,7 +154,7 @@ test("where the kernel is full and the machine has no memory to leave it, the re
   })
 })
 
-test("a value keeps the order of its keys in other threads and in a saved search", () => {
+test.runIf(isThorough)("a value keeps the order of its keys in other threads and in a saved search", () => {
   const source: Source = { of: "key-order" }
   for (const how of [{}, { kernelBytes: 0 }]) expect(search(source, how, 2).states.distinct).toBe(3_600)
   const place = memoryPlace()

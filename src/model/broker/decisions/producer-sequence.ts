@@ -26,11 +26,11 @@ type Log = Pick<Replica, "log" | "deletedBatches">
 export function checkSequence(
   replica: Log,
   { id, epoch, sequence }: ProducerStamp,
-  { producerState }: Pick<Behaviour, "producerState">,
+  behaviour: Pick<Behaviour, "producerState">,
 ): SequenceCheck {
   const { lastEpoch, batches } = stateOf(replica, id)
   if (lastEpoch === null)
-    return producerState === "refused" && sequence !== 0 ? { error: "UNKNOWN_PRODUCER_ID" } : { append: true }
+    return refusesUnknownProducers(behaviour) && sequence !== 0 ? { error: "UNKNOWN_PRODUCER_ID" } : { append: true }
   const same = lastEpoch === epoch ? batches.find((batch) => batch.sequence === sequence) : undefined
   if (same !== undefined) return { duplicateOf: same.offset }
   if (epoch < lastEpoch) return { error: "INVALID_PRODUCER_EPOCH" }
@@ -60,3 +60,7 @@ function stateOf({ log, deletedBatches = [] }: Log, id: string) {
 /** The last batches of each producer, of those given from the oldest to the newest. */
 export const lastBatches = (batches: readonly DeletedBatch[]): DeletedBatch[] =>
   batches.filter(({ id }, at) => batches.slice(at).filter((later) => later.id === id).length <= batchesRetained)
+
+/** Older brokers took only sequence number 0 from a producer that they did not know. */
+const refusesUnknownProducers = ({ producerState }: Pick<Behaviour, "producerState">): boolean =>
+  producerState === "refused"

@@ -67,7 +67,7 @@ export function takeIntoUse(
 }
 
 /** Before KIP-516 a broker could not tell a new topic from a deleted one of the same name. */
-const lacksTopicIds = ({ topicIds }: Behaviour): boolean => topicIds === "off"
+export const lacksTopicIds = ({ topicIds }: Behaviour): boolean => topicIds === "off"
 
 /** Before KAFKA-1647 a follower did not take its log into use while the leader was dead. */
 const needsLiveLeaderForLog = ({ deadLeader }: Behaviour): boolean => deadLeader === "createsNoLog"

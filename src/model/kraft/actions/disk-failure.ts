@@ -2,6 +2,7 @@ import { sameData } from "../../../engine/data.ts"
 import { type Action, action } from "../../../engine/model.ts"
 import { failDiskAction, stopReplica } from "../../broker/actions/brokers/disk-failure.ts"
 import { type BrokerId, type Kafka, type PartitionName, replicaName } from "../../broker/index.ts"
+import type { KraftBehaviour } from "../behaviour.ts"
 import { stopBroker } from "../brokers/processes.ts"
 import { reachesController } from "../brokers/reaches-controller.ts"
 import { withOffline } from "../controller/brokers.ts"
@@ -15,7 +16,7 @@ export function diskFailureActions(kraft: Kraft): Action<KraftCluster>[] {
   const rule = "kraft.failed-directory"
 
   const failDisk = failDiskAction<KraftCluster>(kafka, rule, (draft, broker, partition) => {
-    if (rules.failedDirectory === "stopsBroker") stopBroker(kafka, draft, broker, "crashed", "atOnce")
+    if (hasOneDirectory(rules)) stopBroker(kafka, draft, broker, "crashed", "atOnce")
     else stopReplica(draft, broker, partition)
   })
 
@@ -51,3 +52,6 @@ const offlineAt = (
       return replica?.isOffline ? [[partition, replica.topicId]] : []
     }),
   )
+
+/** Before KIP-858 a broker had one log directory, and stopped with it. */
+const hasOneDirectory = ({ failedDirectory }: KraftBehaviour): boolean => failedDirectory === "stopsBroker"

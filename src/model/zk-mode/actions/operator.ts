@@ -1,7 +1,7 @@
 import { type Action, action } from "../../../engine/model.ts"
 import type { BrokerId } from "../../broker/state.ts"
 import { type Ensemble, leaderServer, writeThroughLeader } from "../../zookeeper/index.ts"
-import type { ZkKafka } from "../kafka.ts"
+import type { ZkBehaviour, ZkKafka } from "../kafka.ts"
 import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"
 
@@ -35,11 +35,17 @@ export function operatorActions(kafka: ZkKafka, ensemble: Ensemble): Action<Clus
       const path = paths.brokerId(broker)
       const create = { op: "create", path, data: { broker } } as const
       const isRefused = writeThroughLeader(draft, ensemble, null, create)?.ok === false
-      if (!isRefused || kafka.behaviour.brokerRegistration === "exclusive") return
+      if (!isRefused || !deletesRegistration(kafka.behaviour)) return
       writeThroughLeader(draft, ensemble, null, { op: "delete", path, version: -1 })
-      if (kafka.behaviour.brokerRegistration === "overwrite") writeThroughLeader(draft, ensemble, null, create)
+      if (takesOverId(kafka.behaviour)) writeThroughLeader(draft, ensemble, null, create)
     },
   })
 
   return [deleteControllerNode, startSecondBroker]
 }
+
+/** A wrong model: the second process registers in place of the first. */
+const takesOverId = ({ brokerRegistration }: ZkBehaviour): boolean => brokerRegistration === "overwrite"
+
+/** With KAFKA-1971, and in the wrong model, the second process deletes the registration of the first. */
+const deletesRegistration = ({ brokerRegistration }: ZkBehaviour): boolean => brokerRegistration !== "exclusive"

@@ -1,4 +1,5 @@
 import type { Draft } from "immer"
+import { lacksTopicIds } from "../../broker/replica/partition-state.ts"
 import type { BrokerId, PartitionName, TopicName } from "../../broker/state.ts"
 import type { ZkKafka } from "../kafka.ts"
 import { paths } from "../paths.ts"
@@ -84,7 +85,7 @@ function takeOffice(
   controller.live = registeredBrokers(kafka, found)
   if (leavesDeadReplicas(kafka)) controller.leftAlone = kafka.brokers.filter((id) => controller.live[id] === undefined)
   controller.topics = storedTopics(kafka, found)
-  const identified = kafka.behaviour.topicIds === "on" ? giveMissingIds(draft, controller) : []
+  const identified = lacksTopicIds(kafka.behaviour) ? [] : giveMissingIds(draft, controller)
   updateStates(controller, kafka.partitions, found)
   for (const topic of childrenIn(found, paths.deletions)) controller.deletions[topic] = null
   controller.reassignments = reassignmentsToResume(kafka, controller, draft.brokers[me]?.remembered)

@@ -2,7 +2,7 @@ import type { Draft } from "immer"
 import { indexOf, topicOf } from "../../broker/names.ts"
 import type { BrokerId, PartitionName, TopicName } from "../../broker/state.ts"
 import type { Result, Success } from "../../zookeeper/index.ts"
-import type { ZkKafka } from "../kafka.ts"
+import type { ZkBehaviour, ZkKafka } from "../kafka.ts"
 import { paths } from "../paths.ts"
 import { allowsUncleanElection } from "../topic-settings.ts"
 import type { Controller, KnownTopic, StoredPartition, StoredTopic } from "./state.ts"
@@ -46,7 +46,7 @@ export function updateTopics(
   stored: Record<TopicName, Draft<KnownTopic>>,
 ): TopicName[] {
   const before = controller.topics
-  if (kafka.behaviour.expansionWrite === "unconditional") keepAssignments(before, stored)
+  if (!checksVersionOfTopic(kafka.behaviour)) keepAssignments(before, stored)
   controller.topics = stored
   return Object.keys(controller.deletions).filter((topic) => {
     const [known, now] = [before[topic], stored[topic]]
@@ -103,3 +103,6 @@ export function updateUncleanTopics({ topics }: ZkKafka, controller: Draft<Contr
   if (topics.some((topic) => found.has(paths.topicConfig(topic))))
     controller.uncleanTopics = topics.filter((topic) => allowsUncleanElection(found.get(paths.topicConfig(topic))))
 }
+
+/** A fix that no release has: partitions are added only if nobody has changed the assignment of the topic. */
+export const checksVersionOfTopic = ({ expansionWrite }: ZkBehaviour): boolean => expansionWrite === "conditional"

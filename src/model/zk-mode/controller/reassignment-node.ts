@@ -2,7 +2,7 @@ import type { Draft } from "immer"
 import { topicOf } from "../../broker/names.ts"
 import type { BrokerId } from "../../broker/state.ts"
 import type { WatchEvent } from "../../zookeeper/index.ts"
-import type { ZkKafka } from "../kafka.ts"
+import type { ZkBehaviour, ZkKafka } from "../kafka.ts"
 import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"
 import { markFinished } from "./assignments.ts"
@@ -55,9 +55,12 @@ export function removeFinished(kafka: ZkKafka, draft: Draft<ClusterState>, me: B
   if (!controller) return false
   const remaining = requestsIn(found)
     .filter(([partition, target]) => controller.finished?.[partition]?.join() !== target.join())
-    .filter(([partition]) => controller.reassignments[partition] || kafka.behaviour.addedReassignment !== "dropped")
+    .filter(([partition]) => controller.reassignments[partition] || !overwritesAddedRequests(kafka.behaviour))
   delete controller.finished
   if (!found.has(paths.reassignments)) return false
   startTask(kafka, draft, me, { kind: "listing", remaining: Object.fromEntries(remaining) })
   return true
 }
+
+/** From 1.1 to 2.3 the controller overwrote requests that a tool had added to the node. */
+const overwritesAddedRequests = ({ addedReassignment }: ZkBehaviour): boolean => addedReassignment === "dropped"

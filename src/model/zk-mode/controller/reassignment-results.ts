@@ -3,7 +3,7 @@ import { targetReplicas } from "../../broker/decisions/reassignment.ts"
 import { topicOf } from "../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import type { Result } from "../../zookeeper/index.ts"
-import type { ZkKafka } from "../kafka.ts"
+import type { ZkBehaviour, ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
 import { sendPartitionStates } from "./announcements.ts"
 import { markFinished, setAssignment, setReassignmentStep } from "./assignments.ts"
@@ -72,7 +72,7 @@ export function handleReassignmentWrite(
   const before = controller.states[partition]
   controller.states[partition] = { ...next, isr: [...next.isr], version: (expected ?? -1) + 1 }
   setReassignmentStep(controller, partition, to)
-  if (kafka.behaviour.reassignmentEpoch === "forgotten" && before !== undefined && isOnlyNewEpoch(before, next))
+  if (forgetsRaisedEpoch(kafka.behaviour) && before !== undefined && isOnlyNewEpoch(before, next))
     sendAndForgetEpoch(draft, me, partition, before)
   else sendPartitionStates(draft, me, [partition])
   return true
@@ -98,3 +98,6 @@ function sendAndForgetEpoch(
 /** Whether the leader epoch is all that changes. */
 const isOnlyNewEpoch = (before: Pick<StoredPartition, "leader" | "isr">, next: Transition["next"]): boolean =>
   before.leader === next.leader && before.isr.length === next.isr.length
+
+/** Older controllers sent the leader epoch of a reassignment only to the replicas. */
+const forgetsRaisedEpoch = ({ reassignmentEpoch }: ZkBehaviour): boolean => reassignmentEpoch === "forgotten"

@@ -3,7 +3,7 @@ import { reassignElection } from "../../broker/decisions/leader-election.ts"
 import { isBeingReassigned, reassignTo, targetReplicas } from "../../broker/decisions/reassignment.ts"
 import { topicOf } from "../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
-import type { ZkKafka } from "../kafka.ts"
+import type { ZkBehaviour, ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
 import { assignmentOf, markFinished, setReassignmentStep } from "./assignments.ts"
 import { knownFor } from "./context.ts"
@@ -75,11 +75,7 @@ function decide(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, partit
   const target = targetReplicas(assignment)
   if (isBeingReassigned(assignment) && !isInSync(target, stored)) {
     if (!failsAt(draft, me, "reassignment")) return writeState(kafka, draft, me, partition, stored, { kind: "waiting" })
-    setReassignmentStep(
-      controller,
-      partition,
-      kafka.behaviour.failedReassignment === "kept" ? { kind: "waiting" } : null,
-    )
+    setReassignmentStep(controller, partition, forgetsFailedStart(kafka.behaviour) ? null : { kind: "waiting" })
     markFinished(kafka, controller, partition, target)
     return false
   }
@@ -140,3 +136,6 @@ function writeState(
   startTask(kafka, draft, me, { kind: "reassigning", transition, to })
   return true
 }
+
+/** Before KAFKA-9089 a reassignment whose start had failed never continued. */
+const forgetsFailedStart = ({ failedReassignment }: ZkBehaviour): boolean => failedReassignment === "forgotten"

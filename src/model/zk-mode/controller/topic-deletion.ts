@@ -1,7 +1,7 @@
 import type { Draft } from "immer"
 import { partitionName, topicOf } from "../../broker/names.ts"
 import type { BrokerId, TopicName } from "../../broker/state.ts"
-import type { ZkKafka } from "../kafka.ts"
+import type { ZkBehaviour, ZkKafka } from "../kafka.ts"
 import type { ControlMessage } from "../messages.ts"
 import type { ClusterState } from "../state.ts"
 import { liveBrokers, replicasOf } from "./context.ts"
@@ -35,8 +35,9 @@ export function resumeDeletions(
     const hosts = hostsOf(controller, topic)
     if (start === "ifAllLive" && !hosts.every((broker) => live.includes(broker))) continue
     const remaining = controller.deletions[topic] ?? hosts
-    controller.deletions[topic] =
-      kafka.behaviour.topicDeletion === "allReplicas" ? remaining : remaining.filter((broker) => live.includes(broker))
+    controller.deletions[topic] = skipsDeadBrokers(kafka.behaviour)
+      ? remaining.filter((broker) => live.includes(broker))
+      : remaining
     const partitions = (controller.topics[topic]?.assignment ?? []).map((_, index) => partitionName(topic, index))
     sendUpdateMetadata(draft, me, live, partitions)
     for (const broker of controller.deletions[topic] ?? []) {
@@ -59,7 +60,7 @@ export function handleReplicaDeletion(
   const remaining = controller?.deletions[response.topic]
   if (!controller || !remaining || controller.epoch !== response.controllerEpoch) return
   if (controller.topics[response.topic]?.topicId !== response.topicId) return
-  if (kafka.behaviour.statelessReplicas === "stuck" && hostsStateless(controller, response.topic, broker)) return
+  if (failsWithoutState(kafka.behaviour) && hostsStateless(controller, response.topic, broker)) return
   controller.deletions[response.topic] = remaining.filter((other) => other !== broker)
   if (controller.deletions[response.topic]?.length === 0) enqueue(kafka, draft, me, "completeDeletion")
 }
@@ -72,3 +73,9 @@ const hostsStateless = (controller: Draft<Controller>, topic: TopicName, broker:
   controller.topics[topic]?.assignment.some(
     (replicas, index) => replicas.includes(broker) && controller.states[partitionName(topic, index)] === undefined,
   ) ?? false
+
+/** A wrong model: a deletion does not wait for dead brokers. */
+const skipsDeadBrokers = ({ topicDeletion }: ZkBehaviour): boolean => topicDeletion === "liveReplicas"
+
+/** Older controllers never finished the deletion of a partition that had never had a leader. */
+const failsWithoutState = ({ statelessReplicas }: ZkBehaviour): boolean => statelessReplicas === "stuck"

@@ -5,7 +5,7 @@ import type { BrokerId } from "../../broker/state.ts"
 import { linkName } from "../../network/state.ts"
 import { canRequest, type Ensemble, forgetSession, leaderServer, writeThroughLeader } from "../../zookeeper/index.ts"
 import { resign } from "../controller/controller-election.ts"
-import type { ZkKafka } from "../kafka.ts"
+import type { ZkBehaviour, ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
 
 type Refusal = { readonly broker: BrokerId; readonly connection: "lost" | "kept" }
@@ -21,14 +21,13 @@ const failAuthentication = (kafka: ZkKafka): Action<ClusterState> =>
     cites: ["kafka.authentication-failure", "zookeeper.session-expiry"],
     choices: kafka.brokers.flatMap((broker) => [
       { broker, connection: "lost" },
-      ...(kafka.behaviour.authenticationFailure === "resignation" ? [{ broker, connection: "kept" } as const] : []),
+      ...(resignsAfterRefusal(kafka.behaviour) ? [{ broker, connection: "kept" } as const] : []),
     ]),
     guard: (state, { broker, connection }) =>
       canRequest(state, brokerProcess(broker)) && (connection === "lost" || state.controllers[broker] !== null),
     effect(draft, { broker, connection }) {
       if (connection === "kept") resignInSession(kafka, draft, broker)
-      else if (kafka.behaviour.authenticationFailure === "noSession")
-        forgetSession(draft, brokerProcess(broker), "closed")
+      else if (neverConnectsAgain(kafka.behaviour)) forgetSession(draft, brokerProcess(broker), "closed")
       else {
         forgetSession(draft, brokerProcess(broker), "expired")
         resign(kafka, draft, broker)
@@ -55,7 +54,7 @@ const failToRenewSession = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterS
     choices: kafka.brokers.map((broker) => ({ broker })),
     guard: (state, { broker }) => canRequest(state, brokerProcess(broker)) && leaderServer(state) !== null,
     effect(draft, { broker }) {
-      const isRenewed = kafka.behaviour.sessionRenewal === "certain"
+      const isRenewed = alwaysRenews(kafka.behaviour)
       expire(draft, ensemble, broker, isRenewed ? "expired" : "closed")
       if (isRenewed) resign(kafka, draft, broker)
     },
@@ -67,7 +66,7 @@ const failToResign = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState> 
     kind: "fault",
     spends: "failedResignations",
     cites: ["kafka.interrupted-resignation", "zookeeper.session-expiry"],
-    choices: kafka.behaviour.interruptedResignation === "barsBroker" ? kafka.brokers.map((broker) => ({ broker })) : [],
+    choices: canFailToResign(kafka.behaviour) ? kafka.brokers.map((broker) => ({ broker })) : [],
     guard: (state, { broker }) =>
       state.controllers[broker] !== null &&
       canRequest(state, brokerProcess(broker)) &&
@@ -96,3 +95,15 @@ function expire(draft: Draft<ClusterState>, ensemble: Ensemble, broker: BrokerId
 /** Running brokers lose their sessions by a fault that is not ZooKeeper's. */
 export const lostSessionActions = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState>[] =>
   [failAuthentication, failToRenewSession, failToResign].map((make) => make(kafka, ensemble))
+
+/** From 2.8.0 to 3.0.0 a controller gave up its role, although /controller still named it (KAFKA-13461). */
+const resignsAfterRefusal = ({ authenticationFailure }: ZkBehaviour): boolean => authenticationFailure === "resignation"
+
+/** Before KAFKA-7987 a broker ran on without a session. */
+const neverConnectsAgain = ({ authenticationFailure }: ZkBehaviour): boolean => authenticationFailure === "noSession"
+
+/** A fix that no release has: a running broker always gets a new session. */
+const alwaysRenews = ({ sessionRenewal }: ZkBehaviour): boolean => sessionRenewal === "certain"
+
+/** Before KAFKA-4959 a controller could fail to close a connection when it resigned. */
+const canFailToResign = ({ interruptedResignation }: ZkBehaviour): boolean => interruptedResignation === "barsBroker"

@@ -66,10 +66,9 @@ export function followerJoins(ensemble: Ensemble): Action<ZooKeeperState> {
   return action<ZooKeeperState, { server: number; leader: number }>("FollowerJoins", {
     kind: "protocol",
     cites: ["zookeeper.synchronisation", "zookeeper.stale-leader-refused"],
-    choices:
-      ensemble.behaviour.synchronisation === "onlyAtElection"
-        ? []
-        : ids.flatMap((server) => ids.filter((leader) => leader !== server).map((leader) => ({ server, leader }))),
+    choices: refusesLatecomers(ensemble.behaviour)
+      ? []
+      : ids.flatMap((server) => ids.filter((leader) => leader !== server).map((leader) => ({ server, leader }))),
     guard: (state, { server: id, leader: leaderId }) => {
       const server = state.servers[id]
       const leader = state.servers[leaderId]
@@ -130,7 +129,7 @@ function synchronise(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: n
   invariant(leader && server, `no server ${id} or ${leaderId}`)
   const { currentEpoch, snapshotZxid } = leader
   Object.assign(server, { role: "following", leader: leaderId, acceptedEpoch: currentEpoch, currentEpoch })
-  if (behaviour.synchronisation === "withoutTruncation" && lastLogged(server) > lastLogged(leader)) return
+  if (keepsExtraTransactions(behaviour) && lastLogged(server) > lastLogged(leader)) return
   server.snapshotZxid = snapshotZxid
   server.snapshot = castDraft(fromDraft(leader.snapshot))
   server.log = castDraft(fromDraft(leader.log))
@@ -149,3 +148,10 @@ function beats({ servers }: ZooKeeperView, challenger: number, champion: number)
   const difference = lastLogged(a) - lastLogged(b)
   return difference === 0 ? challenger > champion : difference > 0
 }
+
+/** A wrong model: a server that comes after the election cannot join. */
+const refusesLatecomers = ({ synchronisation }: ZooKeeperBehaviour): boolean => synchronisation === "onlyAtElection"
+
+/** A wrong model: a follower that is ahead of its leader does not truncate. */
+const keepsExtraTransactions = ({ synchronisation }: ZooKeeperBehaviour): boolean =>
+  synchronisation === "withoutTruncation"

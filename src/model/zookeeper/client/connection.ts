@@ -5,6 +5,7 @@ import { soundBehaviour, type ZooKeeperBehaviour } from "../behaviour/index.ts"
 import type { ZkMessage } from "../messages.ts"
 import { awaitsSession } from "../peer/abandon-requests.ts"
 import { breakPeerConnection } from "../peer/connections.ts"
+import { acceptsClientsAhead } from "../servers.ts"
 import { forgetClientConnection } from "../serving/close-connection.ts"
 import { serverProcess, type WatchName, type ZkClient, type ZooKeeperDraft, type ZooKeeperView } from "../state.ts"
 
@@ -24,7 +25,7 @@ export function canConnect(
   state: ZooKeeperView,
   name: ProcessName,
   id: number,
-  { reconnection }: ZooKeeperBehaviour = soundBehaviour,
+  behaviour: ZooKeeperBehaviour = soundBehaviour,
 ): boolean {
   const client = state.zkClients[name]
   if (!client?.alive || (client.phase !== "disconnected" && client.phase !== "expired")) return false
@@ -32,7 +33,7 @@ export function canConnect(
   return (
     server?.up === true &&
     server.role !== "looking" &&
-    (server.lastProcessed >= client.lastZxidSeen || reconnection === "anyServer") &&
+    (server.lastProcessed >= client.lastZxidSeen || acceptsClientsAhead(behaviour)) &&
     connected(state.links, name, serverProcess(id))
   )
 }

@@ -44,7 +44,7 @@ export const lockActions = (each: readonly Client[]): Action<ZooKeeperState>[] =
 /** Whether a client that has asked for the lock believes that it holds it now. It believes so until it loses its connection. */
 export function takeLock(
   draft: ZooKeeperDraft,
-  { lockOwner }: ZooKeeperBehaviour,
+  behaviour: ZooKeeperBehaviour,
   name: ProcessName,
   incoming: Incoming,
 ): void {
@@ -52,7 +52,11 @@ export function takeLock(
   const lock = incoming.results.at(-1)
   const client = clientOf(draft, name)
   if (!lock?.ok) return
-  const isOwn =
-    lockOwner === "session" ? lock.ephemeralOwner === client.session : (lock.data as { by: ProcessName }).by === name
+  const isOwn = comparesNames(behaviour)
+    ? (lock.data as { by: ProcessName }).by === name
+    : lock.ephemeralOwner === client.session
   if (isOwn) client.holdsLock = true
 }
+
+/** A wrong model: a client takes any node with its name for its own, also one of an earlier session. */
+const comparesNames = ({ lockOwner }: ZooKeeperBehaviour): boolean => lockOwner === "client"

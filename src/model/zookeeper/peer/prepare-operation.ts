@@ -1,4 +1,5 @@
 import { castDraft } from "immer"
+import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import type { Operation, Write } from "../data/operations.ts"
 import { type Prepared, prepare } from "../data/prepare.ts"
 import { applyTxn, parentOf } from "../data/tree.ts"
@@ -33,7 +34,7 @@ export function prepareOperation(
   const prepared = prepare(tree, session, operation, zxid, ensemble.behaviour)
   recordCollision(draft, operation, prepared)
   if (prepared.txn === null) {
-    if (operation.op === "multi" && ensemble.behaviour.multiRollback === "forgetsParents")
+    if (operation.op === "multi" && forgetsParents(ensemble.behaviour))
       forgetParents(draft, leader, operation.operations)
     return prepared
   }
@@ -91,3 +92,6 @@ function withoutFallingCounters({ nodes }: Tree, txn: Txn): Txn {
   })
   return { ...txn, changes: Object.fromEntries(changes) as Record<Path, Txn["changes"][Path]> }
 }
+
+/** After a failed multi, an older leader forgot what other proposals change in the parent nodes. */
+const forgetsParents = ({ multiRollback }: ZooKeeperBehaviour): boolean => multiRollback === "forgetsParents"

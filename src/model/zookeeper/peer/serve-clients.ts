@@ -1,5 +1,6 @@
 import { invariant } from "../../../errors.ts"
 import type { ProcessName } from "../../network/state.ts"
+import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { fromDraft } from "../data/tree.ts"
 import type { Ensemble } from "../ensemble.ts"
 import type { ZkMessage } from "../messages.ts"
@@ -45,7 +46,7 @@ function serveRequest(
   })
   for (const operation of operations) {
     if (isServedLocally(draft, ensemble.behaviour, id, operation)) continue
-    if (operation.op === "sync" && ensemble.behaviour.sync === "leaderAlone")
+    if (operation.op === "sync" && !syncsThroughQuorum(ensemble.behaviour))
       sendToLeader(draft, id, { kind: "SYNC", client })
     else forward(draft, ensemble, id, client, { session, operation })
   }
@@ -134,3 +135,6 @@ export function handleSyncResponse(draft: ZooKeeperDraft, ensemble: Ensemble, id
   if (last === undefined) recordResult(draft, ensemble.behaviour, id, { client, result: { ok: true } }, null)
   else peer.syncs.push({ server: id, client, after: last.zxid })
 }
+
+/** A fix that no release has: `sync` commits a transaction (ZOOKEEPER-1675). */
+const syncsThroughQuorum = ({ sync }: ZooKeeperBehaviour): boolean => sync === "quorum"

@@ -45,7 +45,7 @@ export function read(
 /** Sends a response after the events that were sent before it. With `watches: replyFirst` it overtakes them. */
 export function sendResponse(
   draft: ZooKeeperDraft,
-  { watches }: ZooKeeperBehaviour,
+  behaviour: ZooKeeperBehaviour,
   id: number,
   client: ProcessName,
   response: Response,
@@ -53,7 +53,10 @@ export function sendResponse(
   const channel = draft.zkChannels[linkName(serverProcess(id), client)]
   invariant(channel, `no channel from server ${id} to ${client}`)
   let at = channel.length
-  while (watches === "replyFirst" && at > 0 && channel[at - 1]?.kind === "WatchEvent") at -= 1
+  while (overtakesEvents(behaviour) && at > 0 && channel[at - 1]?.kind === "WatchEvent") at -= 1
   send<ZkMessage>(draft.zkChannels, serverProcess(id), client, response)
   if (at < channel.length - 1) channel.splice(at, 0, ...channel.splice(-1))
 }
+
+/** A wrong model: a response overtakes the watch events before it. */
+const overtakesEvents = ({ watches }: ZooKeeperBehaviour): boolean => watches === "replyFirst"

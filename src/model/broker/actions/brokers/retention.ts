@@ -1,6 +1,6 @@
 import type { Draft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
-import type { Kafka } from "../../config.ts"
+import type { Behaviour, Kafka } from "../../config.ts"
 import { isServing, isUp } from "../../liveness.ts"
 import { replicaName } from "../../names.ts"
 import { logEnd, startLogAt } from "../../replica/log.ts"
@@ -12,8 +12,7 @@ export function retentionActions(kafka: Kafka): Action<DataPlane>[] {
   const { behaviour } = kafka
   const choices = brokersAndPartitions(kafka)
   const cites = ["kafka.retention"]
-  const limit = (replica: Replica) =>
-    behaviour.retention === "belowHighWatermark" ? replica.highWatermark : logEnd(replica)
+  const limit = (replica: Replica) => (deletesUncommitted(behaviour) ? logEnd(replica) : replica.highWatermark)
 
   /** Every replica applies the limits of time and size to its own log. A segment is one record here. */
   const deleteOldRecord = action<DataPlane, BrokerAndPartition>("DeleteOldRecord", {
@@ -65,3 +64,6 @@ function deleteBelow(
   const before = draft.history.deletedBelow[key] ?? 0
   draft.history.deletedBelow[key] = Math.max(before, Math.min(offset, replica.highWatermark))
 }
+
+/** Older brokers also deleted records above the high watermark. */
+const deletesUncommitted = ({ retention }: Behaviour): boolean => retention === "belowLogEnd"

@@ -1,5 +1,5 @@
 import { type Action, action } from "../../../../engine/model.ts"
-import type { Kafka } from "../../config.ts"
+import type { Behaviour, Kafka } from "../../config.ts"
 import { replicaName } from "../../names.ts"
 import { truncateByEpochEnd } from "../../replica/fetch-result.ts"
 import { sendNextRequest } from "../../replica/follower.ts"
@@ -47,7 +47,7 @@ export function offsetsForLeaderEpochActions(kafka: Kafka): Action<DataPlane>[] 
       const replica = awaitingReplica(draft, { follower, leader, partition }, "truncating", response)
       if (replica === null) return
       const isOutdated = leaderEpoch !== null && leaderEpoch !== replica.leaderEpoch
-      if (isOutdated && behaviour.epochEndResponse === "compared") return
+      if (isOutdated && !takesOutdatedEpochEnd(behaviour)) return
       replica.fetcher.awaiting = false
       if ("error" in result) {
         if (result.error === "FENCED_LEADER_EPOCH") replica.fetcher.state = "fenced"
@@ -60,3 +60,6 @@ export function offsetsForLeaderEpochActions(kafka: Kafka): Action<DataPlane>[] 
 
   return [handleOffsetsForLeaderEpoch, handleOffsetsForLeaderEpochResponse]
 }
+
+/** Older followers truncated by a response from an earlier leader epoch. */
+const takesOutdatedEpochEnd = ({ epochEndResponse }: Behaviour): boolean => epochEndResponse === "taken"

@@ -16,8 +16,9 @@ import {
   writeThroughLeader,
 } from "../../../zookeeper/index.ts"
 import { liveBrokers } from "../../controller/context.ts"
+import { checksVersionOfTopic } from "../../controller/read-results.ts"
 import type { StoredTopic } from "../../controller/state.ts"
-import type { ZkKafka } from "../../kafka.ts"
+import type { ZkBehaviour, ZkKafka } from "../../kafka.ts"
 import { paths } from "../../paths.ts"
 import type { ClusterState } from "../../state.ts"
 import { servingController, writeToZooKeeper } from "./serving-controller.ts"
@@ -44,7 +45,7 @@ const expandByController = (kafka: ZkKafka): Action<ClusterState> =>
       const controller = draft.controllers[broker]
       const known = controller?.topics[topic]
       if (!controller || !known) return
-      if (kafka.behaviour.expansionWrite === "unconditional") {
+      if (!checksVersionOfTopic(kafka.behaviour)) {
         request(draft, brokerProcess(broker), [{ op: "getData", path: paths.topic(topic) }], {
           kind: "expansion",
           topic,
@@ -94,7 +95,7 @@ const expandByTool = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState> 
       const node = tree?.nodes[paths.topic(topic)]
       if (!tree || !node) return
       const expanded = expandedTopic(kafka, topic, node.data as StoredTopic, registeredBrokers(tree))
-      const data = kafka.behaviour.topicExpansion === "written" ? expanded : { ...expanded, hasNoId: true }
+      const data = dropsTopicId(kafka.behaviour) ? { ...expanded, hasNoId: true } : expanded
       writeThroughLeader(draft, ensemble, null, { op: "setData", path: paths.topic(topic), data, version: -1 })
     },
   })
@@ -133,3 +134,6 @@ function expandedTopic(kafka: ZkKafka, topic: TopicName, stored: StoredTopic, li
   const added = assignmentFunction(kafka)(live, count, config.replicationFactor, start)
   return { ...stored, assignment: [...assignment.map((replicas) => [...replicas]), ...added] }
 }
+
+/** A tool from before 2.8 leaves out the topic id (KAFKA-14190). */
+const dropsTopicId = ({ topicExpansion }: ZkBehaviour): boolean => topicExpansion === "writtenWithoutId"

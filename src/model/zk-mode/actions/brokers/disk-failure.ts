@@ -5,7 +5,7 @@ import { brokerProcess, replicaName } from "../../../broker/names.ts"
 import type { BrokerId, ReplicaName } from "../../../broker/state.ts"
 import { connected } from "../../../network/channels.ts"
 import { continueWork } from "../../controller/next-work.ts"
-import type { ZkKafka } from "../../kafka.ts"
+import type { ZkBehaviour, ZkKafka } from "../../kafka.ts"
 import type { ClusterState } from "../../state.ts"
 import { servingController } from "../administration/serving-controller.ts"
 import { stopBroker } from "./lifecycle.ts"
@@ -15,7 +15,7 @@ export function diskFailureActions(kafka: ZkKafka): Action<ClusterState>[] {
   const rule = "kafka.disk-errors"
 
   const failDisk = failDiskAction<ClusterState>(kafka, rule, (draft, broker, partition) => {
-    if (kafka.behaviour.diskFailure === "stopsBroker") stopBroker(kafka, draft, broker, "crashed")
+    if (stopsWithAnyDisk(kafka.behaviour)) stopBroker(kafka, draft, broker, "crashed")
     else stopReplica(draft, broker, partition)
   })
 
@@ -56,3 +56,6 @@ const failedReplicas = (
   broker: BrokerId,
 ): ReplicaName[] =>
   partitions.map((partition) => replicaName(broker, partition)).filter((name) => replicas[name]?.isOffline === true)
+
+/** Before KIP-112 a broker stopped when any of its disks failed. */
+const stopsWithAnyDisk = ({ diskFailure }: ZkBehaviour): boolean => diskFailure === "stopsBroker"

@@ -5,7 +5,7 @@ import { replicaName } from "../../../broker/names.ts"
 import { startLogAt } from "../../../broker/replica/log.ts"
 import type { BrokerId } from "../../../broker/state.ts"
 import { affords } from "../../../budgets.ts"
-import type { ZkKafka } from "../../kafka.ts"
+import type { ZkBehaviour, ZkKafka } from "../../kafka.ts"
 import type { ClusterState } from "../../state.ts"
 import { stopBroker } from "./lifecycle.ts"
 
@@ -27,7 +27,7 @@ export function interruptedLoadActions(kafka: ZkKafka): Action<ClusterState>[] {
     choices: kafka.brokers.map((broker) => ({ broker })),
     guard: (state, { broker }) => state.brokers[broker]?.hasCleanShutdownFile === true,
     effect(draft, { broker }) {
-      if (kafka.behaviour.interruptedLoad === "trustsIndexes") loseTimestamps(kafka, draft, broker)
+      if (trustsIndexes(kafka.behaviour)) loseTimestamps(kafka, draft, broker)
       else delete draft.brokers[broker]?.hasCleanShutdownFile
     },
   })
@@ -60,3 +60,6 @@ function loseTimestamps({ partitions }: ZkKafka, draft: Draft<ClusterState>, bro
     if (replica && newest) replica.undatedRecord = newest.value
   }
 }
+
+/** Before KAFKA-10471 the next start did not recover the logs. */
+const trustsIndexes = ({ interruptedLoad }: ZkBehaviour): boolean => interruptedLoad === "trustsIndexes"

@@ -11,7 +11,7 @@ import { brokerProcess, replicaName } from "../../../broker/names.ts"
 import { applyPartitionState } from "../../../broker/replica/partition-state.ts"
 import type { BrokerId, DataPlane } from "../../../broker/state.ts"
 import { arriving, receive } from "../../../network/channels.ts"
-import type { ZkKafka } from "../../kafka.ts"
+import type { ZkBehaviour, ZkKafka } from "../../kafka.ts"
 import { acceptsRequest } from "../../replica/accept-request.ts"
 import type { ClusterState } from "../../state.ts"
 
@@ -39,7 +39,7 @@ export const failToCreateLog = (kafka: ZkKafka): Action<ClusterState> =>
       const request = receive(draft.controlChannels, brokerProcess(controller), brokerProcess(broker))
       if (request.kind !== "LeaderAndIsr" || !acceptsRequest(kafka, draft, broker, request)) return
       const failed = request.partitions.findIndex((next) => next.partition === partition)
-      const handle = kafka.behaviour.failedLogCreation === "skipsPartition" ? skipPartition : abortRequest
+      const handle = abortsWholeRequest(kafka.behaviour) ? abortRequest : skipPartition
       handle(kafka, draft, broker, request.partitions, failed)
     },
   })
@@ -79,3 +79,6 @@ function followWithoutFetcher(
   replica.leadership = null
   replica.fetcher = null
 }
+
+/** Before KAFKA-9769 the failure ended the handling of the whole request. */
+const abortsWholeRequest = ({ failedLogCreation }: ZkBehaviour): boolean => failedLogCreation === "abortsRequest"

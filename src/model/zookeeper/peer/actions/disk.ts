@@ -1,6 +1,7 @@
 import { castDraft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
 import { receive } from "../../../network/channels.ts"
+import type { ZooKeeperBehaviour } from "../../behaviour/index.ts"
 import { parentPath } from "../../data/paths.ts"
 import { emptyTree, fromDraft } from "../../data/tree.ts"
 import { counterOf } from "../../data/zxid.ts"
@@ -56,16 +57,16 @@ export const diskActions = (ensemble: Ensemble): readonly Action<ZooKeeperState>
     kind: "fault",
     spends: "serverSnapshotLosses",
     cites: ["zookeeper.missing-snapshot"],
-    choices: ensemble.behaviour.missingSnapshot === "refused" ? [] : eachPeer(ensemble),
+    choices: startsWithoutSnapshot(ensemble.behaviour) ? eachPeer(ensemble) : [],
     guard: (state, { server }) => state.servers[server]?.up === false,
     effect: (draft, { server: id }) => {
       Object.assign(serverOf(draft, id), castDraft({ snapshot: emptyTree(), snapshotZxid: 0 }))
       peerOf(draft, id).newerSnapshot = null
-      if (ensemble.behaviour.missingSnapshot === "ignoresLog") startWithoutReplay(draft, ensemble, id)
+      if (ignoresLog(ensemble.behaviour)) startWithoutReplay(draft, ensemble, id)
       else start(draft, ensemble, id)
     },
   }),
-  ...(ensemble.behaviour.learnerSnapshot === "unsynced" ? [losesLeadersSnapshot(ensemble)] : []),
+  ...(leavesSnapshotUnsynced(ensemble.behaviour) ? [losesLeadersSnapshot(ensemble)] : []),
   action<ZooKeeperState, { server: number }>("FailToWriteEpoch", {
     kind: "fault",
     spends: "epochWriteFailures",
@@ -130,3 +131,12 @@ function offeredEpoch(state: ZooKeeperView, learner: number): number | null {
   const accepted = state.servers[learner]?.acceptedEpoch ?? 0
   return packet?.kind === "LEADERINFO" && packet.epoch > accepted ? packet.epoch : null
 }
+
+/** An older server without a snapshot did not replay its log. */
+const ignoresLog = ({ missingSnapshot }: ZooKeeperBehaviour): boolean => missingSnapshot === "ignoresLog"
+
+/** An older learner did not force its leader's snapshot to disk. */
+const leavesSnapshotUnsynced = ({ learnerSnapshot }: ZooKeeperBehaviour): boolean => learnerSnapshot === "unsynced"
+
+/** Older servers started with a log that had no snapshot. */
+const startsWithoutSnapshot = ({ missingSnapshot }: ZooKeeperBehaviour): boolean => missingSnapshot !== "refused"

@@ -1,6 +1,7 @@
 import { castDraft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
 import { invariant } from "../../../../errors.ts"
+import type { ZooKeeperBehaviour } from "../../behaviour/index.ts"
 import { sharedPath } from "../../data/paths.ts"
 import { applyTxn, fromDraft } from "../../data/tree.ts"
 import type { Ensemble } from "../../ensemble.ts"
@@ -29,7 +30,7 @@ export function stalledCommitActions(ensemble: Ensemble): readonly Action<ZooKee
         const peer = peerOf(draft, server)
         const txn: Txn | undefined = fromDraft(peer.commitQueue[0])
         invariant(txn, "there is a write to apply")
-        if (ensemble.behaviour.lookingCommitThread === "awaited") applyNext(draft, ensemble.behaviour, server)
+        if (awaitsCommitThread(ensemble.behaviour)) applyNext(draft, ensemble.behaviour, server)
         else peer.stalledCommit = castDraft(withoutAnswer(txn))
         returnToLooking(draft, ensemble, server)
       },
@@ -53,3 +54,6 @@ export function stalledCommitActions(ensemble: Ensemble): readonly Action<ZooKee
 
 /** The shared node is never deleted and has no children, so a transaction that changes only this node sets its data. */
 const setsData = (txn: Txn | undefined): boolean => Object.keys(txn?.changes ?? {}).join() === sharedPath
+
+/** A fix that no release has: a learner waits for its stalled commit thread. */
+const awaitsCommitThread = ({ lookingCommitThread }: ZooKeeperBehaviour): boolean => lookingCommitThread === "awaited"

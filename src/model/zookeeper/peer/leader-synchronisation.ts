@@ -111,7 +111,9 @@ export function establish(draft: ZooKeeperDraft, ensemble: Ensemble, leader: num
 /** The transactions of the history that ends with this one, without those that every server has in its snapshot. */
 function historyUpTo({ quorum, zkCompacted }: ZooKeeperDraft["history"], last: Zxid): readonly Zxid[] {
   const found: Zxid[] = []
-  for (let at = last; at > zkCompacted; at = quorum.before[at] ?? 0) if (counterOf(at) !== 0) found.push(at)
+  // A leader that rolls into the next epoch shares zxids with the leader of that epoch. Such a history would be a circle.
+  const before = (at: Zxid): Zxid => ((quorum.before[at] ?? at) < at ? (quorum.before[at] ?? 0) : 0)
+  for (let at = last; at > zkCompacted; at = before(at)) if (counterOf(at) !== 0) found.push(at)
   return found
 }
 

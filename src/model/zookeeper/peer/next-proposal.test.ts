@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest"
 import type { z } from "zod"
 import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
+import { explore } from "../../../engine/index.ts"
 import { zooKeeperConfig } from "../config.ts"
 import { zxid } from "../data/zxid.ts"
 import { zooKeeper } from "../model.ts"
@@ -32,6 +33,12 @@ describe("a leader that has used all zxids of its epoch", () => {
     const after = run(wrong, wrong.initial, ...writes, logged, logged)
     expect(after.peers[1]?.outstanding.map(({ txn }) => txn.zxid)).toEqual([zxid(2, 0)])
     expect(canRun(wrong, after, "LeaderStepsDown", leader)).toBe(false)
+  })
+
+  test("with that choice, runs end although a later leader uses the same zxids", () => {
+    const budgets = { transactions: 6, serverCrashes: 2, timeouts: 1 }
+    const wrong = model({ election: "oracle", zxidsPerEpoch: 3, zxidRollover: "goesOn" }, budgets, 3)
+    expect(explore(wrong, [], { runs: 150, depth: 300, seed: 1 }).runs).toBe(150)
   })
 })
 

@@ -45,9 +45,10 @@ function write(file: string, textFor: (recorded: string) => string | null): void
 
 function ofWrongModel(wrongModel: WrongModel, file: string): string | null {
   const { system, config, model, property } = judged(wrongModel, "wrong")
-  const report = wrongModel.isRare
-    ? exhaustive(model, [property])
+  const random = wrongModel.isRare
+    ? null
     : explore(model, [property], { runs: 8_000, depth: 80, seed: 1, healEvery: 1 })
+  const report = random?.violation === undefined ? exhaustive(model, [property]) : random
   if (report.violation === undefined) return null
   const trace = traceOf({ file: undefined, system, config, model, properties: [property] }, report, report.violation)
   return traceText({ ...trace, says: `${trace.says}. Wrong here: ${wrongModel.wrong}` }, `quorate replay ${file}`)

@@ -16,7 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    fetchAfterDeletion: applied, rebalanceInReassignment: pauses, autoLeaderRebalance: true }
+    rebalanceInReassignment: pauses, autoLeaderRebalance: true }
   start: returning
   inFlight: kept
   prompt: [ clients, zookeeper, control, fetches, checkpoints ]

@@ -15,9 +15,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named, producerState: forgotten,
-    unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten, brokerChanges: together,
-    repeatedCreation: recognised, offlineIsr: emptied, unknownRegistration: awaited, expansionWrite: conditional }
+    offlineIsr: emptied }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, checkpoints ]

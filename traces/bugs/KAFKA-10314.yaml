@@ -15,9 +15,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2, clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true }, payments: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    offsetReset: earliest, unavailableLeader: named, producerState: forgotten, unknownFollower: waits,
-    movedReplica: refused, fetchAfterDeletion: applied, lastSeenEpoch: forgotten, brokerChanges: together,
-    unknownRegistration: awaited, expansionWrite: conditional }
+    movedReplica: refused }
   start: settled
   inFlight: dropped
   prompt: [ clients, zookeeper, control, checkpoints ]

@@ -16,10 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    acks: [ all ], consumer: idle, epochRecovery: withoutEpochZero, autoCreateTopics: "off", offsetReset: earliest,
-    unavailableLeader: named, producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied,
-    lastSeenEpoch: forgotten, isrChange: zooKeeper, brokerChanges: together, repeatedCreation: recognised,
-    unknownRegistration: awaited, expansionWrite: conditional }
+    acks: [ all ], consumer: idle, epochRecovery: withoutEpochZero, isrChange: zooKeeper }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, fetches ]

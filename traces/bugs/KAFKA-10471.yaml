@@ -16,7 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    acks: [ all ], consumer: idle, fetchAfterDeletion: applied, interruptedLoad: trustsIndexes }
+    acks: [ all ], consumer: idle, interruptedLoad: trustsIndexes }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, checkpoints ]

@@ -16,10 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 2, startIndex: 0, exists: true } },
-    truncation: highWatermark, autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named,
-    producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten,
-    brokerChanges: together, repeatedCreation: recognised, shrunkIsr: toLeader, unknownRegistration: awaited,
-    expansionWrite: conditional }
+    truncation: highWatermark, shrunkIsr: toLeader }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, fetches, checkpoints ]

@@ -17,10 +17,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    acks: [ all ], consumer: idle, lateTruncation: made, autoCreateTopics: "off", offsetReset: earliest,
-    unavailableLeader: named, producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied,
-    lastSeenEpoch: forgotten, brokerChanges: together, repeatedCreation: recognised, unknownRegistration: awaited,
-    expansionWrite: conditional }
+    acks: [ all ], consumer: idle, lateTruncation: made }
   inFlight: kept
   prompt: [ clients, zookeeper, control, checkpoints ]
   budgets: { cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 2, topicsCreated: 0, topicsDeleted: 0,

@@ -16,8 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    acks: [ all ], consumer: idle, unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied,
-    lastSeenEpoch: always, unknownRegistration: awaited, expansionWrite: conditional }
+    acks: [ all ], consumer: idle, lastSeenEpoch: always }
   inFlight: dropped
   prompt: [ clients, zookeeper, control, checkpoints, fetches ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 2, configsAltered: 0,

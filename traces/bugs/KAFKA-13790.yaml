@@ -16,8 +16,7 @@ config:
   kraft: { knownChange: keepsPending, olderChange: applied }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    acks: [ all ], consumer: idle, autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named,
-    producerState: forgotten, unknownFollower: waits }
+    acks: [ all ], consumer: idle }
   start: settled
   inFlight: kept
   prompt: [ clients, fetchResponses, checkpoints ]

@@ -16,9 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2, clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named, producerState: forgotten,
-    unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten, brokerChanges: together,
-    repeatedCreation: recognised, stopReplicaEpoch: above, unknownRegistration: awaited, expansionWrite: conditional }
+    stopReplicaEpoch: above }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, checkpoints ]

@@ -16,7 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    acks: [ "1" ], consumer: idle, fetchAfterDeletion: applied, alterPartitionError: stuck }
+    acks: [ "1" ], consumer: idle, alterPartitionError: stuck }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, fromController, fetchResponses, checkpoints ]

@@ -15,10 +15,7 @@ baseline: defaults-2026
 config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2,
-    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named, producerState: forgotten,
-    unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten, brokerChanges: together,
-    repeatedCreation: recognised, unknownRegistration: awaited, expansionWrite: conditional }
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } } }
   start: returning
   inFlight: kept
   prompt: [ clients, zookeeper, fromController, checkpoints ]

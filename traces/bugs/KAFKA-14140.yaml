@@ -16,9 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    ineligibleReplicas: accepted, autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named,
-    producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten,
-    brokerChanges: together, repeatedCreation: recognised, unknownRegistration: awaited, expansionWrite: conditional }
+    ineligibleReplicas: accepted }
   start: settled
   inFlight: kept
   prompt: [ zookeeper, fromController, checkpoints ]

@@ -16,9 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named, producerState: forgotten,
-    unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten, alterPartitionBehind: refused,
-    brokerChanges: together, repeatedCreation: recognised, unknownRegistration: awaited, expansionWrite: conditional }
+    alterPartitionBehind: refused }
   start: settled
   inFlight: dropped
   prompt: [ clients, zookeeper, fromController, checkpoints ]
@@ -159,7 +157,7 @@ healing:
   - action: Consume # 10
     choice: { client: 1, partition: orders-0 }
     changes:
-      clients.client1.positions: "{} → {orders-0: 1}"
+      clients.client1.positions.orders-0: 0 → 1
       clients.client1.lastEpochs: "{} → {orders-0: 0}"
       history.consumed.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
       history.lastRead.client1/orders-0: "absent → {topicId: 1, offset: 0, value: 1}"

@@ -16,9 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named, producerState: forgotten,
-    unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten, alterPartitionAhead: authoritative,
-    brokerChanges: together, repeatedCreation: recognised, unknownRegistration: awaited, expansionWrite: conditional }
+    alterPartitionAhead: authoritative }
   inFlight: kept
   prompt: [ zookeeper, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 1, brokerCrashes: 0, records: 0, topicsCreated: 0, topicsDeleted: 0,

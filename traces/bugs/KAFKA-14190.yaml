@@ -16,9 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, expandsTo: 2, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    acks: [ all ], consumer: idle, offsetReset: earliest, unavailableLeader: named, producerState: forgotten,
-    unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten, brokerChanges: together,
-    unknownRegistration: awaited, topicExpansion: writtenWithoutId, expansionWrite: conditional }
+    acks: [ all ], consumer: idle, topicExpansion: writtenWithoutId }
   start: settled
   inFlight: dropped
   prompt: [ clients, zookeeper, control, checkpoints ]

@@ -16,9 +16,7 @@ baseline: defaults-2026
 config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 1, clients: 0,
-    topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    unavailableLeader: named, producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied,
-    lastSeenEpoch: forgotten, brokerChanges: together, expansionWrite: conditional }
+    topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } } }
   start: settled
   inFlight: kept
   prompt: [ clients, control, fetches, checkpoints ]

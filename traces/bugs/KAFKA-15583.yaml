@@ -15,8 +15,7 @@ baseline: defaults-2026
 config:
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 2, startIndex: 1, exists: true } },
-    acks: [ "1" ], highWatermarkBelowMinIsr: moves, autoCreateTopics: "off", offsetReset: earliest,
-    unavailableLeader: named, producerState: forgotten, unknownFollower: waits }
+    acks: [ "1" ], highWatermarkBelowMinIsr: moves }
   start: settled
   inFlight: kept
   prompt: [ clients, control, checkpoints ]
@@ -49,7 +48,7 @@ steps:
   - action: Consume # 3
     choice: { client: 1, partition: orders-0 }
     changes:
-      clients.client1.positions: "{} → {orders-0: 1}"
+      clients.client1.positions.orders-0: 0 → 1
       clients.client1.lastEpochs: "{} → {orders-0: 1}"
       history.consumed.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
       history.lastRead.client1/orders-0: "absent → {topicId: 1, offset: 0, value: 1}"

@@ -15,8 +15,7 @@ config:
   kraft: { grain: raft, controllers: 1, checkQuorum: evenAlone }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    consumer: idle, autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named, producerState: forgotten,
-    unknownFollower: waits }
+    consumer: idle }
   start: cold
   inFlight: kept
   prompt: [ clients, control, checkpoints ]

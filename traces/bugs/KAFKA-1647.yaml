@@ -17,10 +17,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: {
     topics: { audit: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 2, exists: true }, orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 2, startIndex: 0, exists: true } },
-    acks: [ all ], consumer: idle, truncation: highWatermark, autoCreateTopics: "off", offsetReset: earliest,
-    unavailableLeader: named, producerState: forgotten, unknownFollower: waits, deadLeader: createsNoLog,
-    fetchAfterDeletion: applied, lastSeenEpoch: forgotten, brokerChanges: together, repeatedCreation: recognised,
-    unknownRegistration: awaited, expansionWrite: conditional }
+    acks: [ all ], consumer: idle, truncation: highWatermark, deadLeader: createsNoLog }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, fetches, checkpoints ]

@@ -14,8 +14,7 @@ config:
   kraft: { registeredAgain: newEpoch }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    acks: [ all ], consumer: idle, autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named,
-    producerState: forgotten, unknownFollower: waits }
+    acks: [ all ], consumer: idle }
   start: settled
   inFlight: kept
   prompt: [ clients, checkpoints ]

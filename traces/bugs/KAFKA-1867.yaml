@@ -16,9 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2, spareBrokers: 1, clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named, producerState: forgotten,
-    unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten, brokerChanges: together,
-    repeatedCreation: recognised, emptyMetadata: dropped, unknownRegistration: awaited, expansionWrite: conditional }
+    emptyMetadata: dropped }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, fetches, checkpoints ]

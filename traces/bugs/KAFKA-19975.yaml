@@ -15,8 +15,7 @@ config:
   kraft: { reassignmentEnds: allInSync }
   kafka: {
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    acks: [ all ], consumer: idle, autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named,
-    producerState: forgotten, unknownFollower: waits }
+    acks: [ all ], consumer: idle }
   start: settled
   inFlight: kept
   prompt: [ clients, control, fetches, checkpoints ]

@@ -17,10 +17,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    acks: [ all ], consumer: idle, truncation: highWatermark, outOfRange: startsOver, autoCreateTopics: "off",
-    uncleanElection: "on", offsetReset: earliest, unavailableLeader: named, producerState: forgotten,
-    unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten, brokerChanges: together,
-    repeatedCreation: recognised, unknownRegistration: awaited, expansionWrite: conditional }
+    acks: [ all ], consumer: idle, truncation: highWatermark, outOfRange: startsOver, uncleanElection: "on" }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, checkpoints ]

@@ -15,7 +15,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    acks: [ all ], consumer: idle, flushesEveryRecord: true, segmentFlush: fileOnly, fetchAfterDeletion: applied }
+    acks: [ all ], consumer: idle, flushesEveryRecord: true, segmentFlush: fileOnly }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, checkpoints ]

@@ -16,10 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: {
     topics: { orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named, producerState: forgotten,
-    unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten, isrChange: zooKeeper,
-    isrWrite: unconditional, brokerChanges: together, repeatedCreation: recognised, unknownRegistration: awaited,
-    expansionWrite: conditional }
+    isrChange: zooKeeper, isrWrite: unconditional }
   inFlight: kept
   prompt: [ clients, zookeeper, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, records: 1, topicsCreated: 0, topicsDeleted: 0,

@@ -16,7 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    retention: belowLogEnd, unknownFollower: waits, fetchAfterDeletion: applied }
+    retention: belowLogEnd }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, checkpoints ]

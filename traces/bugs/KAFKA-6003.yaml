@@ -16,8 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    producer: idempotent, consumer: idle, producerState: refused, unknownFollower: waits, followerSequence: checked,
-    fetchAfterDeletion: applied }
+    producer: idempotent, consumer: idle, producerState: refused, followerSequence: checked }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, fetches, checkpoints ]

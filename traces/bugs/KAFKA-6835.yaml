@@ -15,8 +15,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    acks: [ "1" ], consumer: idle, fetchAfterDeletion: applied, uncleanElectionEnabled: waits,
-    altersUncleanElection: true }
+    acks: [ "1" ], consumer: idle, uncleanElectionEnabled: waits, altersUncleanElection: true }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, checkpoints ]

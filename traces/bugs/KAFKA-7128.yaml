@@ -16,9 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: {
     topics: { orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 2, startIndex: 0, exists: true } },
-    isrExpansion: highWatermark, autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named,
-    producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten,
-    brokerChanges: together, repeatedCreation: recognised, unknownRegistration: awaited, expansionWrite: conditional }
+    isrExpansion: highWatermark }
   inFlight: kept
   prompt: [ clients, zookeeper, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, records: 1, topicsCreated: 0, topicsDeleted: 0,

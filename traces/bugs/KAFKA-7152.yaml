@@ -15,9 +15,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    consumer: idle, unavailableLeader: named, producerState: forgotten, unknownFollower: waits, isrShrink: silent,
-    fetchAfterDeletion: applied, lastSeenEpoch: forgotten, brokerChanges: together, unknownRegistration: awaited,
-    expansionWrite: conditional }
+    consumer: idle, isrShrink: silent }
   start: settled
   inFlight: dropped
   prompt: [ clients, zookeeper, control, checkpoints ]

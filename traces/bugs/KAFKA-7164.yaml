@@ -16,10 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: {
     topics: { orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    truncation: kip279, becomeFollower: otherLeader, autoCreateTopics: "off", offsetReset: earliest,
-    unavailableLeader: named, producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied,
-    lastSeenEpoch: forgotten, isrChange: zooKeeper, brokerChanges: together, repeatedCreation: recognised,
-    unknownRegistration: awaited, expansionWrite: conditional }
+    truncation: kip279, becomeFollower: otherLeader, isrChange: zooKeeper }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, fetches, checkpoints ]

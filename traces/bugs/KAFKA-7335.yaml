@@ -16,9 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    acks: [ "1" ], consumer: idle, offsetReset: earliest, unavailableLeader: named, producerState: forgotten,
-    unknownFollower: waits, fetchAfterDeletion: applied, topicIds: "off", lastSeenEpoch: forgotten,
-    brokerChanges: together, unknownRegistration: awaited, clusterId: ignored, expansionWrite: conditional }
+    acks: [ "1" ], consumer: idle, topicIds: "off", clusterId: ignored }
   start: settled
   inFlight: dropped
   prompt: [ clients, zookeeper, control, checkpoints ]

@@ -17,10 +17,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    producer: retries, truncation: kip279, epochStart: onFirstAppend, autoCreateTopics: "off", offsetReset: earliest,
-    unavailableLeader: named, producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied,
-    lastSeenEpoch: forgotten, brokerChanges: together, repeatedCreation: recognised, unknownRegistration: awaited,
-    expansionWrite: conditional }
+    producer: retries, truncation: kip279, epochStart: onFirstAppend }
   inFlight: kept
   prompt: [ clients, zookeeper, control, fetchResponses, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 2, topicsCreated: 0,

@@ -17,8 +17,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    producer: idempotent, uncleanElection: "on", consumerValidation: none, unknownFollower: waits,
-    fetchAfterDeletion: applied }
+    producer: idempotent, uncleanElection: "on", consumerValidation: none }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, checkpoints ]

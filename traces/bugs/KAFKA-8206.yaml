@@ -16,10 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    acks: [ all ], consumer: idle, autoCreateTopics: "off", uncleanElection: "on", offsetReset: earliest,
-    unavailableLeader: named, metadataRecovery: none, producerState: forgotten, unknownFollower: waits,
-    fetchAfterDeletion: applied, lastSeenEpoch: forgotten, brokerChanges: together, unknownRegistration: awaited,
-    expansionWrite: conditional }
+    acks: [ all ], consumer: idle, uncleanElection: "on", metadataRecovery: none }
   start: settled
   inFlight: dropped
   prompt: [ clients, zookeeper, control, checkpoints, fetches ]

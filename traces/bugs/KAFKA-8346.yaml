@@ -16,10 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true }, payments: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 2, startIndex: 0, exists: false } },
-    acks: [ "1" ], consumer: idle, highWatermarkBelowLogStart: kept, autoCreateTopics: "off", offsetReset: earliest,
-    unavailableLeader: named, producerState: forgotten, unknownFollower: waits, fetcherFailure: allOfLeader,
-    fetchAfterDeletion: applied, lastSeenEpoch: forgotten, brokerChanges: together, unknownRegistration: awaited,
-    expansionWrite: conditional }
+    acks: [ "1" ], consumer: idle, highWatermarkBelowLogStart: kept, fetcherFailure: allOfLeader }
   inFlight: kept
   prompt: [ clients, zookeeper, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, records: 1, retentions: 1, topicsDeleted: 0,

@@ -16,7 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2, clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, exists: false } },
-    fetchAfterDeletion: applied, configInLogCreation: missed }
+    configInLogCreation: missed }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, fetches, checkpoints ]

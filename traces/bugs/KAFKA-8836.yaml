@@ -15,10 +15,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    acks: [ "1" ], consumer: idle, autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named,
-    producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten,
-    isrChange: zooKeeper, isrWriteLock: held, brokerChanges: together, unknownRegistration: awaited,
-    expansionWrite: conditional }
+    acks: [ "1" ], consumer: idle, isrChange: zooKeeper, isrWriteLock: held }
   start: settled
   inFlight: dropped
   prompt: [ clients, control, checkpoints ]

@@ -15,7 +15,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2, clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    fetchAfterDeletion: applied, failedReassignment: forgotten }
+    failedReassignment: forgotten }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, checkpoints ]

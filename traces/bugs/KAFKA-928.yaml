@@ -16,9 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 1, spareBrokers: 1, clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, exists: true } },
-    autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named, producerState: forgotten,
-    unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten, laterReigns: areDeaf,
-    brokerChanges: together, repeatedCreation: recognised, unknownRegistration: awaited, expansionWrite: conditional }
+    laterReigns: areDeaf }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, fetches, checkpoints ]

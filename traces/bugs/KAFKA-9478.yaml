@@ -16,7 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2, clients: 0,
     topics: { orders: { partitions: 2, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    fetchAfterDeletion: applied, reassignsThroughZooKeeper: true }
+    reassignsThroughZooKeeper: true }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, checkpoints ]

@@ -17,7 +17,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    highWatermarkBelowLogStart: kept, unknownFollower: waits, fetchAfterDeletion: applied }
+    highWatermarkBelowLogStart: kept }
   inFlight: kept
   prompt: [ clients, zookeeper, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, records: 1, retentions: 1, topicsCreated: 0,

@@ -17,9 +17,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    autoCreateTopics: "off", offsetReset: earliest, latestOffset: anyTime, unavailableLeader: named,
-    producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten,
-    brokerChanges: together, repeatedCreation: recognised, unknownRegistration: awaited, expansionWrite: conditional }
+    latestOffset: anyTime }
   inFlight: kept
   prompt: [ clients, zookeeper, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 1, offsetLookups: 3,

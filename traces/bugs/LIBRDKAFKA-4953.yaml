@@ -16,9 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, exists: true }, payments: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, exists: true } },
-    producer: idempotent, produceRequests: 2, consumer: idle, unavailableLeader: named, epochBump: allPartitions,
-    producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten,
-    brokerChanges: together, unknownRegistration: awaited, expansionWrite: conditional }
+    producer: idempotent, produceRequests: 2, consumer: idle, epochBump: allPartitions }
   start: settled
   inFlight: dropped
   prompt: [ clients, zookeeper, control, checkpoints ]

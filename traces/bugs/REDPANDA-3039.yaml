@@ -17,10 +17,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    producer: idempotent, autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named,
-    producerState: forgotten, duplicateSequence: outOfOrder, unknownFollower: waits, fetchAfterDeletion: applied,
-    lastSeenEpoch: forgotten, brokerChanges: together, repeatedCreation: recognised, unknownRegistration: awaited,
-    expansionWrite: conditional }
+    producer: idempotent, duplicateSequence: outOfOrder }
   start: settled
   inFlight: dropped
   prompt: [ clients, zookeeper, control, checkpoints ]

@@ -17,8 +17,7 @@ config:
   kraft: { isrAnswers: afterMetadata }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    acks: [ all ], consumer: idle, autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named,
-    producerState: forgotten, unknownFollower: waits }
+    acks: [ all ], consumer: idle }
   inFlight: kept
   prompt: [ clients, fetchResponses, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, records: 2, topicsCreated: 0, topicsDeleted: 0,

@@ -15,8 +15,7 @@ baseline: defaults-2026
 config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 1, clients: 0,
-    topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: false } },
-    unknownFollower: waits, fetchAfterDeletion: applied }
+    topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: false } } }
   start: settled
   inFlight: dropped
   prompt: [ clients, control, checkpoints ]

@@ -17,9 +17,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    acks: [ all ], consumer: idle, autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named,
-    producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied, lastSeenEpoch: forgotten,
-    brokerChanges: together, unknownRegistration: awaited, expansionWrite: conditional }
+    acks: [ all ], consumer: idle }
   start: settled
   inFlight: dropped
   prompt: [ clients, control, checkpoints ]

@@ -17,8 +17,7 @@ config:
   kraft: { knownChange: keepsPending, isrAnswers: afterMetadata }
   kafka: {
     topics: { orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    acks: [ all ], consumer: idle, autoCreateTopics: "off", offsetReset: earliest, unavailableLeader: named,
-    producerState: forgotten, unknownFollower: waits }
+    acks: [ all ], consumer: idle }
   inFlight: kept
   prompt: [ clients, fetches, checkpoints ]
   budgets: { cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 1, topicsCreated: 0, topicsDeleted: 0,

@@ -15,9 +15,7 @@ baseline: defaults-2026
 config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 2, clients: 0,
-    topics: { orders: { partitions: 1, expandsTo: 2, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    unavailableLeader: named, producerState: forgotten, unknownFollower: waits, fetchAfterDeletion: applied,
-    lastSeenEpoch: forgotten, brokerChanges: together, unknownRegistration: awaited }
+    topics: { orders: { partitions: 1, expandsTo: 2, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } } }
   start: settled
   inFlight: dropped
   prompt: [ control, fetches, checkpoints ]

@@ -7,17 +7,16 @@ says: "A record acknowledged with acks=all is in the log of every later leader, 
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: {
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    uncleanElection: "on", unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied,
-    repeatedCreation: recognised, expansionWrite: conditional }
+    uncleanElection: "on" }
   start: settled
   inFlight: kept
   prompt: [ checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, records: 1, topicsCreated: 0, topicsDeleted: 0,
     configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "1797:0:0", runs: 5394, steps: 191435, shrunkFrom: 19, shortest: true }
+found: { by: random, seed: 1, path: "75:0:0", runs: 576, steps: 19289, shrunkFrom: 16, shortest: true }
 where: { partition: orders-0, offset: 0, record: 1, broker: 1, leaderEpoch: 1 }
 steps:
   - action: Produce # 1

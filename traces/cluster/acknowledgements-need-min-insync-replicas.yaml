@@ -7,27 +7,19 @@ says: "A record is acknowledged with acks=all only if at least min.insync.replic
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: {
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 2, startIndex: 1, exists: true } },
-    minInsyncReplicasCheck: "off", unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied,
-    isrChange: zooKeeper, repeatedCreation: recognised, expansionWrite: conditional }
+    minInsyncReplicasCheck: "off", isrChange: zooKeeper }
   start: settled
   inFlight: kept
   prompt: [ checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, slowFollowers: 0, records: 1, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "51:0:0", runs: 192, steps: 6061, shrunkFrom: 10, shortest: true }
+found: { by: random, seed: 1, path: "34:0:0", runs: 286, steps: 8535, shrunkFrom: 21, shortest: true }
 where: { partition: orders-0, offset: 0, holders: 1, required: 2 }
 steps:
-  - action: Produce # 1
-    choice: { client: 1, partition: orders-0, acks: all }
-    changes:
-      budgets.records: 1 → 0
-      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 2, partition: orders-0, value: 1}"
-      clientChannels.client1>broker2: "+ {kind: Produce, partition: orders-0, value: 1, acks: all}"
-      counters.records: 0 → 1
-  - action: CrashBroker # 2
+  - action: CrashBroker # 1
     choice: { broker: 1 }
     changes:
       servers.1.connections.broker1: "{session: 1000014, dataWatches: [/brokers/topics/orders, /controller]… → absent"
@@ -62,6 +54,13 @@ steps:
       replicas.1/orders-0.fetcher: "{state: fetching, awaiting: true} → none"
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 0, lastFet…"
       controllers.1: "{epoch: 1, epochVersion: 1, queue: [], task: none, starting: {}, live… → none"
+  - action: Produce # 2
+    choice: { client: 1, partition: orders-0, acks: all }
+    changes:
+      budgets.records: 1 → 0
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 2, partition: orders-0, value: 1}"
+      clientChannels.client1>broker2: "+ {kind: Produce, partition: orders-0, value: 1, acks: all}"
+      counters.records: 0 → 1
   - action: HandleProduce # 3
     choice: { broker: 2, client: 1 }
     changes:

@@ -7,16 +7,16 @@ says: "Once faults stop, every broker gives a new client the same complete list 
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: {
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    unknownFollower: waits, fetchAfterDeletion: applied, startupMetadata: none, expansionWrite: conditional }
+    startupMetadata: none }
   start: settled
   inFlight: kept
   prompt: [ checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "1:0:0", runs: 2, steps: 40, shrunkFrom: 40, shortest: true }
+found: { by: random, seed: 1, path: "1:0:0", runs: 2, steps: 62, shrunkFrom: 22, shortest: true }
 where: { broker: 2, answers: { brokers: [], leaders: {} },
     expected: { brokers: [ 1, 2, 3 ], leaders: { orders-0: 1@1 } } }
 steps:

@@ -7,17 +7,16 @@ says: "No response makes a client throw an exception, give up a record because o
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    producer: idempotent, consumer: idle, producerState: refused, fetchAfterDeletion: applied, unknownProducer: fails,
-    expansionWrite: conditional }
+    producer: idempotent, consumer: idle, producerState: refused, unknownProducer: fails }
   start: settled
   inFlight: kept
   prompt: [ clients, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 2, retentions: 1,
     topicsCreated: 0, topicsDeleted: 0, configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "2:0:0", runs: 21, steps: 36, shrunkFrom: 3, shortest: true }
+found: { by: random, seed: 1, path: "4:0:0", runs: 38, steps: 66, shrunkFrom: 3, shortest: true }
 where: { client: client1, partition: orders-0, error: UNKNOWN_PRODUCER_ID }
 steps:
   - action: Produce # 1

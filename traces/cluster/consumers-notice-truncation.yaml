@@ -7,17 +7,16 @@ says: "A consumer reads the record that follows the last one it has read, or lea
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    producer: idempotent, uncleanElection: "on", consumerValidation: none, unavailableLeader: named,
-    unknownFollower: waits, fetchAfterDeletion: applied, repeatedCreation: recognised, expansionWrite: conditional }
+    producer: idempotent, uncleanElection: "on", consumerValidation: none }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, records: 3, topicsCreated: 0, topicsDeleted: 0,
     configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "694:0:0", runs: 2085, steps: 41250, shrunkFrom: 24, shortest: true }
+found: { by: random, seed: 1, path: "2720:0:0", runs: 8163, steps: 164023, shrunkFrom: 14, shortest: true }
 where: { client: client1, partition: orders-0, offset: 1, record: 3 }
 steps:
   - action: Produce # 1

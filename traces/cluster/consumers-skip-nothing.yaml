@@ -7,18 +7,16 @@ says: "A consumer that starts in a new partition, or starts over, reads every re
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: { brokers: 1,
-    topics: { orders: { partitions: 1, expandsTo: 2, replicationFactor: 1, minInsyncReplicas: 1, exists: true } },
-    unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied, repeatedCreation: recognised,
-    expansionWrite: conditional }
+    topics: { orders: { partitions: 1, expandsTo: 2, replicationFactor: 1, minInsyncReplicas: 1, exists: true } } }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 1, topicsCreated: 0,
     topicsDeleted: 0, topicsExpanded: 1, configsAltered: 0, preferredElections: 0, serverCrashes: 0,
     controllerMoves: 0 }
-found: { by: random, seed: 1, path: "30:0:0", runs: 253, steps: 988, shrunkFrom: 4, shortest: true }
+found: { by: random, seed: 1, path: "57:0:0", runs: 300, steps: 1217, shrunkFrom: 4, shortest: true }
 where: { client: client1, partition: orders-1, offset: 0, record: 1, position: 1 }
 steps:
   - action: ExpandTopic # 1

@@ -7,17 +7,16 @@ says: "A deleted topic stays deleted, and a new topic of the same name has none 
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied, topicIds: "off",
-    repeatedCreation: recognised, topicDeletion: liveReplicas, expansionWrite: conditional }
+    topicIds: "off", topicDeletion: liveReplicas }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, fetches, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, slowFollowers: 0, records: 1, configsAltered: 0,
     preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "188:0:0", runs: 689, steps: 6330, shrunkFrom: 10, shortest: true }
+found: { by: random, seed: 1, path: "200:0:0", runs: 701, steps: 6721, shrunkFrom: 9, shortest: true }
 where: { replica: 1/orders-0, topicId: 2, record: 1, producedTo: [ 1 ] }
 steps:
   - action: Produce # 1

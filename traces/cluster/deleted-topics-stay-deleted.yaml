@@ -7,39 +7,38 @@ says: "A deleted topic stays deleted, and a new topic of the same name has none 
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: {
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied, topicIds: "off",
-    repeatedCreation: recognised, stopReplica: keepsLog, expansionWrite: conditional }
+    topicIds: "off", stopReplica: keepsLog }
   start: settled
   inFlight: kept
   prompt: [ checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 1, configsAltered: 0,
     preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "2:0:0", runs: 23, steps: 781, shrunkFrom: 41, searchedTo: 24 }
+found: { by: random, seed: 1, path: "8:0:0", runs: 24, steps: 904, shrunkFrom: 51, searchedTo: 24 }
 where: { replica: 2/orders-0, topicId: 2, record: 1, producedTo: [ 1 ] }
 steps:
-  - action: Produce # 1
+  - action: DeleteTopic # 1
+    choice: { broker: 1, topic: orders }
+    changes:
+      zkClients.broker1.pending: "[] → [{purpose: {kind: administration}}]"
+      zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: create, path: /admin/delete_topics/…"
+      budgets.topicsDeleted: 1 → 0
+  - action: Produce # 2
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       budgets.records: 1 → 0
       clients.client1.pipeline.requests: "+ {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       clientChannels.client1>broker2: "+ {kind: Produce, partition: orders-0, value: 1, acks: all}"
       counters.records: 0 → 1
-  - action: HandleProduce # 2
+  - action: HandleProduce # 3
     choice: { broker: 2, client: 1 }
     changes:
       replicas.2/orders-0.log: "[] → [{epoch: 0, value: 1}]"
       replicas.2/orders-0.leadership.waiting: "+ {client: client1, offset: 0, value: 1}"
       clientChannels.client1>broker2: "− {kind: Produce, partition: orders-0, value: 1, acks: all}"
       history.origins: "{} → {1: [1]}"
-  - action: DeleteTopic # 3
-    choice: { broker: 1, topic: orders }
-    changes:
-      zkClients.broker1.pending: "[] → [{purpose: {kind: administration}}]"
-      zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: create, path: /admin/delete_topics/…"
-      budgets.topicsDeleted: 1 → 0
   - action: ServeRequest # 4
     choice: { server: 1, client: broker1 }
     changes:
@@ -63,18 +62,18 @@ steps:
       zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: getChildren, path: /admin/delete_to…"
       zkChannels.zk1>broker1: "− {kind: WatchEvent, event: {type: NodeChildrenChanged, path: /admin/de…"
       controllers.1.task: "none → {kind: reading, event: deletions, partitions: [orders-0]}"
-  - action: ServeRequest # 6
-    choice: { server: 1, client: broker1 }
-    changes:
-      servers.1.connections.broker1.childWatches: "[/brokers/ids, /brokers/topics, /config/changes, /isr_change_notifica… → [/admin/delete_topics, /brokers/ids, /brokers/topics, /config/changes…"
-      zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: getChildren, path: /admin/delete_to…"
-      zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /admin/delete_topics, chi…"
-  - action: HandleZooKeeper # 7
+  - action: HandleZooKeeper # 6
     choice: { broker: 1 }
     changes:
       zkClients.broker1.lastZxidSeen: 1000021 → 1000022
       zkClients.broker1.pending: "− {purpose: {kind: administration}}"
       zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: true, path: /admin/delete_topics/orde…"
+  - action: ServeRequest # 7
+    choice: { server: 1, client: broker1 }
+    changes:
+      servers.1.connections.broker1.childWatches: "[/brokers/ids, /brokers/topics, /config/changes, /isr_change_notifica… → [/admin/delete_topics, /brokers/ids, /brokers/topics, /config/changes…"
+      zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: getChildren, path: /admin/delete_to…"
+      zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /admin/delete_topics, chi…"
   - action: HandleZooKeeper # 8
     choice: { broker: 1 }
     changes:
@@ -87,29 +86,11 @@ steps:
       controlChannels.broker1>broker3: "+ {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000019, cont…"
       controlChannels.broker1>broker1: "+ {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000017, cont…  + {kind: StopReplica, controllerEpoch: 1, brokerEpoch: 1000017, t…"
   - action: HandleUpdateMetadata # 9
-    choice: { broker: 2, controller: 1 }
-    changes:
-      metadata.2.partitions.orders-0: "{topicId: 1, leader: 2, leaderEpoch: 0} → absent"
-      controlChannels.broker1>broker2: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000018, cont…"
-  - action: HandleUpdateMetadata # 10
     choice: { broker: 1, controller: 1 }
     changes:
       metadata.1.partitions.orders-0: "{topicId: 1, leader: 2, leaderEpoch: 0} → absent"
       controlChannels.broker1>broker1: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000017, cont…"
-  - action: HandleStopReplica # 11
-    choice: { broker: 2, controller: 1 }
-    changes:
-      brokers.2.minInsyncReplicas: "{orders: 1} → {}"
-      replicas.2/orders-0.inUse: true → false
-      replicas.2/orders-0.leader: 2 → none
-      replicas.2/orders-0.leaderEpoch: 0 → -1
-      replicas.2/orders-0.partitionEpoch: 0 → -1
-      replicas.2/orders-0.replicas: "[2, 1] → []"
-      replicas.2/orders-0.leadership: "{controllerEpoch: 1, isr: [2, 1], pending: none, startOffset: 0, foll… → none"
-      clientChannels.broker2>client1: "+ {kind: ProduceResponse, partition: orders-0, value: 1, error: NOT_LEA…"
-      controlChannels.broker1>broker2: "− {kind: StopReplica, controllerEpoch: 1, brokerEpoch: 1000018, topic: …"
-      controlChannels.broker2>broker1: "+ {kind: StopReplicaResponse, topic: orders, topicId: 1, controllerEpoc…"
-  - action: HandleStopReplica # 12
+  - action: HandleStopReplica # 10
     choice: { broker: 1, controller: 1 }
     changes:
       brokers.1.minInsyncReplicas: "{orders: 1} → {}"
@@ -122,19 +103,37 @@ steps:
       controlChannels.broker1>broker1.0.kind: StopReplica → StopReplicaResponse
       controlChannels.broker1>broker1.0.brokerEpoch: 1000017 → absent
       controlChannels.broker1>broker1.0.partitions: "[{partition: orders-0, leaderEpoch: -2, deletePartition: true}] → absent"
-  - action: HandleStopReplicaResponse # 13
+  - action: HandleStopReplicaResponse # 11
+    choice: { broker: 1, controller: 1 }
+    changes:
+      controllers.1.deletions.orders: "[1, 2] → [2]"
+      controlChannels.broker1>broker1: "− {kind: StopReplicaResponse, topic: orders, topicId: 1, controllerEpoc…"
+  - action: HandleUpdateMetadata # 12
     choice: { broker: 2, controller: 1 }
     changes:
-      controllers.1.deletions.orders: "[1, 2] → [1]"
-      controlChannels.broker2>broker1: "− {kind: StopReplicaResponse, topic: orders, topicId: 1, controllerEpoc…"
+      metadata.2.partitions.orders-0: "{topicId: 1, leader: 2, leaderEpoch: 0} → absent"
+      controlChannels.broker1>broker2: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000018, cont…"
+  - action: HandleStopReplica # 13
+    choice: { broker: 2, controller: 1 }
+    changes:
+      brokers.2.minInsyncReplicas: "{orders: 1} → {}"
+      replicas.2/orders-0.inUse: true → false
+      replicas.2/orders-0.leader: 2 → none
+      replicas.2/orders-0.leaderEpoch: 0 → -1
+      replicas.2/orders-0.partitionEpoch: 0 → -1
+      replicas.2/orders-0.replicas: "[2, 1] → []"
+      replicas.2/orders-0.leadership: "{controllerEpoch: 1, isr: [2, 1], pending: none, startOffset: 0, foll… → none"
+      clientChannels.broker2>client1: "+ {kind: ProduceResponse, partition: orders-0, value: 1, error: NOT_LEA…"
+      controlChannels.broker1>broker2: "− {kind: StopReplica, controllerEpoch: 1, brokerEpoch: 1000018, topic: …"
+      controlChannels.broker2>broker1: "+ {kind: StopReplicaResponse, topic: orders, topicId: 1, controllerEpoc…"
   - action: HandleStopReplicaResponse # 14
-    choice: { broker: 1, controller: 1 }
+    choice: { broker: 2, controller: 1 }
     changes:
       zkClients.broker1.pending: "+ {purpose: {kind: controllerTask, epoch: 1}}"
       zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
       controllers.1.task: "none → {kind: deleting, topic: orders}"
-      controllers.1.deletions.orders: "[1] → []"
-      controlChannels.broker1>broker1: "− {kind: StopReplicaResponse, topic: orders, topicId: 1, controllerEpoc…"
+      controllers.1.deletions.orders: "[2] → []"
+      controlChannels.broker2>broker1: "− {kind: StopReplicaResponse, topic: orders, topicId: 1, controllerEpoc…"
   - action: ServeRequest # 15
     choice: { server: 1, client: broker1 }
     changes:
@@ -195,19 +194,19 @@ steps:
       controllers.1.states.orders-0: "{leader: 2, isr: [2, 1], leaderEpoch: 0, controllerEpoch: 1, version:… → absent"
       controllers.1.deletions: "{orders: []} → {}"
       history.deletedTopicIds: "[] → [1]"
-  - action: CreateTopic # 20
+  - action: ServeRequest # 20
+    choice: { server: 1, client: broker1 }
+    changes:
+      servers.1.connections.broker1.childWatches: "[/brokers/ids, /config/changes, /isr_change_notification] → [/admin/delete_topics, /brokers/ids, /config/changes, /isr_change_not…"
+      zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: getChildren, path: /admin/delete_to…"
+      zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /admin/delete_topics, chi…"
+  - action: CreateTopic # 21
     choice: { broker: 1, topic: orders, startIndex: 0 }
     changes:
       zkClients.broker1.pending: "+ {purpose: {kind: administration}}"
       zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: create, pa…"
       budgets.topicsCreated: 1 → 0
       counters.topicIds: 1 → 2
-  - action: ServeRequest # 21
-    choice: { server: 1, client: broker1 }
-    changes:
-      servers.1.connections.broker1.childWatches: "[/brokers/ids, /config/changes, /isr_change_notification] → [/admin/delete_topics, /brokers/ids, /config/changes, /isr_change_not…"
-      zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: getChildren, path: /admin/delete_to…"
-      zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: true, path: /admin/delete_topics, chi…"
   - action: ServeRequest # 22
     choice: { server: 1, client: broker1 }
     changes:

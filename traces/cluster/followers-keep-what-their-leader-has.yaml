@@ -7,18 +7,16 @@ says: "A follower never truncates a record that its leader has, unless the leade
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    acks: [ all ], consumer: idle, truncation: highWatermark, outOfRange: startsOver, uncleanElection: "on",
-    unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied, repeatedCreation: recognised,
-    expansionWrite: conditional }
+    acks: [ all ], consumer: idle, truncation: highWatermark, outOfRange: startsOver, uncleanElection: "on" }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, records: 5, topicsCreated: 0, topicsDeleted: 0,
     configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "1103:0:0", runs: 3312, steps: 78343, shrunkFrom: 18, shortest: true }
+found: { by: random, seed: 1, path: "352:0:0", runs: 1059, steps: 24613, shrunkFrom: 29, shortest: true }
 where: { replica: 2/orders-0, offset: 0, record: 1, leader: 1, leaderEpoch: 1 }
 steps:
   - action: Produce # 1

@@ -7,17 +7,16 @@ says: "The high watermark of a leader never falls while it leads, and is never a
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: {
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    highWatermark: minimum, isrExpansion: anyFetch, unavailableLeader: named, unknownFollower: waits,
-    fetchAfterDeletion: applied, repeatedCreation: recognised, expansionWrite: conditional }
+    highWatermark: minimum, isrExpansion: anyFetch }
   start: settled
   inFlight: kept
   prompt: [ checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, records: 1, topicsCreated: 0, topicsDeleted: 0,
     configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "60:0:0", runs: 496, steps: 5497, shrunkFrom: 9, shortest: true }
+found: { by: random, seed: 1, path: "15:0:0", runs: 516, steps: 5756, shrunkFrom: 10, shortest: true }
 where: { replica: 2/orders-0, highWatermark: 0, before: 1 }
 steps:
   - action: Produce # 1

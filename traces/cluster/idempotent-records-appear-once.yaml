@@ -7,17 +7,16 @@ says: "Below a leader's high watermark, every record is stored once, and the rec
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    producer: idempotent, unavailableLeader: named, duplicateSequence: outOfOrder, unknownFollower: waits,
-    fetchAfterDeletion: applied, repeatedCreation: recognised, expansionWrite: conditional }
+    producer: idempotent, duplicateSequence: outOfOrder }
   start: settled
   inFlight: kept
   prompt: [ checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 1, brokerCrashes: 0, slowFollowers: 0, records: 1, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "46:0:0", runs: 184, steps: 2061, shrunkFrom: 20, shortest: true }
+found: { by: random, seed: 1, path: "47:0:0", runs: 144, steps: 1513, shrunkFrom: 16, shortest: true }
 where: { partition: orders-0, broker: 1, record: 1, offsets: [ 0, 1 ] }
 steps:
   - action: Produce # 1

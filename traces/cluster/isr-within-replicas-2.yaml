@@ -7,11 +7,10 @@ says: "The ISR is never empty and contains only replicas. The leader is in the I
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: {
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    replicaAssignment: withRepetition, unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied,
-    repeatedCreation: recognised, expansionWrite: conditional }
+    replicaAssignment: withRepetition }
   start: settled
   inFlight: kept
   prompt: [ checkpoints ]

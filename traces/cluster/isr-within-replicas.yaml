@@ -7,17 +7,16 @@ says: "The ISR is never empty and contains only replicas. The leader is in the I
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: {
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied, repeatedCreation: recognised,
-    offlineLeader: kept, expansionWrite: conditional }
+    offlineLeader: kept }
   start: settled
   inFlight: kept
   prompt: [ checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, slowFollowers: 0, records: 0, topicsCreated: 0, topicsDeleted: 0,
     configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "12:0:0", runs: 133, steps: 4787, shrunkFrom: 25, shortest: true }
+found: { by: random, seed: 1, path: "73:0:0", runs: 356, steps: 11665, shrunkFrom: 18, shortest: true }
 where: { partition: orders-0, leader: 2, isr: [ 1 ], what: a leader outside the ISR }
 steps:
   - action: CrashBroker # 1
@@ -74,7 +73,20 @@ steps:
       servers.1.connections.broker3.dataWatches: "[/controller] → []"
       zkChannels.{zk1>broker2,zk1>broker3}: "+ {kind: WatchEvent, event: {type: NodeDeleted, path: /controller}}"
       history.zkCompacted: 1000021 → 1000022
-  - action: CrashBroker # 3
+  - action: HandleZooKeeper # 3
+    choice: { broker: 3 }
+    changes:
+      zkClients.broker3.pending: "+ {purpose: {kind: controllerLookup}}"
+      zkClients.broker3.watches.data:/controller: 1000020 → absent
+      zkChannels.broker3>zk1: "+ {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
+      zkChannels.zk1>broker3: "− {kind: WatchEvent, event: {type: NodeDeleted, path: /controller}}"
+  - action: ServeRequest # 4
+    choice: { server: 1, client: broker3 }
+    changes:
+      servers.1.connections.broker3.dataWatches: "[] → [/controller]"
+      zkChannels.broker3>zk1: "− {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
+      zkChannels.zk1>broker3: "+ {kind: Response, results: [{ok: false, error: NoNode, path: /controll…"
+  - action: CrashBroker # 5
     choice: { broker: 2 }
     changes:
       servers.1.connections.broker2: "{session: 1000015, dataWatches: [], childWatches: [/config/changes]} → absent"
@@ -103,14 +115,7 @@ steps:
       replicas.2/orders-0.partitionEpoch: 0 → -1
       replicas.2/orders-0.replicas: "[2, 1] → []"
       replicas.2/orders-0.leadership: "{controllerEpoch: 1, isr: [2, 1], pending: none, startOffset: 0, foll… → none"
-  - action: HandleZooKeeper # 4
-    choice: { broker: 3 }
-    changes:
-      zkClients.broker3.pending: "+ {purpose: {kind: controllerLookup}}"
-      zkClients.broker3.watches.data:/controller: 1000020 → absent
-      zkChannels.broker3>zk1: "+ {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
-      zkChannels.zk1>broker3: "− {kind: WatchEvent, event: {type: NodeDeleted, path: /controller}}"
-  - action: ExpireLostSession # 5
+  - action: ExpireLostSession # 6
     choice: { client: broker2 }
     changes:
       servers.1.snapshot.nodes./brokers/ids.pzxid: 1000022 → 1000023
@@ -122,16 +127,10 @@ steps:
       servers.1.tree.sessions.1000015: "{client: broker2} → absent"
       servers.1.lastProcessed: 1000022 → 1000023
       history.zkCompacted: 1000022 → 1000023
-  - action: ServeRequest # 6
-    choice: { server: 1, client: broker3 }
-    changes:
-      servers.1.connections.broker3.dataWatches: "[] → [/controller]"
-      zkChannels.broker3>zk1: "− {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
-      zkChannels.zk1>broker3: "+ {kind: Response, results: [{ok: false, error: NoNode, path: /controll…"
   - action: HandleZooKeeper # 7
     choice: { broker: 3 }
     changes:
-      zkClients.broker3.lastZxidSeen: 1000020 → 1000023
+      zkClients.broker3.lastZxidSeen: 1000020 → 1000022
       zkClients.broker3.pending.0.purpose: "{kind: controllerLookup} → {kind: controllerElection, epoch: 2}"
       zkClients.broker3.watches.exist:/controller: absent → 0
       zkChannels.broker3>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: create, pa…"
@@ -164,33 +163,33 @@ steps:
       zkClients.broker3.watches.exist:/controller: 0 → absent
       zkChannels.broker3>zk1: "+ {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker3: "− {kind: WatchEvent, event: {type: NodeCreated, path: /controller}}"
-  - action: ServeRequest # 10
+  - action: HandleZooKeeper # 10
+    choice: { broker: 3 }
+    changes:
+      zkClients.broker3.lastZxidSeen: 1000022 → 1000024
+      zkClients.broker3.pending: "− {purpose: {kind: controllerElection, epoch: 2}}  + {purpose: {kind: controllerTask, epoch: 2}}"
+      zkChannels.broker3>zk1: "+ {kind: Request, operations: [{op: getChildren, path: /brokers/ids, wa…"
+      zkChannels.zk1>broker3: "− {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
+      controllers.3: "none → {epoch: 2, epochVersion: 2, queue: [], task: {kind: reading, event: f…"
+  - action: ServeRequest # 11
     choice: { server: 1, client: broker3 }
     changes:
       servers.1.connections.broker3.dataWatches: "[] → [/controller]"
       zkChannels.broker3>zk1: "− {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
       zkChannels.zk1>broker3: "+ {kind: Response, results: [{ok: true, path: /controller, data: {broke…"
-  - action: HandleZooKeeper # 11
+  - action: HandleZooKeeper # 12
     choice: { broker: 3 }
     changes:
-      zkClients.broker3.lastZxidSeen: 1000023 → 1000024
-      zkClients.broker3.pending: "− {purpose: {kind: controllerElection, epoch: 2}}  + {purpose: {kind: controllerTask, epoch: 2}}"
-      zkChannels.broker3>zk1: "+ {kind: Request, operations: [{op: getChildren, path: /brokers/ids, wa…"
-      zkChannels.zk1>broker3: "− {kind: Response, results: [{ok: true, results: [{ok: true, path: /con…"
-      controllers.3: "none → {epoch: 2, epochVersion: 2, queue: [], task: {kind: reading, event: f…"
-  - action: ServeRequest # 12
+      zkClients.broker3.pending: "− {purpose: {kind: controllerLookup}}"
+      zkClients.broker3.watches.data:/controller: absent → 1000024
+      zkChannels.zk1>broker3: "− {kind: Response, results: [{ok: true, path: /controller, data: {broke…"
+  - action: ServeRequest # 13
     choice: { server: 1, client: broker3 }
     changes:
       servers.1.connections.broker3.dataWatches: "[/controller] → [/brokers/topics/orders, /controller]"
       servers.1.connections.broker3.childWatches: "[/config/changes] → [/admin/delete_topics, /brokers/ids, /brokers/topics, /config/changes…"
       zkChannels.broker3>zk1: "− {kind: Request, operations: [{op: getChildren, path: /brokers/ids, wa…"
       zkChannels.zk1>broker3: "+ {kind: Response, results: [{ok: true, path: /brokers/ids, children: […"
-  - action: HandleZooKeeper # 13
-    choice: { broker: 3 }
-    changes:
-      zkClients.broker3.pending: "− {purpose: {kind: controllerLookup}}"
-      zkClients.broker3.watches.data:/controller: absent → 1000024
-      zkChannels.zk1>broker3: "− {kind: Response, results: [{ok: true, path: /controller, data: {broke…"
   - action: HandleZooKeeper # 14
     choice: { broker: 3 }
     changes:

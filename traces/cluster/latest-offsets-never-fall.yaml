@@ -7,16 +7,15 @@ says: "The latest offset that clients get for a partition never falls, unless a 
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: {
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    latestOffset: anyTime, unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied,
-    repeatedCreation: recognised, expansionWrite: conditional }
+    latestOffset: anyTime }
   inFlight: kept
   prompt: [ clients, zookeeper, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 1, offsetLookups: 3,
     topicsCreated: 0, topicsDeleted: 0, configsAltered: 0, serverCrashes: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "2979:0:0", runs: 8940, steps: 113711, shrunkFrom: 12, shortest: true }
+found: { by: random, seed: 1, path: "2735:0:0", runs: 5037, steps: 63773, shrunkFrom: 12, shortest: true }
 where: { client: client1, partition: orders-0, latest: 0, before: 1 }
 steps:
   - action: Produce # 1
@@ -87,10 +86,9 @@ steps:
       controllers.2.states.orders-0.leaderEpoch: 0 → 1
       controllers.2.states.orders-0.version: 1 → 2
       history.zkCompacted: 1000022 → 1000023
-  - action: LookUpLatestOffset # 7
+  - action: Consume # 7
     choice: { client: 1, partition: orders-0 }
     changes:
-      budgets.offsetLookups: 2 → 1
       clients.client1.stale: false → true
   - action: RequestMetadata # 8
     choice: { broker: 1, client: 1 }
@@ -101,5 +99,5 @@ steps:
   - action: LookUpLatestOffset # 9
     choice: { client: 1, partition: orders-0 }
     changes:
-      budgets.offsetLookups: 1 → 0
+      budgets.offsetLookups: 2 → 1
       history.latestOffsets.client1/orders-0.offset: 1 → 0

@@ -7,17 +7,15 @@ says: "Once faults stop, every leader knows the ISR that is stored for its parti
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: { brokers: 2,
-    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied, repeatedCreation: recognised,
-    expansionWrite: conditional }
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } } }
   start: settled
   inFlight: dropped
   prompt: [ clients, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 1, brokerCrashes: 0, records: 1, topicsCreated: 0, topicsDeleted: 0,
     configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "565:0:0", runs: 1698, steps: 19739, shrunkFrom: 22, shortest: true }
+found: { by: random, seed: 1, path: "562:0:0", runs: 1689, steps: 19516, shrunkFrom: 21, shortest: true }
 where: { what: a leader with an old ISR, partition: orders-0, leader: 2, known: [ 2, 1 ], isr: [ 2 ] }
 steps:
   - action: Produce # 1

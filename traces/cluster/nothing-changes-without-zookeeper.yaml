@@ -7,26 +7,18 @@ says: "Without a ZooKeeper majority no topic is created or deleted, and no confi
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 4, writeQuorum: half, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 4, writeQuorum: half }
   kafka: {
-    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied, repeatedCreation: recognised,
-    expansionWrite: conditional }
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } } }
   start: settled
   inFlight: kept
   prompt: [ checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     configsAltered: 0, preferredElections: 0, serverCrashes: 2, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "389:0:0", runs: 1170, steps: 45919, shrunkFrom: 5, shortest: true }
+found: { by: random, seed: 1, path: "6:0:0", runs: 507, steps: 19919, shrunkFrom: 22, shortest: true }
 where: { path: /admin/delete_topics/orders, before: null, after: null }
 steps:
-  - action: DeleteTopic # 1
-    choice: { broker: 1, topic: orders }
-    changes:
-      zkClients.broker1.pending: "[] → [{purpose: {kind: administration}}]"
-      zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: create, path: /admin/delete_topics/…"
-      budgets.topicsDeleted: 1 → 0
-  - action: CrashServer # 2
+  - action: CrashServer # 1
     choice: { server: 2 }
     changes:
       servers.2.up: true → false
@@ -59,7 +51,7 @@ steps:
       servers.2.lastProcessed: 1000021 → 0
       servers.2.connections.broker2: "{session: 1000015, dataWatches: [/controller], childWatches: [/config… → absent"
       budgets.serverCrashes: 2 → 1
-  - action: CrashServer # 3
+  - action: CrashServer # 2
     choice: { server: 3 }
     changes:
       servers.3.up: true → false
@@ -92,6 +84,12 @@ steps:
       servers.3.lastProcessed: 1000021 → 0
       servers.3.connections.broker3: "{session: 1000016, dataWatches: [/controller], childWatches: [/config… → absent"
       budgets.serverCrashes: 1 → 0
+  - action: DeleteTopic # 3
+    choice: { broker: 1, topic: orders }
+    changes:
+      zkClients.broker1.pending: "[] → [{purpose: {kind: administration}}]"
+      zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: create, path: /admin/delete_topics/…"
+      budgets.topicsDeleted: 1 → 0
   - action: ServeRequest # 4
     choice: { server: 1, client: broker1 }
     changes:

@@ -7,16 +7,15 @@ says: "In each controller epoch the writes of at most one controller take effect
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: {
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied, controllerWriteFencing: "off",
-    repeatedCreation: recognised, expansionWrite: conditional }
+    controllerWriteFencing: "off" }
   inFlight: kept
   prompt: [ checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, serverCrashes: 0 }
-found: { by: random, seed: 1, path: "5:0:0", runs: 99, steps: 3774, shrunkFrom: 13, shortest: true }
+found: { by: random, seed: 1, path: "38:0:0", runs: 152, steps: 5360, shrunkFrom: 12, shortest: true }
 where: { partition: orders-0, leaderEpoch: 1, writtenInControllerEpoch: 1, currentControllerEpoch: 2 }
 steps:
   - action: DeleteControllerNode # 1
@@ -34,54 +33,54 @@ steps:
       zkChannels.{zk1>broker1,zk1>broker2,zk1>broker3}: "+ {kind: WatchEvent, event: {type: NodeDeleted, path: /controller}}"
       budgets.controllerMoves: 1 → 0
       history.zkCompacted: 1000022 → 1000023
-  - action: HandleZooKeeper # 2
-    choice: { broker: 1 }
-    changes:
-      zkClients.broker1.pending: "+ {purpose: {kind: controllerLookup}}"
-      zkClients.broker1.watches.data:/controller: 1000018 → absent
-      zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
-      zkChannels.zk1>broker1: "− {kind: WatchEvent, event: {type: NodeDeleted, path: /controller}}"
-  - action: ElectPreferredLeader # 3
+  - action: ElectPreferredLeader # 2
     choice: { broker: 2, partition: orders-0 }
     changes:
       zkClients.broker2.pending: "+ {purpose: {kind: controllerTask, epoch: 1}}"
       zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: setData, p…"
       budgets.preferredElections: 1 → 0
       controllers.2.task: "none → {kind: writing, transitions: [{partition: orders-0, next: {leader: 1,…"
+  - action: HandleZooKeeper # 3
+    choice: { broker: 3 }
+    changes:
+      zkClients.broker3.pending: "+ {purpose: {kind: controllerLookup}}"
+      zkClients.broker3.watches.data:/controller: 1000018 → absent
+      zkChannels.broker3>zk1: "+ {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
+      zkChannels.zk1>broker3: "− {kind: WatchEvent, event: {type: NodeDeleted, path: /controller}}"
   - action: ServeRequest # 4
-    choice: { server: 1, client: broker1 }
+    choice: { server: 1, client: broker3 }
     changes:
-      servers.1.connections.broker1.dataWatches: "[] → [/controller]"
-      zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
-      zkChannels.zk1>broker1: "+ {kind: Response, results: [{ok: false, error: NoNode, path: /controll…"
+      servers.1.connections.broker3.dataWatches: "[] → [/controller]"
+      zkChannels.broker3>zk1: "− {kind: Request, operations: [{op: exists, path: /controller, watch: t…"
+      zkChannels.zk1>broker3: "+ {kind: Response, results: [{ok: false, error: NoNode, path: /controll…"
   - action: HandleZooKeeper # 5
-    choice: { broker: 1 }
+    choice: { broker: 3 }
     changes:
-      zkClients.broker1.lastZxidSeen: 1000022 → 1000023
-      zkClients.broker1.pending.0.purpose: "{kind: controllerLookup} → {kind: controllerElection, epoch: 2}"
-      zkClients.broker1.watches.exist:/controller: absent → 0
-      zkChannels.broker1>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: create, pa…"
-      zkChannels.zk1>broker1: "− {kind: Response, results: [{ok: false, error: NoNode, path: /controll…"
+      zkClients.broker3.lastZxidSeen: 1000018 → 1000023
+      zkClients.broker3.pending.0.purpose: "{kind: controllerLookup} → {kind: controllerElection, epoch: 2}"
+      zkClients.broker3.watches.exist:/controller: absent → 0
+      zkChannels.broker3>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: create, pa…"
+      zkChannels.zk1>broker3: "− {kind: Response, results: [{ok: false, error: NoNode, path: /controll…"
   - action: ServeRequest # 6
-    choice: { server: 1, client: broker1 }
+    choice: { server: 1, client: broker3 }
     changes:
       servers.1.snapshot.nodes./.pzxid: 1000023 → 1000024
       servers.1.snapshot.nodes./.creates: 6 → 7
       servers.1.snapshot.nodes./controller_epoch.data: 1 → 2
       servers.1.snapshot.nodes./controller_epoch.version: 1 → 2
       servers.1.snapshot.nodes./controller_epoch.mzxid: 1000018 → 1000024
-      servers.1.snapshot.nodes./controller: "absent → {data: {broker: 1}, version: 0, czxid: 1000024, mzxid: 1000024, pzxid…"
+      servers.1.snapshot.nodes./controller: "absent → {data: {broker: 3}, version: 0, czxid: 1000024, mzxid: 1000024, pzxid…"
       servers.1.snapshotZxid: 1000023 → 1000024
       servers.1.tree.nodes./.pzxid: 1000023 → 1000024
       servers.1.tree.nodes./.creates: 6 → 7
       servers.1.tree.nodes./controller_epoch.data: 1 → 2
       servers.1.tree.nodes./controller_epoch.version: 1 → 2
       servers.1.tree.nodes./controller_epoch.mzxid: 1000018 → 1000024
-      servers.1.tree.nodes./controller: "absent → {data: {broker: 1}, version: 0, czxid: 1000024, mzxid: 1000024, pzxid…"
+      servers.1.tree.nodes./controller: "absent → {data: {broker: 3}, version: 0, czxid: 1000024, mzxid: 1000024, pzxid…"
       servers.1.lastProcessed: 1000023 → 1000024
-      servers.1.connections.broker1.dataWatches: "[/controller] → []"
-      zkChannels.broker1>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: create, pa…"
-      zkChannels.zk1>broker1: "+ {kind: WatchEvent, event: {type: NodeCreated, path: /controller}}  + {kind: Response, results: [{ok: true, results: [{ok: true, path: /co…"
+      servers.1.connections.broker3.dataWatches: "[/controller] → []"
+      zkChannels.broker3>zk1: "− {kind: Request, operations: [{op: multi, operations: [{op: create, pa…"
+      zkChannels.zk1>broker3: "+ {kind: WatchEvent, event: {type: NodeCreated, path: /controller}}  + {kind: Response, results: [{ok: true, results: [{ok: true, path: /co…"
       history.zkCompacted: 1000023 → 1000024
   - action: ServeRequest # 7
     choice: { server: 1, client: broker2 }

@@ -7,16 +7,15 @@ says: "A partition has at most one leader in each leader epoch. Wrong here: an e
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: {
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied, repeatedCreation: recognised,
-    electionEpoch: kept, expansionWrite: conditional }
+    electionEpoch: kept }
   inFlight: kept
   prompt: [ checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, serverCrashes: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "2:0:0", runs: 9, steps: 14, shrunkFrom: 2, shortest: true }
+found: { by: random, seed: 1, path: "0:0:0", runs: 7, steps: 14, shrunkFrom: 2, shortest: true }
 where: { partition: orders-0, leaderEpoch: 0, leaders: [ 1, 2 ] }
 steps:
   - action: ElectPreferredLeader # 1

@@ -7,17 +7,16 @@ says: "A broker stays registered under its ID as long as its session is alive. W
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: {
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied, repeatedCreation: recognised,
-    brokerRegistration: overwrite, expansionWrite: conditional }
+    brokerRegistration: overwrite }
   start: settled
   inFlight: kept
   prompt: [ checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0, secondBrokers: 1 }
-found: { by: random, seed: 1, path: "0:0:0", runs: 1, steps: 1, shrunkFrom: 1, shortest: true }
+found: { by: random, seed: 1, path: "2:0:0", runs: 3, steps: 1, shrunkFrom: 1, shortest: true }
 where: { broker: 1, session: 1000014, registeredTo: null }
 steps:
   - action: StartSecondBroker # 1

@@ -7,16 +7,15 @@ says: "Once a reassignment is accepted, only a later request can replace it. Wro
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: { brokers: 2, clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied, repeatedCreation: recognised,
-    expansionWrite: conditional, resignation: keepsReassignments }
+    resignation: keepsReassignments }
   inFlight: kept
   prompt: [ clients, zookeeper, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, reassignments: 2, serverCrashes: 0 }
-found: { by: random, seed: 1, path: "73:0:0", runs: 574, steps: 4082, shrunkFrom: 9, shortest: true }
+found: { by: random, seed: 1, path: "321:0:0", runs: 966, steps: 6641, shrunkFrom: 9, shortest: true }
 where: { partition: orders-0, target: [ 1 ], accepted: [ 2 ], askedSince: [] }
 steps:
   - action: ReassignReplica # 1
@@ -134,6 +133,8 @@ steps:
       replicas.2/orders-0.partitionEpoch: 2 → 3
       replicas.2/orders-0.replicas: "[1, 2] → [2]"
       replicas.2/orders-0.leadership.followers: "{1: none} → {}"
+      fetchChannels.broker1>broker2.0.topicId: absent → 1
+      fetchChannels.broker1>broker2.1.topicId: absent → 1
       controllers.1.topics.orders.assignment: "[[1, 2]] → [[2]]"
       controllers.1.topics.orders.reassignments: "{0: {adding: [1], removing: [2]}} → absent"
       controllers.1.topics.orders.version: 1 → 3

@@ -7,17 +7,16 @@ says: "Below a leader's high watermark, the records of a single producer are in 
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    producer: retries, acks: [ all ], produceRequests: 2, pipelining: true, consumer: idle, fetchAfterDeletion: applied,
-    expansionWrite: conditional }
+    producer: retries, acks: [ all ], produceRequests: 2, pipelining: true, consumer: idle }
   start: settled
   inFlight: kept
   prompt: [ zookeeper, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, slowFollowers: 0, records: 2, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "81:0:0", runs: 329, steps: 2750, shrunkFrom: 14, shortest: true }
+found: { by: random, seed: 1, path: "9:0:0", runs: 275, steps: 2340, shrunkFrom: 15, shortest: true }
 where: { partition: orders-0, broker: 1, record: 1, offset: 1, after: 2 }
 steps:
   - action: Produce # 1
@@ -163,12 +162,7 @@ steps:
     changes:
       clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: orders-0, value: 2}"
       clientChannels.client1>broker1: "+ {kind: Produce, partition: orders-0, value: 2, acks: all}"
-  - action: RetryProduce # 12
-    choice: { client: 1, partition: orders-0 }
-    changes:
-      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: orders-0, value: 1}"
-      clientChannels.client1>broker1: "+ {kind: Produce, partition: orders-0, value: 1, acks: all}"
-  - action: HandleProduce # 13
+  - action: HandleProduce # 12
     choice: { broker: 1, client: 1 }
     changes:
       replicas.1/orders-0.log: "[] → [{epoch: 0, value: 2}]"
@@ -178,6 +172,11 @@ steps:
       clientChannels.client1>broker1: "− {kind: Produce, partition: orders-0, value: 2, acks: all}"
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 2}]"
       history.origins: "{} → {2: [1]}"
+  - action: RetryProduce # 13
+    choice: { client: 1, partition: orders-0 }
+    changes:
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: orders-0, value: 1}"
+      clientChannels.client1>broker1: "+ {kind: Produce, partition: orders-0, value: 1, acks: all}"
   - action: HandleProduce # 14
     choice: { broker: 1, client: 1 }
     changes:

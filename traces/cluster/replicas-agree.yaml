@@ -7,39 +7,38 @@ says: "Replicas of a partition agree on every record below their high watermarks
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: {
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    truncation: none, unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied,
-    repeatedCreation: recognised, expansionWrite: conditional }
+    truncation: none }
   inFlight: kept
   prompt: [ checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 3, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, serverCrashes: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "38:0:0", runs: 221, steps: 8343, shrunkFrom: 30, searchedTo: 12 }
+found: { by: random, seed: 1, path: "7:0:0", runs: 407, steps: 15321, shrunkFrom: 34, searchedTo: 12 }
 where: { partition: orders-0, offset: 0, broker1: { epoch: 1, value: 2 }, broker2: { epoch: 0, value: 1 } }
 steps:
-  - action: Produce # 1
-    choice: { client: 1, partition: orders-0, acks: all }
-    changes:
-      budgets.records: 3 → 2
-      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 2, partition: orders-0, value: 1}"
-      clientChannels.client1>broker2: "+ {kind: Produce, partition: orders-0, value: 1, acks: all}"
-      counters.records: 0 → 1
-  - action: HandleProduce # 2
-    choice: { broker: 2, client: 1 }
-    changes:
-      replicas.2/orders-0.log: "[] → [{epoch: 0, value: 1}]"
-      replicas.2/orders-0.leadership.waiting: "+ {client: client1, offset: 0, value: 1}"
-      clientChannels.client1>broker2: "− {kind: Produce, partition: orders-0, value: 1, acks: all}"
-      history.origins: "{} → {1: [1]}"
-  - action: ElectPreferredLeader # 3
+  - action: ElectPreferredLeader # 1
     choice: { broker: 2, partition: orders-0 }
     changes:
       zkClients.broker2.pending: "+ {purpose: {kind: controllerTask, epoch: 1}}"
       zkChannels.broker2>zk1: "+ {kind: Request, operations: [{op: multi, operations: [{op: check, pat…"
       budgets.preferredElections: 1 → 0
       controllers.2.task: "none → {kind: writing, transitions: [{partition: orders-0, next: {leader: 1,…"
+  - action: Produce # 2
+    choice: { client: 1, partition: orders-0, acks: all }
+    changes:
+      budgets.records: 3 → 2
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 2, partition: orders-0, value: 1}"
+      clientChannels.client1>broker2: "+ {kind: Produce, partition: orders-0, value: 1, acks: all}"
+      counters.records: 0 → 1
+  - action: HandleProduce # 3
+    choice: { broker: 2, client: 1 }
+    changes:
+      replicas.2/orders-0.log: "[] → [{epoch: 0, value: 1}]"
+      replicas.2/orders-0.leadership.waiting: "+ {client: client1, offset: 0, value: 1}"
+      clientChannels.client1>broker2: "− {kind: Produce, partition: orders-0, value: 1, acks: all}"
+      history.origins: "{} → {1: [1]}"
   - action: ServeRequest # 4
     choice: { server: 1, client: broker2 }
     changes:
@@ -97,29 +96,29 @@ steps:
       clients.client1.pipeline.requests: "− {kind: Produce, broker: 2, partition: orders-0, value: 1}"
       clientChannels.broker2>client1: "− {kind: ProduceResponse, partition: orders-0, value: 1, error: NOT_LEA…"
   - action: RequestMetadata # 9
-    choice: { broker: 1, client: 1 }
+    choice: { broker: 2, client: 1 }
     changes:
-      clients.client1.outstanding.producer: "none → {kind: Metadata, broker: 1}"
-      clientChannels.client1>broker1: "[] → [{kind: Metadata}]"
+      clients.client1.outstanding.producer: "none → {kind: Metadata, broker: 2}"
+      clientChannels.client1>broker2: "[] → [{kind: Metadata}]"
   - action: HandleUpdateMetadata # 10
-    choice: { broker: 1, controller: 2 }
+    choice: { broker: 2, controller: 2 }
     changes:
-      metadata.1.partitions.orders-0.leader: 2 → 1
-      metadata.1.partitions.orders-0.leaderEpoch: 0 → 1
-      controlChannels.broker2>broker1: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000021, cont…"
+      metadata.2.partitions.orders-0.leader: 2 → 1
+      metadata.2.partitions.orders-0.leaderEpoch: 0 → 1
+      controlChannels.broker2>broker2: "− {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000016, cont…"
   - action: HandleMetadata # 11
-    choice: { broker: 1, client: 1 }
+    choice: { broker: 2, client: 1 }
     changes:
-      clientChannels.broker1>client1: "+ {kind: MetadataResponse, metadata: {brokers: [1, 2, 3], partitions: {…"
-      clientChannels.client1>broker1: "[{kind: Metadata}] → []"
+      clientChannels.broker2>client1: "+ {kind: MetadataResponse, metadata: {brokers: [1, 2, 3], partitions: {…"
+      clientChannels.client1>broker2: "[{kind: Metadata}] → []"
   - action: HandleMetadataResponse # 12
-    choice: { broker: 1, client: 1 }
+    choice: { broker: 2, client: 1 }
     changes:
       clients.client1.metadata.partitions.orders-0.leader: 2 → 1
       clients.client1.metadata.partitions.orders-0.leaderEpoch: 0 → 1
       clients.client1.stale: true → false
-      clients.client1.outstanding.producer: "{kind: Metadata, broker: 1} → none"
-      clientChannels.broker1>client1: "− {kind: MetadataResponse, metadata: {brokers: [1, 2, 3], partitions: {…"
+      clients.client1.outstanding.producer: "{kind: Metadata, broker: 2} → none"
+      clientChannels.broker2>client1: "− {kind: MetadataResponse, metadata: {brokers: [1, 2, 3], partitions: {…"
   - action: Produce # 13
     choice: { client: 1, partition: orders-0, acks: all }
     changes:

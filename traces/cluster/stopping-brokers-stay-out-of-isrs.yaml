@@ -7,17 +7,16 @@ says: "No broker joins an ISR while the last elected controller is shutting it d
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: { clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    ineligibleReplicas: accepted, unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied,
-    repeatedCreation: recognised, expansionWrite: conditional }
+    ineligibleReplicas: accepted }
   start: settled
   inFlight: kept
   prompt: [ checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, controlledShutdowns: 1, slowFollowers: 0, records: 0,
     topicsCreated: 0, topicsDeleted: 0, configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "22:0:0", runs: 217, steps: 6750, shrunkFrom: 20, shortest: true }
+found: { by: random, seed: 1, path: "27:0:0", runs: 294, steps: 9754, shrunkFrom: 11, shortest: true }
 where: { partition: orders-0, broker: 2, isr: [ 1, 2 ], before: [ 1 ] }
 steps:
   - action: ShutDownBroker # 1

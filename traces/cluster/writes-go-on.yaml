@@ -7,18 +7,16 @@ says: "While faults last, a new client can write to every partition with acks=al
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { servers: 1 }
   kafka: {
-    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 2, startIndex: 1, exists: true } },
-    unavailableLeader: named, unknownFollower: waits, fetchAfterDeletion: applied, repeatedCreation: recognised,
-    expansionWrite: conditional }
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 2, startIndex: 1, exists: true } } }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, brokersRemoved: 1, serverCrashes: 0,
     controllerMoves: 0 }
-found: { by: random, seed: 1, path: "0:0:0", runs: 1, steps: 1, shrunkFrom: 1, shortest: true }
+found: { by: random, seed: 1, path: "0:0:0", runs: 1, steps: 4, shrunkFrom: 4, shortest: true }
 where: { partition: orders-0, leader: 2, isr: [ 2 ] }
 steps:
   - action: RemoveBroker # 1

@@ -11,13 +11,13 @@ config:
     elrAfterReassignment: onlyReplicas, isrAnswers: afterMetadata, secondReassignment: replaces }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    acks: [ all ], consumer: idle, unavailableLeader: named, unknownFollower: waits }
+    acks: [ all ], consumer: idle }
   inFlight: kept
   prompt: [ clients, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, records: 2, topicsCreated: 0, topicsDeleted: 0,
     configsAltered: 0, controllerFailovers: 0, controllerCrashes: 0, controllerTailLosses: 0, voterChanges: 0,
     electionTimeouts: 0 }
-found: { by: exhaustive, states: 8022, depth: 14, shortest: true }
+found: { by: exhaustive, states: 10995, depth: 14, shortest: true }
 where: { partition: orders-0, offset: 1, record: 2, broker: 1, leaderEpoch: 2 }
 steps:
   - action: Produce # 1
@@ -91,7 +91,16 @@ steps:
       metadataLog.versions: "+ {offset: 8, metadata: {brokers: {1: {epoch: 4, isFenced: false, isSto…"
       controllerChannels.broker2>controller: "− {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
       controllerChannels.controller>broker2: "+ {kind: AlterPartitionResponse, brokerEpoch: 1, partition: orders-0, r…"
-  - action: Produce # 11
+  - action: ElectPreferredLeader # 11
+    choice: { partition: orders-0 }
+    changes:
+      budgets.preferredElections: 1 → 0
+      metadataLog.versions: "+ {offset: 9, metadata: {brokers: {1: {epoch: 4, isFenced: false, isSto…"
+  - action: CommitMetadata # 12
+    choice: {}
+    changes:
+      metadataLog.committed: 7 → 9
+  - action: Produce # 13
     choice: { client: 1, partition: orders-0, acks: all }
     changes:
       replicas.2/orders-0.log: "+ {epoch: 1, value: 2}"
@@ -101,12 +110,3 @@ steps:
       budgets.records: 1 → 0
       history.acknowledged.orders-0: "+ {topicId: 1, offset: 1, value: 2}"
       history.origins: "{1: [1]} → {1: [1], 2: [1]}"
-  - action: ElectPreferredLeader # 12
-    choice: { partition: orders-0 }
-    changes:
-      budgets.preferredElections: 1 → 0
-      metadataLog.versions: "+ {offset: 9, metadata: {brokers: {1: {epoch: 4, isFenced: false, isSto…"
-  - action: CommitMetadata # 13
-    choice: {}
-    changes:
-      metadataLog.committed: 7 → 9

@@ -11,15 +11,14 @@ config:
     elrAfterReassignment: onlyReplicas, answers: atOnce, knownChange: keepsPending, isrAnswers: afterMetadata,
     secondReassignment: replaces }
   kafka: { brokers: 2,
-    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    unavailableLeader: named, unknownFollower: waits }
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } } }
   start: settled
   inFlight: kept
   prompt: [ checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, records: 1, topicsCreated: 0, topicsDeleted: 0,
     configsAltered: 0, preferredElections: 0, controllerCrashes: 0, controllerTailLosses: 0, voterChanges: 0,
     electionTimeouts: 0 }
-found: { by: random, seed: 1, path: "5:0:0", runs: 35, steps: 335, shrunkFrom: 6, shortest: true }
+found: { by: random, seed: 1, path: "8:0:0", runs: 45, steps: 391, shrunkFrom: 17, shortest: true }
 where: { partition: orders-0, broker: 1, partitionEpoch: 4, committed: 3 }
 steps:
   - action: Produce # 1

@@ -11,15 +11,14 @@ config:
     elrAfterReassignment: onlyReplicas, unfencing: atLogEnd, knownChange: keepsPending, isrAnswers: afterMetadata,
     secondReassignment: replaces }
   kafka: { brokers: 2,
-    topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    unavailableLeader: named, unknownFollower: waits }
+    topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } } }
   start: settled
   inFlight: kept
   prompt: [ checkpoints ]
   budgets: { cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0, topicsDeleted: 0,
     configsAltered: 0, preferredElections: 0, controllerFailovers: 0, controllerCrashes: 0, controllerTailLosses: 0,
     voterChanges: 0, electionTimeouts: 0 }
-found: { by: random, seed: 1, path: "1:0:0", runs: 37, steps: 200, shrunkFrom: 3, shortest: true }
+found: { by: random, seed: 1, path: "25:0:0", runs: 75, steps: 396, shrunkFrom: 3, shortest: true }
 where: { broker: 1, registered: 1, hasRead: 4 }
 steps:
   - action: ExpireSession # 1

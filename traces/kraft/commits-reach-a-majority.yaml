@@ -13,14 +13,14 @@ config:
     secondReassignment: replaces }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    consumer: idle, unavailableLeader: named, unknownFollower: waits }
+    consumer: idle }
   start: settled
   inFlight: kept
   prompt: [ clients, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     configsAltered: 0, preferredElections: 0, controllerFailovers: 0, controllerCrashes: 0, controllerTailLosses: 0,
     electionTimeouts: 0 }
-found: { by: random, seed: 1, path: "44:0:0", runs: 545, steps: 6626, shrunkFrom: 4, shortest: true }
+found: { by: random, seed: 1, path: "84:0:0", runs: 558, steps: 6762, shrunkFrom: 4, shortest: true }
 where: { offset: 4, voters: [ 2, 3, 4 ], holders: [ 2 ] }
 steps:
   - action: DeleteTopic # 1

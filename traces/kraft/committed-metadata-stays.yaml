@@ -12,14 +12,14 @@ config:
     knownChange: keepsPending, isrAnswers: afterMetadata, secondReassignment: replaces }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    consumer: idle, unavailableLeader: named, unknownFollower: waits }
+    consumer: idle }
   start: settled
   inFlight: kept
   prompt: [ clients, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     configsAltered: 0, preferredElections: 0, controllerFailovers: 0, controllerTailLosses: 0, voterChanges: 0,
     electionTimeouts: 0 }
-found: { by: random, seed: 1, path: "1056:0:0", runs: 3171, steps: 24747, shrunkFrom: 8, shortest: true }
+found: { by: random, seed: 1, path: "509:0:0", runs: 1530, steps: 12276, shrunkFrom: 8, shortest: true }
 where: { offset: 4, epoch: 1, controller: 3 }
 steps:
   - action: DeleteTopic # 1

@@ -13,14 +13,14 @@ config:
     secondReassignment: replaces }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    consumer: idle, unavailableLeader: named, unknownFollower: waits }
+    consumer: idle }
   start: settled
   inFlight: kept
   prompt: [ clients, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, controllerFailovers: 0, voterChanges: 0,
     electionTimeouts: 2 }
-found: { by: exhaustive, states: 1817, depth: 8, shortest: true }
+found: { by: exhaustive, states: 2398, depth: 8, shortest: true }
 where: { epoch: 2, leader: 3, other: 2 }
 steps:
   - action: TimeOutEarly # 1
@@ -34,18 +34,7 @@ steps:
       quorum.2.hasFetched: true → false
       quorum.2.isEarly: false → true
       quorum.2.votes: "[] → [2]"
-  - action: TimeOutEarly # 2
-    choice: { voter: 3 }
-    changes:
-      budgets.electionTimeouts: 1 → 0
-      quorum.3.role: follower → candidate
-      quorum.3.epoch: 1 → 2
-      quorum.3.votedFor: none → 3
-      quorum.3.leader: 1 → none
-      quorum.3.hasFetched: true → false
-      quorum.3.isEarly: false → true
-      quorum.3.votes: "[] → [3]"
-  - action: RequestVote # 3
+  - action: RequestVote # 2
     choice: { from: 2, to: 1 }
     changes:
       quorum.1.role: leader → unattached
@@ -63,12 +52,12 @@ steps:
       controller.{epoch,voter}: 1 → 2
       controller.isActive: true → false
       controller.sessions: "[1] → []"
-  - action: AnnounceLeader # 4
+  - action: AnnounceLeader # 3
     choice: { from: 2, to: 1 }
     changes:
       quorum.1.role: unattached → follower
       quorum.1.leader: none → 2
-  - action: CrashController # 5
+  - action: CrashController # 4
     choice: { voter: 2 }
     changes:
       budgets.controllerCrashes: 1 → 0
@@ -77,6 +66,15 @@ steps:
       quorum.2.onDisk: none → 3
       quorum.2.log: "+ {offset: 3, metadata: {brokers: {1: {epoch: 2, isFenced: false, isSto…  + {offset: 4, metadata: {brokers: {1: {epoch: 2, isFenced: false,…"
       controller.voter: 2 → none
+  - action: StandForElection # 5
+    choice: { voter: 3 }
+    changes:
+      quorum.3.role: follower → candidate
+      quorum.3.epoch: 1 → 2
+      quorum.3.votedFor: none → 3
+      quorum.3.leader: 1 → none
+      quorum.3.hasFetched: true → false
+      quorum.3.votes: "[] → [3]"
   - action: RestartControllerWithoutTail # 6
     choice: { voter: 2 }
     changes:
@@ -92,7 +90,6 @@ steps:
       quorum.2.votedFor: none → 3
       quorum.3.role: candidate → leader
       quorum.3.leader: none → 3
-      quorum.3.isEarly: true → false
       quorum.3.votes: "[3] → []"
       quorum.3.log: "− {offset: 3, metadata: {brokers: {1: {epoch: 2, isFenced: false, isSto…"
       controller.voter: none → 3

@@ -10,15 +10,14 @@ config:
   kraft: { preVoteAfterResignation: granted, soleVoterFlush: beforeCommit, removedVoter: stands, lateRemoval: resigns,
     knownChange: keepsPending, isrAnswers: afterMetadata, secondReassignment: replaces }
   kafka: { brokers: 2,
-    topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 2, startIndex: 1, exists: true } },
-    unavailableLeader: named, unknownFollower: waits }
+    topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 2, startIndex: 1, exists: true } } }
   start: settled
   inFlight: kept
   prompt: [ checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, reassignments: 1, controllerFailovers: 0,
     controllerCrashes: 0, controllerTailLosses: 0, voterChanges: 0, electionTimeouts: 0 }
-found: { by: random, seed: 1, path: "2:0:0", runs: 9, steps: 60, shrunkFrom: 8, shortest: true }
+found: { by: random, seed: 1, path: "1:0:0", runs: 12, steps: 53, shrunkFrom: 8, shortest: true }
 where: { partition: orders-0, isr: [ 1 ], elr: [ 2 ], replicas: [ 1 ], minInsyncReplicas: 2 }
 steps:
   - action: ReassignReplica # 1

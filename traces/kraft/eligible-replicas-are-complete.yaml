@@ -11,32 +11,17 @@ config:
     elrAfterReassignment: onlyReplicas, elrOnMinIsrChange: kept, knownChange: keepsPending, isrAnswers: afterMetadata,
     secondReassignment: replaces }
   kafka: { brokers: 2,
-    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 2, startIndex: 1, exists: true } },
-    unavailableLeader: named, unknownFollower: waits }
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 2, startIndex: 1, exists: true } } }
   start: settled
   inFlight: kept
   prompt: [ checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, slowFollowers: 0, records: 1, topicsCreated: 0,
     topicsDeleted: 0, preferredElections: 0, controllerFailovers: 0, controllerCrashes: 0, controllerTailLosses: 0,
     voterChanges: 0, electionTimeouts: 0 }
-found: { by: random, seed: 1, path: "301:0:0", runs: 906, steps: 22690, shrunkFrom: 9, shortest: true }
+found: { by: random, seed: 1, path: "2012:0:0", runs: 5153, steps: 134336, shrunkFrom: 9, shortest: true }
 where: { partition: orders-0, offset: 0, record: 1, broker: 2, elr: [ 2 ] }
 steps:
-  - action: Produce # 1
-    choice: { client: 1, partition: orders-0, acks: all }
-    changes:
-      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: orders-0, value: 1}"
-      clientChannels.client1>broker1: "+ {kind: Produce, partition: orders-0, value: 1, acks: all}"
-      counters.records: 0 → 1
-      budgets.records: 1 → 0
-  - action: HandleProduce # 2
-    choice: { broker: 1, client: 1 }
-    changes:
-      replicas.1/orders-0.log: "[] → [{epoch: 1, value: 1}]"
-      replicas.1/orders-0.leadership.waiting: "+ {client: client1, offset: 0, value: 1}"
-      clientChannels.client1>broker1: "− {kind: Produce, partition: orders-0, value: 1, acks: all}"
-      history.origins: "{} → {1: [1]}"
-  - action: CrashBroker # 3
+  - action: CrashBroker # 1
     choice: { broker: 2 }
     changes:
       brokers.2.status: up → crashed
@@ -54,11 +39,25 @@ steps:
       fetchChannels.broker2>broker1: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 1, lastFet…"
       budgets.brokerCrashes: 1 → 0
       followers.2.position: 4 → none
-  - action: ExpireLostSession # 4
+  - action: Produce # 2
+    choice: { client: 1, partition: orders-0, acks: all }
+    changes:
+      clients.client1.pipeline.requests: "+ {kind: Produce, broker: 1, partition: orders-0, value: 1}"
+      clientChannels.client1>broker1: "+ {kind: Produce, partition: orders-0, value: 1, acks: all}"
+      counters.records: 0 → 1
+      budgets.records: 1 → 0
+  - action: ExpireLostSession # 3
     choice: { broker: 2 }
     changes:
       metadataLog.versions: "+ {offset: 5, metadata: {brokers: {1: {epoch: 1, isFenced: false, isSto…"
       controller.sessions: "[1, 2] → [1]"
+  - action: HandleProduce # 4
+    choice: { broker: 1, client: 1 }
+    changes:
+      replicas.1/orders-0.log: "[] → [{epoch: 1, value: 1}]"
+      replicas.1/orders-0.leadership.waiting: "+ {client: client1, offset: 0, value: 1}"
+      clientChannels.client1>broker1: "− {kind: Produce, partition: orders-0, value: 1, acks: all}"
+      history.origins: "{} → {1: [1]}"
   - action: AlterMinInsyncReplicas # 5
     choice: { topic: orders, minInsyncReplicas: 1 }
     changes:

@@ -11,15 +11,14 @@ config:
     elrAfterReassignment: onlyReplicas, isrEligibility: unchecked, knownChange: keepsPending, isrAnswers: afterMetadata,
     secondReassignment: replaces }
   kafka: { brokers: 2,
-    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    unavailableLeader: named, unknownFollower: waits }
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } } }
   start: settled
   inFlight: kept
   prompt: [ checkpoints ]
   budgets: { cuts: 0, brokerCrashes: 0, records: 1, topicsCreated: 0, topicsDeleted: 0, configsAltered: 0,
     preferredElections: 0, controllerFailovers: 0, controllerCrashes: 0, controllerTailLosses: 0, voterChanges: 0,
     electionTimeouts: 0 }
-found: { by: random, seed: 1, path: "6:0:0", runs: 507, steps: 10361, shrunkFrom: 19, shortest: true }
+found: { by: random, seed: 1, path: "125:0:0", runs: 626, steps: 13123, shrunkFrom: 19, shortest: true }
 where: { partition: orders-0, broker: 2, isr: [ 1, 2 ], before: [ 1 ] }
 steps:
   - action: Produce # 1
@@ -43,29 +42,22 @@ steps:
       replicas.1/orders-0.leadership.pending: "none → {isr: [1]}"
       budgets.slowFollowers: 1 → 0
       controllerChannels.broker1>controller: "+ {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
-  - action: HandleAlterPartition # 4
+  - action: HandleFetch # 4
+    choice: { follower: 2, leader: 1, partition: orders-0 }
+    changes:
+      fetchChannels.broker1>broker2: "+ {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 1,…"
+      fetchChannels.broker2>broker1: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 1, lastFet…"
+  - action: HandleAlterPartition # 5
     choice: { broker: 1 }
     changes:
       metadataLog.versions: "+ {offset: 5, metadata: {brokers: {1: {epoch: 1, isFenced: false, isSto…"
       controllerChannels.broker1>controller: "− {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
       controllerChannels.controller>broker1: "+ {kind: AlterPartitionResponse, brokerEpoch: 1, partition: orders-0, r…"
-  - action: CommitMetadata # 5
+  - action: CommitMetadata # 6
     choice: {}
     changes:
       metadataLog.committed: 4 → 5
-  - action: HandleFetch # 6
-    choice: { follower: 2, leader: 1, partition: orders-0 }
-    changes:
-      fetchChannels.broker1>broker2: "+ {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 1,…"
-      fetchChannels.broker2>broker1: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 1, lastFet…"
-  - action: HandleFetchResponse # 7
-    choice: { follower: 2, leader: 1, partition: orders-0 }
-    changes:
-      replicas.2/orders-0.log: "[] → [{epoch: 1, value: 1}]"
-      replicas.2/orders-0.epochs: "[] → [{epoch: 1, startOffset: 0}]"
-      fetchChannels.broker1>broker2: "− {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 1,…"
-      fetchChannels.broker2>broker1: "+ {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 1, lastFet…"
-  - action: HandleAlterPartitionResponse # 8
+  - action: HandleAlterPartitionResponse # 7
     choice: { broker: 1 }
     changes:
       brokers.1.isrUpdates.orders-0: "{unsent: none, inFlight: {change: {topicId: 1, leaderEpoch: 1, partit… → absent"
@@ -78,6 +70,13 @@ steps:
       clientChannels.broker1>client1: "+ {kind: ProduceResponse, partition: orders-0, value: 1, error: none}"
       history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 1}]"
       controllerChannels.controller>broker1: "− {kind: AlterPartitionResponse, brokerEpoch: 1, partition: orders-0, r…"
+  - action: HandleFetchResponse # 8
+    choice: { follower: 2, leader: 1, partition: orders-0 }
+    changes:
+      replicas.2/orders-0.log: "[] → [{epoch: 1, value: 1}]"
+      replicas.2/orders-0.epochs: "[] → [{epoch: 1, startOffset: 0}]"
+      fetchChannels.broker1>broker2: "− {kind: FetchResponse, partition: orders-0, offset: 0, leaderEpoch: 1,…"
+      fetchChannels.broker2>broker1: "+ {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 1, lastFet…"
   - action: HandleFetch # 9
     choice: { follower: 2, leader: 1, partition: orders-0 }
     changes:

@@ -10,15 +10,14 @@ config:
   kraft: { preVoteAfterResignation: granted, soleVoterFlush: beforeCommit, removedVoter: stands, lateRemoval: resigns,
     elrAfterReassignment: onlyReplicas, knownChange: keepsPending, secondReassignment: replaces }
   kafka: { brokers: 2,
-    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    unavailableLeader: named, unknownFollower: waits }
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } } }
   start: settled
   inFlight: kept
   prompt: [ clients, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, records: 1, topicsCreated: 0, topicsDeleted: 0,
     preferredElections: 0, controllerFailovers: 0, controllerCrashes: 0, controllerTailLosses: 0, voterChanges: 0,
     electionTimeouts: 0 }
-found: { by: random, seed: 1, path: "5:0:0", runs: 163, steps: 1945, shrunkFrom: 8, shortest: true }
+found: { by: random, seed: 1, path: "8:0:0", runs: 234, steps: 2801, shrunkFrom: 7, shortest: true }
 where: { partition: orders-0, leader: 1, waitsFor: [ 1 ], missing: 2, isr: [ 1 ], elr: [ 2 ] }
 steps:
   - action: Produce # 1
@@ -30,18 +29,18 @@ steps:
       counters.records: 0 → 1
       budgets.records: 1 → 0
       history.origins: "{} → {1: [1]}"
-  - action: ShrinkIsrOfSlowFollower # 2
+  - action: AlterMinInsyncReplicas # 2
+    choice: { topic: orders, minInsyncReplicas: 2 }
+    changes:
+      budgets.configsAltered: 1 → 0
+      metadataLog.versions: "+ {offset: 5, metadata: {brokers: {1: {epoch: 1, isFenced: false, isSto…"
+  - action: ShrinkIsrOfSlowFollower # 3
     choice: { leader: 1, follower: 2, partition: orders-0 }
     changes:
       brokers.1.isrUpdates.orders-0: "absent → {unsent: none, inFlight: {change: {topicId: 1, leaderEpoch: 1, partit…"
       replicas.1/orders-0.leadership.pending: "none → {isr: [1]}"
       budgets.slowFollowers: 1 → 0
       controllerChannels.broker1>controller: "+ {kind: AlterPartition, brokerEpoch: 1, partition: orders-0, change: {…"
-  - action: AlterMinInsyncReplicas # 3
-    choice: { topic: orders, minInsyncReplicas: 2 }
-    changes:
-      budgets.configsAltered: 1 → 0
-      metadataLog.versions: "+ {offset: 5, metadata: {brokers: {1: {epoch: 1, isFenced: false, isSto…"
   - action: HandleAlterPartition # 4
     choice: { broker: 1 }
     changes:

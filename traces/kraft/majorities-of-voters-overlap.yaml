@@ -12,14 +12,14 @@ config:
     isrAnswers: afterMetadata, secondReassignment: replaces }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    consumer: idle, unavailableLeader: named, unknownFollower: waits }
+    consumer: idle }
   start: settled
   inFlight: kept
   prompt: [ clients, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, controllerFailovers: 0, controllerCrashes: 0,
     controllerTailLosses: 0, voterChanges: 2, electionTimeouts: 0 }
-found: { by: random, seed: 1, path: "0:0:0", runs: 13, steps: 110, shrunkFrom: 2, shortest: true }
+found: { by: random, seed: 1, path: "0:0:0", runs: 13, steps: 74, shrunkFrom: 2, shortest: true }
 where: { committed: [ 1, 2, 3 ], voters: [ 3 ] }
 steps:
   - action: RemoveVoter # 1

@@ -12,14 +12,14 @@ config:
     knownChange: keepsPending, isrAnswers: afterMetadata, secondReassignment: replaces }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    consumer: idle, unavailableLeader: named, unknownFollower: waits }
+    consumer: idle }
   start: settled
   inFlight: kept
   prompt: [ clients, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, controllerFailovers: 0, controllerCrashes: 0,
     lateAnswers: 1, controllerTailLosses: 0, voterChanges: 0 }
-found: { by: random, seed: 1, path: "2:0:0", runs: 380, steps: 2101, shrunkFrom: 5, shortest: true }
+found: { by: random, seed: 1, path: "236:0:0", runs: 533, steps: 2909, shrunkFrom: 5, shortest: true }
 where: { controller: 3, epoch: 1, offset: 4, ofEpoch: 2 }
 steps:
   - action: TimeOutEarly # 1

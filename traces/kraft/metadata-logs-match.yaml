@@ -12,13 +12,13 @@ config:
     knownChange: keepsPending, isrAnswers: afterMetadata, secondReassignment: replaces }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    consumer: idle, unavailableLeader: named, unknownFollower: waits }
+    consumer: idle }
   start: settled
   inFlight: kept
   prompt: [ clients, control, checkpoints ]
   budgets: { cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0, configsAltered: 0,
     preferredElections: 0, controllerFailovers: 0, voterChanges: 0, electionTimeouts: 0 }
-found: { by: random, seed: 1, path: "230:0:0", runs: 731, steps: 6757, shrunkFrom: 6, shortest: true }
+found: { by: random, seed: 1, path: "1212:0:0", runs: 3639, steps: 34861, shrunkFrom: 7, shortest: true }
 where: { offset: 4, epoch: 1 }
 steps:
   - action: DeleteTopic # 1

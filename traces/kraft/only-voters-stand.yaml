@@ -13,14 +13,14 @@ config:
     secondReassignment: replaces }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    consumer: idle, unavailableLeader: named, unknownFollower: waits }
+    consumer: idle }
   start: settled
   inFlight: kept
   prompt: [ clients, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, controllerFailovers: 0, controllerCrashes: 0,
     controllerTailLosses: 0, electionTimeouts: 2 }
-found: { by: random, seed: 1, path: "621:0:0", runs: 1866, steps: 22595, shrunkFrom: 6, shortest: true }
+found: { by: random, seed: 1, path: "39:0:0", runs: 540, steps: 6231, shrunkFrom: 6, shortest: true }
 where: { controller: 3, role: candidate, voters: [ 1, 2 ] }
 steps:
   - action: AddVoter # 1

@@ -13,14 +13,14 @@ config:
     secondReassignment: replaces }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    consumer: idle, unavailableLeader: named, unknownFollower: waits }
+    consumer: idle }
   start: settled
   inFlight: kept
   prompt: [ clients, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, controllerFailovers: 0, controllerTailLosses: 0,
     voterChanges: 0 }
-found: { by: random, seed: 1, path: "30:0:0", runs: 139, steps: 1176, shrunkFrom: 6, shortest: true }
+found: { by: random, seed: 1, path: "28:0:0", runs: 193, steps: 1582, shrunkFrom: 3, shortest: true }
 where: { controller: 2, epoch: 1, before: 2 }
 steps:
   - action: TimeOutEarly # 1

@@ -19,7 +19,7 @@ config:
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, controllerFailovers: 0, controllerTailLosses: 0,
     failedReplays: 1, voterChanges: 0, electionTimeouts: 0 }
-found: { by: random, seed: 1, path: "68:0:0", runs: 154, steps: 707, shrunkFrom: 7, shortest: true }
+found: { by: random, seed: 1, path: "46:0:0", runs: 184, steps: 839, shrunkFrom: 12, shortest: true }
 where: { controller: 2, lacks: a committed record }
 steps:
   - action: CrashController # 1
@@ -33,23 +33,23 @@ steps:
       quorum.1.log: "+ {offset: 3, metadata: {brokers: {1: {epoch: 2, isFenced: false, isSto…"
       controller.voter: 1 → none
       controller.isActive: true → false
-  - action: StandForElection # 2
-    choice: { voter: 3 }
-    changes:
-      quorum.3.role: follower → prospective
-      quorum.3.hasFetched: true → false
-      quorum.3.votes: "[] → [3]"
-  - action: FailToApplyRecord # 3
+  - action: FailToApplyRecord # 2
     choice: { voter: 2 }
     changes:
       budgets.failedReplays: 1 → 0
       quorum.2.hasSkippedRecord: absent → true
-  - action: StandForElection # 4
+  - action: StandForElection # 3
     choice: { voter: 2 }
     changes:
       quorum.2.role: follower → prospective
       quorum.2.hasFetched: true → false
       quorum.2.votes: "[] → [2]"
+  - action: StandForElection # 4
+    choice: { voter: 3 }
+    changes:
+      quorum.3.role: follower → prospective
+      quorum.3.hasFetched: true → false
+      quorum.3.votes: "[] → [3]"
   - action: RequestVote # 5
     choice: { from: 2, to: 3 }
     changes:

@@ -11,15 +11,14 @@ config:
     elrAfterReassignment: onlyReplicas, knownChange: keepsPending, isrAnswers: afterMetadata,
     secondReassignment: replaces, reassignmentEnds: addedInSync }
   kafka: {
-    topics: { orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    unavailableLeader: named, unknownFollower: waits }
+    topics: { orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 1, startIndex: 1, exists: true } } }
   start: settled
   inFlight: kept
   prompt: [ checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, records: 1, topicsCreated: 0, topicsDeleted: 0,
     configsAltered: 0, preferredElections: 0, controllerFailovers: 0, controllerCrashes: 0, controllerTailLosses: 0,
     voterChanges: 0, electionTimeouts: 0, replicasRemoved: 1 }
-found: { by: random, seed: 1, path: "60:0:0", runs: 561, steps: 13664, shrunkFrom: 18, shortest: true }
+found: { by: random, seed: 1, path: "7:0:0", runs: 275, steps: 6745, shrunkFrom: 8, shortest: true }
 where: { partition: orders-0, replicas: [ 2, 3 ], isr: [ 3 ], before: [ 1, 3 ] }
 steps:
   - action: Produce # 1

@@ -11,8 +11,7 @@ config:
     elrAfterReassignment: onlyReplicas, registeredAgain: newEpoch, knownChange: keepsPending, isrAnswers: afterMetadata,
     secondReassignment: replaces }
   kafka: { brokers: 2,
-    topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    unavailableLeader: named, unknownFollower: waits }
+    topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } } }
   start: settled
   inFlight: kept
   prompt: [ checkpoints ]

@@ -12,14 +12,14 @@ config:
     secondReassignment: replaces }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    consumer: idle, unavailableLeader: named, unknownFollower: waits }
+    consumer: idle }
   start: settled
   inFlight: kept
   prompt: [ clients, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, controllerFailovers: 0, controllerCrashes: 0,
     controllerTailLosses: 0, controllerStops: 1, voterChanges: 0, electionTimeouts: 0 }
-found: { by: random, seed: 1, path: "21:0:0", runs: 117, steps: 837, shrunkFrom: 3, shortest: true }
+found: { by: random, seed: 1, path: "38:0:0", runs: 98, steps: 778, shrunkFrom: 3, shortest: true }
 where: { from: 2, to: 3, leader: 1 }
 steps:
   - action: StopLeading # 1

@@ -12,14 +12,14 @@ config:
     knownChange: keepsPending, isrAnswers: afterMetadata, secondReassignment: replaces }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    consumer: idle, unavailableLeader: named, unknownFollower: waits }
+    consumer: idle }
   start: settled
   inFlight: kept
   prompt: [ clients, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, controllerFailovers: 0, controllerTailLosses: 0,
     voterChanges: 0, electionTimeouts: 0 }
-found: { by: random, seed: 1, path: "2:0:0", runs: 51, steps: 83, shrunkFrom: 7, shortest: true }
+found: { by: random, seed: 1, path: "3:0:0", runs: 38, steps: 76, shrunkFrom: 2, shortest: true }
 where: { controller: 1, epoch: 1, leader: null, before: 1 }
 steps:
   - action: CrashController # 1

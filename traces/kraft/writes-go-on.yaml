@@ -7,18 +7,14 @@ says: "While faults last, a new client can write to every partition with acks=al
 model: kraft
 baseline: defaults-2026
 config:
-  kraft: { preVoteAfterResignation: granted, soleVoterFlush: beforeCommit, removedVoter: stands, lateRemoval: resigns,
-    elrAfterReassignment: onlyReplicas, knownChange: keepsPending, isrAnswers: afterMetadata,
-    secondReassignment: replaces }
   kafka: {
-    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 2, startIndex: 1, exists: true } },
-    unavailableLeader: named, unknownFollower: waits }
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 2, startIndex: 1, exists: true } } }
   start: settled
   prompt: [ clients, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, brokersRemoved: 1, controllerFailovers: 0,
     controllerCrashes: 0, controllerTailLosses: 0, voterChanges: 0, electionTimeouts: 0 }
-found: { by: random, seed: 1, path: "0:0:0", runs: 1, steps: 2, shrunkFrom: 2, shortest: true }
+found: { by: random, seed: 1, path: "0:0:0", runs: 1, steps: 4, shrunkFrom: 4, shortest: true }
 where: { partition: orders-0, leader: 2, isr: [ 2 ] }
 steps:
   - action: RemoveBroker # 1

@@ -7,9 +7,9 @@ says: "Every acknowledged write is on the disks of a majority, and every later l
 model: zookeeper
 baseline: defaults-2026
 config:
-  zookeeper: { flush: afterAck, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { flush: afterAck }
   budgets: { serverCrashes: 2, serverTailLosses: 1 }
-found: { by: random, seed: 1, path: "138:0:0", runs: 639, steps: 8924, shrunkFrom: 17, shortest: true }
+found: { by: random, seed: 1, path: "133:0:0", runs: 634, steps: 9134, shrunkFrom: 12, shortest: true }
 where: { what: a leader is without it, leader: 2, zxid: 1000003 }
 steps:
   - action: CrashServer # 1
@@ -24,32 +24,23 @@ steps:
       servers.1.tree.nodes./nodes: "{data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000… → absent"
       servers.1.lastProcessed: 1000002 → 0
       budgets.serverCrashes: 2 → 1
-  - action: RestartServer # 2
-    choice: { server: 1 }
-    changes:
-      servers.1.up: false → true
-      servers.1.tree.nodes./.pzxid: 0 → 1000002
-      servers.1.tree.nodes./.creates: 0 → 2
-      servers.1.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
-      servers.1.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
-      servers.1.lastProcessed: 0 → 1000002
-  - action: ClientConnects # 3
-    choice: { client: client1, server: 3 }
+  - action: ClientConnects # 2
+    choice: { client: client1, server: 2 }
     changes:
       zkClients.client1.phase: disconnected → connecting
-      zkClients.client1.server: none → 3
-      zkChannels.client1>zk3: "+ {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
-  - action: ServeRequest # 4
-    choice: { server: 3, client: client1 }
+      zkClients.client1.server: none → 2
+      zkChannels.client1>zk2: "+ {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
+  - action: ServeRequest # 3
+    choice: { server: 2, client: client1 }
     changes:
       servers.{2,3}.log: "+ {zxid: 1000003, changes: {}, session: {id: 1000003, opened: {client: …"
-      servers.3.tree.sessions: "{} → {1000003: {client: client1}}"
-      servers.3.lastProcessed: 1000002 → 1000003
-      servers.3.connections.client1: "absent → {session: 1000003, dataWatches: [], childWatches: []}"
-      zkChannels.client1>zk3: "− {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
-      zkChannels.zk3>client1: "+ {kind: ConnectResponse, session: 1000003}"
+      servers.{2,3}.tree.sessions: "{} → {1000003: {client: client1}}"
+      servers.{2,3}.lastProcessed: 1000002 → 1000003
+      servers.2.connections.client1: "absent → {session: 1000003, dataWatches: [], childWatches: []}"
+      zkChannels.client1>zk2: "− {kind: ConnectRequest, session: none, lastZxidSeen: 0, watches: []}"
+      zkChannels.zk2>client1: "+ {kind: ConnectResponse, session: 1000003}"
       history.zkCommitted: "[] → [1000003]"
-  - action: CrashServer # 5
+  - action: CrashServer # 4
     choice: { server: 2 }
     changes:
       servers.2.up: true → false
@@ -59,9 +50,11 @@ steps:
       servers.2.tree.nodes./.creates: 2 → 0
       servers.2.tree.nodes./shared: "{data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000… → absent"
       servers.2.tree.nodes./nodes: "{data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000… → absent"
-      servers.2.lastProcessed: 1000002 → 0
+      servers.2.tree.sessions: "{1000003: {client: client1}} → {}"
+      servers.2.lastProcessed: 1000003 → 0
+      servers.2.connections.client1: "{session: 1000003, dataWatches: [], childWatches: []} → absent"
       budgets.serverCrashes: 1 → 0
-  - action: RestartServerWithLostTail # 6
+  - action: RestartServerWithLostTail # 5
     choice: { server: 2 }
     changes:
       servers.2.up: false → true
@@ -72,6 +65,15 @@ steps:
       servers.2.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.2.lastProcessed: 0 → 1000002
       budgets.serverTailLosses: 1 → 0
+  - action: RestartServer # 6
+    choice: { server: 1 }
+    changes:
+      servers.1.up: false → true
+      servers.1.tree.nodes./.pzxid: 0 → 1000002
+      servers.1.tree.nodes./.creates: 0 → 2
+      servers.1.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
+      servers.1.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
+      servers.1.lastProcessed: 0 → 1000002
   - action: ElectZooKeeperLeader # 7
     choice: { leader: 2, voters: [ 1, 2 ] }
     changes:

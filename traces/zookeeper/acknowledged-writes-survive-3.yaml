@@ -12,7 +12,7 @@ config:
     snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten, bootEpoch: fromLog,
     snapshotAfterTruncation: passedOver }
   budgets: { transactions: 1, writes: 0 }
-found: { by: exhaustive, states: 398192, depth: 21, shortest: true }
+found: { by: exhaustive, states: 405362, depth: 21, shortest: true }
 where: { what: a leader is without it, leader: 3, zxid: 1000003 }
 steps:
   - action: ProposeWrite # 1

@@ -12,63 +12,10 @@ config:
     snapshotTransfer: atOnce, incompleteSnapshot: kept, truncation: toCommitted, earlierAcknowledgements: forgotten,
     commitLogCount: 1, snapCount: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
   budgets: { serverCrashes: 0, timeouts: 2, transactions: 2, writes: 0 }
-found: { by: random, seed: 1, path: "3873:0:0", runs: 11622, steps: 331420, shrunkFrom: 30, searchedTo: 16 }
+found: { by: random, seed: 1, path: "4762:0:0", runs: 12763, steps: 367105, shrunkFrom: 24, searchedTo: 16 }
 where: { server: 1, zxid: 1000003 }
 steps:
-  - action: ProposeWrite # 1
-    choice: { leader: 3 }
-    changes:
-      peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
-      peers.3.lastProposed: 1000002 → 1000003
-      peers.3.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-      budgets.transactions: 2 → 1
-      history.quorum.before: "{} → {1000003: 1000002}"
-  - action: HandleProposal # 2
-    choice: { server: 2 }
-    changes:
-      peers.2.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.2.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  - action: ProposeWrite # 3
-    choice: { leader: 3 }
-    changes:
-      peers.3.outstanding: "+ {txn: {zxid: 1000004, changes: {/shared: {data: none, version: 2, czx…"
-      peers.3.lastProposed: 1000003 → 1000004
-      peers.3.logQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-      quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
-      budgets.transactions: 1 → 0
-      history.quorum.before: "{1000003: 1000002} → {1000003: 1000002, 1000004: 1000003}"
-  - action: LogTransaction # 4
-    choice: { server: 2 }
-    changes:
-      servers.2.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.2.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      quorumChannels.zk2>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
-  - action: HandleAck # 5
-    choice: { leader: 3, learner: 2 }
-    changes:
-      peers.3.outstanding.0.acks: "[] → [2]"
-      quorumChannels.zk2>zk3: "[{kind: ACK, zxid: 1000003}] → []"
-  - action: LogTransaction # 6
-    choice: { server: 3 }
-    changes:
-      servers.3.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
-      peers.3.lastCommitted: 1000000 → 1000003
-      peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.3.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: COMMIT, zxid: 1000003}"
-      history.zkCommitted: "[] → [1000003]"
-  - action: ApplyCommitted # 7
-    choice: { server: 3 }
-    changes:
-      servers.3.tree.nodes./shared.version: 0 → 1
-      servers.3.tree.nodes./shared.mzxid: 1000001 → 1000003
-      servers.3.lastProcessed: 1000002 → 1000003
-      peers.3.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.3.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  - action: LearnerTimesOut # 8
+  - action: LearnerTimesOut # 1
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -78,9 +25,71 @@ steps:
       peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: open → none
-      quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  − {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data:…"
       budgets.timeouts: 2 → 1
-  - action: LogTransaction # 9
+  - action: FindLeader # 2
+    choice: { leader: 3, learner: 1 }
+    changes:
+      peers.1.state: looking → following
+      peers.1.phase: election → synchronisation
+      peers.1.leader: none → 3
+      peers.1.connection: none → open
+      peers.3.learners.1.phase: upToDate → promised
+      peers.3.learners.1.acceptedEpoch: 0 → 1
+      peers.3.learners.1.hasAcknowledged: true → false
+  - action: ProposeWrite # 3
+    choice: { leader: 3 }
+    changes:
+      peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
+      peers.3.lastProposed: 1000002 → 1000003
+      peers.3.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk3>zk2: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
+      budgets.transactions: 2 → 1
+      history.quorum.before: "{} → {1000003: 1000002}"
+  - action: HandleProposal # 4
+    choice: { server: 2 }
+    changes:
+      peers.2.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.2.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
+  - action: LogTransaction # 5
+    choice: { server: 2 }
+    changes:
+      servers.2.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.2.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk2>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
+  - action: LogTransaction # 6
+    choice: { server: 3 }
+    changes:
+      servers.3.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.3.outstanding.0.acks: "[] → [3]"
+      peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+  - action: HandleAck # 7
+    choice: { leader: 3, learner: 2 }
+    changes:
+      peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
+      peers.3.lastCommitted: 1000000 → 1000003
+      peers.3.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk2>zk3: "[{kind: ACK, zxid: 1000003}] → []"
+      quorumChannels.zk3>zk2: "[] → [{kind: COMMIT, zxid: 1000003}]"
+      history.zkCommitted: "[] → [1000003]"
+  - action: ApplyCommitted # 8
+    choice: { server: 3 }
+    changes:
+      servers.3.tree.nodes./shared.version: 0 → 1
+      servers.3.tree.nodes./shared.mzxid: 1000001 → 1000003
+      servers.3.lastProcessed: 1000002 → 1000003
+      peers.3.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.3.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+  - action: ProposeWrite # 9
+    choice: { leader: 3 }
+    changes:
+      peers.3.outstanding: "+ {txn: {zxid: 1000004, changes: {/shared: {data: none, version: 2, czx…"
+      peers.3.lastProposed: 1000003 → 1000004
+      peers.3.logQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
+      quorumChannels.zk3>zk2: "+ {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
+      budgets.transactions: 1 → 0
+      history.quorum.before: "{1000003: 1000002} → {1000003: 1000002, 1000004: 1000003}"
+  - action: LogTransaction # 10
     choice: { server: 3 }
     changes:
       servers.3.snapshot.nodes./shared.version: 0 → 1
@@ -91,16 +100,6 @@ steps:
       servers.3.log.0.changes./shared.mzxid: 1000003 → 1000004
       peers.3.outstanding.0.acks: "[] → [3]"
       peers.3.logQueue: "− {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-  - action: FindLeader # 10
-    choice: { leader: 3, learner: 1 }
-    changes:
-      peers.1.state: looking → following
-      peers.1.phase: election → synchronisation
-      peers.1.leader: none → 3
-      peers.1.connection: none → open
-      peers.3.learners.1.phase: upToDate → promised
-      peers.3.learners.1.acceptedEpoch: 0 → 1
-      peers.3.learners.1.hasAcknowledged: true → false
   - action: SynchroniseLearner # 11
     choice: { leader: 3, learner: 1 }
     changes:

@@ -8,9 +8,9 @@ model: zookeeper
 baseline: defaults-2026
 config:
   servers: 5
-  zookeeper: { reconnection: anyServer, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { reconnection: anyServer }
   budgets: { cuts: 1, watches: 2 }
-found: { by: random, seed: 1, path: "5:0:0", runs: 506, steps: 10223, shrunkFrom: 24, searchedTo: 6 }
+found: { by: random, seed: 1, path: "158:0:0", runs: 659, steps: 13416, shrunkFrom: 23, searchedTo: 6 }
 where: { client: client1, from: 1000004, to: 1000002 }
 steps:
   - action: ClientConnects # 1

@@ -7,9 +7,9 @@ says: "On every server, an ephemeral node exists only as long as its session. Wr
 model: zookeeper
 baseline: defaults-2026
 config:
-  zookeeper: { sessionEnd: keepsEphemerals, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { sessionEnd: keepsEphemerals }
   budgets: { serverCrashes: 0, sessionExpiries: 1, writes: 0, creates: 1 }
-found: { by: random, seed: 1, path: "17:0:0", runs: 53, steps: 622, shrunkFrom: 8, shortest: true }
+found: { by: random, seed: 1, path: "16:0:0", runs: 84, steps: 967, shrunkFrom: 8, shortest: true }
 where: { server: 3, path: /nodes/client1, session: 1000003 }
 steps:
   - action: ClientConnects # 1

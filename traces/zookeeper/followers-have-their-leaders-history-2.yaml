@@ -12,25 +12,36 @@ config:
     snapshotTransfer: atOnce, lookingLogThread: stoppedLate, truncation: toCommitted,
     earlierAcknowledgements: forgotten, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
   budgets: { serverCrashes: 0, timeouts: 2, transactions: 1, writes: 0 }
-found: { by: random, seed: 1, path: "218:0:0", runs: 719, steps: 13462, shrunkFrom: 10, shortest: true }
+found: { by: random, seed: 1, path: "162:0:0", runs: 663, steps: 12215, shrunkFrom: 12, shortest: true }
 where: { server: 1, zxid: 1000003 }
 steps:
-  - action: ProposeWrite # 1
+  - action: LearnerTimesOut # 1
+    choice: { server: 2 }
+    changes:
+      servers.2.role: following → looking
+      servers.2.leader: 3 → none
+      peers.2.state: following → looking
+      peers.2.phase: broadcast → election
+      peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.2.leader: 3 → none
+      peers.2.connection: open → none
+      budgets.timeouts: 2 → 1
+  - action: ProposeWrite # 2
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
       peers.3.lastProposed: 1000002 → 1000003
       peers.3.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
+      quorumChannels.zk3>zk1: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{} → {1000003: 1000002}"
-  - action: HandleProposal # 2
+  - action: HandleProposal # 3
     choice: { server: 1 }
     changes:
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  - action: LearnerTimesOut # 3
+  - action: LearnerTimesOut # 4
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -43,18 +54,6 @@ steps:
       peers.1.connection: open → none
       peers.1.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      budgets.timeouts: 2 → 1
-  - action: LearnerTimesOut # 4
-    choice: { server: 2 }
-    changes:
-      servers.2.role: following → looking
-      servers.2.leader: 3 → none
-      peers.2.state: following → looking
-      peers.2.phase: broadcast → election
-      peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
-      peers.2.leader: 3 → none
-      peers.2.connection: open → none
-      quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.timeouts: 1 → 0
   - action: ElectZooKeeperLeader # 5
     choice: { leader: 2, voters: [ 1, 2 ] }

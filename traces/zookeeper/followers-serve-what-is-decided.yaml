@@ -12,8 +12,8 @@ config:
     newLeaderSteps: atOnce, snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten,
     bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
   budgets: { transactions: 1, writes: 0 }
-found: { by: random, seed: 1, path: "23:0:0", runs: 130, steps: 2076, shrunkFrom: 17, shortest: true }
-where: { server: 3, zxid: 1000003 }
+found: { by: random, seed: 1, path: "84:0:0", runs: 321, steps: 5544, shrunkFrom: 25, shortest: true }
+where: { server: 1, zxid: 1000003 }
 steps:
   - action: ProposeWrite # 1
     choice: { leader: 3 }
@@ -24,12 +24,12 @@ steps:
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{} → {1000003: 1000002}"
-  - action: HandleProposal # 2
-    choice: { server: 1 }
+  - action: LogTransaction # 2
+    choice: { server: 3 }
     changes:
-      peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
+      servers.3.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.3.outstanding.0.acks: "[] → [3]"
+      peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
   - action: CrashServer # 3
     choice: { server: 3 }
     changes:
@@ -51,101 +51,94 @@ steps:
       peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
       peers.3.lastProposed: 1000003 → 0
       peers.3.lastCommitted: 1000000 → 0
-      peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
+      quorumChannels.{zk3>zk1,zk3>zk2}: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.serverCrashes: 1 → 0
   - action: LearnerLeaves # 4
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
       servers.1.leader: 3 → none
-      servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      servers.1.tree.nodes./shared.version: 0 → 1
-      servers.1.tree.nodes./shared.mzxid: 1000001 → 1000003
-      servers.1.lastProcessed: 1000002 → 1000003
       peers.1.state: following → looking
       peers.1.phase: broadcast → election
       peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: lost → none
-      peers.1.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.1.pending: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.1.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
   - action: RestartServer # 5
     choice: { server: 3 }
     changes:
       servers.3.up: false → true
       servers.3.tree.nodes./.pzxid: 0 → 1000002
       servers.3.tree.nodes./.creates: 0 → 2
-      servers.3.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
+      servers.3.tree.nodes./shared: "absent → {data: none, version: 1, czxid: 1000001, mzxid: 1000003, pzxid: 10000…"
       servers.3.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
-      servers.3.lastProcessed: 0 → 1000002
+      servers.3.lastProcessed: 0 → 1000003
+      peers.3.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
   - action: ElectZooKeeperLeader # 6
-    choice: { leader: 1, voters: [ 1, 3 ] }
+    choice: { leader: 3, voters: [ 1, 3 ] }
     changes:
       servers.{1,3}.acceptedEpoch: 1 → 2
-      servers.1.currentEpoch: 1 → 2
-      peers.1.state: looking → leading
-      peers.{1,3}.phase: election → synchronisation
-      peers.1.learners.3: "absent → {phase: promised, acceptedEpoch: 1, lastZxid: 1000002, hasPromised: t…"
-      peers.1.proposedEpoch: none → 2
-      peers.3.state: looking → following
-      peers.3.leader: none → 1
-      peers.3.connection: none → open
-  - action: SynchroniseLearner # 7
-    choice: { leader: 1, learner: 3 }
-    changes:
-      peers.1.learners.3.phase: promised → synchronising
-      quorumChannels.zk1>zk3: "+ {kind: DIFF, zxid: 1000003}  + {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  + {kind: COMMIT, zxid: 1000003}  +…"
-  - action: HandleSynchronisation # 8
-    choice: { server: 3 }
-    changes:
-      peers.3.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
-      quorumChannels.zk1>zk3: "− {kind: DIFF, zxid: 1000003}"
-  - action: HandleProposal # 9
-    choice: { server: 3 }
-    changes:
-      peers.3.synchronisation.notLogged: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      quorumChannels.zk1>zk3: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  - action: HandleCommit # 10
-    choice: { server: 3 }
-    changes:
-      peers.3.synchronisation.committed: "[] → [1000003]"
-      quorumChannels.zk1>zk3: "− {kind: COMMIT, zxid: 1000003}"
-  - action: HandleNewLeader # 11
-    choice: { server: 3 }
-    changes:
       servers.3.currentEpoch: 1 → 2
-      servers.3.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.3.synchronisation.notLogged: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.3.synchronisation.newLeader: none → []
-      peers.3.synchronisation.toAcknowledge: "[] → [1000003]"
-      peers.3.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      quorumChannels.zk1>zk3: "[{kind: NEWLEADER, epoch: 2}] → []"
-      quorumChannels.zk3>zk1: "[] → [{kind: ACK, zxid: 2000000}]"
-  - action: HandleAck # 12
-    choice: { leader: 1, learner: 3 }
+      peers.1.state: looking → following
+      peers.{1,3}.phase: election → synchronisation
+      peers.1.leader: none → 3
+      peers.1.connection: none → open
+      peers.3.state: looking → leading
+      peers.3.learners.1: "absent → {phase: promised, acceptedEpoch: 1, lastZxid: 1000002, hasPromised: t…"
+      peers.3.proposedEpoch: none → 2
+  - action: SynchroniseLearner # 7
+    choice: { leader: 3, learner: 1 }
     changes:
-      servers.1.role: looking → leading
-      servers.1.lastProcessed: 1000003 → 2000000
-      peers.1.phase: synchronisation → broadcast
-      peers.1.learners.3.phase: synchronising → upToDate
-      peers.1.learners.3.hasAcknowledged: false → true
-      peers.1.lastProposed: 0 → 2000000
-      peers.1.lastCommitted: 0 → 2000000
-      quorumChannels.zk1>zk3: "[] → [{kind: UPTODATE}]"
-      quorumChannels.zk3>zk1: "[{kind: ACK, zxid: 2000000}] → []"
+      peers.3.learners.1.phase: promised → synchronising
+      quorumChannels.zk3>zk1: "+ {kind: DIFF, zxid: 1000003}  + {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  + {kind: COMMIT, zxid: 1000003}  +…"
+  - action: HandleSynchronisation # 8
+    choice: { server: 1 }
+    changes:
+      peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
+      quorumChannels.zk3>zk1: "− {kind: DIFF, zxid: 1000003}"
+  - action: HandleProposal # 9
+    choice: { server: 1 }
+    changes:
+      peers.1.synchronisation.notLogged: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
+  - action: HandleCommit # 10
+    choice: { server: 1 }
+    changes:
+      peers.1.synchronisation.committed: "[] → [1000003]"
+      quorumChannels.zk3>zk1: "− {kind: COMMIT, zxid: 1000003}"
+  - action: HandleNewLeader # 11
+    choice: { server: 1 }
+    changes:
+      servers.1.currentEpoch: 1 → 2
+      servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.1.synchronisation.notLogged: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.1.synchronisation.newLeader: none → []
+      peers.1.synchronisation.toAcknowledge: "[] → [1000003]"
+      peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 2000000}]"
+      quorumChannels.zk3>zk1: "[{kind: NEWLEADER, epoch: 2}] → []"
+  - action: HandleAck # 12
+    choice: { leader: 3, learner: 1 }
+    changes:
+      servers.3.role: looking → leading
+      servers.3.lastProcessed: 1000003 → 2000000
+      peers.3.phase: synchronisation → broadcast
+      peers.3.learners.1.phase: synchronising → upToDate
+      peers.3.learners.1.hasAcknowledged: false → true
+      peers.3.lastProposed: 0 → 2000000
+      peers.3.lastCommitted: 0 → 2000000
+      quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 2000000}] → []"
+      quorumChannels.zk3>zk1: "[] → [{kind: UPTODATE}]"
       history.zkCommitted: "[] → [1000003]"
-      history.quorum.leaders: "{1: [3]} → {1: [3], 2: [1]}"
+      history.quorum.leaders: "{1: [3]} → {1: [3], 2: [3]}"
       history.quorum.before: "{1000003: 1000002} → {1000003: 1000002, 2000000: 1000003}"
   - action: HandleUpToDate # 13
-    choice: { server: 3 }
+    choice: { server: 1 }
     changes:
-      servers.3.role: looking → following
-      servers.3.leader: none → 1
-      peers.3.phase: synchronisation → broadcast
-      peers.3.synchronisation: "{mode: DIFF, notLogged: [], committed: [1000003], newLeader: [], toAc… → none"
-      peers.3.pending: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.3.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      quorumChannels.zk1>zk3: "[{kind: UPTODATE}] → []"
-      quorumChannels.zk3>zk1: "+ {kind: ACK, zxid: 2000000}  + {kind: ACK, zxid: 1000003}"
+      servers.1.role: looking → following
+      servers.1.leader: none → 3
+      peers.1.phase: synchronisation → broadcast
+      peers.1.synchronisation: "{mode: DIFF, notLogged: [], committed: [1000003], newLeader: [], toAc… → none"
+      peers.1.pending: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.1.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk1>zk3: "+ {kind: ACK, zxid: 2000000}  + {kind: ACK, zxid: 1000003}"
+      quorumChannels.zk3>zk1: "[{kind: UPTODATE}] → []"

@@ -12,7 +12,7 @@ config:
     truncation: toCommitted, earlierAcknowledgements: forgotten, bootEpoch: fromLog,
     snapshotAfterTruncation: passedOver }
   budgets: { writes: 0 }
-found: { by: random, seed: 1, path: "120:0:0", runs: 621, steps: 8479, shrunkFrom: 16, shortest: true }
+found: { by: random, seed: 1, path: "29:0:0", runs: 530, steps: 7886, shrunkFrom: 14, shortest: true }
 where: { server: 3, leader: 2, round: 2 }
 steps:
   - action: CrashServer # 1

@@ -12,7 +12,7 @@ config:
     snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten, bootEpoch: fromLog,
     snapshotAfterTruncation: passedOver }
   budgets: { writes: 0 }
-found: { by: random, seed: 1, path: "184:0:0", runs: 685, steps: 9184, shrunkFrom: 10, shortest: true }
+found: { by: random, seed: 1, path: "102:0:0", runs: 603, steps: 8920, shrunkFrom: 11, shortest: true }
 where: { what: back, leader: 3, round: 1 }
 steps:
   - action: CrashServer # 1

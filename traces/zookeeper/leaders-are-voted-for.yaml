@@ -12,7 +12,7 @@ config:
     snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten, bootEpoch: fromLog,
     snapshotAfterTruncation: passedOver }
   budgets: { writes: 0 }
-found: { by: random, seed: 1, path: "19:0:0", runs: 138, steps: 1675, shrunkFrom: 19, shortest: true }
+found: { by: random, seed: 1, path: "0:0:0", runs: 29, steps: 368, shrunkFrom: 23, shortest: true }
 where: { what: a minority, leader: 3, round: 2, voters: 1 }
 steps:
   - action: CrashServer # 1

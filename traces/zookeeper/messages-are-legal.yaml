@@ -12,7 +12,7 @@ config:
     newLeaderSteps: atOnce, snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten,
     bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
   budgets: { transactions: 1, writes: 0 }
-found: { by: random, seed: 1, path: "19:0:0", runs: 147, steps: 2463, shrunkFrom: 17, shortest: true }
+found: { by: random, seed: 1, path: "5:0:0", runs: 117, steps: 1932, shrunkFrom: 19, shortest: true }
 where: { server: 1, what: a COMMIT without a proposal }
 steps:
   - action: CrashServer # 1
@@ -33,16 +33,7 @@ steps:
       peers.1.leader: 3 → none
       peers.1.connection: open → none
       budgets.serverCrashes: 1 → 0
-  - action: RestartServer # 2
-    choice: { server: 1 }
-    changes:
-      servers.1.up: false → true
-      servers.1.tree.nodes./.pzxid: 0 → 1000002
-      servers.1.tree.nodes./.creates: 0 → 2
-      servers.1.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
-      servers.1.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
-      servers.1.lastProcessed: 0 → 1000002
-  - action: ProposeWrite # 3
+  - action: ProposeWrite # 2
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
@@ -51,13 +42,34 @@ steps:
       quorumChannels.zk3>zk2: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{} → {1000003: 1000002}"
+  - action: HandleProposal # 3
+    choice: { server: 2 }
+    changes:
+      peers.2.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.2.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
   - action: LogTransaction # 4
+    choice: { server: 2 }
+    changes:
+      servers.2.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.2.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk2>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
+  - action: LogTransaction # 5
     choice: { server: 3 }
     changes:
       servers.3.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.3.outstanding.0.acks: "[] → [3]"
       peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  - action: FindLeader # 5
+  - action: RestartServer # 6
+    choice: { server: 1 }
+    changes:
+      servers.1.up: false → true
+      servers.1.tree.nodes./.pzxid: 0 → 1000002
+      servers.1.tree.nodes./.creates: 0 → 2
+      servers.1.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
+      servers.1.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
+      servers.1.lastProcessed: 0 → 1000002
+  - action: FindLeader # 7
     choice: { leader: 3, learner: 1 }
     changes:
       peers.1.state: looking → following
@@ -67,18 +79,6 @@ steps:
       peers.3.learners.1.phase: upToDate → promised
       peers.3.learners.1.acceptedEpoch: 0 → 1
       peers.3.learners.1.hasAcknowledged: true → false
-  - action: HandleProposal # 6
-    choice: { server: 2 }
-    changes:
-      peers.2.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.2.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  - action: LogTransaction # 7
-    choice: { server: 2 }
-    changes:
-      servers.2.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.2.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      quorumChannels.zk2>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
   - action: SynchroniseLearner # 8
     choice: { leader: 3, learner: 1 }
     changes:

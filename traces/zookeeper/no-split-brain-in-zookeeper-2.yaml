@@ -8,10 +8,9 @@ model: zookeeper
 baseline: defaults-2026
 config:
   clients: 0
-  zookeeper: { electionQuorum: half, groups: [ [ 1, 2, 3 ] ], weights: { "1": 2 }, bootEpoch: fromLog,
-    snapshotAfterTruncation: passedOver }
+  zookeeper: { electionQuorum: half, groups: [ [ 1, 2, 3 ] ], weights: { "1": 2 } }
   budgets: { serverCrashes: 0, cuts: 4, writes: 0 }
-found: { by: random, seed: 1, path: "5:0:0", runs: 21, steps: 107, shrunkFrom: 5, shortest: true }
+found: { by: random, seed: 1, path: "2:0:0", runs: 21, steps: 88, shrunkFrom: 3, shortest: true }
 where: { what: a minority elects, leader: 1, voters: 1 }
 steps:
   - action: CutLink # 1

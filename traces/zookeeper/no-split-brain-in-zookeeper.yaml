@@ -9,9 +9,9 @@ baseline: defaults-2026
 config:
   servers: 4
   clients: 0
-  zookeeper: { electionQuorum: half, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { electionQuorum: half }
   budgets: { writes: 0 }
-found: { by: random, seed: 1, path: "23:0:0", runs: 179, steps: 437, shrunkFrom: 4, shortest: true }
+found: { by: random, seed: 1, path: "105:0:0", runs: 244, steps: 670, shrunkFrom: 4, shortest: true }
 where: { what: a minority elects, leader: 2, voters: 2 }
 steps:
   - action: CrashServer # 1

@@ -12,7 +12,7 @@ config:
     snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten, bootEpoch: fromLog,
     snapshotAfterTruncation: passedOver }
   budgets: { writes: 0 }
-found: { by: random, seed: 1, path: "15:0:0", runs: 35, steps: 220, shrunkFrom: 8, shortest: true }
+found: { by: random, seed: 1, path: "0:0:0", runs: 18, steps: 101, shrunkFrom: 7, shortest: true }
 where: { leader: 2, epoch: 1, learner: 1 }
 steps:
   - action: CrashServer # 1

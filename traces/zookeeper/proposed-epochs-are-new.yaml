@@ -12,8 +12,8 @@ config:
     snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten, bootEpoch: fromLog,
     snapshotAfterTruncation: passedOver }
   budgets: { timeouts: 1, writes: 0 }
-found: { by: random, seed: 1, path: "37:0:0", runs: 538, steps: 8763, shrunkFrom: 18, shortest: true }
-where: { leader: 3, epoch: 2, learner: 1 }
+found: { by: random, seed: 1, path: "1896:0:0", runs: 5691, steps: 95343, shrunkFrom: 14, shortest: true }
+where: { leader: 3, epoch: 2, learner: 2 }
 steps:
   - action: CrashServer # 1
     choice: { server: 3 }
@@ -76,22 +76,22 @@ steps:
       peers.2.proposedEpoch: none → 2
       quorumChannels.zk1>zk2: "− {kind: FOLLOWERINFO, acceptedEpoch: 1}"
       quorumChannels.zk2>zk1: "[] → [{kind: LEADERINFO, epoch: 2}]"
-  - action: HandleLeaderInfo # 7
-    choice: { server: 1 }
-    changes:
-      servers.1.acceptedEpoch: 1 → 2
-      peers.1.phase: discovery → synchronisation
-      quorumChannels.zk1>zk2: "+ {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
-      quorumChannels.zk2>zk1: "[{kind: LEADERINFO, epoch: 2}] → []"
-  - action: LearnerTimesOut # 8
+  - action: LearnerTimesOut # 7
     choice: { server: 1 }
     changes:
       peers.1.state: following → looking
-      peers.1.phase: synchronisation → election
+      peers.1.phase: discovery → election
       peers.1.leader: 2 → none
       peers.1.connection: open → none
-      quorumChannels.zk1>zk2: "− {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
+      quorumChannels.zk2>zk1: "[{kind: LEADERINFO, epoch: 2}] → []"
       budgets.timeouts: 1 → 0
+  - action: LeaderStepsDown # 8
+    choice: { leader: 2 }
+    changes:
+      peers.2.state: leading → looking
+      peers.2.phase: discovery → election
+      peers.2.learners.1: "{phase: informed, acceptedEpoch: 1, lastZxid: 0, hasPromised: false, … → absent"
+      peers.2.proposedEpoch: 2 → none
   - action: RestartServer # 9
     choice: { server: 3 }
     changes:
@@ -102,22 +102,22 @@ steps:
       servers.3.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.3.lastProcessed: 0 → 1000002
   - action: ElectZooKeeperLeader # 10
-    choice: { leader: 3, voters: [ 1, 3 ] }
+    choice: { leader: 3, voters: [ 1, 2, 3 ] }
     changes:
-      peers.1.state: looking → following
-      peers.{1,3}.phase: election → discovery
-      peers.1.leader: none → 3
+      peers.{1,2}.state: looking → following
+      peers.{1,2,3}.phase: election → discovery
+      peers.{1,2}.leader: none → 3
       peers.3.state: looking → leading
   - action: ConnectToLeader # 11
-    choice: { server: 1 }
+    choice: { server: 2 }
     changes:
-      peers.1.connection: none → open
-      quorumChannels.zk1>zk3: "+ {kind: FOLLOWERINFO, acceptedEpoch: 2}"
+      peers.2.connection: none → open
+      quorumChannels.zk2>zk3: "+ {kind: FOLLOWERINFO, acceptedEpoch: 2}"
   - action: HandleFollowerInfo # 12
-    choice: { leader: 3, learner: 1 }
+    choice: { leader: 3, learner: 2 }
     changes:
       servers.3.acceptedEpoch: 1 → 2
-      peers.3.learners.1: "absent → {phase: informed, acceptedEpoch: 2, lastZxid: 0, hasPromised: false, …"
+      peers.3.learners.2: "absent → {phase: informed, acceptedEpoch: 2, lastZxid: 0, hasPromised: false, …"
       peers.3.proposedEpoch: none → 2
-      quorumChannels.zk1>zk3: "− {kind: FOLLOWERINFO, acceptedEpoch: 2}"
-      quorumChannels.zk3>zk1: "[] → [{kind: LEADERINFO, epoch: 2}]"
+      quorumChannels.zk2>zk3: "− {kind: FOLLOWERINFO, acceptedEpoch: 2}"
+      quorumChannels.zk3>zk2: "[] → [{kind: LEADERINFO, epoch: 2}]"

@@ -12,7 +12,7 @@ config:
     snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten,
     syncedTransactions: notRemembered, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
   budgets: { serverCrashes: 0, timeouts: 1, transactions: 2, writes: 0 }
-found: { by: random, seed: 1, path: "142:0:0", runs: 513, steps: 12875, shrunkFrom: 27, shortest: true }
+found: { by: random, seed: 1, path: "15:0:0", runs: 405, steps: 10101, shrunkFrom: 30, shortest: true }
 where: { server: 1, zxid: 1000004 }
 steps:
   - action: ProposeWrite # 1
@@ -30,33 +30,13 @@ steps:
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  - action: ProposeWrite # 3
-    choice: { leader: 3 }
-    changes:
-      peers.3.outstanding: "+ {txn: {zxid: 1000004, changes: {/shared: {data: none, version: 2, czx…"
-      peers.3.lastProposed: 1000003 → 1000004
-      peers.3.logQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-      quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
-      budgets.transactions: 1 → 0
-      history.quorum.before: "{1000003: 1000002} → {1000003: 1000002, 1000004: 1000003}"
-  - action: HandleProposal # 4
+  - action: HandleProposal # 3
     choice: { server: 2 }
     changes:
       peers.2.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.2.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  - action: LogTransaction # 5
-    choice: { server: 2 }
-    changes:
-      servers.2.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.2.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      quorumChannels.zk2>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
-  - action: HandleAck # 6
-    choice: { leader: 3, learner: 2 }
-    changes:
-      peers.3.outstanding.0.acks: "[] → [2]"
-      quorumChannels.zk2>zk3: "[{kind: ACK, zxid: 1000003}] → []"
-  - action: LearnerTimesOut # 7
+  - action: LearnerTimesOut # 4
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -73,46 +53,8 @@ steps:
       peers.1.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
       budgets.timeouts: 1 → 0
-  - action: HandleProposal # 8
-    choice: { server: 2 }
-    changes:
-      peers.2.logQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-      peers.2.pending: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-      quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
-  - action: LogTransaction # 9
-    choice: { server: 2 }
-    changes:
-      servers.2.log: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-      peers.2.logQueue: "− {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-      quorumChannels.zk2>zk3: "[] → [{kind: ACK, zxid: 1000004}]"
-  - action: HandleAck # 10
-    choice: { leader: 3, learner: 2 }
-    changes:
-      peers.3.outstanding.1.acks: "[] → [2]"
-      quorumChannels.zk2>zk3: "[{kind: ACK, zxid: 1000004}] → []"
-  - action: LogTransaction # 11
-    choice: { server: 3 }
-    changes:
-      servers.3.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
-      peers.3.lastCommitted: 1000000 → 1000003
-      peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.3.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      quorumChannels.zk3>zk2: "[] → [{kind: COMMIT, zxid: 1000003}]"
-      history.zkCommitted: "[] → [1000003]"
-  - action: LogTransaction # 12
-    choice: { server: 3 }
-    changes:
-      servers.3.log: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-      peers.3.outstanding: "− {txn: {zxid: 1000004, changes: {/shared: {data: none, version: 2, czx…"
-      peers.3.lastCommitted: 1000003 → 1000004
-      peers.3.logQueue: "− {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-      peers.3.commitQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-      quorumChannels.zk3>zk2: "+ {kind: COMMIT, zxid: 1000004}"
-      history.zkCommitted: "[1000003] → [1000003, 1000004]"
-  - action: FindLeader # 13
+  - action: FindLeader # 5
     choice: { leader: 3, learner: 1 }
     changes:
       peers.1.state: looking → following
@@ -123,6 +65,63 @@ steps:
       peers.3.learners.1.acceptedEpoch: 0 → 1
       peers.3.learners.1.lastZxid: 1000002 → 1000003
       peers.3.learners.1.hasAcknowledged: true → false
+  - action: LogTransaction # 6
+    choice: { server: 2 }
+    changes:
+      servers.2.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.2.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk2>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
+  - action: LogTransaction # 7
+    choice: { server: 3 }
+    changes:
+      servers.3.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.3.outstanding.0.acks: "[] → [3]"
+      peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+  - action: ProposeWrite # 8
+    choice: { leader: 3 }
+    changes:
+      peers.3.outstanding: "+ {txn: {zxid: 1000004, changes: {/shared: {data: none, version: 2, czx…"
+      peers.3.lastProposed: 1000003 → 1000004
+      peers.3.logQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
+      quorumChannels.zk3>zk2: "+ {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
+      budgets.transactions: 1 → 0
+      history.quorum.before: "{1000003: 1000002} → {1000003: 1000002, 1000004: 1000003}"
+  - action: HandleAck # 9
+    choice: { leader: 3, learner: 2 }
+    changes:
+      peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
+      peers.3.lastCommitted: 1000000 → 1000003
+      peers.3.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk2>zk3: "[{kind: ACK, zxid: 1000003}] → []"
+      quorumChannels.zk3>zk2: "+ {kind: COMMIT, zxid: 1000003}"
+      history.zkCommitted: "[] → [1000003]"
+  - action: HandleProposal # 10
+    choice: { server: 2 }
+    changes:
+      peers.2.logQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
+      peers.2.pending: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
+      quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
+  - action: LogTransaction # 11
+    choice: { server: 2 }
+    changes:
+      servers.2.log: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
+      peers.2.logQueue: "− {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
+      quorumChannels.zk2>zk3: "[] → [{kind: ACK, zxid: 1000004}]"
+  - action: LogTransaction # 12
+    choice: { server: 3 }
+    changes:
+      servers.3.log: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
+      peers.3.outstanding.0.acks: "[] → [3]"
+      peers.3.logQueue: "− {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
+  - action: HandleAck # 13
+    choice: { leader: 3, learner: 2 }
+    changes:
+      peers.3.outstanding: "− {txn: {zxid: 1000004, changes: {/shared: {data: none, version: 2, czx…"
+      peers.3.lastCommitted: 1000003 → 1000004
+      peers.3.commitQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
+      quorumChannels.zk2>zk3: "[{kind: ACK, zxid: 1000004}] → []"
+      quorumChannels.zk3>zk2: "+ {kind: COMMIT, zxid: 1000004}"
+      history.zkCommitted: "[1000003] → [1000003, 1000004]"
   - action: SynchroniseLearner # 14
     choice: { leader: 3, learner: 1 }
     changes:

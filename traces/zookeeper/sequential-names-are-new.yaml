@@ -13,7 +13,7 @@ config:
     snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten, bootEpoch: fromLog,
     snapshotAfterTruncation: passedOver, multiRollback: forgetsParents }
   budgets: { serverCrashes: 0, nodeChanges: 3, writes: 0 }
-found: { by: random, seed: 1, path: "10:0:0", runs: 241, steps: 1639, shrunkFrom: 4, shortest: true }
+found: { by: random, seed: 1, path: "4:0:0", runs: 477, steps: 3158, shrunkFrom: 3, shortest: true }
 where: { path: /nodes/n0000000000 }
 steps:
   - action: ProposeNodeChange # 1

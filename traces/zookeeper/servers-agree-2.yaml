@@ -13,36 +13,10 @@ config:
     snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten, bootEpoch: fromLog,
     snapshotAfterTruncation: passedOver, multiProgress: firstChange }
   budgets: { nodeChanges: 1, snapshots: 1, writes: 0 }
-found: { by: random, seed: 1, path: "2175:0:0", runs: 5628, steps: 75202, shrunkFrom: 14, shortest: true }
+found: { by: random, seed: 1, path: "276:0:0", runs: 831, steps: 11048, shrunkFrom: 17, shortest: true }
 where: { what: "one zxid, two trees", zxid: 1000003, servers: [ 1, 2 ] }
 steps:
-  - action: ProposeNodeChange # 1
-    choice: { leader: 1, change: multi }
-    changes:
-      peers.1.outstanding: "+ {txn: {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxi…"
-      peers.1.lastProposed: 1000002 → 1000003
-      peers.1.logQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-      budgets.nodeChanges: 1 → 0
-      history.quorum.before: "{} → {1000003: 1000002}"
-  - action: LogTransaction # 2
-    choice: { server: 1 }
-    changes:
-      servers.1.log: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-      peers.1.outstanding: "− {txn: {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxi…"
-      peers.1.lastCommitted: 1000000 → 1000003
-      peers.1.logQueue: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-      peers.1.commitQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-      quorumChannels.zk1>zk2: "+ {kind: INFORM, txn: {zxid: 1000003, changes: {/nodes: {data: none, ve…"
-      history.zkCommitted: "[] → [1000003]"
-  - action: ApplyCommitted # 3
-    choice: { server: 1 }
-    changes:
-      servers.1.tree.nodes./nodes.pzxid: 1000002 → 1000003
-      servers.1.tree.nodes./nodes.creates: 0 → 1
-      servers.1.tree.nodes./nodes/n0000000000: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
-      servers.1.lastProcessed: 1000002 → 1000003
-      peers.1.partsApplied: 0 → 1
-  - action: CrashServer # 4
+  - action: CrashServer # 1
     choice: { server: 2 }
     changes:
       servers.2.up: true → false
@@ -59,9 +33,47 @@ steps:
       peers.2.election.vote: "{leader: 1, zxid: 1000002, epoch: 1} → none"
       peers.2.leader: 1 → none
       peers.2.connection: open → none
-      quorumChannels.zk1>zk2: "− {kind: INFORM, txn: {zxid: 1000003, changes: {/nodes: {data: none, ve…"
       budgets.serverCrashes: 1 → 0
-  - action: RestartServer # 5
+  - action: ProposeNodeChange # 2
+    choice: { leader: 1, change: multi }
+    changes:
+      peers.1.outstanding: "+ {txn: {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxi…"
+      peers.1.lastProposed: 1000002 → 1000003
+      peers.1.logQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      budgets.nodeChanges: 1 → 0
+      history.quorum.before: "{} → {1000003: 1000002}"
+  - action: LogTransaction # 3
+    choice: { server: 1 }
+    changes:
+      servers.1.log: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      peers.1.outstanding: "− {txn: {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxi…"
+      peers.1.lastCommitted: 1000000 → 1000003
+      peers.1.logQueue: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      peers.1.commitQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      history.zkCommitted: "[] → [1000003]"
+  - action: ApplyCommitted # 4
+    choice: { server: 1 }
+    changes:
+      servers.1.tree.nodes./nodes.pzxid: 1000002 → 1000003
+      servers.1.tree.nodes./nodes.creates: 0 → 1
+      servers.1.tree.nodes./nodes/n0000000000: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
+      servers.1.lastProcessed: 1000002 → 1000003
+      peers.1.partsApplied: 0 → 1
+  - action: BeginSnapshot # 5
+    choice: { server: 1, pause: atTheBeginning }
+    changes:
+      peers.1.serialisation: "none → {zxid: 1000003, nodes: {}, listed: [/]}"
+      budgets.snapshots: 1 → 0
+  - action: FinishSnapshot # 6
+    choice: { server: 1 }
+    changes:
+      servers.1.snapshot.nodes./nodes.pzxid: 1000002 → 1000003
+      servers.1.snapshot.nodes./nodes.creates: 0 → 1
+      servers.1.snapshot.nodes./nodes/n0000000000: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
+      servers.1.snapshotZxid: 1000002 → 1000003
+      servers.1.log: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      peers.1.serialisation: "{zxid: 1000003, nodes: {}, listed: [/]} → none"
+  - action: RestartServer # 7
     choice: { server: 2 }
     changes:
       servers.2.up: false → true
@@ -70,7 +82,7 @@ steps:
       servers.2.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
       servers.2.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.2.lastProcessed: 0 → 1000002
-  - action: FindLeader # 6
+  - action: FindLeader # 8
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: upToDate → promised
@@ -80,26 +92,20 @@ steps:
       peers.2.phase: election → synchronisation
       peers.2.leader: none → 1
       peers.2.connection: none → open
-  - action: BeginSnapshot # 7
-    choice: { server: 1, pause: atTheBeginning }
-    changes:
-      peers.1.serialisation: "none → {zxid: 1000003, nodes: {}, listed: [/]}"
-      budgets.snapshots: 1 → 0
-  - action: FinishSnapshot # 8
-    choice: { server: 1 }
-    changes:
-      servers.1.snapshot.nodes./nodes.pzxid: 1000002 → 1000003
-      servers.1.snapshot.nodes./nodes.creates: 0 → 1
-      servers.1.snapshot.nodes./nodes/n0000000000: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
-      servers.1.snapshotZxid: 1000002 → 1000003
-      servers.1.log: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-      peers.1.serialisation: "{zxid: 1000003, nodes: {}, listed: [/]} → none"
   - action: SynchroniseLearner # 9
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: promised → synchronising
       quorumChannels.zk1>zk2: "+ {kind: SNAP, zxid: 1000003, tree: {nodes: {/: {data: none, version: 0…  + {kind: NEWLEADER, epoch: 1}"
-  - action: HandleSynchronisation # 10
+  - action: ApplyCommitted # 10
+    choice: { server: 1 }
+    changes:
+      servers.1.tree.nodes./nodes.creates: 1 → 2
+      servers.1.tree.nodes./nodes/once: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
+      peers.1.commitQueue: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      peers.1.committedLog: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      peers.1.partsApplied: 1 → 0
+  - action: HandleSynchronisation # 11
     choice: { server: 2 }
     changes:
       servers.2.tree.nodes./nodes.pzxid: 1000002 → 1000003
@@ -108,7 +114,7 @@ steps:
       servers.2.lastProcessed: 1000002 → 1000003
       peers.2.synchronisation: "none → {mode: SNAP, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk1>zk2: "− {kind: SNAP, zxid: 1000003, tree: {nodes: {/: {data: none, version: 0…"
-  - action: HandleNewLeader # 11
+  - action: HandleNewLeader # 12
     choice: { server: 2 }
     changes:
       servers.2.snapshot.nodes./nodes.pzxid: 1000002 → 1000003
@@ -118,14 +124,6 @@ steps:
       peers.2.synchronisation.newLeader: none → []
       quorumChannels.zk1>zk2: "[{kind: NEWLEADER, epoch: 1}] → []"
       quorumChannels.zk2>zk1: "[] → [{kind: ACK, zxid: 1000000}]"
-  - action: ApplyCommitted # 12
-    choice: { server: 1 }
-    changes:
-      servers.1.tree.nodes./nodes.creates: 1 → 2
-      servers.1.tree.nodes./nodes/once: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
-      peers.1.commitQueue: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-      peers.1.committedLog: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-      peers.1.partsApplied: 1 → 0
   - action: HandleAck # 13
     choice: { leader: 1, learner: 2 }
     changes:

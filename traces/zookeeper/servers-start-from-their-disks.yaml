@@ -12,31 +12,28 @@ config:
     truncation: toCommitted, earlierAcknowledgements: forgotten, epochFiles: memoryFirst, bootEpoch: fromLog,
     snapshotAfterTruncation: passedOver }
   budgets: { serverCrashes: 2, timeouts: 1, epochWriteFailures: 1, writes: 0 }
-found: { by: random, seed: 1, path: "381:0:0", runs: 1146, steps: 25151, shrunkFrom: 39, searchedTo: 17 }
+found: { by: random, seed: 1, path: "140:0:0", runs: 641, steps: 14578, shrunkFrom: 30, searchedTo: 17 }
 where: { server: 1, what: it is of a later epoch than it has accepted }
 steps:
   - action: CrashServer # 1
-    choice: { server: 3 }
+    choice: { server: 2 }
     changes:
-      servers.3.up: true → false
-      servers.3.role: leading → looking
-      servers.3.tree.nodes./.pzxid: 1000002 → 0
-      servers.3.tree.nodes./.creates: 2 → 0
-      servers.3.tree.nodes./shared: "{data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000… → absent"
-      servers.3.tree.nodes./nodes: "{data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000… → absent"
-      servers.3.lastProcessed: 1000002 → 0
-      peers.{1,2}.connection: open → lost
-      peers.3.state: leading → looking
-      peers.3.phase: broadcast → election
-      peers.3.election.round: 1 → 0
-      peers.3.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
-      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
-      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
-      peers.3.proposedEpoch: 1 → none
-      peers.3.lastProposed: 1000002 → 0
-      peers.3.lastCommitted: 1000000 → 0
+      servers.2.up: true → false
+      servers.2.role: following → looking
+      servers.2.leader: 3 → none
+      servers.2.tree.nodes./.pzxid: 1000002 → 0
+      servers.2.tree.nodes./.creates: 2 → 0
+      servers.2.tree.nodes./shared: "{data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000… → absent"
+      servers.2.tree.nodes./nodes: "{data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000… → absent"
+      servers.2.lastProcessed: 1000002 → 0
+      peers.2.state: following → looking
+      peers.2.phase: broadcast → election
+      peers.2.election.round: 1 → 0
+      peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.2.leader: 3 → none
+      peers.2.connection: open → none
       budgets.serverCrashes: 2 → 1
-  - action: LearnerLeaves # 2
+  - action: LearnerTimesOut # 2
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -45,26 +42,29 @@ steps:
       peers.1.phase: broadcast → election
       peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
       peers.1.leader: 3 → none
-      peers.1.connection: lost → none
-  - action: LearnerLeaves # 3
+      peers.1.connection: open → none
+      budgets.timeouts: 1 → 0
+  - action: LeaderStepsDown # 3
+    choice: { leader: 3 }
+    changes:
+      servers.3.role: leading → looking
+      peers.3.state: leading → looking
+      peers.3.phase: broadcast → election
+      peers.3.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
+      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
+      peers.3.proposedEpoch: 1 → none
+      peers.3.lastProposed: 1000002 → 0
+      peers.3.lastCommitted: 1000000 → 0
+  - action: RestartServer # 4
     choice: { server: 2 }
     changes:
-      servers.2.role: following → looking
-      servers.2.leader: 3 → none
-      peers.2.state: following → looking
-      peers.2.phase: broadcast → election
-      peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
-      peers.2.leader: 3 → none
-      peers.2.connection: lost → none
-  - action: RestartServer # 4
-    choice: { server: 3 }
-    changes:
-      servers.3.up: false → true
-      servers.3.tree.nodes./.pzxid: 0 → 1000002
-      servers.3.tree.nodes./.creates: 0 → 2
-      servers.3.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
-      servers.3.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
-      servers.3.lastProcessed: 0 → 1000002
+      servers.2.up: false → true
+      servers.2.tree.nodes./.pzxid: 0 → 1000002
+      servers.2.tree.nodes./.creates: 0 → 2
+      servers.2.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
+      servers.2.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
+      servers.2.lastProcessed: 0 → 1000002
   - action: ElectZooKeeperLeader # 5
     choice: { leader: 3, voters: [ 1, 2, 3 ] }
     changes:
@@ -90,29 +90,7 @@ steps:
       peers.3.proposedEpoch: none → 2
       quorumChannels.zk1>zk3: "− {kind: FOLLOWERINFO, acceptedEpoch: 1}"
       quorumChannels.zk3>zk1: "[] → [{kind: LEADERINFO, epoch: 2}]"
-  - action: HandleFollowerInfo # 9
-    choice: { leader: 3, learner: 2 }
-    changes:
-      peers.3.learners.2: "absent → {phase: informed, acceptedEpoch: 1, lastZxid: 0, hasPromised: false, …"
-      quorumChannels.zk2>zk3: "− {kind: FOLLOWERINFO, acceptedEpoch: 1}"
-      quorumChannels.zk3>zk2: "[] → [{kind: LEADERINFO, epoch: 2}]"
-  - action: HandleLeaderInfo # 10
-    choice: { server: 2 }
-    changes:
-      servers.2.acceptedEpoch: 1 → 2
-      peers.2.phase: discovery → synchronisation
-      quorumChannels.zk2>zk3: "+ {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
-      quorumChannels.zk3>zk2: "[{kind: LEADERINFO, epoch: 2}] → []"
-  - action: HandleAckEpoch # 11
-    choice: { leader: 3, learner: 2 }
-    changes:
-      servers.3.currentEpoch: 1 → 2
-      peers.3.phase: discovery → synchronisation
-      peers.3.learners.2.phase: informed → promised
-      peers.3.learners.2.lastZxid: 0 → 1000002
-      peers.3.learners.2.hasPromised: false → true
-      quorumChannels.zk2>zk3: "− {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
-  - action: FailToWriteEpoch # 12
+  - action: FailToWriteEpoch # 9
     choice: { server: 1 }
     changes:
       servers.1.acceptedEpoch: 1 → 2
@@ -123,36 +101,58 @@ steps:
       peers.1.acceptedOnDisk: none → 1
       quorumChannels.zk3>zk1: "[{kind: LEADERINFO, epoch: 2}] → []"
       budgets.epochWriteFailures: 1 → 0
-  - action: FindLeader # 13
+  - action: FindLeader # 10
     choice: { leader: 3, learner: 1 }
     changes:
       peers.1.state: looking → following
       peers.1.phase: election → discovery
       peers.1.leader: none → 3
-  - action: ConnectToLeader # 14
+  - action: ConnectToLeader # 11
     choice: { server: 1 }
     changes:
       peers.1.connection: none → open
       peers.3.learners.1: "{phase: informed, acceptedEpoch: 1, lastZxid: 0, hasPromised: false, … → absent"
       quorumChannels.zk1>zk3: "+ {kind: FOLLOWERINFO, acceptedEpoch: 2}"
-  - action: HandleFollowerInfo # 15
+  - action: HandleFollowerInfo # 12
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1: "absent → {phase: informed, acceptedEpoch: 2, lastZxid: 0, hasPromised: false, …"
       quorumChannels.zk1>zk3: "− {kind: FOLLOWERINFO, acceptedEpoch: 2}"
       quorumChannels.zk3>zk1: "[] → [{kind: LEADERINFO, epoch: 2}]"
-  - action: HandleLeaderInfo # 16
+  - action: HandleLeaderInfo # 13
     choice: { server: 1 }
     changes:
       peers.1.phase: discovery → synchronisation
       quorumChannels.zk1>zk3: "+ {kind: ACKEPOCH, currentEpoch: none, lastZxid: 1000002}"
       quorumChannels.zk3>zk1: "[{kind: LEADERINFO, epoch: 2}] → []"
-  - action: HandleAckEpoch # 17
+  - action: HandleFollowerInfo # 14
+    choice: { leader: 3, learner: 2 }
+    changes:
+      peers.3.learners.2: "absent → {phase: informed, acceptedEpoch: 1, lastZxid: 0, hasPromised: false, …"
+      quorumChannels.zk2>zk3: "− {kind: FOLLOWERINFO, acceptedEpoch: 1}"
+      quorumChannels.zk3>zk2: "[] → [{kind: LEADERINFO, epoch: 2}]"
+  - action: HandleLeaderInfo # 15
+    choice: { server: 2 }
+    changes:
+      servers.2.acceptedEpoch: 1 → 2
+      peers.2.phase: discovery → synchronisation
+      quorumChannels.zk2>zk3: "+ {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
+      quorumChannels.zk3>zk2: "[{kind: LEADERINFO, epoch: 2}] → []"
+  - action: HandleAckEpoch # 16
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1.phase: informed → promised
       peers.3.learners.1.lastZxid: 0 → 1000002
       quorumChannels.zk1>zk3: "− {kind: ACKEPOCH, currentEpoch: none, lastZxid: 1000002}"
+  - action: HandleAckEpoch # 17
+    choice: { leader: 3, learner: 2 }
+    changes:
+      servers.3.currentEpoch: 1 → 2
+      peers.3.phase: discovery → synchronisation
+      peers.3.learners.2.phase: informed → promised
+      peers.3.learners.2.lastZxid: 0 → 1000002
+      peers.3.learners.2.hasPromised: false → true
+      quorumChannels.zk2>zk3: "− {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
   - action: SynchroniseLearner # 18
     choice: { leader: 3, learner: 1 }
     changes:

@@ -7,9 +7,9 @@ says: "Once faults stop, every server serves the same tree under one leader, and
 model: zookeeper
 baseline: defaults-2026
 config:
-  zookeeper: { synchronisation: onlyAtElection, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { synchronisation: onlyAtElection }
   budgets: { writes: 0 }
-found: { by: random, seed: 1, path: "2:0:0", runs: 3, steps: 27, shrunkFrom: 12, shortest: true }
+found: { by: random, seed: 1, path: "0:0:0", runs: 1, steps: 6, shrunkFrom: 6, shortest: true }
 where: { what: not serving, server: 1 }
 steps:
   - action: CrashServer # 1

@@ -8,9 +8,9 @@ model: zookeeper
 baseline: defaults-2026
 config:
   attachedTo: 3
-  zookeeper: { synchronisation: withoutTruncation, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { synchronisation: withoutTruncation }
   budgets: { serverCrashes: 0, cuts: 3, writes: 2 }
-found: { by: random, seed: 1, path: "148:0:0", runs: 649, steps: 7457, shrunkFrom: 38, shortest: true,
+found: { by: random, seed: 1, path: "799:0:0", runs: 2400, steps: 28251, shrunkFrom: 71, shortest: true,
     unsettledAfter: 5000 }
 where: { what: another tree, server: 3 }
 steps:
@@ -26,9 +26,9 @@ steps:
       links.zk1>zk3: true → false
       budgets.cuts: 3 → 2
   - action: CutLink # 3
-    choice: { from: zk3, to: zk2, inFlight: dropped }
+    choice: { from: zk2, to: zk3, inFlight: dropped }
     changes:
-      links.zk3>zk2: true → false
+      links.zk2>zk3: true → false
       budgets.cuts: 2 → 1
   - action: ServeRequest # 4
     choice: { server: 3, client: client1 }
@@ -89,9 +89,9 @@ healing:
     changes:
       links.zk1>zk3: false → true
   - action: HealLink # 9
-    choice: { from: zk3, to: zk2 }
+    choice: { from: zk2, to: zk3 }
     changes:
-      links.zk3>zk2: false → true
+      links.zk2>zk3: false → true
   - action: FollowerJoins # 10
     choice: { server: 3, leader: 2 }
     changes:

@@ -13,7 +13,7 @@ config:
     truncation: toCommitted, earlierAcknowledgements: forgotten, bootEpoch: fromLog,
     snapshotAfterTruncation: passedOver }
   budgets: { timeouts: 2, transactions: 1, writes: 0 }
-found: { by: random, seed: 1, path: "5627:0:0", runs: 13628, steps: 408086, shrunkFrom: 23, shortest: true }
+found: { by: random, seed: 1, path: "2139:0:0", runs: 6420, steps: 193740, shrunkFrom: 22, shortest: true }
 where: { server: 1, round: 3, from: { leader: 1, zxid: 1000003, epoch: 2 }, to: { leader: 2, zxid: 1000003, epoch: 1 } }
 steps:
   - action: ProposeWrite # 1
@@ -31,7 +31,29 @@ steps:
       peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk2>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  - action: LearnerTimesOut # 3
+  - action: CrashServer # 3
+    choice: { server: 2 }
+    changes:
+      servers.2.up: true → false
+      servers.2.role: leading → looking
+      servers.2.tree.nodes./.pzxid: 1000002 → 0
+      servers.2.tree.nodes./.creates: 2 → 0
+      servers.2.tree.nodes./shared: "{data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000… → absent"
+      servers.2.tree.nodes./nodes: "{data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000… → absent"
+      servers.2.lastProcessed: 1000002 → 0
+      peers.1.connection: open → lost
+      peers.2.state: leading → looking
+      peers.2.phase: broadcast → election
+      peers.2.election.round: 1 → 0
+      peers.2.election.vote: "{leader: 2, zxid: 1000002, epoch: 1} → none"
+      peers.2.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
+      peers.2.proposedEpoch: 1 → none
+      peers.2.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
+      peers.2.lastProposed: 1000003 → 0
+      peers.2.lastCommitted: 1000000 → 0
+      peers.2.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      budgets.serverCrashes: 1 → 0
+  - action: LearnerLeaves # 4
     choice: { server: 1 }
     changes:
       servers.1.role: following → looking
@@ -47,33 +69,11 @@ steps:
       peers.1.election.vote.zxid: 1000002 → 1000003
       peers.1.election.received.1: "absent → {state: looking, round: 2, vote: {leader: 1, zxid: 1000003, epoch: 1}}"
       peers.1.leader: 2 → none
-      peers.1.connection: open → none
+      peers.1.connection: lost → none
       peers.1.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.pending: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       electionChannels.zk1>zk2: "+ {state: looking, round: 2, vote: {leader: 1, zxid: 1000003, epoch: 1}}"
-      budgets.timeouts: 2 → 1
-  - action: CrashServer # 4
-    choice: { server: 2 }
-    changes:
-      servers.2.up: true → false
-      servers.2.role: leading → looking
-      servers.2.tree.nodes./.pzxid: 1000002 → 0
-      servers.2.tree.nodes./.creates: 2 → 0
-      servers.2.tree.nodes./shared: "{data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000… → absent"
-      servers.2.tree.nodes./nodes: "{data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000… → absent"
-      servers.2.lastProcessed: 1000002 → 0
-      peers.2.state: leading → looking
-      peers.2.phase: broadcast → election
-      peers.2.election.round: 1 → 0
-      peers.2.election.vote: "{leader: 2, zxid: 1000002, epoch: 1} → none"
-      peers.2.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
-      peers.2.proposedEpoch: 1 → none
-      peers.2.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
-      peers.2.lastProposed: 1000003 → 0
-      peers.2.lastCommitted: 1000000 → 0
-      peers.2.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      budgets.serverCrashes: 1 → 0
   - action: RestartServer # 5
     choice: { server: 2 }
     changes:
@@ -198,7 +198,7 @@ steps:
       peers.2.connection: open → none
       peers.2.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [epoch, acknowl… → none"
       electionChannels.zk2>zk1: "+ {state: looking, round: 3, vote: {leader: 2, zxid: 1000003, epoch: 1}}"
-      budgets.timeouts: 1 → 0
+      budgets.timeouts: 2 → 1
   - action: LeaderStepsDown # 20
     choice: { leader: 1 }
     changes:

@@ -7,9 +7,9 @@ says: "A watch fires once, and its client receives the event before it can see t
 model: zookeeper
 baseline: defaults-2026
 config:
-  zookeeper: { watches: everyTime, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { watches: everyTime }
   budgets: { serverCrashes: 0, writes: 2, watches: 1 }
-found: { by: random, seed: 1, path: "6:0:0", runs: 22, steps: 288, shrunkFrom: 15, shortest: true }
+found: { by: random, seed: 1, path: "6:0:0", runs: 23, steps: 301, shrunkFrom: 19, shortest: true }
 where: { client: client1, path: /shared, what: an event without a watch }
 steps:
   - action: ClientConnects # 1

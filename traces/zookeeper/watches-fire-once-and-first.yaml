@@ -7,9 +7,9 @@ says: "A watch fires once, and its client receives the event before it can see t
 model: zookeeper
 baseline: defaults-2026
 config:
-  zookeeper: { watches: replyFirst, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  zookeeper: { watches: replyFirst }
   budgets: { serverCrashes: 0, writes: 2, watches: 1 }
-found: { by: random, seed: 1, path: "1:0:0", runs: 19, steps: 210, shrunkFrom: 15, shortest: true }
+found: { by: random, seed: 1, path: "1:0:0", runs: 20, steps: 223, shrunkFrom: 18, shortest: true }
 where: { client: client1, path: /shared, what: news before the event }
 steps:
   - action: ClientConnects # 1

@@ -8,10 +8,9 @@ model: zookeeper
 baseline: defaults-2026
 config:
   attachedTo: 1
-  zookeeper: { grain: zab, election: oracleWithEpoch, sessionOwner: unchecked, bootEpoch: fromLog,
-    snapshotAfterTruncation: passedOver }
+  zookeeper: { grain: zab, election: oracleWithEpoch, sessionOwner: unchecked }
   budgets: { serverCrashes: 0, cuts: 1, writes: 2 }
-found: { by: random, seed: 1, path: "2103:0:0", runs: 6312, steps: 119640, shrunkFrom: 16, shortest: true }
+found: { by: exhaustive, states: 1413, depth: 11, shortest: true }
 where: { server: 3, client: client1, zxid: 1000004 }
 steps:
   - action: ClientWrites # 1

@@ -11,7 +11,7 @@ import { quorate, toyDemonstration } from "./toy-io.ts"
 const printed = (name: string): string =>
   quorate(packageRoot, ["profiles", name], {}, toyDemonstration, systems).out.replace(/\s+/g, " ")
 
-test("profiles NAME says where the profile or the default forgives more than the release", () => {
+test.runIf(isThorough)("profiles NAME says where the profile or the default forgives more than the release", () => {
   const text = printed("kafka-3.9")
   expect(text).toContain("(kafka.topicExpansion=writtenWithoutId)")
   expect(text).toContain("kafka.unsentRequests=kept (KAFKA-12315). The default is cleared.")

@@ -11,10 +11,8 @@ const find = { runs: 20_000, depth: 80, seed: 1, extraRuns: 0, shrinkStatesMax: 
 /** The promises whose wrong models `npm test` searches: one or two of each system, which random runs break quickly. */
 const quick = [
   "no-split-brain-in-zookeeper",
-  "proposed-epochs-are-new",
   "epochs-never-fall",
   "consumers-read-what-stays",
-  "reads-go-on",
   "StrongIsr",
   "ShouldNotBeTriggered",
   "NoIllegalState",

@@ -93,12 +93,15 @@ test("without a majority of the controllers it is the same", () => {
   expect(outcomeIn(rows, "and then 1 broker")).toMatchObject({ writes: false, reads: false, keepsRecords: true })
 })
 
-test("controllers that run on brokers fail with them, so that two failures stop even min.insync.replicas=1", () => {
-  const nodes = compose(kraftNodes([combined, combined, combined], () => ({})))
-  const rows = rowsFor({ replicationFactor: 3, minInsyncReplicas: 1 }, nodes)
-  expect(outcomeIn(rows, "1 broker")).toMatchObject({ writes: true, newTopics: true })
-  expect(outcomeIn(rows, "2 brokers")).toMatchObject({ writes: false, newTopics: false, keepsRecords: true })
-})
+test.runIf(isThorough)(
+  "controllers that run on brokers fail with them, so that two failures stop even min.insync.replicas=1",
+  () => {
+    const nodes = compose(kraftNodes([combined, combined, combined], () => ({})))
+    const rows = rowsFor({ replicationFactor: 3, minInsyncReplicas: 1 }, nodes)
+    expect(outcomeIn(rows, "1 broker")).toMatchObject({ writes: true, newTopics: true })
+    expect(outcomeIn(rows, "2 brokers")).toMatchObject({ writes: false, newTopics: false, keepsRecords: true })
+  },
+)
 
 test("two brokers can be restarted in turn, although a client before Kafka 4 never returns to its bootstrap servers", () => {
   const rows = rowsFor({ ...kraft, kafka: "3.9", brokers: 2, minInsyncReplicas: 1 })

@@ -1,6 +1,7 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
 import { effects, stagedModelOf } from "../../../test/generated/any-effect.ts"
+import { runs } from "../../../test/thorough.ts"
 import { action, type Model } from "../model.ts"
 import { exhaustive } from "../search/exhaustive.ts"
 import { inStages } from "../stages.ts"
@@ -11,7 +12,7 @@ test("any stages change a row as they change one draft", () => {
     const { verdict } = exhaustive(stagedModelOf(all), [], { verify: true, depth: 4 })
     expect(["holds", "holds-to-bound"]).toContain(verdict)
   })
-  fc.assert(check, { seed: 1, numRuns: 200 })
+  fc.assert(check, { seed: 1, numRuns: runs(200) })
 })
 
 interface Post {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { runs, some } from "../../../test/thorough.ts"
+import { isThorough, runs, some } from "../../../test/thorough.ts"
 import { dieHard, neverFour } from "../../../test/toys/jugs.ts"
 import { budgetsFall, everyoneServed, oneToken, ring, tokenMadeAgain } from "../../../test/toys/ring.ts"
 import { consistent, twoPhase } from "../../../test/toys/two-phase.ts"
@@ -41,7 +41,7 @@ test("the same seed gives the same report, another seed another one", () => {
   expect(report(7)).not.toEqual(report(8))
 })
 
-test("the path comes to the same violation again, and its steps replay", () => {
+test.runIf(isThorough)("the path comes to the same violation again, and its steps replay", () => {
   const model = twoPhase(5, "broken")
   const { violation } = explore(model, [consistent], { seed: 3 })
   const again = explore(model, [consistent], { seed: 3, path: violation?.path ?? "" })

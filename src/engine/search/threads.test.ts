@@ -142,7 +142,7 @@ test.each([
   fc.assert(check, { seed: 1, numRuns: runs(numRuns) })
 })
 
-test("with symmetry, several threads keep the same states", () => {
+test.runIf(isThorough)("with symmetry, several threads keep the same states", () => {
   const models = alike(["always", "alwaysNext", "sometimes"])
   const check = fc.property(models, fc.integer({ min: 1, max: 100 }), (model, maxStates) => {
     expectSame({ of: "alike", alike: model }, { symmetry: true })

@@ -1,5 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
+import { runs } from "../../../../test/thorough.ts"
 import { sharedLog, textAt, textWords } from "./shared-log.ts"
 
 const logOf = (words: number) => sharedLog(new Int32Array(new SharedArrayBuffer(words * 4)))
@@ -48,5 +49,5 @@ test("a text can be read again, and the next one follows it", () => {
     }
     expect(at).toBe(log.length())
   })
-  fc.assert(check, { seed: 1, numRuns: 200 })
+  fc.assert(check, { seed: 1, numRuns: runs(200) })
 })

@@ -21,7 +21,7 @@ export function meanings(texts: readonly (string | Uint8Array)[], given: Given =
   })
 }
 
-/** The only cluster in some texts. Without texts, it is the usual cluster. */
+/** The only cluster in some texts. Without texts, it is the default cluster. */
 export function meaning(texts: readonly (string | Uint8Array)[], given: Given = {}) {
   const [only, ...others] = meanings(texts, given)
   if (only === undefined || others.length > 0) throw new Error(`expected one cluster, found ${others.length + 1}`)

@@ -59,6 +59,16 @@ describe("actions", () => {
     const names = model(chosen).actions.map(({ name }) => name)
     expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([])
   })
+
+  test.each(variants.filter(({ name }) => !name.includes("published")))(
+    "declare a budget if they are faults or workload, and only then: $name, level $level",
+    ({ chosen, model }) => {
+      const isLimited = (kind: string) => kind === "fault" || kind === "workload"
+      const odd = model(chosen).actions.filter(({ kind, spends }) => isLimited(kind) !== (spends !== undefined))
+      // This one happens at most once for each broker that `brokersRemoved` has allowed to go.
+      expect(odd.map(({ name }) => name).filter((name) => name !== "UnregisterBroker")).toEqual([])
+    },
+  )
 })
 
 describe("properties", () => {

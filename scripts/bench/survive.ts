@@ -50,7 +50,7 @@ function mixed(topics: number): string {
 
 const workloads: readonly { readonly name: string; readonly text?: () => string; readonly args?: readonly string[] }[] =
   [
-    { name: "the usual cluster" },
+    { name: "the default cluster" },
     { name: "500 topics", text: () => alike(500) },
     { name: "5,000 topics", text: () => alike(5_000) },
     { name: "5,000 mixed topics", text: () => mixed(5_000), args: ["--racks", "3", "--controllers", "3"] },
@@ -88,6 +88,6 @@ export function surviveTable(dist: string, directory: string, rounds: number): r
     Math.max(...megabytes).toFixed(0),
     (median(seconds) / usual).toFixed(2),
   ])
-  const head = ["Input of survive", "Seconds", "Range", "MB at most", "Times the usual cluster"]
+  const head = ["Input of survive", "Seconds", "Range", "MB at most", "Times the default cluster"]
   return markdown([head, ["---", "--:", "--:", "--:", "--:"], ...rows])
 }

@@ -4,7 +4,7 @@ import { check } from "../spec/check.ts"
 import { dotted } from "../spec/problem.ts"
 import type { Given } from "./understand/given.ts"
 
-/** The cluster to examine, and what to find out. Without files and texts, it is the usual cluster. */
+/** The cluster to examine, and what to find out. Without files and texts, it is the default cluster. */
 export interface SurviveOptions extends Given {
   /** Paths of files and folders, and `-` for standard input. */
   readonly files?: readonly string[] | undefined
@@ -52,6 +52,6 @@ export function checkOptions(options: SurviveOptions): void {
   if ((files ?? texts) !== undefined && !files?.length && Object.keys(texts ?? {}).length === 0)
     throw new QuorateError(
       "USAGE",
-      "survive: expected a file or a text, found none. For the usual cluster, leave out files and texts",
+      "survive: expected a file or a text, found none. For the default cluster, leave out files and texts",
     )
 }

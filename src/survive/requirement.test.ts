@@ -9,7 +9,7 @@ function judge(requires: string, given: Given = {}) {
   return judged(layout, requires, failureIn(layout, requires))
 }
 
-describe("the usual cluster survives", () => {
+describe("the default cluster survives", () => {
   test.each(["any broker", "a ZooKeeper server", "a disk", "a rolling restart", "1 broker and 1 zookeeper server"])(
     "%s",
     (requires) => {

@@ -33,7 +33,7 @@ export const kip101: Demonstration = {
 const introduction =
   "Quorate checks the rules by which Kafka and ZooKeeper keep data safe. It runs a model of the cluster through every order of events, faults included, and looks for one that breaks a promise, such as: an acknowledged record is never lost."
 
-/** `quorate demo`: what the usual cluster survives, a search that finds nothing, a famous bug, and the same steps under the current rule. */
+/** `quorate demo`: what the default cluster survives, a search that finds nothing, a famous bug, and the same steps under the current rule. */
 export function demo(args: readonly string[], context: Context): number {
   const { io, demonstration } = context
   const { values, positionals } = parse("demo", args, {})

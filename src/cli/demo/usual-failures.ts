@@ -6,7 +6,7 @@ import { wrapped } from "../../trace/text.ts"
 import type { Io } from "../io.ts"
 import { failureTable } from "../survive/table.ts"
 
-/** What the usual cluster does after the failures that happen most. */
+/** What the default cluster does after the failures that happen most. */
 export function usualFailures(io: Io): readonly string[] {
   const failures = [someFail("broker", 1), someFail("broker", 2), someFail("zookeeper", 1), rollingRestart]
   const rows = understand([], {}).flatMap(({ layout }) =>

@@ -9,7 +9,7 @@ FILE is a file, a folder, a pipe, or - for standard input. Together they may hav
   - Kubernetes resources (Strimzi, Confluent, Koperator, StatefulSets), and the values of Bitnami's Helm chart;
   - the output of kafka-topics --describe, kafka-configs --describe, kafka-metadata-quorum describe,
     kafka-broker-api-versions and kcat -L.
-Each cluster in the input gets an answer. Without a FILE, it is the usual cluster: three brokers, three copies,
+Each cluster in the input gets an answer. Without a FILE, it is the default cluster: three brokers, three copies,
 min.insync.replicas=2, and three ZooKeeper servers.
 
 The cluster, where no file says it or something else is to be tried

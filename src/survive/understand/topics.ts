@@ -35,7 +35,7 @@ export interface Around extends Servers {
   readonly parts: Parts
   readonly given: Given
   readonly profiles: Profiles | undefined
-  /** Without files it is the usual cluster, whose topics have as many copies as fit, up to three. */
+  /** Without files it is the default cluster, whose topics have as many copies as fit, up to three. */
   readonly hasFiles: boolean
 }
 

@@ -93,7 +93,7 @@ export function searchBreadthFirst<S extends object>(
   /** The slice that is being expanded ends here. Until then, mailboxes may hold states that nobody has read. */
   let target = 0
   let beforeSlice = pause()
-  const solo = newSolo(thread, board, rowModel.transitions.memo.counts, limits.joining)
+  const solo = newSolo(thread, board, rowModel.transitions.memo.counts, limits.joining, limits.memoryLeft)
 
   function run(): void {
     end = endingFinding(rowModel, board, limits.all)

@@ -22,30 +22,44 @@ export interface Solo {
 
 /**
  * Another thread first has to copy what was learned, and V8 compiles its code again. That pays only in a search that has taken a
- * while, and whose levels are still large, or in one that is overdue.
+ * while, and whose levels are still large, or in one that is overdue. Where memory lacks for the copies, the first
+ * thread stays alone.
  */
 export function newSolo<S extends object>(
   thread: SearchThread<S>,
   board: SharedBoard,
   counts: { readonly evaluations: number },
   { joinsAt = 0, isOverdue }: Joining,
+  memoryLeft: (needed: number) => number,
 ): Solo {
   let evaluationsBeforeLevel = 0
   let endsAt = Number.POSITIVE_INFINITY
   board.isAlone = thread.kernel !== undefined && board.threads > 1 && joinsAt > 0
+  const leftAtStart = memoryLeft(0)
+  let staysAlone = false
+
+  /** A copy takes at most what the search has used outside the kernel, whose memory is shared. */
+  function hasRoomForCopies(): boolean {
+    if (!Number.isFinite(leftAtStart)) return true
+    const copies = (leftAtStart - memoryLeft(0) - (thread.kernel?.bytes() ?? 0)) * (board.threads - 1)
+    return copies <= 0 || memoryLeft(copies) >= copies
+  }
+
   return {
     onLevel() {
       evaluationsBeforeLevel = counts.evaluations
     },
     beforeSlice(expanded, levelEnd) {
-      if (!board.isAlone) return
+      if (!board.isAlone || staysAlone) return
       const done = expanded + counts.evaluations * evaluationCost
       const ofLevel = levelEnd - expanded + (counts.evaluations - evaluationsBeforeLevel) * evaluationCost
       const wasPlanned = Number.isFinite(endsAt)
       if (ofLevel >= joinsAt && done >= joinsAt * soloMin) endsAt = Math.min(endsAt, done + joinsAt * preparation)
       if (isOverdue?.() === true) endsAt = Math.min(endsAt, done * (1 + copying))
-      if (!wasPlanned && Number.isFinite(endsAt)) command(thread, board, "prepare")
-      else if (done >= endsAt) command(thread, board, "join", expanded, thread.store.layout.words)
+      if (!wasPlanned && Number.isFinite(endsAt)) {
+        staysAlone = !hasRoomForCopies()
+        if (!staysAlone) command(thread, board, "prepare")
+      } else if (done >= endsAt) command(thread, board, "join", expanded, thread.store.layout.words)
     },
   }
 }

@@ -11,7 +11,8 @@ const runInPart = projectFiles()
   .map(({ path }) => path)
 
 /** These take minutes. If one of them started last, the other cores would wait for it. */
-const longest = /\/(shrinking|matrix|node-versions|scenarios|adding-a-choice|package)\.slow\.ts$/
+const longest =
+  /\/(shrinking|matrix|node-versions|scenarios|adding-a-choice|package)\.slow\.ts$|\.(corpus|engines)\.ts$/
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -41,13 +42,13 @@ export default defineConfig({
     sequence: { sequencer: LongestFirst },
     projects: [
       // Files share what they import. A test that changes something global puts it back.
-      { name: "unit", include: [`${folders}/**/*.test.ts`], isolate: false },
+      { name: "unit", include: [`${folders}/**/*.test.ts`], isolate: false, sequence: { groupOrder: 3 } },
       { name: "slow", include: [`${folders}/**/*.slow.ts`, ...runInPart], env: { QUORATE_TESTS: "thorough" } },
       { name: "corpus", include: [`${folders}/**/*.corpus.ts`] },
       { name: "engines", include: ["test/engines/*.engines.ts"] },
-      { name: "browser", include: ["src/page/**/*.browser.ts"] },
+      { name: "browser", include: ["src/page/**/*.browser.ts"], sequence: { groupOrder: 1 } },
       // Each file starts servers, which need all cores.
-      { name: "real", include: ["conformance/**/*.real.ts"], maxWorkers: 1 },
-    ].map((test, groupOrder) => suite({ ...test, sequence: { groupOrder } })),
+      { name: "real", include: ["conformance/**/*.real.ts"], maxWorkers: 1, sequence: { groupOrder: 2 } },
+    ].map(suite),
   },
 })

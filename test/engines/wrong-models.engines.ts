@@ -3,7 +3,7 @@ import { judged, wrongModels } from "../../properties/wrong-models/index.ts"
 import { sameRuns, sameSearches } from "./compare.ts"
 
 const find = {
-  runs: 8_000,
+  runs: 20_000,
   depth: 80,
   seed: 1,
   extraRuns: 0,

@@ -50,9 +50,11 @@ test("the default has every bug that nobody has fixed, except those of a certain
 
 test("a check names the rules that no release has, if they have an effect at its level of detail", () => {
   const args = ["check", "kraft", "--runs", "1", "--depth", "2", "--json", "--set", "kraft.isrAnswers=atOnce"]
-  expect(JSON.parse(quorate(packageRoot, args, {}, toyDemonstration, systems).out).notes).toContain(
+  expect(JSON.parse(quorate(packageRoot, args, {}, toyDemonstration, systems).out).notes).toEqual([
+    "No effect with kraft.grain=log: kraft.preVoteAfterResignation",
+    "No effect without kraft.grain=voters: kraft.soleVoterFlush, kraft.removedVoter, kraft.lateRemoval",
     "With corrections that no release has: kraft.elrAfterReassignment=onlyReplicas, kraft.knownChange=keepsPending, kraft.secondReassignment=replaces",
-  )
+  ])
 })
 
 test("a release has the same old rules with KRaft as with ZooKeeper, except those of ZooKeeper's controller", () => {

@@ -22,7 +22,7 @@ export function toyRoot(): string {
     "spec/scenarios/default.yaml":
       "model: jugs\nabout: Two jugs.\nconfig: { target: 9 }\nrun: { runs: 300, depth: 30 }\n",
     "spec/scenarios/more/dark.yaml":
-      "model: lamp\nabout: A lamp nobody mends.\nconfig:\n  repair: off\nrun: { runs: 100 }\n",
+      "model: lamp\nabout: A lamp that nobody fixes.\nconfig:\n  repair: off\nrun: { runs: 100 }\n",
     "spec/rules/jugs.yaml":
       "- id: jugs.pour\n  says: Pouring stops when one jug is empty or the other one full.\n  source: { document: Die Hard, section: '3' }\n  status: modelled\n",
   }

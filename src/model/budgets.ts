@@ -1,5 +1,5 @@
 import { z } from "zod"
-import type { Action } from "../engine/model.ts"
+import { type Action, budgetLeft } from "../engine/model.ts"
 import { invariant } from "../errors.ts"
 
 /** How much is left of each kind of fault and request. A kind that is not listed has nothing left. */
@@ -13,11 +13,11 @@ export const listed = (given: Readonly<Record<string, number | undefined>>): Bud
   Object.fromEntries(Object.entries(given).filter((entry): entry is [string, number] => entry[1] !== undefined))
 
 /** Whether a budget has anything left. */
-export const affords = (state: { readonly budgets: Budgets }, name: string): boolean => (state.budgets[name] ?? 0) > 0
+export const affords = (state: { readonly budgets: Budgets }, name: string): boolean => budgetLeft(state, name) > 0
 
 /** For an action whose budget depends on its choice. Every other action declares `spends`. */
 export function spend(draft: { budgets: Record<string, number> }, name: string): void {
-  const left = draft.budgets[name] ?? 0
+  const left = budgetLeft(draft, name)
   invariant(left > 0, `nothing is left of ${name}`)
   draft.budgets[name] = left - 1
 }

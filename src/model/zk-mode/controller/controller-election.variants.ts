@@ -27,7 +27,7 @@ export function lookUpEpoch(draft: Draft<ClusterState>, me: BrokerId): void {
   ])
 }
 
-/** A controller took over that epoch, whoever had raised it, and sent its current task again under the new epoch. */
+/** A controller took over that epoch, even if another broker had raised it. It then sent its current task again. */
 export function handleControllerEpoch(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,

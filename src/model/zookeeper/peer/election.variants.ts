@@ -1,7 +1,7 @@
 import { type Ensemble, serverIds } from "../ensemble.ts"
 import type { Election, ReceivedVote } from "./state.ts"
 
-/** A server ended its election once it had a vote from every voter, whoever they voted for. */
+/** A server ended its election once it had a vote from every voter, even if the votes named different leaders. */
 export const endsOnceAllHaveVoted = ({ behaviour, servers }: Ensemble, received: Election["received"]): boolean =>
   behaviour.electionEnd === "everybody" && serverIds(servers).every((id) => received[id] !== undefined)
 

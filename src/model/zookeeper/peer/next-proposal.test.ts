@@ -1,23 +1,8 @@
 import { describe, expect, test } from "vitest"
-import type { z } from "zod"
+import { applied, change, leader, logged, model } from "../../../../test/drivers/lone-server.ts"
 import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
 import { explore } from "../../../engine/index.ts"
-import { zooKeeperConfig } from "../config.ts"
 import { zxid } from "../data/zxid.ts"
-import { zooKeeper } from "../model.ts"
-
-type Given = z.input<typeof zooKeeperConfig>
-
-const finer: Given["zookeeper"] = { grain: "server", election: "oracleWithEpoch", newLeaderSteps: "atOnce" }
-
-const model = (zookeeper: Given["zookeeper"], budgets: Given["budgets"], servers = 1) =>
-  zooKeeper(zooKeeperConfig.parse({ servers, clients: 0, zookeeper: { ...finer, ...zookeeper }, budgets }))
-
-const leader = { leader: 1 }
-const server = { server: 1 }
-const change = (what: string) => ["ProposeNodeChange", { leader: 1, change: what }] as const
-const logged = ["LogTransaction", server] as const
-const applied = ["ApplyCommitted", server] as const
 
 describe("a leader that has used all zxids of its epoch", () => {
   test("steps down", () => {

@@ -13,10 +13,10 @@ export function partitionsTold({ replicas }: Pick<DataPlane, "replicas">, where:
   return all.filter((one) => topic === undefined || topicOf(one) === topic)
 }
 
-/** The process of the client that the broken promise is about. */
+/** The process of the Kafka client that the broken promise is about. A promise of ZooKeeper can name a broker as its client. */
 export function clientTold(where: Where): string | undefined {
-  const { client } = plainFields(where)
-  return client === undefined ? undefined : clientProcess(Number(client))
+  const client = Number(plainFields(where).client)
+  return Number.isNaN(client) ? undefined : clientProcess(client)
 }
 
 /** `where` with a client as its number, and a replica as its broker and its partition. */

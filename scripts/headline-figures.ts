@@ -15,7 +15,7 @@ export function headlineFigures(): string {
     "|---|---|",
     `| Bugs of Kafka and ZooKeeper, published or found here, each reproduced by a shortest trace | ${readBugs(join(packageRoot, "spec/bugs")).length} |`,
     `| Those of them that \`check\` finds without a hint, in a sample of ${blind.bugs} | ${blind.in30} in 30 s, ${blind.in300} in 5 minutes |`,
-    `| The smallest cluster, with all promises and every fair run: ${cluster.states} states | ${cluster.seconds} s |`,
+    `| The smallest cluster with one known defect corrected, all promises and every fair run: ${cluster.states} states | ${cluster.seconds} s |`,
     `| The published specification of KIP-320, ${ours(small).states} states | ${ours(small).seconds} s. Spin, depth first: ${measured(small, spin).seconds} s. TLC: ${measured(small, "TLC, 1 worker").seconds} s |`,
     `| The same with ${ours(large).states} states | ${ours(large).seconds} s. Spin, depth first: ${measured(large, spin).seconds} s |`,
   ].join("\n")

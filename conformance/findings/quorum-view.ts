@@ -1,4 +1,4 @@
-import type { QuorumMetadata } from "../kafka/protocol/messages.ts"
+import type { QuorumMetadata } from "../../src/wire/kafka/messages.ts"
 import type { KafkaCluster } from "../servers/kafka-cluster.ts"
 
 const metadataLog = { topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] }

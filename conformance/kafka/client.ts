@@ -1,9 +1,9 @@
+import type { Connection } from "../../src/wire/kafka/connection.ts"
+import { errorName } from "../../src/wire/kafka/errors.ts"
+import type { Api } from "../../src/wire/kafka/messages.ts"
 import type { History, Outcome } from "../history.ts"
 import type { KafkaCluster } from "../servers/kafka-cluster.ts"
 import type { Call } from "./calls/call.ts"
-import type { Connection } from "./protocol/connection.ts"
-import { errorName } from "./protocol/errors.ts"
-import type { Api } from "./protocol/messages.ts"
 
 /** What a client knows after a call. */
 export type Result<Observed> = Outcome<Omit<Observed, "errorCode">>

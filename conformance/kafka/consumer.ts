@@ -1,8 +1,8 @@
+import type { KafkaRecord } from "../../src/wire/kafka/records.ts"
 import type { Outcome } from "../history.ts"
 import type { Partition } from "./calls/call.ts"
 import { commitOffset, committed } from "./calls/groups.ts"
 import { type End, fetchFrom, type Isolation, offsets } from "./calls/logs.ts"
-import type { KafkaRecord } from "./protocol/records.ts"
 import type { Router } from "./router.ts"
 
 type Polled = { readonly polled: { readonly [partition: Partition]: readonly KafkaRecord[] } }

@@ -1,4 +1,4 @@
-import type { KafkaRecord } from "./protocol/records.ts"
+import type { KafkaRecord } from "../../src/wire/kafka/records.ts"
 
 /** The fields of a recorded line that are read back. */
 export interface Line {

@@ -1,4 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises"
+import { firstProtocol } from "../../src/wire/kafka/apis/transactions.ts"
+import type { CallOptions } from "../../src/wire/kafka/connection.ts"
+import type { Api } from "../../src/wire/kafka/messages.ts"
 import type { Outcome } from "../history.ts"
 import type { Call, Partition } from "./calls/call.ts"
 import { type Position, produce } from "./calls/logs.ts"
@@ -10,9 +13,6 @@ import {
   initProducer,
   sendOffset,
 } from "./calls/transactions.ts"
-import { firstProtocol } from "./protocol/apis/transactions.ts"
-import type { CallOptions } from "./protocol/connection.ts"
-import type { Api } from "./protocol/messages.ts"
 import type { Router } from "./router.ts"
 
 /**

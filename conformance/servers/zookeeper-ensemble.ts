@@ -31,6 +31,11 @@ export class ZooKeeperEnsemble implements Target {
     return ensemble
   }
 
+  /** The addresses of all servers, as `quorate test` takes them. */
+  get url(): string {
+    return `zookeeper://${this.servers.map(({ clientPort }) => `127.0.0.1:${clientPort}`).join(",")}`
+  }
+
   restart(name: string): void {
     const server = this.servers.find((one) => zookeeperName(one) === name)
     if (server !== undefined) startZooKeeper(this.processes, this.#classpath, server, this.servers)

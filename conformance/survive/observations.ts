@@ -1,4 +1,4 @@
-import type { Answers } from "../kafka/protocol/messages.ts"
+import type { Answers } from "../../src/wire/kafka/messages.ts"
 import type { KafkaCluster } from "../servers/kafka-cluster.ts"
 import { untilStarted, waitFor } from "../waiting.ts"
 import { Failed } from "./application.ts"

@@ -1,7 +1,7 @@
+import type { Operation } from "../../src/wire/zookeeper/operations.ts"
+import { Session, type Success } from "../../src/wire/zookeeper/session.ts"
 import type { History, Outcome } from "../history.ts"
 import type { ZooKeeperServer } from "../servers/zookeeper-server.ts"
-import type { Operation } from "./operations.ts"
-import { Session, type Success } from "./session.ts"
 
 export const sessionTimeout = 3000
 

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import * as fc from "fast-check"
+import type { CallOptions } from "../../../src/wire/kafka/connection.ts"
+import type { Sequence } from "../../../src/wire/kafka/records.ts"
 import { pick, weighted } from "../../random.ts"
 import type { Partition } from "../calls/call.ts"
 import { produce } from "../calls/logs.ts"
 import { initProducer } from "../calls/transactions.ts"
-import type { CallOptions } from "../protocol/connection.ts"
-import type { Sequence } from "../protocol/records.ts"
 import type { Router } from "../router.ts"
 import { batchSize, repeat, type Work } from "./work.ts"
 

@@ -1,9 +1,9 @@
 import * as fc from "fast-check"
+import type { Api } from "../../../src/wire/kafka/messages.ts"
 import { pick, weighted } from "../../random.ts"
 import { type Call, type Partition, split } from "../calls/call.ts"
 import { epochEnd, fetchFrom, offsets, produce } from "../calls/logs.ts"
 import { createTopic, deleteTopic, metadata } from "../calls/topics.ts"
-import type { Api } from "../protocol/messages.ts"
 import type { Router } from "../router.ts"
 import { batchSize, repeat, type Work } from "./work.ts"
 

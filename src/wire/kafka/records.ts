@@ -1,4 +1,4 @@
-import { ByteReader, ByteWriter } from "../../bytes.ts"
+import { ByteReader, ByteWriter } from "../bytes.ts"
 
 /** The CRC-32C of some bytes. Node's zlib has only the other CRC-32. */
 function checksum(bytes: Buffer): number {

@@ -1,4 +1,4 @@
-import { MessageSocket } from "../../message-socket.ts"
+import { MessageSocket } from "../message-socket.ts"
 import { type Answers, type Api, apis, clientId, type Requests, readAnswer, writeRequest } from "./messages.ts"
 
 /**

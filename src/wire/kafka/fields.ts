@@ -1,4 +1,4 @@
-import type { NumberType } from "../../bytes.ts"
+import type { NumberType } from "../bytes.ts"
 
 export type Fields = { readonly [name: string]: Field<unknown> }
 

@@ -1,4 +1,4 @@
-import type { ByteReader, ByteWriter } from "../../bytes.ts"
+import type { ByteReader, ByteWriter } from "../bytes.ts"
 import type { Field, Fields } from "./fields.ts"
 
 /** How a message lies on the wire. */

@@ -1,4 +1,4 @@
-import { ByteReader, ByteWriter } from "../../bytes.ts"
+import { ByteReader, ByteWriter } from "../bytes.ts"
 import { adminApis } from "./apis/admin.ts"
 import { groupApis } from "./apis/groups.ts"
 import { logApis } from "./apis/logs.ts"

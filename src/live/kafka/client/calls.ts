@@ -1,0 +1,13 @@
+import type { Answer } from "../../model/exchange.ts"
+import type { Operations } from "../model/operations/index.ts"
+import type { Link } from "./link.ts"
+
+/** Turns requests of the model into requests of the protocol, and their answers back. */
+export type Calls<Names extends keyof Operations = keyof Operations> = {
+  readonly [f in Names]: (request: Operations[f]["request"]) => Promise<Answer<Operations[f]["answer"]>>
+}
+
+/** All requests of one run. */
+export function callsOn(_link: Link): Calls {
+  return {} as Calls
+}

@@ -1,0 +1,140 @@
+import { setTimeout as sleep } from "node:timers/promises"
+import type { Connection } from "../../../wire/kafka/connection.ts"
+import { errorName } from "../../../wire/kafka/errors.ts"
+import { type Answers, type Api, only, type Requests } from "../../../wire/kafka/messages.ts"
+import { NoAnswer, NotOffered } from "../../server.ts"
+import type { Brokers } from "./brokers.ts"
+
+export interface Sending {
+  /** The request cannot be put into a version outside these. */
+  readonly minVersion?: number | undefined
+  readonly maxVersion?: number | undefined
+  /** A connection of its own, for a request that waits for another one. */
+  readonly channel?: string | undefined
+  /** The request only prepares another one. It has the newest version, and the report does not name it. */
+  readonly isAside?: boolean | undefined
+}
+
+/** Errors that mean "nothing was done, ask again". */
+const notYet = [
+  "COORDINATOR_LOAD_IN_PROGRESS",
+  "COORDINATOR_NOT_AVAILABLE",
+  "NOT_COORDINATOR",
+  "CONCURRENT_TRANSACTIONS",
+]
+
+export const isNotYet = ({ error }: { readonly error?: string | undefined }): boolean => notYet.includes(error ?? "")
+
+/** The refusal that an error code stands for. `refusal(code) ?? { offset }` is an answer for the model. */
+export const refusal = (...codes: readonly number[]): { readonly error: string } | undefined => {
+  const code = codes.find((one) => one !== 0)
+  return code === undefined ? undefined : { error: errorName(code) }
+}
+
+const keyTypes = { group: 0, transaction: 1 } as const
+
+/** The connections of one run, and the names that it may write to. */
+export class Link {
+  readonly brokers: Brokers
+  readonly topic: string
+  /** The id of the topic, and the leader of each partition, when the topic was last seen. */
+  seen: { readonly topicId: string; readonly leaders: readonly number[] } | undefined
+  /** The `age` of the current call. */
+  age = 0
+  /** The API and the version of the last request. */
+  via: string | undefined
+  /** Work for the end of the run, such as aborting a transaction. It is done from the last to the first. */
+  readonly cleanups: (() => Promise<unknown>)[] = []
+  readonly #connections = new Map<string, Connection>()
+  readonly #coordinators = new Map<string, number>()
+
+  constructor(brokers: Brokers, topic: string) {
+    this.brokers = brokers
+    this.topic = topic
+  }
+
+  /** The id of a group or of a transactional producer of this run. */
+  named(name: string | number): string {
+    return `${this.topic}-${name}`
+  }
+
+  /** A partition that does not exist is asked for at the first broker. */
+  leader(partition: number): number {
+    return this.seen?.leaders[partition] ?? this.brokers.first
+  }
+
+  /** The version that a request of the current call gets. */
+  version(api: Api, { minVersion = 0, maxVersion = Number.POSITIVE_INFINITY, isAside }: Sending = {}): number {
+    const [first, last] = this.brokers.offer.versions[api] ?? [0, -1]
+    const newest = Math.min(last, maxVersion)
+    const count = newest - Math.max(first, minVersion) + 1
+    if (count < 1) throw new NotOffered(api)
+    return newest - ((isAside === true ? 0 : this.age) % count)
+  }
+
+  /** Sends a request once. Throws `NoAnswer` or `NotOffered`. */
+  async call<A extends Api>(broker: number, api: A, request: Requests[A], sending: Sending = {}): Promise<Answers[A]> {
+    const version = this.version(api, sending)
+    const connection = await this.connection(broker, sending.channel)
+    this.note(api, version, sending)
+    const answer = await connection.call(api, request, { maxVersion: version, timeout: this.brokers.timeout })
+    if (typeof answer === "string") throw new NoAnswer(`${api} v${version}: ${answer}`)
+    return answer
+  }
+
+  /** Counts a version as used. `call` does so by itself. */
+  note(api: Api, version: number, { isAside }: Sending = {}): void {
+    this.brokers.noteUse(api, version)
+    if (isAside !== true) this.via = `${api} v${version}`
+  }
+
+  async connection(broker: number, channel = ""): Promise<Connection> {
+    const key = `${broker} ${channel}`
+    const known = this.#connections.get(key)
+    if (known?.isOpen === true) return known
+    const connection = await this.brokers.connect(broker)
+    this.#connections.set(key, connection)
+    return connection
+  }
+
+  /** Asks again until the answer is good or the time is over, and returns the last answer. */
+  async until<Answer>(ask: () => Promise<Answer>, isGood: (answer: Answer) => boolean): Promise<Answer> {
+    const end = performance.now() + 2 * this.brokers.timeout
+    for (let pause = 5; ; pause = Math.min(2 * pause, 200)) {
+      const answer = await ask()
+      if (isGood(answer) || performance.now() > end || this.brokers.isGivenUp()) return answer
+      await sleep(pause)
+    }
+  }
+
+  /** Sends a request to the coordinator of a group or of a transactional id, and again while that is not ready. */
+  atCoordinator<Answer extends { readonly error?: string | undefined }>(
+    type: keyof typeof keyTypes,
+    key: string,
+    send: (broker: number) => Promise<Answer>,
+  ): Promise<Answer | { readonly error: string }> {
+    const name = `${type} ${key}`
+    const ask = async (): Promise<Answer | { readonly error: string }> => {
+      const found = this.#coordinators.get(name) ?? (await this.#findCoordinator(keyTypes[type], key))
+      if (typeof found !== "number") return found
+      const answer = await send(found)
+      if (isNotYet(answer)) this.#coordinators.delete(name)
+      else this.#coordinators.set(name, found)
+      return answer
+    }
+    return this.until(ask, (answer) => !isNotYet(answer))
+  }
+
+  /** Undoes the run as far as the server allows, and closes the connections. */
+  async close(): Promise<void> {
+    this.age = 0
+    for (const cleanup of this.cleanups.toReversed()) await cleanup().catch(() => {})
+    for (const connection of this.#connections.values()) connection.close()
+  }
+
+  async #findCoordinator(keyType: number, key: string): Promise<number | { readonly error: string }> {
+    const answer = await this.call(this.brokers.first, "FindCoordinator", { key, keyType })
+    const { errorCode, nodeId } = only([answer])
+    return refusal(errorCode) ?? nodeId
+  }
+}

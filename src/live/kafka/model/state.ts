@@ -1,0 +1,73 @@
+import type { KafkaRecord } from "./operations/logs.ts"
+
+/** What a cluster says about itself. */
+export interface Offer {
+  readonly brokers: number
+  /** The versions that both sides know, by the name of the API. */
+  readonly versions: { readonly [api: string]: readonly [first: number, last: number] | undefined }
+  /** The levels of features such as `transaction.version`. */
+  readonly levels: { readonly [feature: string]: number | undefined }
+}
+
+/** For `lacks` of a feature: those of some APIs that a cluster does not offer. */
+export const needs =
+  (...apis: readonly string[]) =>
+  ({ versions }: Offer): string | undefined =>
+    apis.filter((api) => versions[api] === undefined).join(", ") || undefined
+
+/** The records of one transaction share this object. */
+export interface Transaction {
+  outcome: "open" | "committed" | "aborted"
+}
+
+export interface Entry extends KafkaRecord {
+  readonly offset: number
+  /** The offset of the first record of its batch. */
+  readonly batch: number
+  readonly transaction?: Transaction | undefined
+}
+
+export interface Partition {
+  /** All records that were written, also deleted ones. Markers take offsets, and have no entry. */
+  readonly log: Entry[]
+  start: number
+  /** The next offset. */
+  end: number
+  /** Reads may be behind, as after a write with acks=1 or the end of a transaction. */
+  mayLag: boolean
+}
+
+/** What a healthy cluster holds for one run. */
+export interface State {
+  readonly offer: Offer
+  /** The partitions of the run's topic. Undefined while it is deleted. */
+  partitions: Partition[] | undefined
+  /** How many records were made. Each has a value of its own. */
+  records: number
+}
+
+export const newPartition = (): Partition => ({ log: [], start: 0, end: 0, mayLag: false })
+
+/** The first offset of the oldest open transaction, or the end. */
+export function lastStableOffset({ log, start, end }: Partition): number {
+  return Math.max(start, log.find(({ transaction }) => transaction?.outcome === "open")?.offset ?? end)
+}
+
+/** The model takes the offset from the answer, so that it can follow a server that leaves gaps. */
+export function append(
+  partition: Partition,
+  batch: number,
+  records: readonly KafkaRecord[],
+  transaction?: Transaction,
+): void {
+  partition.log.push(...records.map((record, index) => ({ ...record, offset: batch + index, batch, transaction })))
+  partition.end = batch + records.length
+}
+
+/** Plain records with the values r1, r2 and so on. Their times are a second apart. */
+export function newRecords(state: State, count: number): readonly KafkaRecord[] {
+  return Array.from({ length: count }, () => {
+    state.records += 1
+    return { key: null, value: `r${state.records}`, headers: [], time: 1000 * state.records }
+  })
+}

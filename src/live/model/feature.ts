@@ -1,0 +1,63 @@
+import fc from "fast-check"
+import type { Steps } from "./exchange.ts"
+import type { Rule } from "./rule.ts"
+
+type Argument = string | number | boolean
+
+/** A command of a run, as it is drawn, shrunk and saved. */
+export interface Call {
+  readonly command: string
+  /** Chooses the API versions of its requests. 0 is the newest that both sides know, 1 the one before, and so on, in a circle. */
+  readonly age: number
+  readonly [name: string]: Argument
+}
+
+/** Something that a client does, in one request or in a few. */
+export interface Command<State> {
+  /** How often it is drawn, beside the other commands of a run. */
+  readonly weight: number
+  readonly takes: { readonly [name: string]: fc.Arbitrary<Argument> }
+  play(state: State, call: Call): Steps
+}
+
+/**
+ * Arguments are relative, as "two before the end" is, so that any part of a run is a run too. A command that makes no sense in
+ * a state does nothing. It changes the state only after an answer, because a server may not offer the request.
+ */
+export function command<State, Arguments extends { readonly [name: string]: Argument }>(
+  weight: number,
+  takes: { readonly [name in keyof Arguments]: fc.Arbitrary<Arguments[name]> },
+  play: (state: State, given: Arguments) => Steps,
+): Command<State> {
+  return { weight, takes, play: (state, call) => play(state, call as unknown as Arguments) }
+}
+
+/** One of some values. Shrinking tries the first. */
+export const oneOf = <const Value extends Argument>(...values: readonly Value[]): fc.Arbitrary<Value> =>
+  fc.constantFrom(...values)
+
+/** A row of the report. Its runs mix its own commands with a few that give them something to work on. */
+export interface Feature<State, Offer> {
+  readonly name: string
+  readonly rules: Readonly<Record<string, Rule>>
+  readonly commands: Readonly<Record<string, Command<State>>>
+  /** Names of commands of other features. */
+  readonly uses?: readonly string[]
+  /** What the server would have to offer, in a few words, if it does not. */
+  lacks?(offer: Offer): string | undefined
+}
+
+/** Says what each answer of a healthy server must be. `Offer` is what a server says about itself before the first run. */
+export interface StrictModel<State = unknown, Offer = unknown> {
+  /** "Kafka" */
+  readonly title: string
+  readonly features: readonly Feature<State, Offer>[]
+  /** Begins a run, and returns its state. */
+  begin(offer: Offer): Steps<State>
+}
+
+export function commandsOf<State>(
+  features: readonly Pick<Feature<State, never>, "commands">[],
+): ReadonlyMap<string, Command<State>> {
+  return new Map(features.flatMap(({ commands }) => Object.entries(commands)))
+}

@@ -1,0 +1,54 @@
+import { isDeepStrictEqual } from "node:util"
+
+/** Stands in a pattern for all values that pass a test. */
+export class Such<Value> {
+  /** Completes "offset …", as "3 or more" does. */
+  readonly says: string
+  /** The value that the real server gives, or could give. */
+  readonly example: Value
+  readonly #test: (value: unknown) => boolean
+
+  constructor(says: string, example: Value, test: (value: Value) => boolean) {
+    this.says = says
+    this.example = example
+    this.#test = test as (value: unknown) => boolean
+  }
+
+  allows(value: unknown): boolean {
+    return this.#test(value)
+  }
+}
+
+export const atLeast = (least: number): Such<number> => new Such(`${least} or more`, least, (value) => value >= least)
+
+/** A refusal with whatever error. `example` is the error of the real server. */
+export const anyError = (example: string): { readonly error: Such<string> } => ({
+  error: new Such("any error", example, () => true),
+})
+
+/** A refusal with one of these errors. */
+export const errors = (...names: readonly string[]): readonly { readonly error: string }[] =>
+  names.map((error) => ({ error }))
+
+/** The answers with these values in these fields. Without `error` it matches no refusal, so `{}` is any success. */
+export type Pattern<Given = Fields> = { readonly [field in keyof Given]?: Given[field] | Such<Given[field]> } & {
+  readonly error?: string | Such<string>
+}
+
+export type Fields = { readonly [field: string]: unknown }
+
+export function matches(pattern: Pattern, answer: Fields): boolean {
+  if ((pattern.error === undefined) !== (answer.error === undefined)) return false
+  return Object.entries(pattern).every(([field, right]) =>
+    right instanceof Such
+      ? answer[field] !== undefined && right.allows(answer[field])
+      : isDeepStrictEqual(right, answer[field]),
+  )
+}
+
+/** One answer that matches. */
+export function exampleOf(pattern: Pattern): Fields {
+  return Object.fromEntries(
+    Object.entries(pattern).map(([field, right]) => [field, right instanceof Such ? right.example : right]),
+  )
+}

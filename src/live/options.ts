@@ -1,0 +1,57 @@
+import type { Call } from "./model/feature.ts"
+
+/** A divergence that was saved, to be run again. */
+export interface SavedCase {
+  readonly id: string
+  readonly calls: readonly Call[]
+}
+
+/** How far a test has come. */
+export interface Progress {
+  readonly phase: "runs" | "together" | "cleanup"
+  readonly runs: number
+  readonly requests: number
+  readonly divergences: number
+  readonly seconds: number
+}
+
+export interface TestOptions {
+  /** The same seed draws the same runs. 1 by default. */
+  readonly seed?: number | undefined
+  /** How many runs, of all features together. */
+  readonly runs?: number | undefined
+  /** Seconds after which no run begins. With `runs`, there is no such limit by default. */
+  readonly budget?: number | undefined
+  /** The names of the features to test. All by default. */
+  readonly features?: readonly string[] | undefined
+  /** Seconds that an answer may take, and that a read may lag. */
+  readonly timeout?: number | undefined
+  /** How many runs go on at once, each with topics or nodes of its own. */
+  readonly parallel?: number | undefined
+  /** Connect to the addresses that the brokers advertise too, and not only to those in the URL. */
+  readonly allowAdvertised?: boolean | undefined
+  /** Test a server although it holds other people's topics or nodes. */
+  readonly allowShared?: boolean | undefined
+  /** The ids of divergences that are accepted. They are reported, and do not fail the test. */
+  readonly known?: readonly string[] | undefined
+  /** Run these cases in place of random ones. */
+  readonly replay?: readonly SavedCase[] | undefined
+  /** Ends the test early. It still removes what it has created. */
+  readonly shouldStop?: (() => boolean) | undefined
+  readonly onProgress?: ((progress: Progress) => void) | undefined
+}
+
+export const defaults = { seed: 1, runs: 400, budget: 30, timeout: 10, parallel: 4 } as const
+
+/** Every topic, group, transactional id and node of a test begins with this. */
+export const ownPrefix = "quorate-test-"
+
+/** What a client needs to connect. */
+export interface Reach {
+  /** `ownPrefix`, and random letters that no other test has. */
+  readonly prefix: string
+  /** In milliseconds. */
+  readonly timeout: number
+  readonly allowAdvertised: boolean
+  readonly allowShared: boolean
+}

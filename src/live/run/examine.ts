@@ -1,0 +1,47 @@
+import { type Call, commandsOf } from "../model/feature.ts"
+import type { Divergence } from "../report.ts"
+import { type Finding, play, type Target } from "./play.ts"
+import { shrink } from "./shrink.ts"
+
+/** Milliseconds that a read may lag in a try of shrinking, or if its rule is known to be broken. */
+export const briefly = 150
+
+const repeats = 3
+
+/** Milliseconds for shrinking one finding. */
+const shrinkingTime = 15_000
+
+export interface Limits {
+  /** Milliseconds that a read may lag. */
+  readonly patience: number
+  readonly isOver: () => boolean
+}
+
+export type Examined = Finding & Pick<Divergence, "repeats">
+
+/** Shrinks a finding against the server, and runs the result again to see how often it shows. */
+export async function examine(target: Target, found: Finding, { patience, isOver }: Limits): Promise<Examined> {
+  const showAgain = async (calls: readonly Call[], wait: number): Promise<Finding | undefined> => {
+    const isIt = ({ id }: Finding): boolean => id === found.id
+    const findings = await play(target, calls, {
+      patience: (rule) => (rule === found.id ? wait : briefly),
+      isOver: (soFar) => soFar.some(isIt) || isOver(),
+    })
+    return findings.find(isIt)
+  }
+
+  let smallest = found
+  const end = performance.now() + shrinkingTime
+  const attempt = async (calls: readonly Call[]): Promise<readonly Call[] | undefined> => {
+    const shown = await showAgain(calls, briefly)
+    smallest = shown ?? smallest
+    return shown?.calls
+  }
+  await shrink(found.calls, commandsOf(target.model.features), attempt, () => isOver() || performance.now() > end)
+
+  // These wait in full, and at the same time.
+  const again = await Promise.all(Array.from({ length: repeats }, () => showAgain(smallest.calls, patience)))
+  const shown = again.filter((one) => one !== undefined)
+  if (shown.length === 0 && smallest.mayLag) return found
+  return isOver() ? smallest : { ...smallest, repeats: { tries: repeats, shown: shown.length } }
+}

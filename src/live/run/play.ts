@@ -1,0 +1,158 @@
+import { setTimeout as sleep } from "node:timers/promises"
+import { type Check, checksOf, type Exchange, type Steps } from "../model/exchange.ts"
+import { type Call, commandsOf, type StrictModel } from "../model/feature.ts"
+import type { Fields } from "../model/pattern.ts"
+import { guarantee, named, type Rule } from "../model/rule.ts"
+import { allowedText, answerText, printable } from "../model/text.ts"
+import type { Line } from "../report.ts"
+import { type Client, NoAnswer, NotOffered, type Server } from "../server.ts"
+
+export const protocolRules = named({
+  "requests-are-answered": guarantee(
+    "Each request in a version that the server offers gets one answer in time, in the format of that version",
+    "Kafka protocol guide, Network and Compatibility; ZooKeeper's zookeeper.jute",
+  ),
+})
+
+const answered = protocolRules["requests-are-answered"]
+
+/** A wrong answer, and the requests that led to it. */
+export interface Finding {
+  readonly id: string
+  readonly rule: Rule
+  readonly lines: readonly Line[]
+  readonly expected: string
+  /** The calls up to the one that got the answer. */
+  readonly calls: readonly Call[]
+  /** The model said that the answer may lag, so it is wrong only if it stayed so for long enough. */
+  readonly mayLag: boolean
+}
+
+export interface Watcher {
+  /** Milliseconds for which a read that may lag is sent again while it breaks the rule with this name. */
+  patience(rule: string): number
+  isOver(findings: readonly Finding[]): boolean
+  onRequest?(): void
+  onCheck?(rule: Rule, isKept: boolean): void
+  /** A call has sent requests. */
+  onCall?(call: Call, endedRun: boolean): void
+}
+
+export interface Target {
+  readonly model: StrictModel
+  readonly server: Server
+}
+
+/** Runs some calls against a server, on topics or nodes of their own, and returns the first finding of each id. */
+export async function play({ model, server }: Target, calls: readonly Call[], watcher: Watcher): Promise<Finding[]> {
+  const client = server.newClient()
+  try {
+    return await new Run(client, watcher).all(model, server.offer, calls)
+  } finally {
+    await client.close()
+  }
+}
+
+class Run {
+  readonly #client: Client
+  readonly #watcher: Watcher
+  readonly #findings: Finding[] = []
+  readonly #calls: Call[] = []
+  #lines: Line[] = []
+  /** The state of the server is unknown. */
+  #isSpoiled = false
+
+  constructor(client: Client, watcher: Watcher) {
+    this.#client = client
+    this.#watcher = watcher
+  }
+
+  async all(model: StrictModel, offer: unknown, calls: readonly Call[]): Promise<Finding[]> {
+    const commands = commandsOf(model.features)
+    const state = await this.#follow(model.begin(offer), 0)
+    // Every run begins the same way, so a report leaves that out.
+    this.#lines = []
+    for (const call of state === undefined ? [] : calls) {
+      if (this.#isOver()) break
+      const before = this.#lines.length
+      this.#calls.push(call)
+      const steps = commands.get(call.command)?.play(state, call)
+      if (steps !== undefined) await this.#follow(steps, call.age)
+      if (this.#lines.length > before) this.#watcher.onCall?.(call, this.#isSpoiled)
+    }
+    return this.#findings
+  }
+
+  #isOver(): boolean {
+    return this.#isSpoiled || this.#watcher.isOver(this.#findings)
+  }
+
+  /** Undefined if the steps did not come to their end. */
+  async #follow<Result>(steps: Steps<Result>, age: number): Promise<Result | undefined> {
+    let next = steps.next()
+    while (next.done !== true) {
+      const answer = await this.#exchange(next.value, age)
+      if (answer === undefined || this.#isOver()) return undefined
+      next = steps.next(answer)
+    }
+    return next.value
+  }
+
+  async #exchange(exchange: Exchange, age: number): Promise<Fields | undefined> {
+    try {
+      const { answer, via, checks } = await this.#settled(exchange, age)
+      const lineAbout = (check?: Check): Line => ({
+        request: printable(exchange.says),
+        answer: answerText(exchange, answer, check?.expectation),
+        via,
+      })
+      this.#watcher.onCheck?.(answered, true)
+      for (const check of checks) {
+        const [rule] = check.expectation
+        this.#watcher.onCheck?.(rule, check.isKept)
+        if (!check.isKept)
+          this.#find(rule.name, rule, lineAbout(check), allowedText(check.expectation), exchange.mayLag)
+      }
+      this.#lines.push(lineAbout())
+      this.#isSpoiled = exchange.writes === true && checks[0]?.isKept === false
+      return answer
+    } catch (error) {
+      if (error instanceof NoAnswer) this.#unanswered(exchange, error)
+      else if (!(error instanceof NotOffered)) throw error
+      return undefined
+    }
+  }
+
+  /** Sends a request, and again while its answer may still become right. */
+  async #settled(
+    exchange: Exchange,
+    age: number,
+  ): Promise<{ readonly answer: Fields; readonly via?: string | undefined; readonly checks: readonly Check[] }> {
+    const start = performance.now()
+    for (let pause = 5; ; pause = Math.min(2 * pause, 200)) {
+      this.#watcher.onRequest?.()
+      const waited = performance.now() - start
+      const sent = await this.#client.send(exchange.f, exchange.request, age)
+      const checks = checksOf(exchange, sent.answer)
+      const mayHeal = ({ isKept, expectation: [rule] }: Check): boolean =>
+        !isKept && waited < this.#watcher.patience(rule.name)
+      if (exchange.mayLag !== true || !checks.some(mayHeal)) return { ...sent, checks }
+      // An answer that had no time to become right is not judged.
+      if (this.#isOver()) throw new NotOffered()
+      await sleep(pause)
+    }
+  }
+
+  #unanswered({ f, says, expect: [first] }: Exchange, { message }: NoAnswer): void {
+    const line = { request: printable(says), answer: printable(message) }
+    this.#watcher.onCheck?.(answered, false)
+    this.#find(`${answered.name}/${f}`, answered, line, first === undefined ? "an answer" : allowedText(first))
+    this.#lines.push(line)
+    this.#isSpoiled = true
+  }
+
+  #find(id: string, rule: Rule, last: Line, expected: string, mayLag = false): void {
+    if (this.#findings.some((one) => one.id === id)) return
+    this.#findings.push({ id, rule, lines: [...this.#lines, last], expected, calls: [...this.#calls], mayLag })
+  }
+}

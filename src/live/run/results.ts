@@ -1,0 +1,39 @@
+import type { Feature } from "../model/feature.ts"
+import type { Divergence, FeatureResult, TestReport } from "../report.ts"
+import type { Search } from "./search.ts"
+
+type Row = Pick<Feature<unknown, unknown>, "name" | "rules" | "lacks">
+
+/** The rows of the report, and the divergences in their order. */
+export function resultsOf(
+  rows: readonly Row[],
+  offer: unknown,
+  { tally, findings }: Search,
+  known: readonly string[],
+): Pick<TestReport, "features" | "divergences"> {
+  const divergences = rows.flatMap(({ name: feature, rules }) =>
+    [...findings.values()]
+      .filter(({ rule }) => rule.name in rules)
+      .toSorted((a, b) => a.id.localeCompare(b.id, "en"))
+      .map(({ mayLag: _, ...finding }): Divergence => ({ ...finding, feature, isKnown: known.includes(finding.id) })),
+  )
+  const features = rows.map(({ name, rules: all, lacks }): FeatureResult => {
+    const rules = Object.values(all).map((rule) => tally.resultOf(rule))
+    const reason = lacks?.(offer)
+    if (divergences.some(({ feature }) => feature === name)) return { name, status: "diverges", rules }
+    if (reason !== undefined) return { name, status: "not offered", reason, rules }
+    return { name, status: rules.some(({ checks }) => checks > 0) ? "passed" : "not checked", rules }
+  })
+  return { features, divergences }
+}
+
+export function verdictOf(
+  { features, divergences, stoppedBy }: Pick<TestReport, "features" | "divergences" | "stoppedBy">,
+  wanted: readonly string[],
+): TestReport["verdict"] {
+  if (divergences.some(({ rule, isKnown }) => rule.kind === "guarantee" && !isKnown)) return "violated"
+  if (stoppedBy === "interrupt" || stoppedBy === "server") return "undecided"
+  const isUnchecked = ({ name, status }: FeatureResult): boolean => status === "not checked" && wanted.includes(name)
+  const hasChecked = features.some(({ rules }) => rules.some(({ checks }) => checks > 0))
+  return features.some(isUnchecked) || !hasChecked ? "unreached" : "passed"
+}

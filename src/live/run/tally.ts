@@ -1,0 +1,39 @@
+import type { Call } from "../model/feature.ts"
+import type { Rule } from "../model/rule.ts"
+import type { RuleResult } from "../report.ts"
+
+interface Count {
+  all: number
+  bad: number
+}
+
+function count(counts: Map<string, Count>, name: string, isBad: boolean): void {
+  const { all, bad } = counts.get(name) ?? { all: 0, bad: 0 }
+  counts.set(name, { all: all + 1, bad: bad + Number(isBad) })
+}
+
+/** Counts what the runs of a test have really done. */
+export class Tally {
+  runs = 0
+  requests = 0
+  readonly #rules = new Map<string, Count>()
+  readonly #commands = new Map<string, Count>()
+
+  check({ name }: Rule, isKept: boolean): void {
+    count(this.#rules, name, !isKept)
+  }
+
+  call({ command }: Call, endedRun: boolean): void {
+    count(this.#commands, command, endedRun)
+  }
+
+  resultOf(rule: Rule): RuleResult {
+    const { all = 0, bad = 0 } = this.#rules.get(rule.name) ?? {}
+    return { ...rule, checks: all, failures: bad }
+  }
+
+  /** The commands that end most runs in which they stand. They would hide all that comes after them. */
+  get spoilers(): readonly string[] {
+    return [...this.#commands].filter(([, { all, bad }]) => bad >= 5 && 2 * bad > all).map(([name]) => name)
+  }
+}

@@ -1,0 +1,34 @@
+import type { Fields } from "./model/pattern.ts"
+import type { VersionUse } from "./report.ts"
+
+/** The server hung, closed the connection, or sent something that is no answer. The message says which. */
+export class NoAnswer extends Error {}
+
+/** The server has no version of an API that can carry this request. The rest of the command is left out. */
+export class NotOffered extends Error {}
+
+/** The connections of one run. All that it creates has a name that no other run uses. */
+export interface Client {
+  /** Sends a request of the model. `via` names its API and version, where they can differ. */
+  send(f: string, request: Fields, age: number): Promise<{ readonly answer: Fields; readonly via?: string | undefined }>
+  /** Removes what the run has created, as far as it can. Never throws. */
+  close(): Promise<void>
+}
+
+/** A live server, or a cluster of them, that has been found safe to test. */
+export interface Server<Offer = unknown> {
+  /** "3 brokers" */
+  readonly about: string
+  readonly offer: Offer
+  newClient(): Client
+  isAlive(): Promise<boolean>
+  /** The API versions that the server offers, and those that were used so far. */
+  versions(): readonly VersionUse[]
+  /** Removes what clients have left, and returns the names of all that is still there. Never throws. */
+  close(): Promise<readonly string[]>
+}
+
+export interface Address {
+  readonly host: string
+  readonly port: number
+}

@@ -1,0 +1,99 @@
+import { randomBytes } from "node:crypto"
+import { QuorateError } from "../errors.ts"
+import { suggestion } from "../spec/nearest.ts"
+import { connectToKafka } from "./kafka/client/cluster.ts"
+import { kafkaModel } from "./kafka/model/index.ts"
+import type { StrictModel } from "./model/feature.ts"
+import { defaults, ownPrefix, type Progress, type Reach, type TestOptions } from "./options.ts"
+import type { TestReport } from "./report.ts"
+import { protocolRules } from "./run/play.ts"
+import { resultsOf, verdictOf } from "./run/results.ts"
+import { Search } from "./run/search.ts"
+import type { Address, Server } from "./server.ts"
+import { parseUrl, type ServerUrl } from "./url.ts"
+
+interface LiveSystem {
+  readonly model: StrictModel
+  connect(addresses: readonly Address[], reach: Reach): Promise<Server>
+}
+
+const systems = {
+  kafka: { model: kafkaModel, connect: connectToKafka },
+} as unknown as Record<ServerUrl["system"], LiveSystem>
+
+/** Sends random requests to a live server, compares each answer with a strict model, and shrinks each divergence. */
+export async function testServer(url: string, options: TestOptions = {}): Promise<TestReport> {
+  const start = performance.now()
+  const { system, addresses } = parseUrl(url)
+  const { model, connect } = systems[system]
+  const { seed = defaults.seed, known = [], replay, shouldStop = () => false } = options
+  const wanted = chosenFeatures(model, options.features)
+  const timeout = (options.timeout ?? defaults.timeout) * 1000
+  const server = await connect(addresses, {
+    prefix: `${ownPrefix}${randomBytes(4).toString("hex")}`,
+    timeout,
+    allowAdvertised: options.allowAdvertised === true,
+    allowShared: options.allowShared === true,
+  })
+
+  const search = new Search(
+    { model, server },
+    {
+      features: model.features.filter(({ name, lacks }) => wanted.includes(name) && !lacks?.(server.offer)),
+      seed,
+      runs: options.runs ?? (options.budget === undefined ? defaults.runs : Number.POSITIVE_INFINITY),
+      budget: (options.budget ?? ((options.runs ?? replay) ? Number.POSITIVE_INFINITY : defaults.budget)) * 1000,
+      patience: timeout / 2,
+      parallel: options.parallel ?? defaults.parallel,
+      shouldStop,
+    },
+  )
+  const { tally, findings } = search
+  const seconds = (): number => (performance.now() - start) / 1000
+  let phase: Progress["phase"] = "runs"
+  const progress = (): Progress => ({
+    phase,
+    runs: tally.runs,
+    requests: tally.requests,
+    divergences: findings.size,
+    seconds: seconds(),
+  })
+  const ticker = setInterval(() => options.onProgress?.(progress()), 200)
+  let leftovers: readonly string[]
+  try {
+    await (replay === undefined ? search.explore() : search.replay(replay))
+  } finally {
+    phase = "cleanup"
+    leftovers = await server.close()
+    clearInterval(ticker)
+  }
+
+  const rows = [{ name: "protocol", rules: protocolRules }, ...model.features]
+  const results = {
+    ...(search.stoppedBy && { stoppedBy: search.stoppedBy }),
+    ...resultsOf(rows, server.offer, search, known),
+  }
+  return {
+    system,
+    url,
+    server: server.about,
+    verdict: verdictOf(results, replay === undefined ? wanted : []),
+    seed,
+    runs: tally.runs,
+    requests: tally.requests,
+    seconds: seconds(),
+    ...results,
+    versions: server.versions(),
+    notSeen: (replay?.map(({ id }) => id) ?? known).filter((id) => !findings.has(id)),
+    leftovers,
+    notes: tally.spoilers.map((name) => `Later runs left out the command ${name}, because it ended most runs.`),
+  }
+}
+
+function chosenFeatures({ features }: StrictModel, names: readonly string[] | undefined): readonly string[] {
+  const all = features.map(({ name }) => name)
+  for (const name of names ?? [])
+    if (!all.includes(name))
+      throw new QuorateError("USAGE", `expected a feature, found ${name}${suggestion(name, all)}`)
+  return names ?? all
+}

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import type { History } from "./history.ts"
+import type { History } from "../src/live/together/history.ts"
 import type { ServerProcesses } from "./servers/server-processes.ts"
 import { waitFor } from "./waiting.ts"
 

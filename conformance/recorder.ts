@@ -1,5 +1,5 @@
+import type { History } from "../src/live/together/history.ts"
 import type { Recording } from "./faults.ts"
-import type { History } from "./history.ts"
 import { recordKafka } from "./kafka/record.ts"
 import type { Release } from "./servers/jars.ts"
 import { KafkaCluster } from "./servers/kafka-cluster.ts"

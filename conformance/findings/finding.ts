@@ -1,5 +1,5 @@
 import { historyOf, judgeHistory } from "../../src/index.ts"
-import type { History } from "../history.ts"
+import type { History } from "../../src/live/together/history.ts"
 import type { KafkaRelease } from "../servers/kafka-settings.ts"
 
 export interface Attempt {

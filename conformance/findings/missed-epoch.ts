@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { fetchFrom, produce } from "../kafka/calls/logs.ts"
+import { fetchFrom, produce } from "../../src/live/together/kafka/calls/logs.ts"
 import { waitFor } from "../waiting.ts"
 import { type Attempt, type Finding, judged, type RecordedOutcome } from "./finding.ts"
 import { Stage } from "./stage.ts"

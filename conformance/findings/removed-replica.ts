@@ -1,5 +1,5 @@
+import { fetchFrom } from "../../src/live/together/kafka/calls/logs.ts"
 import type { PartitionMetadata } from "../../src/wire/kafka/messages.ts"
-import { fetchFrom } from "../kafka/calls/logs.ts"
 import { waitFor } from "../waiting.ts"
 import { type Attempt, type Finding, judged, type RecordedOutcome } from "./finding.ts"
 import { Stage } from "./stage.ts"

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises"
+import { History } from "../../src/live/together/history.ts"
+import { pick } from "../../src/live/together/random.ts"
+import { ZooKeeperClient } from "../../src/live/together/zookeeper/client.ts"
+import { work } from "../../src/live/together/zookeeper/workload.ts"
 import { type Recording, strike } from "../faults.ts"
-import { History } from "../history.ts"
-import { pick } from "../random.ts"
 import type { ZooKeeperEnsemble } from "../servers/zookeeper-ensemble.ts"
 import { waitFor } from "../waiting.ts"
-import { ZooKeeperClient } from "./client.ts"
-import { work } from "./workload.ts"
 
 /** Reads a node and all below it, by a new session that has synced. */
 async function readAll(client: ZooKeeperClient, path: string): Promise<void> {

@@ -1,10 +1,10 @@
 import type { RequestVector } from "../../src/judge/vectors/vector.ts"
+import { History } from "../../src/live/together/history.ts"
+import { ZooKeeperClient } from "../../src/live/together/zookeeper/client.ts"
 import type { Operation } from "../../src/wire/zookeeper/operations.ts"
-import { History } from "../history.ts"
 import { ZooKeeperEnsemble } from "../servers/zookeeper-ensemble.ts"
 import type { VectorTarget } from "../vector-target.ts"
 import { waitFor } from "../waiting.ts"
-import { ZooKeeperClient } from "./client.ts"
 
 const root = "/vectors"
 

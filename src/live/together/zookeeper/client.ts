@@ -1,7 +1,11 @@
-import type { Operation } from "../../src/wire/zookeeper/operations.ts"
-import { Session, type Success } from "../../src/wire/zookeeper/session.ts"
+import type { Operation } from "../../../wire/zookeeper/operations.ts"
+import { Session, type Success } from "../../../wire/zookeeper/session.ts"
 import type { History, Outcome } from "../history.ts"
-import type { ZooKeeperServer } from "../servers/zookeeper-server.ts"
+
+export interface ZooKeeperServer {
+  readonly id: number
+  readonly clientPort: number
+}
 
 export const sessionTimeout = 3000
 

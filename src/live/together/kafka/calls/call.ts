@@ -1,5 +1,5 @@
-import type { CallOptions } from "../../../src/wire/kafka/connection.ts"
-import type { Answers, Api, Requests } from "../../../src/wire/kafka/messages.ts"
+import type { CallOptions } from "../../../../wire/kafka/connection.ts"
+import type { Answers, Api, Requests } from "../../../../wire/kafka/messages.ts"
 
 /** One request, and how a history shows it and its answer. */
 export interface Call<A extends Api, Observed> extends CallOptions {

@@ -1,4 +1,4 @@
-import type { KafkaRecord } from "../../src/wire/kafka/records.ts"
+import type { KafkaRecord } from "../../../wire/kafka/records.ts"
 import type { Outcome } from "../history.ts"
 import type { Partition } from "./calls/call.ts"
 import { commitOffset, committed } from "./calls/groups.ts"

@@ -1,4 +1,4 @@
-import { only, type PartitionMetadata } from "../../../src/wire/kafka/messages.ts"
+import { only, type PartitionMetadata } from "../../../../wire/kafka/messages.ts"
 import { call, uncertain } from "./call.ts"
 
 function seenOf({ partitionIndex, leaderId, leaderEpoch, replicaNodes, isrNodes }: PartitionMetadata) {

@@ -1,5 +1,5 @@
 import * as fc from "fast-check"
-import type { Api } from "../../../src/wire/kafka/messages.ts"
+import type { Api } from "../../../../wire/kafka/messages.ts"
 import { pick, weighted } from "../../random.ts"
 import { type Call, type Partition, split } from "../calls/call.ts"
 import { epochEnd, fetchFrom, offsets, produce } from "../calls/logs.ts"

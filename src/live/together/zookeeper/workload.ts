@@ -1,9 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import * as fc from "fast-check"
-import type { Operation, WriteOperation } from "../../src/wire/zookeeper/operations.ts"
+import type { Operation, WriteOperation } from "../../../wire/zookeeper/operations.ts"
 import { pick, weighted } from "../random.ts"
-import type { ZooKeeperServer } from "../servers/zookeeper-server.ts"
-import { sessionTimeout, type ZooKeeperClient } from "./client.ts"
+import { sessionTimeout, type ZooKeeperClient, type ZooKeeperServer } from "./client.ts"
 
 /** What a client does next. */
 interface Step {

@@ -1,5 +1,5 @@
-import { only } from "../../../src/wire/kafka/messages.ts"
-import { readBatches, type Sequence, withoutAborted, writeBatch } from "../../../src/wire/kafka/records.ts"
+import { only } from "../../../../wire/kafka/messages.ts"
+import { readBatches, type Sequence, withoutAborted, writeBatch } from "../../../../wire/kafka/records.ts"
 import { call, type Partition, split, uncertain, uncertainWithAll } from "./call.ts"
 
 const acksNumbers = { all: -1, 1: 1, 0: 0 }

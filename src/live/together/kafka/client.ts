@@ -1,22 +1,26 @@
-import type { Connection } from "../../src/wire/kafka/connection.ts"
-import { errorName } from "../../src/wire/kafka/errors.ts"
-import type { Api } from "../../src/wire/kafka/messages.ts"
+import type { Connection } from "../../../wire/kafka/connection.ts"
+import { errorName } from "../../../wire/kafka/errors.ts"
+import type { Api } from "../../../wire/kafka/messages.ts"
 import type { History, Outcome } from "../history.ts"
-import type { KafkaCluster } from "../servers/kafka-cluster.ts"
 import type { Call } from "./calls/call.ts"
 
 /** What a client knows after a call. */
 export type Result<Observed> = Outcome<Omit<Observed, "errorCode">>
 
+/** Opens connections to brokers. Undefined if nobody answers. */
+export interface Cluster {
+  connect(broker: number): Promise<Connection | undefined>
+}
+
 /** One process of a history. It never repeats a request. */
 export class KafkaClient {
-  readonly #cluster: KafkaCluster
+  readonly #cluster: Cluster
   readonly #history: History
   readonly #process: string | number
   readonly #connections = new Map<number, Connection>()
   #values = 0
 
-  constructor(cluster: KafkaCluster, history: History, process: string | number) {
+  constructor(cluster: Cluster, history: History, process: string | number) {
     this.#cluster = cluster
     this.#history = history
     this.#process = process

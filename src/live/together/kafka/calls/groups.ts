@@ -1,4 +1,4 @@
-import { only } from "../../../src/wire/kafka/messages.ts"
+import { only } from "../../../../wire/kafka/messages.ts"
 import { call, type Partition, split, uncertainWithAll } from "./call.ts"
 import type { Position } from "./logs.ts"
 

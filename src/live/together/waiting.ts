@@ -1,0 +1,14 @@
+import { setTimeout as sleep } from "node:timers/promises"
+
+/** Asks again and again until the answer is neither undefined nor false. */
+export async function waitFor<Answer>(
+  what: string,
+  ask: () => Promise<Answer | undefined | false> | Answer | undefined | false,
+  { seconds = 60, pause = 50 } = {},
+): Promise<Answer> {
+  for (const end = performance.now() + seconds * 1000; performance.now() < end; await sleep(pause)) {
+    const answer = await ask()
+    if (answer !== undefined && answer !== false) return answer
+  }
+  throw new Error(`Waited ${seconds} seconds in vain for ${what}.`)
+}

@@ -1,4 +1,7 @@
-/** The kinds of mistake a user can make, and `MEMORY` where memory ran out; the command line maps them to exit codes. */
+/**
+ * The kinds of mistake a user can make, `MEMORY` where memory ran out, and `UNREACHABLE` where a server cannot be reached. The
+ * command line maps them to exit codes.
+ */
 export const errorCodes = [
   "USAGE",
   "UNKNOWN_MODEL",
@@ -12,6 +15,7 @@ export const errorCodes = [
   "STEP_NOT_ENABLED",
   "FILE",
   "MEMORY",
+  "UNREACHABLE",
 ] as const
 
 export type ErrorCode = (typeof errorCodes)[number]

@@ -55,6 +55,19 @@ export function quorate(
   demonstration = toyDemonstration,
   systems: readonly System[] = toySystems,
 ): Result {
+  const { io, result } = toyIo(changes)
+  const code = main(argv, io, { systems, root, demonstration })
+  if (typeof code !== "number") throw new Error("this command talks to a server, so run it with quorateLive")
+  return result(code)
+}
+
+/** The same for a command that talks to a server. */
+export async function quorateLive(root: string, argv: readonly string[], changes: Partial<Io> = {}): Promise<Result> {
+  const { io, result } = toyIo(changes)
+  return result(await main(argv, io, { systems: toySystems, root }))
+}
+
+function toyIo(changes: Partial<Io>): { readonly io: Io; readonly result: (code: number) => Result } {
   const out: string[] = []
   const err: string[] = []
   let time = 0
@@ -75,6 +88,5 @@ export function quorate(
     isVerbose: false,
     ...changes,
   }
-  const code = main(argv, io, { systems, root, demonstration })
-  return { code, out: out.join("\n"), err: err.join("\n") }
+  return { io, result: (code) => ({ code, out: out.join("\n"), err: err.join("\n") }) }
 }

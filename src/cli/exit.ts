@@ -1,6 +1,9 @@
 import type { Verdict } from "../engine/index.ts"
 import type { ErrorCode } from "../errors.ts"
 
+/** A command that talks to a server gives its exit code later. All others give it at once. */
+export type Exit = number | Promise<number>
+
 /** The exit code of each verdict. */
 export const exitCodes = {
   holds: 0,
@@ -14,6 +17,7 @@ export const exitCodes = {
 
 const exitUsage = 64
 const exitBadSpec = 65
+const exitUnreachable = 69
 export const exitBug = 70
 export const exitUnwritable = 74
 export const exitInterrupted = 130
@@ -35,6 +39,7 @@ export const errorExitCodes = {
   STEP_NOT_ENABLED: exitCodes.undecided,
   FILE: exitBadSpec,
   MEMORY: exitCodes.undecided,
+  UNREACHABLE: exitUnreachable,
 } as const satisfies Record<ErrorCode, number>
 
 /** The exit code for several results: an interrupt, then a violation, then undecided, then an unreached goal. */

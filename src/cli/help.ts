@@ -22,8 +22,9 @@ Every command takes --help. Every command except demo and help takes --json: one
 Exit codes
   0    fine                          64   wrong command line
   1    a promise is violated         65   wrong scenario, trace, history or report file
-  2    undecided                     70   a bug in quorate
-  3    a goal was not reached        74   the results could not be written
+  2    undecided                     69   a server cannot be reached
+  3    a goal was not reached        70   a bug in quorate
+                                     74   the results could not be written
                                      130  stopped by Ctrl-C (129 and 143: by SIGHUP and SIGTERM)
 
 Examples

@@ -13,6 +13,7 @@ import { vectors, vectorsHelp } from "./commands/vectors.ts"
 import type { Context, Demonstration } from "./context.ts"
 import { demo, kip101 } from "./demo/command.ts"
 import { demoHelp } from "./demo/help.ts"
+import type { Exit } from "./exit.ts"
 import { mainHelp } from "./help.ts"
 import type { Io } from "./io.ts"
 import { judge } from "./judge/command.ts"
@@ -33,7 +34,7 @@ import { surviveHelp } from "./survive/help.ts"
 import { version } from "./version.ts"
 
 interface Command {
-  readonly run: (args: readonly string[], context: Context) => number
+  readonly run: (args: readonly string[], context: Context) => Exit
   readonly help: string
 }
 
@@ -67,14 +68,14 @@ export function main(
   argv: readonly string[],
   io: Io,
   { systems, root = packageRoot, demonstration = kip101 }: Parts,
-): number {
+): Exit {
   const [name = ""] = argv
   return runCommand(argv, io, commands.has(name) ? name : undefined, (help) =>
     dispatch(argv, { io, systems, root, demonstration, help }),
   )
 }
 
-function dispatch(argv: readonly string[], context: Context): number {
+function dispatch(argv: readonly string[], context: Context): Exit {
   const [first, ...rest] = argv
   if (first === undefined || first === "--help" || first === "-h") return context.help(mainHelp)
   if (first === "--version" || first === "-V") {

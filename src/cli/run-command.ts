@@ -1,6 +1,6 @@
 import { isOutOfMemory, QuorateError } from "../errors.ts"
 import type { Context } from "./context.ts"
-import { errorExitCodes, exitBug } from "./exit.ts"
+import { type Exit, errorExitCodes, exitBug } from "./exit.ts"
 import type { Io } from "./io.ts"
 import { commandLine } from "./print/command-line.ts"
 import { memoryRanOut } from "./process/machine-memory.ts"
@@ -10,20 +10,24 @@ export function runCommand(
   argv: readonly string[],
   io: Io,
   name: string | undefined,
-  command: (help: Context["help"]) => number,
-): number {
+  command: (help: Context["help"]) => Exit,
+): Exit {
   const printHelp = (text: string): number => {
     for (const line of text.replaceAll(/^\$ quorate/gm, `  ${io.program}`).split("\n")) io.out(line)
     return 0
   }
-  try {
-    return command(printHelp)
-  } catch (error) {
+  const printError = (error: unknown): number => {
     io.status("")
     const { exitCode, json, lines } = mistakeOrBug(error, argv, name, io)
     if (argv.includes("--json")) io.out(JSON.stringify({ error: json }, null, 2))
     for (const line of lines) io.err(line)
     return exitCode
+  }
+  try {
+    const exit = command(printHelp)
+    return typeof exit === "number" ? exit : exit.catch(printError)
+  } catch (error) {
+    return printError(error)
   }
 }
 
@@ -71,7 +75,7 @@ function mistakeOrBug(error: unknown, argv: readonly string[], name: string | un
 /** What to do after a mistake; nothing more where the message names a command. */
 function nextStep({ code, message }: QuorateError, command: string | undefined, program: string): readonly string[] {
   if (message.includes(`\n  ${program} `)) return []
-  if (command === "merge" || command === "survive" || command === "judge") return [`See ${program} help ${command}`]
+  if (["merge", "survive", "judge", "test"].includes(command ?? "")) return [`See ${program} help ${command}`]
   switch (code) {
     case "USAGE":
       return [`See ${program} help${command === undefined ? "" : ` ${command}`}`]

@@ -4,4 +4,4 @@ import { compileQuickly } from "./process/compiler.ts"
 import { work } from "./process/worker-io.ts"
 
 compileQuickly()
-work((argv, io) => main(argv, io, { systems }))
+await work((argv, io) => main(argv, io, { systems }))

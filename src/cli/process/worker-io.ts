@@ -1,6 +1,7 @@
 import { availableParallelism } from "node:os"
 import { parentPort, workerData } from "node:worker_threads"
 import { invariant } from "../../errors.ts"
+import type { Exit } from "../exit.ts"
 import type { Io } from "../io.ts"
 import { checkpointFile } from "./checkpoint-file.ts"
 import { newMemoryWatch } from "./memory-watch.ts"
@@ -36,5 +37,6 @@ const io: Io = {
 }
 
 /** Runs the command of this thread, and sends its exit code to the main thread. */
-export const work = (command: (argv: readonly string[], io: Io) => number): void =>
-  send({ kind: "exit", code: command(input.argv, io) })
+export async function work(command: (argv: readonly string[], io: Io) => Exit): Promise<void> {
+  send({ kind: "exit", code: await command(input.argv, io) })
+}

@@ -46,12 +46,12 @@ test("an old broker gets the highest version that it knows, and no request that 
     }),
   ).listen(0, "127.0.0.1")
   await once(server, "listening")
-  const connection = await Connection.open("127.0.0.1", (server.address() as AddressInfo).port)
+  const connection = await Connection.open({ host: "127.0.0.1", port: (server.address() as AddressInfo).port })
   try {
-    expect([undefined, 5, 2].map((most) => connection?.versionOf("Produce", most))).toEqual([7, 5, undefined])
-    expect(await connection?.call("Metadata", {})).toBe("UNSUPPORTED_VERSION")
+    expect([undefined, 5, 2].map((most) => connection.versionOf("Produce", most))).toEqual([7, 5, undefined])
+    expect(await connection.call("Metadata", {})).toBe("UNSUPPORTED_VERSION")
   } finally {
-    connection?.close()
+    connection.close()
     server.close()
   }
 })

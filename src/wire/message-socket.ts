@@ -1,68 +1,115 @@
-import { connect, type Socket } from "node:net"
+import type { Socket } from "node:net"
 import { setImmediate as nextTurn } from "node:timers/promises"
+import { type Address, type DialOptions, dial, tlsTrouble } from "./dial.ts"
+import { Trouble } from "./trouble.ts"
+
+/** A longer message is refused when its length arrives. */
+export const maxMessageBytes = 32 * 2 ** 20
 
 interface Listener {
+  /** If it throws, the connection closes: with that `Trouble`, or else as `garbled`. */
   readonly onMessage: (message: Buffer) => void
-  readonly onClose: () => void
+  /** Called once. No message follows it. */
+  readonly onClose: (trouble: Trouble) => void
 }
 
-/** A connection to a server whose messages begin with their length: Kafka's and ZooKeeper's do. */
+/** A connection to a server whose messages begin with their length: Kafka's and ZooKeeper's do. It trusts no byte. */
 export class MessageSocket {
   readonly #socket: Socket
+  readonly #listener: Listener
+  #trouble: Trouble | undefined
 
-  private constructor(socket: Socket) {
+  private constructor(socket: Socket, listener: Listener) {
     this.#socket = socket
+    this.#listener = listener
+    void this.#read()
   }
 
-  /** Undefined if nobody answers. */
-  static open(port: number, listener: Listener, host = "127.0.0.1"): Promise<MessageSocket | undefined> {
-    return new Promise((resolve) => {
-      const socket = connect({ port, host, noDelay: true, timeout: 1000 })
-      const giveUp = () => {
-        socket.destroy()
-        resolve(undefined)
-      }
-      socket.once("timeout", giveUp)
-      socket.once("error", giveUp)
-      socket.once("connect", () => {
-        socket.off("timeout", giveUp)
-        socket.setTimeout(0)
-        resolve(new MessageSocket(socket))
-        void read(socket, listener)
-      })
-    })
+  /** Throws `Trouble`. */
+  static async open(address: Address, listener: Listener, options: DialOptions): Promise<MessageSocket> {
+    return new MessageSocket(await dial(address, options), listener)
   }
 
   get isOpen(): boolean {
-    return this.#socket.writable
+    return this.#trouble === undefined
+  }
+
+  /** Why the connection has ended. */
+  get trouble(): Trouble | undefined {
+    return this.#trouble
   }
 
   send(message: Buffer): void {
     const length = Buffer.alloc(4)
     length.writeInt32BE(message.length)
-    this.#socket.write(Buffer.concat([length, message]))
+    if (this.#socket.writable) this.#socket.write(Buffer.concat([length, message]))
   }
 
-  close(): void {
+  close(trouble = new Trouble("closedByUs", "the client closed the connection")): void {
+    if (!this.isOpen) return
+    this.#trouble = trouble
     this.#socket.destroy()
+    queueMicrotask(() => this.#listener.onClose(trouble))
   }
-}
 
-async function read(socket: Socket, { onMessage, onClose }: Listener): Promise<void> {
-  let received = Buffer.alloc(0)
-  try {
-    for await (const bytes of socket) {
-      received = Buffer.concat([received, bytes])
-      while (received.length >= 4 && received.length >= 4 + received.readInt32BE(0)) {
-        const end = 4 + received.readInt32BE(0)
-        onMessage(received.subarray(4, end))
-        received = received.subarray(end)
+  async #read(): Promise<void> {
+    try {
+      for await (const message of messagesOf(this.#socket)) {
+        if (!this.isOpen) return
+        this.#deliver(message)
         // The client that waits for this message goes on before it gets the next one.
         await nextTurn()
       }
+      this.close(new Trouble("closedByServer", "the server closed the connection"))
+    } catch (error) {
+      this.close(error instanceof Trouble ? error : brokenBy(error as NodeJS.ErrnoException))
     }
-  } catch {
-    // A connection that breaks is a closed one.
   }
-  onClose()
+
+  #deliver(message: Buffer): void {
+    try {
+      this.#listener.onMessage(message)
+    } catch (error) {
+      const reason = `the server sent a message that cannot be read: ${(error as Error).message}`
+      this.close(error instanceof Trouble ? error : new Trouble("garbled", reason))
+    }
+  }
+}
+
+function brokenBy(error: NodeJS.ErrnoException): Trouble {
+  if (error.code?.startsWith("ERR_SSL")) return tlsTrouble(error)
+  return new Trouble("closedByServer", "the server closed the connection")
+}
+
+/** Joins chunks only when a length or a message is complete, so the time is linear. */
+async function* messagesOf(socket: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  let chunks: Buffer[] = []
+  let size = 0
+  let needed = 4
+  for await (const chunk of socket) {
+    chunks.push(chunk)
+    size += chunk.length
+    if (size < needed) continue
+    let bytes = Buffer.concat(chunks)
+    for (needed = endOfMessage(bytes); bytes.length >= needed; needed = endOfMessage(bytes)) {
+      yield bytes.subarray(4, needed)
+      bytes = bytes.subarray(needed)
+    }
+    chunks = [bytes]
+    size = bytes.length
+  }
+  if (size > 0) throw new Trouble("closedByServer", "the server closed the connection in the middle of a message")
+}
+
+/** How many bytes the first message needs, as far as it is known yet. */
+function endOfMessage(bytes: Buffer): number {
+  if (bytes.length < 4) return 4
+  const length = bytes.readInt32BE()
+  if (length >= 0 && length <= maxMessageBytes) return 4 + length
+  const start = bytes.toString("latin1", 0, 4)
+  const isTlsAlert = bytes.readUInt16BE() === 0x1503
+  if (isTlsAlert) throw new Trouble("denied", "the server speaks TLS. Set security.protocol to SSL or SASL_SSL")
+  const text = /^[ -~]{4}$/.test(start) ? ` (as text: ${JSON.stringify(start)})` : ""
+  const limit = length < 0 ? "" : `, above the limit of ${maxMessageBytes / 2 ** 20} MiB`
+  throw new Trouble("badLength", `the server announced a message of ${length} bytes${text}${limit}`)
 }

@@ -97,13 +97,17 @@ export class Session {
   async connect(port: number): Promise<"connected" | "expired" | undefined> {
     this.drop()
     const waiting: Link["waiting"] = []
-    const socket = await MessageSocket.open(port, {
-      onMessage: (message) => this.#receive(message, waiting),
-      onClose: () => {
-        for (const answer of waiting.splice(0)) answer(undefined)
-        if (this.#link?.waiting === waiting) this.drop()
+    const socket = await MessageSocket.open(
+      { host: "127.0.0.1", port },
+      {
+        onMessage: (message) => this.#receive(message, waiting),
+        onClose: () => {
+          for (const answer of waiting.splice(0)) answer(undefined)
+          if (this.#link?.waiting === waiting) this.drop()
+        },
       },
-    })
+      { timeout: 1000 },
+    ).catch(() => undefined)
     if (socket === undefined) return undefined
     const patience = setTimeout(() => socket.close(), this.#timeout / 2)
     const request = new JuteWriter()

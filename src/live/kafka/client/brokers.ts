@@ -39,7 +39,7 @@ export class Brokers {
   async connect(broker: number): Promise<Connection> {
     const address = this.#addresses.get(broker)
     if (address === undefined) throw new NoAnswer(`the answer names broker ${broker}, which the cluster does not have`)
-    const connection = await Connection.open(address.host, address.port)
+    const connection = await Connection.open(address).catch(() => undefined)
     if (connection === undefined) throw new NoAnswer(`no connection to ${addressText(address)}`)
     return connection
   }

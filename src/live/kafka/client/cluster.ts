@@ -9,7 +9,7 @@ import { Link } from "./link.ts"
 
 export async function connectToKafka(addresses: readonly Address[], reach: Reach): Promise<Server<Offer>> {
   const [{ host, port }] = addresses as [Address]
-  const connection = (await Connection.open(host, port)) as Connection
+  const connection = await Connection.open({ host, port })
   const metadata = await connection.call("Metadata", { topics: [] })
   connection.close()
   const listed = typeof metadata === "string" ? [] : metadata.brokers

@@ -1,0 +1,86 @@
+import { connect, isIP, type Socket } from "node:net"
+import { checkServerIdentity, connect as connectWithTls, type SecureContext } from "node:tls"
+import { inSeconds, Trouble } from "./trouble.ts"
+
+export interface Address {
+  readonly host: string
+  readonly port: number
+}
+
+export interface Tls {
+  /** The certificates that we trust, and our own with its key. */
+  readonly context: SecureContext
+  readonly checksCertificate: boolean
+  readonly checksHost: boolean
+}
+
+export interface DialOptions {
+  /** In milliseconds. */
+  readonly timeout: number
+  readonly tls?: Tls | undefined
+}
+
+/** Connects, with TLS if it is given. Throws `Trouble`. */
+export function dial(address: Address, { timeout, tls }: DialOptions): Promise<Socket> {
+  return new Promise((resolve, reject) => {
+    const socket = tls === undefined ? connect(address) : connectSecurely(address, tls)
+    let isConnected = false
+    const giveUp = (trouble: Trouble): void => {
+      clearTimeout(timer)
+      socket.destroy()
+      reject(trouble)
+    }
+    const timer = setTimeout(() => {
+      const missing = isConnected ? "no answer to the TLS handshake" : "no connection"
+      giveUp(new Trouble("timedOut", `timed out: ${missing} within ${inSeconds(timeout)}`))
+    }, timeout)
+    const onError = (error: Error): void => giveUp(isConnected ? tlsTrouble(error) : networkTrouble(error))
+    socket.on("error", onError)
+    socket.once("connect", () => {
+      isConnected = true
+    })
+    socket.once(tls === undefined ? "connect" : "secureConnect", () => {
+      clearTimeout(timer)
+      resolve(socket.setNoDelay())
+    })
+  })
+}
+
+function connectSecurely({ host, port }: Address, { context, checksCertificate, checksHost }: Tls): Socket {
+  return connectWithTls({
+    host,
+    port,
+    ...(isIP(host) === 0 && { servername: host }),
+    secureContext: context,
+    rejectUnauthorized: checksCertificate,
+    checkServerIdentity: checksHost ? checkServerIdentity : () => undefined,
+  })
+}
+
+const networkReasons: Readonly<Record<string, string>> = {
+  ECONNREFUSED: "the connection was refused. Check that a server listens on this port",
+  ENOTFOUND: "the host is unknown",
+  EAI_AGAIN: "the host is unknown: no name server answered",
+  EHOSTUNREACH: "there is no route to the host",
+  ENETUNREACH: "there is no route to the host",
+}
+
+function networkTrouble({ code = "", message }: NodeJS.ErrnoException): Trouble {
+  return new Trouble("unreachable", networkReasons[code] ?? `the connection failed (${code || message})`)
+}
+
+/** With TLS 1.3, a server refuses a client only after the handshake. So these errors can come later too. */
+export function tlsTrouble({ code = "", message }: NodeJS.ErrnoException): Trouble {
+  if (["ECONNRESET", "EPIPE", "ERR_SSL_WRONG_VERSION_NUMBER", "ERR_SSL_PACKET_LENGTH_TOO_LONG"].includes(code))
+    return new Trouble("closedByServer", "the server does not answer in TLS on this port. Check security.protocol")
+  return new Trouble("denied", tlsReason(code, message))
+}
+
+function tlsReason(code: string, message: string): string {
+  if (code === "ERR_TLS_CERT_ALTNAME_INVALID")
+    return "the server's certificate is for another host. Use that name, or leave ssl.endpoint.identification.algorithm empty"
+  if (/ALERT_(BAD_CERT|CERT|UNKNOWN_CA)/.test(code))
+    return `the server wants a client certificate that it trusts (${code}). Check ssl.keystore.location`
+  if (code.startsWith("ERR_")) return `TLS failed (${code})`
+  return `the server's certificate is not trusted (${message.split(";")[0]}). Check ssl.truststore.location or ssl.ca.location`
+}

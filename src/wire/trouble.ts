@@ -1,0 +1,36 @@
+/** Why a connection could not be made, or has ended. */
+export type TroubleKind =
+  /** Refused, an unknown host, no route. */
+  | "unreachable"
+  /** TLS or SASL has failed. Another try does not help. */
+  | "denied"
+  | "timedOut"
+  | "closedByUs"
+  | "closedByServer"
+  /** The length of a message is negative, or above the limit. */
+  | "badLength"
+  /** A message cannot be read. */
+  | "garbled"
+  /** An answer to a request that must get none, such as a write with acks=0. */
+  | "answeredSendOnly"
+  /** An answer with an id that no open request has. */
+  | "unasked"
+  | "outOfOrder"
+
+/** Its message is for users. It begins in lower case, follows the address of the server, and holds no secret. */
+export class Trouble extends Error {
+  readonly kind: TroubleKind
+
+  constructor(kind: TroubleKind, message: string) {
+    super(message)
+    this.kind = kind
+  }
+}
+
+/** For `catch`: returns a `Trouble`, and throws any other error again. */
+export function asTrouble(error: unknown): Trouble {
+  if (error instanceof Trouble) return error
+  throw error
+}
+
+export const inSeconds = (milliseconds: number): string => `${Number((milliseconds / 1000).toFixed(1))} s`

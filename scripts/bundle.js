@@ -11,7 +11,13 @@ const [folder = "dist", ...more] = process.argv.slice(2)
 const outdir = resolve(root, folder)
 
 /** Entries keep their paths, and the code that they share goes to `chunks`. */
-const entries = ["src/index.ts", "src/cli/bin.ts", "src/cli/worker.ts", "src/cli/search-thread.ts"]
+const entries = [
+  "src/index.ts",
+  "src/cli/bin.ts",
+  "src/cli/worker.ts",
+  "src/cli/test-worker.ts",
+  "src/cli/search-thread.ts",
+]
 
 /** Another command may be reading the file, as when shards start together. So it is replaced in one step, and only if it differs. */
 function write({ path, text }) {

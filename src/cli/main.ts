@@ -31,6 +31,8 @@ import { replayHelp } from "./replay/help.ts"
 import { runCommand } from "./run-command.ts"
 import { survive } from "./survive/command.ts"
 import { surviveHelp } from "./survive/help.ts"
+import { test } from "./test/command.ts"
+import { testHelp } from "./test/help.ts"
 import { version } from "./version.ts"
 
 interface Command {
@@ -43,6 +45,7 @@ export const commands: ReadonlyMap<string, Command> = new Map([
   ["check", { run: check, help: checkHelp }],
   ["merge", { run: merge, help: mergeHelp }],
   ["replay", { run: replay, help: replayHelp }],
+  ["test", { run: test, help: testHelp }],
   ["judge", { run: judge, help: judgeHelp }],
   ["vectors", { run: vectors, help: vectorsHelp }],
   ["quorum", { run: quorum, help: quorumHelp }],

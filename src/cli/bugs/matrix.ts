@@ -2,12 +2,12 @@ import { type Agreement, agreement, type Cell, comparable, matrixRow, type Row }
 import { affectedIn } from "../../spec/affected.ts"
 import { type Corpus, entryOf, idJson } from "../../spec/bugs.ts"
 import { type Profile, readProfiles } from "../../spec/profiles.ts"
+import { columns, widest } from "../../trace/columns.ts"
 import { counted, wrapped } from "../../trace/text.ts"
 import type { Context } from "../context.ts"
 import { exitCodes, exitInterrupted } from "../exit.ts"
 import { duration, wholeNumber } from "../input/arguments.ts"
 import { type Io, paintFor } from "../io.ts"
-import { columns, widest } from "../print/columns.ts"
 
 /** Distinct states of a search at most, by default. */
 const statesMax = 2_000_000

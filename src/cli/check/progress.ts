@@ -1,28 +1,11 @@
 import type { Progress } from "../../engine/index.ts"
 import { counted, grouped } from "../../trace/text.ts"
 import type { Io } from "../io.ts"
+import { progressLine } from "../print/progress.ts"
 
-/** Seconds between two lines of progress: often on a terminal, seldom in a log. */
-const period = { terminal: 0.1, elsewhere: 10 } as const
-
-/** Shows the progress of a run: one line that changes on a terminal, a new line now and then elsewhere. */
-export function progressTo(io: Io, engine: "random" | "exhaustive", start: number) {
-  const every = io.isTerminal ? period.terminal : period.elsewhere
-  let shownAt = start
-  return {
-    show(progress: Progress): void {
-      const now = io.now()
-      if (now - shownAt < every) return
-      shownAt = now
-      const line = sentence(progress, engine, now - start)
-      if (io.isTerminal) io.status(line)
-      else io.err(line)
-    },
-    end(): void {
-      if (io.isTerminal) io.status("")
-    },
-  }
-}
+/** Shows the progress of a check. */
+export const progressTo = (io: Io, engine: "random" | "exhaustive", start: number) =>
+  progressLine(io, start, (progress: Progress, seconds) => sentence(progress, engine, seconds))
 
 function sentence(progress: Progress, engine: "random" | "exhaustive", seconds: number): string {
   const { runs, steps, distinct, generated, depth, frontier, fairStates } = progress

@@ -3,11 +3,11 @@ import { profileChoices } from "../../spec/choices.ts"
 import { type LeftOut, leftOutOf } from "../../spec/left-out.ts"
 import { type Profile, readProfiles, unknownProfile } from "../../spec/profiles.ts"
 import type { System } from "../../spec/system.ts"
+import { columns } from "../../trace/columns.ts"
 import { wrapped } from "../../trace/text.ts"
 import type { Context } from "../context.ts"
 import { parse } from "../input/arguments.ts"
 import { type Io, paintFor } from "../io.ts"
-import { columns } from "../print/columns.ts"
 import { hiddenText } from "./rules.ts"
 
 export const profilesHelp = `quorate profiles [NAME…]

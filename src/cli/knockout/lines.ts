@@ -3,9 +3,9 @@ import type { Knockout } from "../../knockout/knockout.ts"
 import type { BrokenPromise, KnockoutRow } from "../../knockout/row.ts"
 import { changeText } from "../../knockout/rule-change.ts"
 import type { RunSettings, Scenario } from "../../spec/scenario.ts"
+import { columns } from "../../trace/columns.ts"
 import { counted, wrapped } from "../../trace/text.ts"
 import { type Io, paintFor } from "../io.ts"
-import { columns } from "../print/columns.ts"
 
 /** The matrix, the meaning of its columns, which rule protects which promise, and the gaps. */
 export function knockoutLines(scenario: Scenario, found: Knockout, io: Io): readonly string[] {

@@ -35,7 +35,10 @@ export function supervise(argv: readonly string[], output: Output): void {
   }
   const noteFailure = ({ message }: Error): void =>
     output.err(`note: a thread has failed, and the others make its runs: ${message}`)
-  const worker = startThread(isJudge ? "judge-worker" : "worker", { workerData: input, resourceLimits })
+  const worker = startThread(isJudge || argv[0] === "test" ? `${argv[0]}-worker` : "worker", {
+    workerData: input,
+    resourceLimits,
+  })
   worker.on("message", (message: WorkerMessage) => {
     if ("line" in message) output[message.kind](message.line)
     else if (message.kind === "search") searchThreads.start(message.job, message.threads)

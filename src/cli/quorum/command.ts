@@ -1,8 +1,8 @@
 import { QuorateError } from "../../errors.ts"
 import { majority, tolerated } from "../../model/quorum/index.ts"
+import { columns } from "../../trace/columns.ts"
 import type { Context } from "../context.ts"
 import { parse } from "../input/arguments.ts"
-import { columns } from "../print/columns.ts"
 import { quorumHelp } from "./help.ts"
 import { placesLine, placesOf, weightsIn } from "./places.ts"
 

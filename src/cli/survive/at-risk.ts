@@ -1,9 +1,9 @@
 import { groupedBy } from "../../collections.ts"
 import { list } from "../../spec/nearest.ts"
 import type { Harm, Risk, TopicAtRisk } from "../../survive/at-risk.ts"
+import { beside, widest } from "../../trace/columns.ts"
 import { counted, cut, grouped } from "../../trace/text.ts"
 import { type Io, paintFor } from "../io.ts"
-import { beside, widest } from "../print/columns.ts"
 
 const harms: Readonly<Record<Harm, string>> = {
   records: "acknowledged records are lost",

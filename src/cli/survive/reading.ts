@@ -1,9 +1,9 @@
 import { groupedBy } from "../../collections.ts"
 import type { Taken } from "../../survive/understand/findings.ts"
 import type { Reading } from "../../survive/understand/understand.ts"
+import { beside } from "../../trace/columns.ts"
 import { counted } from "../../trace/text.ts"
 import { type Io, paintFor } from "../io.ts"
-import { beside } from "../print/columns.ts"
 import { some } from "./text.ts"
 
 const all = Number.POSITIVE_INFINITY

@@ -3,9 +3,9 @@ import type { Loss, LossKind } from "../../survive/losses.ts"
 import type { Breach, Broken, Judged } from "../../survive/requirement.ts"
 import type { Chapter } from "../../survive/runs/chapter.ts"
 import type { Reading } from "../../survive/understand/understand.ts"
+import { columns, widest } from "../../trace/columns.ts"
 import { counted, grouped, listed, wrapped } from "../../trace/text.ts"
 import { type Io, paintFor } from "../io.ts"
-import { columns, widest } from "../print/columns.ts"
 import { some } from "./text.ts"
 
 /** What can lose a record, and what it means if nothing does. */

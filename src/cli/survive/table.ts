@@ -1,6 +1,6 @@
 import type { Row } from "../../survive/rows.ts"
+import { columns, widest } from "../../trace/columns.ts"
 import { type Io, paintFor } from "../io.ts"
-import { columns, widest } from "../print/columns.ts"
 
 export const heads = [
   "What fails",

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { paintFor } from "../io.ts"
+import { paintFor } from "../cli/io.ts"
 import { beside, columns } from "./columns.ts"
 
 test("cells stand below each other, with or without colours, and no line ends in a space", () => {

@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from "node:util"
-import { wrapped } from "../../trace/text.ts"
+import { wrapped } from "./text.ts"
 
 type Rows = readonly (readonly string[])[]
 

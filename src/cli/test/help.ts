@@ -1,0 +1,26 @@
+export const testHelp = `quorate test URL
+
+Sends random requests to a live server, and compares each answer with a strict model of a healthy one. Each divergence
+is shrunk to the few requests that show it. URL is kafka://HOST:PORT or zookeeper://HOST:PORT. For a cluster, list all
+servers with commas between them. A request can crash a faulty server, so never test one that is in production.
+
+What to test
+  --feature NAME          test this feature only; may be repeated
+  --runs N                number of runs; 400 by default, for at most 30 seconds
+  --budget 60s            begin no run after this time. Without --runs, use all of it
+  --seed N                the same seed draws the same runs
+  --parallel N            runs at the same time; 4 by default
+  --timeout 10s           how long an answer may take
+
+Access
+  --allow-advertised      also connect to the addresses that the brokers advertise
+  --allow-shared          test a server although it holds other topics or nodes
+
+Output
+  --verbose               list each rule with its count, and every request of a divergence
+  --json                  one JSON document on stdout; everything else goes to stderr
+
+Examples
+$ quorate test kafka://localhost:9092
+$ quorate test kafka://localhost:9092 --feature transactions --budget 5m
+$ quorate test zookeeper://localhost:2181`

@@ -1,0 +1,14 @@
+import { printable } from "../../trace/printable.ts"
+import { wrapped } from "../../trace/text.ts"
+
+/** How a report is printed. */
+export interface Look {
+  readonly width: number
+  /** Each rule with its count, and every request of a divergence. */
+  readonly isVerbose: boolean
+  readonly paint: Readonly<Record<"strong" | "faint" | "good" | "bad", (text: string) => string>>
+}
+
+/** Wraps a text that may come from a server. */
+export const paragraph = (text: string, { width }: Look, first: string, rest = first): readonly string[] =>
+  wrapped(printable(text), width, first, rest)

@@ -1,0 +1,124 @@
+import { counted, grouped, listed } from "../../trace/text.ts"
+import type { Rule } from "../model/rule.ts"
+import type { TestOptions } from "../options.ts"
+import type { Divergence, FeatureResult, TestReport, VersionUse } from "../report.ts"
+
+/** A report, and the options that say which of its parts matter. */
+export interface Tested extends Pick<TestOptions, "features" | "replay"> {
+  readonly report: TestReport
+}
+
+export const titles = { kafka: "Kafka", zookeeper: "ZooKeeper" } as const
+
+export const verdictMarks = { passed: "✓", violated: "✗", undecided: "?", unreached: "?" } as const
+
+export const kindText = ({ kind }: Rule, system: TestReport["system"]): string =>
+  kind === "guarantee" ? kind : `as ${titles[system]} does it`
+
+export const failsTest = ({ rule, isKnown }: Divergence): boolean => rule.kind === "guarantee" && !isKnown
+
+/** Broken guarantees first, then conventions, then all known divergences. */
+export function inOrder({ divergences }: TestReport): readonly Divergence[] {
+  const rank = (one: Divergence): number => (one.isKnown ? 2 : failsTest(one) ? 0 : 1)
+  return divergences.toSorted((a, b) => rank(a) - rank(b))
+}
+
+/** "2 guarantees", "1 convention" and "3 known", as far as there are any. */
+function countsOf(divergences: readonly Divergence[]): readonly string[] {
+  const broken = divergences.filter(failsTest).length
+  const known = divergences.filter(({ isKnown }) => isKnown).length
+  const other = divergences.length - broken - known
+  return [
+    broken === 0 ? [] : [counted(broken, "broken guarantee")],
+    other === 0 ? [] : [counted(other, "harmless difference")],
+    known === 0 ? [] : [counted(known, "known divergence")],
+  ].flat()
+}
+
+/** What follows the verdict. */
+export function findingText({ url, verdict, divergences }: TestReport): string {
+  const counts = countsOf(divergences)
+  const found = listed(
+    divergences.some(failsTest) || counts.length === 0 ? counts : ["no new broken guarantee", ...counts],
+  )
+  const limit = { undecided: ", but the test did not finish", unreached: ", but not all features were checked" }
+  return `${url} shows ${found || "no divergence"}${verdict === "undecided" || verdict === "unreached" ? limit[verdict] : ""}`
+}
+
+export const checkedRules = ({ rules }: FeatureResult): number => rules.filter(({ checks }) => checks > 0).length
+
+export const sum = (counts: readonly number[]): number => counts.reduce((all, one) => all + one, 0)
+
+/** What the verdict rests on. */
+export function effortText({ report, replay }: Tested): string {
+  const { server, seed, runs, requests, seconds, features } = report
+  const all = sum(features.map(({ rules }) => rules.length))
+  const work = replay === undefined ? `${counted(runs, "run")} of seed ${seed}` : counted(runs, "saved case")
+  const time = seconds < 10 ? seconds.toFixed(1) : Math.round(seconds)
+  return `${server}: ${sum(features.map(checkedRules))} of ${all} rules checked by ${work}, with ${counted(requests, "request")} in ${time} s`
+}
+
+const isAsked = ({ features, replay }: Tested, { name }: FeatureResult): boolean =>
+  replay === undefined && (features?.includes(name) ?? true)
+
+/** The features that the user chose, and others that were checked on the way. */
+export const shownFeatures = (tested: Tested): readonly FeatureResult[] =>
+  tested.report.features.filter((one) => isAsked(tested, one) || checkedRules(one) > 0 || one.status === "diverges")
+
+/** What a feature lacks, or which divergences it has. */
+export function remarkOn({ name, reason }: FeatureResult, { divergences }: TestReport): string {
+  return [
+    ...countsOf(divergences.filter(({ feature }) => feature === name)),
+    ...(reason === undefined ? [] : [reason]),
+  ].join(", ")
+}
+
+/** `undefined` if the divergence showed every time. */
+export function rateText({ repeats, calls }: Divergence): string | undefined {
+  if (calls === undefined || repeats === undefined || repeats.shown === repeats.tries) return undefined
+  return `It does not show every time: ${repeats.shown} of ${counted(repeats.tries, "repeat")} showed it.`
+}
+
+const stops = {
+  budget: "The budget ran out before the last run.",
+  interrupt: "The test was interrupted.",
+  server: "The server stopped answering, so the test ended early. It may have crashed.",
+} as const
+
+/** What limits the verdict, and what the test has left behind. */
+export function remarks(tested: Tested): readonly string[] {
+  const { stoppedBy, features, versions, notSeen, leftovers, notes } = tested.report
+  const unchecked = features
+    .filter((one) => isAsked(tested, one) && checkedRules(one) > 0)
+    .flatMap(({ rules }) => rules.filter(({ checks }) => checks === 0).map(({ name }) => name))
+  const naming = (label: string, names: readonly string[]): readonly string[] =>
+    names.length === 0 ? [] : [`${label}: ${names.join(", ")}`]
+  return [
+    ...(stoppedBy === undefined ? [] : [stops[stoppedBy]]),
+    ...naming("Never checked", unchecked),
+    ...(versions.length === 0 || tested.replay !== undefined ? [] : [versionsText(versions)]),
+    ...naming(tested.replay === undefined ? "Known, but did not show" : "Did not show again", notSeen),
+    ...notes,
+    ...naming("Could not be removed from the server", leftovers),
+  ]
+}
+
+function versionsText(versions: readonly VersionUse[]): string {
+  const offered = sum(versions.map(({ offered: [first, last] }) => last - first + 1))
+  const unused = versions
+    .map((one) => ({ api: one.api, numbers: unusedVersions(one) }))
+    .filter(({ numbers }) => numbers.length > 0)
+  const used = offered - sum(unused.map(({ numbers }) => numbers.length))
+  const names = unused.map(({ api, numbers }) => `${api} v${spans(numbers)}`).join(", ")
+  return `API versions: used ${grouped(used)} of the ${grouped(offered)} offered for ${counted(versions.length, "API")}.${names && ` Not used: ${names}`}`
+}
+
+const unusedVersions = ({ offered: [first, last], used }: VersionUse): readonly number[] =>
+  Array.from({ length: last - first + 1 }, (_, at) => first + at).filter((version) => !used.includes(version))
+
+/** "0–2,5" for 0, 1, 2 and 5. */
+function spans(numbers: readonly number[]): string {
+  const firsts = numbers.filter((one, at) => numbers[at - 1] !== one - 1)
+  const lasts = numbers.filter((one, at) => numbers[at + 1] !== one + 1)
+  return firsts.map((first, at) => (first === lasts[at] ? first : `${first}–${lasts[at]}`)).join(",")
+}

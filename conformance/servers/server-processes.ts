@@ -16,7 +16,7 @@ rm -rf "$0"
 
 export type Settings = { readonly [key: string]: string | number | boolean }
 
-/** Java servers in a temporary folder, each with a name. None of them outlives Node. */
+/** Servers in a temporary folder, each with a name. None of them outlives Node. */
 export class ServerProcesses {
   readonly folder = mkdtempSync(join(tmpdir(), "conformance-"))
   readonly #cleaner = spawn("sh", ["-c", cleaner, this.folder], { detached: true, stdio: ["pipe", "ignore", "ignore"] })
@@ -42,9 +42,9 @@ export class ServerProcesses {
     return this.write(name, "server.properties", lines.join(""))
   }
 
-  start(name: string, javaArguments: readonly string[]): void {
+  start(name: string, args: readonly string[], program = "java"): void {
     const log = openSync(join(this.home(name), "server.log"), "a")
-    const server = spawn("java", javaArguments, { cwd: this.home(name), detached: true, stdio: ["ignore", log, log] })
+    const server = spawn(program, args, { cwd: this.home(name), detached: true, stdio: ["ignore", log, log] })
     this.#running.set(name, server)
     this.#tellCleaner()
     server.on("exit", () => {

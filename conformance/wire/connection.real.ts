@@ -48,7 +48,7 @@ test("an old broker gets the highest version that it knows, and no request that 
   await once(server, "listening")
   const connection = await Connection.open({ host: "127.0.0.1", port: (server.address() as AddressInfo).port })
   try {
-    expect([undefined, 5, 2].map((most) => connection.versionOf("Produce", most))).toEqual([7, 5, undefined])
+    expect([undefined, 5, -1].map((most) => connection.versionOf("Produce", most))).toEqual([7, 5, undefined])
     expect(await connection.call("Metadata", {})).toBe("UNSUPPORTED_VERSION")
   } finally {
     connection.close()

@@ -1,3 +1,5 @@
+import { Garbled } from "./garbled.ts"
+
 /** How numbers lie in Kafka's and ZooKeeper's messages. Numbers above 2^53 lose digits, and no offset or zxid is so large. */
 const numbers = {
   int8: {
@@ -9,6 +11,11 @@ const numbers = {
     size: 2,
     write: (b: Buffer, value: number) => b.writeInt16BE(value),
     read: (b: Buffer, at: number) => b.readInt16BE(at),
+  },
+  uint16: {
+    size: 2,
+    write: (b: Buffer, value: number) => b.writeUInt16BE(value),
+    read: (b: Buffer, at: number) => b.readUInt16BE(at),
   },
   int32: {
     size: 4,
@@ -68,6 +75,10 @@ export class ByteWriter {
   }
 }
 
+/** 64 bits take ten bytes of seven. */
+const varintBytesMax = 10
+
+/** Throws `Garbled` in place of reading past the end. */
 export class ByteReader {
   readonly #bytes: Buffer
   position = 0
@@ -82,9 +93,7 @@ export class ByteReader {
 
   number(type: NumberType): number {
     const { size, read } = numbers[type]
-    const value = read(this.#bytes, this.position)
-    this.position += size
-    return value
+    return read(this.#bytes, this.#advance(size))
   }
 
   bigint(): bigint {
@@ -93,11 +102,12 @@ export class ByteReader {
 
   varint(): number {
     let value = 0
-    for (let factor = 1; ; factor *= 128) {
+    for (let index = 0; index < varintBytesMax; index += 1) {
       const byte = this.number("int8") & 255
-      value += (byte & 127) * factor
+      value += (byte & 127) * 128 ** index
       if (byte < 128) return value
     }
+    throw new Garbled(`a varint has more than ${varintBytesMax} bytes`)
   }
 
   zigzag(): number {
@@ -106,7 +116,29 @@ export class ByteReader {
   }
 
   bytes(count: number): Buffer {
-    this.position += count
-    return this.#bytes.subarray(this.position - count, this.position)
+    return this.#bytes.subarray(this.#advance(count), this.position)
   }
+
+  /** Reads the next `count` bytes, all of which `read` must use. */
+  part<Value>(count: number, read: (from: ByteReader) => Value): Value {
+    return readAll(this.bytes(count), read)
+  }
+
+  /** Returns the position before. */
+  #advance(count: number): number {
+    if (count < 0) throw new Garbled(`a length is ${count}`)
+    if (count > this.left) throw new Garbled(`expected ${bytesText(count)}, found ${this.left}`)
+    this.position += count
+    return this.position - count
+  }
+}
+
+const bytesText = (count: number): string => (count === 1 ? "1 byte" : `${count} bytes`)
+
+/** Throws `Garbled` if `read` leaves bytes over. */
+export function readAll<Value>(bytes: Buffer, read: (from: ByteReader) => Value): Value {
+  const from = new ByteReader(bytes)
+  const value = read(from)
+  if (from.left > 0) throw new Garbled(`found ${bytesText(from.left)} after the last field`)
+  return value
 }

@@ -1,4 +1,5 @@
-import type { ByteReader, ByteWriter } from "../bytes.ts"
+import { type ByteReader, ByteWriter, readAll } from "../bytes.ts"
+import { Garbled, type Room, within } from "../garbled.ts"
 import type { Field, Fields } from "./fields.ts"
 
 /** How a message lies on the wire. */
@@ -12,6 +13,10 @@ export type Struct = { readonly [name: string]: unknown }
 /** The fields that a version always has, in their order. */
 function untagged(fields: Fields, { version }: Encoding): readonly (readonly [string, Field<unknown>])[] {
   return Object.entries(fields).filter(([, field]) => field.isIn(version) && field.tag === undefined)
+}
+
+function tagged(fields: Fields, { version }: Encoding): readonly (readonly [string, Field<unknown>])[] {
+  return Object.entries(fields).filter(([, field]) => field.isIn(version) && field.tag !== undefined)
 }
 
 /** A length of -1 means null. A flexible version adds 1 to each length. */
@@ -59,10 +64,23 @@ function write(to: ByteWriter, field: Field<unknown>, value: unknown, encoding: 
 export function writeStruct(to: ByteWriter, fields: Fields, struct: Struct, encoding: Encoding): void {
   for (const [name, field] of untagged(fields, encoding))
     write(to, field, struct[name] === undefined ? field.fallback : struct[name], encoding)
-  if (encoding.isFlexible) to.varint(0) // tagged fields
+  if (!encoding.isFlexible) return
+  const given = tagged(fields, encoding).filter(([name, { fallback }]) => (struct[name] ?? fallback) !== fallback)
+  to.varint(given.length)
+  for (const [name, field] of given) {
+    const part = new ByteWriter()
+    write(part, field, struct[name], encoding)
+    const bytes = part.done()
+    to.varint(Number(field.tag)).varint(bytes.length).bytes(bytes)
+  }
 }
 
-function read(from: ByteReader, field: Field<unknown>, encoding: Encoding): unknown {
+/** How a message lies on the wire, and the memory that is left for it. */
+interface Reading extends Encoding {
+  readonly room: Room
+}
+
+function read(from: ByteReader, field: Field<unknown>, reading: Reading): unknown {
   const { type } = field
   switch (type.kind) {
     case "bigint":
@@ -76,29 +94,48 @@ function read(from: ByteReader, field: Field<unknown>, encoding: Encoding): unkn
         .replace(/(.{8})(.{4})(.{4})(.{4})(.{12})/, "$1-$2-$3-$4-$5")
     case "string":
     case "bytes":
-    case "array": {
-      const length = readLength(from, field, encoding)
-      if (length < 0) return null
-      if (type.kind === "array") return Array.from({ length }, () => read(from, type.items, encoding))
-      return type.kind === "string" ? from.bytes(length).toString("utf8") : from.bytes(length)
-    }
+    case "array":
+      return readSized(from, field, reading)
     case "struct":
-      return field.isNullable && from.number("int8") < 0 ? null : readStruct(from, type.fields, encoding)
+      return field.isNullable && from.number("int8") < 0 ? null : readStruct(from, type.fields, reading)
     default:
       return from.number(type.kind)
   }
 }
 
+/** Reads a field that begins with its length. */
+function readSized(from: ByteReader, field: Field<unknown>, reading: Reading): unknown {
+  const { type } = field
+  const length = readLength(from, field, reading)
+  if (length === -1 && field.isNullable) return field.fallback
+  if (length === -1) throw new Garbled("it is null, which the protocol does not allow")
+  if (type.kind !== "array") return type.kind === "string" ? from.bytes(length).toString("utf8") : from.bytes(length)
+  if (length > from.left) throw new Garbled(`it announces ${length} entries, which is more than the bytes that follow`)
+  return reading.room.list(length, () => read(from, type.items, reading))
+}
+
 /** Reads a struct. A field that the version lacks gets its fallback, and an unknown tag is skipped. */
-export function readStruct(from: ByteReader, fields: Fields, encoding: Encoding): Struct {
-  const struct = Object.fromEntries(Object.entries(fields).map(([name, { fallback }]) => [name, fallback]))
-  for (const [name, field] of untagged(fields, encoding)) struct[name] = read(from, field, encoding)
-  for (let left = encoding.isFlexible ? from.varint() : 0; left > 0; left -= 1) {
-    const tag = from.varint()
-    const end = from.varint() + from.position
-    for (const [name, field] of Object.entries(fields))
-      if (field.tag === tag) struct[name] = read(from, field, encoding)
-    from.position = end
+export function readStruct(from: ByteReader, fields: Fields, reading: Reading): Struct {
+  const struct: { [name: string]: unknown } = {}
+  for (const [name, field] of Object.entries(fields)) {
+    const isThere = field.isIn(reading.version) && field.tag === undefined
+    struct[name] = isThere ? within(name, () => read(from, field, reading)) : field.fallback
   }
+  return reading.isFlexible
+    ? Object.assign(
+        struct,
+        within("tagged fields", () => readTags(from, fields, reading)),
+      )
+    : struct
+}
+
+function readTags(from: ByteReader, fields: Fields, reading: Reading): Struct {
+  const struct: { [name: string]: unknown } = {}
+  reading.room.list(from.varint(), () => {
+    const tag = from.varint()
+    const bytes = from.bytes(from.varint())
+    for (const [name, field] of tagged(fields, reading))
+      if (field.tag === tag) struct[name] = within(name, () => readAll(bytes, (part) => read(part, field, reading)))
+  })
   return struct
 }

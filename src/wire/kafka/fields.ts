@@ -18,7 +18,7 @@ export class Field<Value> {
   readonly first: number = 0
   readonly last: number = Number.POSITIVE_INFINITY
   readonly isNullable: boolean = false
-  /** Optional fields stand at the end of their struct, each with a tag (KIP-482). We read them, but write none. */
+  /** Optional fields stand at the end of their struct, each with a tag (KIP-482). One that has its fallback is not written. */
   readonly tag: number | undefined
 
   constructor(type: Type, fallback: Value) {
@@ -46,6 +46,11 @@ export class Field<Value> {
     return this.#with<Value | null>({ isNullable: true, fallback: null })
   }
 
+  /** For a field that is null only in answers to requests that we do not send. */
+  nullAsEmpty(): Field<Value> {
+    return this.#with({ isNullable: true })
+  }
+
   tagged(tag: number): Field<Value> {
     return this.#with({ tag })
   }
@@ -57,6 +62,7 @@ export class Field<Value> {
 
 export const int8 = new Field({ kind: "int8" }, 0)
 export const int16 = new Field({ kind: "int16" }, 0)
+export const uint16 = new Field({ kind: "uint16" }, 0)
 export const int32 = new Field({ kind: "int32" }, 0)
 export const int64 = new Field({ kind: "int64" }, 0)
 /** An `int64` that may use all its bits, as a producer id does. */

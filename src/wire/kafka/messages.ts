@@ -1,13 +1,30 @@
-import { ByteReader, ByteWriter } from "../bytes.ts"
+import { ByteReader, ByteWriter, readAll } from "../bytes.ts"
+import { Garbled, Room, within } from "../garbled.ts"
 import { adminApis } from "./apis/admin.ts"
+import { clusterApis } from "./apis/cluster.ts"
+import { groupAdminApis } from "./apis/group-admin.ts"
 import { groupApis } from "./apis/groups.ts"
+import { handshakeApis } from "./apis/handshake.ts"
 import { logApis } from "./apis/logs.ts"
 import { metadataApis } from "./apis/metadata.ts"
+import { offsetApis } from "./apis/offsets.ts"
+import { topicApis } from "./apis/topics.ts"
 import { transactionApis } from "./apis/transactions.ts"
 import { type Encoding, readStruct, type Struct, writeStruct } from "./codec.ts"
-import type { StructOf } from "./fields.ts"
+import { type StructOf, struct } from "./fields.ts"
 
-export const apis = { ...logApis, ...metadataApis, ...adminApis, ...groupApis, ...transactionApis }
+export const apis = {
+  ...handshakeApis,
+  ...metadataApis,
+  ...logApis,
+  ...topicApis,
+  ...transactionApis,
+  ...offsetApis,
+  ...groupApis,
+  ...groupAdminApis,
+  ...clusterApis,
+  ...adminApis,
+}
 
 export type Api = keyof typeof apis
 
@@ -29,9 +46,20 @@ export type PartitionMetadata = Answers["Metadata"]["topics"][number]["partition
 /** How a controller sees the quorum. Only the leader knows the voters. */
 export type QuorumMetadata = Answers["DescribeQuorum"]["topics"][number]["partitions"][number]
 
+/** The last versions that name topics, and that ask for one coordinator or one group. Later ones take ids or lists. */
+export const namedVersions: { readonly [api in Api]?: number } = {
+  Produce: 12,
+  Fetch: 12,
+  DeleteTopics: 5,
+  FindCoordinator: 3,
+  OffsetCommit: 9,
+  OffsetFetch: 7,
+  TxnOffsetCommit: 5,
+}
+
 export const clientId = "quorate"
 
-function encodingOf(api: Api, version: number): Encoding {
+export function encodingOf(api: Api, version: number): Encoding {
   return { version, isFlexible: version >= apis[api].flexibleSince }
 }
 
@@ -49,19 +77,33 @@ export function writeRequest<A extends Api>(api: A, version: number, id: number,
   return to.done()
 }
 
-/** Reads the bytes that follow the id of an answer. */
+/** Enough for the metadata of some 250,000 partitions. */
+const megabytesMax = 256
+
+/** Reads the bytes that follow the id of an answer. Throws only `Garbled`. */
 export function readAnswer<A extends Api>(api: A, version: number, bytes: Buffer): Answers[A] {
-  // The header of this answer has no tags, and a broker refuses an unknown version in version 0. So each client can read it.
-  const isHandshake = api === "ApiVersions"
-  const encoding = encodingOf(api, isHandshake && bytes.readInt16BE(0) !== 0 ? 0 : version)
-  const from = new ByteReader(bytes)
-  if (!isHandshake) readStruct(from, {}, encoding) // tags of the header
-  return readStruct(from, apis[api].answer, encoding) as Answers[A]
+  const reading = { ...encodingOf(api, version), room: new Room(megabytesMax) }
+  const read = (from: ByteReader): Struct => {
+    // The header of this answer has no tags, so that each client can read it.
+    if (api !== "ApiVersions") within("header", () => readStruct(from, {}, reading))
+    return readStruct(from, apis[api].answer, reading)
+  }
+  return within(
+    `${api} v${version}`,
+    () => (api === "ApiVersions" && refusalIn(bytes)) || readAll(bytes, read),
+  ) as Answers[A]
+}
+
+/** Kafka refuses a version of `ApiVersions` in version 0, and other servers in other versions. All begin with the error. */
+function refusalIn(bytes: Buffer): Answers["ApiVersions"] | undefined {
+  const errorCode = new ByteReader(bytes).number("int16")
+  return errorCode === 0 ? undefined : { ...struct(apis.ApiVersions.answer).fallback, errorCode }
 }
 
 /** The part of an answer for the one topic, or the one partition, that the request named. */
 export function only<Item>(items: readonly Item[]): Item {
   const [item] = items
-  if (item === undefined || items.length > 1) throw new Error(`Expected an answer with one entry, got ${items.length}.`)
+  if (item === undefined || items.length > 1)
+    throw new Garbled(`expected an answer with one entry, found ${items.length}`)
   return item
 }

@@ -1,6 +1,6 @@
 import type { Connection } from "../../../wire/kafka/connection.ts"
 import { errorName } from "../../../wire/kafka/errors.ts"
-import type { Api } from "../../../wire/kafka/messages.ts"
+import { type Api, namedVersions } from "../../../wire/kafka/messages.ts"
 import type { History, Outcome } from "../history.ts"
 import type { Call } from "./calls/call.ts"
 
@@ -57,9 +57,10 @@ export class KafkaClient {
       type: call.uncertain?.includes(error) ? "info" : "fail",
       error,
     })
+    const options = { timeout: call.timeout, maxVersion: call.maxVersion ?? namedVersions[call.api] }
     if (call.seen.acks === "0")
-      return connection.sendOnly(call.api, call.request) ? { type: "info" } : failure("BROKER_NOT_AVAILABLE")
-    const answer = await connection.call(call.api, call.request, call)
+      return connection.sendOnly(call.api, call.request, options) ? { type: "info" } : failure("BROKER_NOT_AVAILABLE")
+    const answer = await connection.call(call.api, call.request, options)
     if (typeof answer === "string") return failure(answer)
     const { errorCode, ...observed } = call.read(answer)
     return errorCode === 0 ? { type: "ok", ...observed } : failure(errorName(errorCode))

@@ -1,32 +1,18 @@
-import { array, bool, bytes, type Definitions, type Field, int16, int32, int64, string, structs } from "../fields.ts"
+import { array, bool, bytes, type Definitions, int16, int32, string, struct, structs, uuid } from "../fields.ts"
+import { error, text } from "./common.ts"
 
-const text = string.nullable()
+const topicPartitions = structs({ topicId: uuid, partitions: array(int32) })
 
-/** The offsets of a commit, inside a transaction or outside. They got their leader epochs in different versions. */
-export function offsetsWith(committedLeaderEpoch: Field<number>) {
-  return structs({
-    name: string,
-    partitions: structs({
-      partitionIndex: int32,
-      committedOffset: int64,
-      committedLeaderEpoch,
-      committedMetadata: text,
-    }),
-  })
-}
-
-export const commitErrors = structs({ name: string, partitions: structs({ partitionIndex: int32, errorCode: int16 }) })
-
-/** Requests to the coordinator of a group. */
+/** Requests of the members of a group, in the classic protocol and in that of KIP-848. */
 export const groupApis = {
   JoinGroup: {
     key: 11,
-    versions: [2, 9],
+    versions: [0, 9],
     flexibleSince: 6,
     request: {
       groupId: string,
       sessionTimeoutMs: int32,
-      rebalanceTimeoutMs: int32,
+      rebalanceTimeoutMs: int32.since(1).or(-1),
       memberId: string,
       groupInstanceId: text.since(5),
       protocolType: string,
@@ -34,9 +20,9 @@ export const groupApis = {
       reason: text.since(8),
     },
     answer: {
-      throttleTimeMs: int32,
+      throttleTimeMs: int32.since(2),
       errorCode: int16,
-      generationId: int32,
+      generationId: int32.or(-1),
       protocolType: text.since(7),
       protocolName: text,
       leader: string,
@@ -47,7 +33,7 @@ export const groupApis = {
   },
   SyncGroup: {
     key: 14,
-    versions: [1, 5],
+    versions: [0, 5],
     flexibleSince: 4,
     request: {
       groupId: string,
@@ -59,49 +45,58 @@ export const groupApis = {
       assignments: structs({ memberId: string, assignment: bytes }),
     },
     answer: {
-      throttleTimeMs: int32,
+      throttleTimeMs: int32.since(1),
       errorCode: int16,
       protocolType: text.since(5),
       protocolName: text.since(5),
       assignment: bytes,
     },
   },
-  OffsetCommit: {
-    key: 8,
-    versions: [2, 9],
-    flexibleSince: 8,
-    request: {
-      groupId: string,
-      generationIdOrMemberEpoch: int32.or(-1),
-      memberId: string,
-      groupInstanceId: text.since(7),
-      retentionTimeMs: int64.until(4).or(-1),
-      topics: offsetsWith(int32.since(6).or(-1)),
-    },
-    answer: { throttleTimeMs: int32.since(3), topics: commitErrors },
+  Heartbeat: {
+    key: 12,
+    versions: [0, 4],
+    flexibleSince: 4,
+    request: { groupId: string, generationId: int32, memberId: string, groupInstanceId: text.since(3) },
+    answer: { throttleTimeMs: int32.since(1), errorCode: int16 },
   },
-  OffsetFetch: {
-    key: 9,
-    versions: [1, 7],
-    flexibleSince: 6,
+  LeaveGroup: {
+    key: 13,
+    versions: [0, 5],
+    flexibleSince: 4,
     request: {
       groupId: string,
-      topics: structs({ name: string, partitionIndexes: array(int32) }),
-      requireStable: bool.since(7),
+      memberId: string.until(2),
+      members: structs({ memberId: string, groupInstanceId: text, reason: text.since(5) }).since(3),
     },
     answer: {
-      throttleTimeMs: int32.since(3),
-      topics: structs({
-        name: string,
-        partitions: structs({
-          partitionIndex: int32,
-          committedOffset: int64,
-          committedLeaderEpoch: int32.since(5).or(-1),
-          metadata: text,
-          errorCode: int16,
-        }),
-      }),
-      errorCode: int16.since(2),
+      throttleTimeMs: int32.since(1),
+      errorCode: int16,
+      members: structs({ memberId: string, groupInstanceId: text, errorCode: int16 }).since(3),
+    },
+  },
+  ConsumerGroupHeartbeat: {
+    key: 68,
+    versions: [0, 1],
+    flexibleSince: 0,
+    request: {
+      groupId: string,
+      memberId: string,
+      memberEpoch: int32,
+      instanceId: text,
+      rackId: text,
+      rebalanceTimeoutMs: int32.or(-1),
+      subscribedTopicNames: array(string).nullable(),
+      subscribedTopicRegex: text.since(1),
+      serverAssignor: text,
+      topicPartitions: topicPartitions.nullable(),
+    },
+    answer: {
+      throttleTimeMs: int32,
+      ...error,
+      memberId: text,
+      memberEpoch: int32,
+      heartbeatIntervalMs: int32,
+      assignment: struct({ topicPartitions }).nullable(),
     },
   },
 } as const satisfies Definitions

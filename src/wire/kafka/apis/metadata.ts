@@ -1,48 +1,30 @@
-import { array, bool, type Definitions, int8, int16, int32, int64, string, struct, structs, uuid } from "../fields.ts"
+import { array, bool, type Definitions, int8, int16, int32, string, struct, structs, uuid } from "../fields.ts"
+import { error, operations, text } from "./common.ts"
 
 const cursor = struct({ topicName: string, partitionIndex: int32 }).nullable()
 
-const replicaStates = structs({
-  replicaId: int32,
-  logEndOffset: int64,
-  lastFetchTimestamp: int64.since(1).or(-1),
-  lastCaughtUpTimestamp: int64.since(1).or(-1),
-})
-
-/** Requests that describe a cluster, and change nothing. */
+/** Requests that find brokers, leaders and coordinators. */
 export const metadataApis = {
-  ApiVersions: {
-    key: 18,
-    versions: [0, 3],
-    flexibleSince: 3,
-    request: { clientSoftwareName: string.since(3), clientSoftwareVersion: string.since(3) },
-    answer: {
-      errorCode: int16,
-      apiKeys: structs({ apiKey: int16, minVersion: int16, maxVersion: int16 }),
-      throttleTimeMs: int32.since(1),
-      finalizedFeatures: structs({ name: string, maxVersionLevel: int16, minVersionLevel: int16 }).since(3).tagged(2),
-    },
-  },
   Metadata: {
     key: 3,
-    versions: [1, 12],
+    versions: [0, 13],
     flexibleSince: 9,
     request: {
-      topics: structs({ topicId: uuid.since(10), name: string }).nullable(),
+      topics: structs({ topicId: uuid.since(10), name: text }).nullable(),
       allowAutoTopicCreation: bool.since(4),
       includeClusterAuthorizedOperations: bool.since(8).until(10),
       includeTopicAuthorizedOperations: bool.since(8),
     },
     answer: {
       throttleTimeMs: int32.since(3),
-      brokers: structs({ nodeId: int32, host: string, port: int32, rack: string.nullable() }),
-      clusterId: string.nullable().since(2),
-      controllerId: int32,
+      brokers: structs({ nodeId: int32, host: string, port: int32, rack: text.since(1) }),
+      clusterId: text.since(2),
+      controllerId: int32.since(1).or(-1),
       topics: structs({
         errorCode: int16,
-        name: string,
+        name: string.nullAsEmpty(),
         topicId: uuid.since(10),
-        isInternal: bool,
+        isInternal: bool.since(1),
         partitions: structs({
           errorCode: int16,
           partitionIndex: int32,
@@ -52,23 +34,25 @@ export const metadataApis = {
           isrNodes: array(int32),
           offlineReplicas: array(int32).since(5),
         }),
-        topicAuthorizedOperations: int32.since(8),
+        topicAuthorizedOperations: operations.since(8),
       }),
-      clusterAuthorizedOperations: int32.since(8).until(10),
+      clusterAuthorizedOperations: operations.since(8).until(10),
+      errorCode: int16.since(13),
     },
   },
   FindCoordinator: {
     key: 10,
-    versions: [1, 3],
+    versions: [0, 6],
     flexibleSince: 3,
-    request: { key: string, keyType: int8 },
+    request: { key: string.until(3), keyType: int8.since(1), coordinatorKeys: array(string).since(4) },
     answer: {
-      throttleTimeMs: int32,
-      errorCode: int16,
-      errorMessage: string.nullable(),
-      nodeId: int32,
-      host: string,
-      port: int32,
+      throttleTimeMs: int32.since(1),
+      errorCode: int16.until(3),
+      errorMessage: text.since(1).until(3),
+      nodeId: int32.until(3),
+      host: string.until(3),
+      port: int32.until(3),
+      coordinators: structs({ key: string, nodeId: int32, host: string, port: int32, ...error }).since(4),
     },
   },
   DescribeTopicPartitions: {
@@ -80,7 +64,7 @@ export const metadataApis = {
       throttleTimeMs: int32,
       topics: structs({
         errorCode: int16,
-        name: string.nullable(),
+        name: text,
         topicId: uuid,
         isInternal: bool,
         partitions: structs({
@@ -97,27 +81,6 @@ export const metadataApis = {
         topicAuthorizedOperations: int32,
       }),
       nextCursor: cursor,
-    },
-  },
-  DescribeQuorum: {
-    key: 55,
-    versions: [0, 1],
-    flexibleSince: 0,
-    request: { topics: structs({ topicName: string, partitions: structs({ partitionIndex: int32 }) }) },
-    answer: {
-      errorCode: int16,
-      topics: structs({
-        topicName: string,
-        partitions: structs({
-          partitionIndex: int32,
-          errorCode: int16,
-          leaderId: int32,
-          leaderEpoch: int32,
-          highWatermark: int64,
-          currentVoters: replicaStates,
-          observers: replicaStates,
-        }),
-      }),
     },
   },
 } as const satisfies Definitions

@@ -1,25 +1,32 @@
-import { array, bigint, bool, type Definitions, int16, int32, string, structs } from "../fields.ts"
-import { commitErrors, offsetsWith } from "./groups.ts"
+import { array, bigint, bool, type Definitions, int16, int32, int64, string, structs } from "../fields.ts"
+import { text, topicWithIdSince } from "./common.ts"
 
 const producer = { producerId: bigint, producerEpoch: int16.or(-1) }
-const error = { throttleTimeMs: int32, errorCode: int16 }
 
 /** The last versions of the first transaction protocol. A later version tells the broker that the client follows KIP-890. */
 export const firstProtocol: { readonly [api: string]: number } = { Produce: 11, TxnOffsetCommit: 4, EndTxn: 4 }
 
-/** Requests of idempotent and transactional producers. */
+/** Requests of idempotent and transactional producers. Only brokers send later versions of `AddPartitionsToTxn`. */
 export const transactionApis = {
   InitProducerId: {
     key: 22,
-    versions: [0, 5],
+    versions: [0, 6],
     flexibleSince: 2,
     request: {
-      transactionalId: string.nullable(),
+      transactionalId: text,
       transactionTimeoutMs: int32,
-      producerId: producer.producerId.since(3),
-      producerEpoch: producer.producerEpoch.since(3),
+      producerId: bigint.since(3),
+      producerEpoch: int16.since(3).or(-1),
+      enable2Pc: bool.since(6),
+      keepPreparedTxn: bool.since(6),
     },
-    answer: { ...error, ...producer },
+    answer: {
+      throttleTimeMs: int32,
+      errorCode: int16,
+      ...producer,
+      ongoingTxnProducerId: bigint.since(6),
+      ongoingTxnProducerEpoch: int16.since(6).or(-1),
+    },
   },
   AddPartitionsToTxn: {
     key: 24,
@@ -39,11 +46,11 @@ export const transactionApis = {
     versions: [0, 4],
     flexibleSince: 3,
     request: { transactionalId: string, ...producer, groupId: string },
-    answer: error,
+    answer: { throttleTimeMs: int32, errorCode: int16 },
   },
   TxnOffsetCommit: {
     key: 28,
-    versions: [0, 5],
+    versions: [0, 6],
     flexibleSince: 3,
     request: {
       transactionalId: string,
@@ -51,16 +58,32 @@ export const transactionApis = {
       ...producer,
       generationIdOrMemberEpoch: int32.since(3).or(-1),
       memberId: string.since(3),
-      groupInstanceId: string.nullable().since(3),
-      topics: offsetsWith(int32.since(2).or(-1)),
+      groupInstanceId: text.since(3),
+      topics: structs({
+        ...topicWithIdSince(6),
+        partitions: structs({
+          partitionIndex: int32,
+          committedOffset: int64,
+          committedLeaderEpoch: int32.since(2).or(-1),
+          committedMetadata: text,
+        }),
+      }),
     },
-    answer: { throttleTimeMs: int32, topics: commitErrors },
+    answer: {
+      throttleTimeMs: int32,
+      topics: structs({ ...topicWithIdSince(6), partitions: structs({ partitionIndex: int32, errorCode: int16 }) }),
+    },
   },
   EndTxn: {
     key: 26,
     versions: [0, 5],
     flexibleSince: 3,
     request: { transactionalId: string, ...producer, committed: bool },
-    answer: { ...error, producerId: producer.producerId.since(5), producerEpoch: producer.producerEpoch.since(5) },
+    answer: {
+      throttleTimeMs: int32,
+      errorCode: int16,
+      producerId: bigint.since(5),
+      producerEpoch: int16.since(5).or(-1),
+    },
   },
 } as const satisfies Definitions

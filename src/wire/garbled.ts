@@ -1,0 +1,37 @@
+/** Bytes from a server are not what the protocol allows. The message says where, and what is wrong. */
+export class Garbled extends Error {}
+
+/** Reads a part of a message, and puts its name before the message of a `Garbled`. */
+export function within<Value>(part: string, read: () => Value): Value {
+  try {
+    return read()
+  } catch (error) {
+    if (error instanceof Garbled) error.message = `${part}: ${error.message}`
+    throw error
+  }
+}
+
+/** About what an entry of a list takes in memory. On the wire it may take one byte. */
+const bytesOfEntry = 128
+
+/** The memory that one message may take when it is read. A few bytes can announce, or unpack to, gigabytes. */
+export class Room {
+  readonly #megabytes: number
+  left: number
+
+  constructor(megabytes: number) {
+    this.#megabytes = megabytes
+    this.left = megabytes * 2 ** 20
+  }
+
+  take(bytes: number): void {
+    if (bytes > this.left) throw new Garbled(`it needs more than ${this.#megabytes} MB of memory`)
+    this.left -= bytes
+  }
+
+  list<Entry>(count: number, read: () => Entry): Entry[] {
+    if (count < 0) throw new Garbled(`a count is ${count}`)
+    this.take(count * bytesOfEntry)
+    return Array.from({ length: count }, read)
+  }
+}

@@ -7,6 +7,9 @@ export class NoAnswer extends Error {}
 /** The server has no version of an API that can carry this request. The rest of the command is left out. */
 export class NotOffered extends Error {}
 
+/** The test ends before a request has its answer, so there is nothing to judge. */
+export class Stopped extends Error {}
+
 /** The connections of one run. All that it creates has a name that no other run uses. */
 export interface Client {
   /** Sends a request of the model. `via` names its API and version, where they can differ. */
@@ -20,7 +23,8 @@ export interface Server<Offer = unknown> {
   /** "3 brokers" */
   readonly about: string
   readonly offer: Offer
-  newClient(): Client
+  /** Once `isOver`, a client that waits for the server may throw `Stopped`. */
+  newClient(isOver: () => boolean): Client
   isAlive(): Promise<boolean>
   /** The API versions that the server offers, and those that were used so far. */
   versions(): readonly VersionUse[]

@@ -5,7 +5,7 @@ import type { Fields } from "../model/pattern.ts"
 import { guarantee, named, type Rule } from "../model/rule.ts"
 import { allowedText, answerText, printable } from "../model/text.ts"
 import type { Line } from "../report.ts"
-import { type Client, NoAnswer, NotOffered, type Server } from "../server.ts"
+import { type Client, NoAnswer, NotOffered, type Server, Stopped } from "../server.ts"
 
 export const protocolRules = named({
   "requests-are-answered": guarantee(
@@ -45,7 +45,7 @@ export interface Target {
 
 /** Runs some calls against a server, on topics or nodes of their own, and returns the first finding of each id. */
 export async function play({ model, server }: Target, calls: readonly Call[], watcher: Watcher): Promise<Finding[]> {
-  const client = server.newClient()
+  const client = server.newClient(() => watcher.isOver([]))
   try {
     return await new Run(client, watcher).all(model, server.offer, calls)
   } finally {
@@ -118,7 +118,7 @@ class Run {
       return answer
     } catch (error) {
       if (error instanceof NoAnswer) this.#unanswered(exchange, error)
-      else if (!(error instanceof NotOffered)) throw error
+      else if (!(error instanceof NotOffered || error instanceof Stopped)) throw error
       return undefined
     }
   }
@@ -138,7 +138,7 @@ class Run {
         !isKept && waited < this.#watcher.patience(rule.name)
       if (exchange.mayLag !== true || !checks.some(mayHeal)) return { ...sent, checks }
       // An answer that had no time to become right is not judged.
-      if (this.#isOver()) throw new NotOffered()
+      if (this.#isOver()) throw new Stopped()
       await sleep(pause)
     }
   }

@@ -1,39 +1,44 @@
-import { Connection } from "../../../wire/kafka/connection.ts"
+import type { Address } from "../../../wire/dial.ts"
+import { Garbled } from "../../../wire/garbled.ts"
 import type { Fields } from "../../model/pattern.ts"
 import type { Reach } from "../../options.ts"
-import type { Address, Client, Server } from "../../server.ts"
+import { type Client, NoAnswer, type Server } from "../../server.ts"
 import type { Offer } from "../model/state.ts"
 import { Brokers } from "./brokers.ts"
 import { type Calls, callsOn } from "./calls.ts"
-import { Link } from "./link.ts"
+import { contact } from "./contact.ts"
+import type { Link } from "./link.ts"
+import { removeAll } from "./removal.ts"
 
 export async function connectToKafka(addresses: readonly Address[], reach: Reach): Promise<Server<Offer>> {
-  const [{ host, port }] = addresses as [Address]
-  const connection = await Connection.open({ host, port })
-  const metadata = await connection.call("Metadata", { topics: [] })
-  connection.close()
-  const listed = typeof metadata === "string" ? [] : metadata.brokers
-  const found = listed.map((one) => [one.nodeId, listed.length === 1 ? { host, port } : one] as const)
-  const brokers = new Brokers(new Map(found), connection, reach)
-  let runs = 0
+  const brokers = new Brokers(await contact(addresses, reach), reach)
+  const { ids } = brokers
   return {
-    about: `${brokers.ids.length} brokers`,
+    about: ids.length === 1 ? "1 broker" : `${ids.length} brokers`,
     offer: brokers.offer,
-    newClient: () => clientOn(new Link(brokers, `${reach.prefix}-${++runs}`)),
-    isAlive: async () => true,
+    newClient: (isOver) => clientOn(brokers.newLink(isOver)),
+    async isAlive() {
+      const tries = await Promise.allSettled(ids.map(async (broker) => (await brokers.connect(broker)).close()))
+      return tries.every(({ status }) => status === "fulfilled")
+    },
     versions: () => brokers.versions(),
-    close: async () => [],
+    close: () => removeAll(brokers),
   }
 }
 
 function clientOn(link: Link): Client {
   const calls = callsOn(link)
+  link.brokers.created.topics.add(link.topic)
   return {
     async send(f, request, age) {
       link.age = age
       link.via = undefined
-      const answer = (await calls[f as keyof Calls](request as never)) as Fields
-      return { answer, via: link.via }
+      try {
+        const answer = (await calls[f as keyof Calls](request as never)) as Fields
+        return { answer, via: link.via }
+      } catch (error) {
+        throw error instanceof Garbled ? new NoAnswer(`${link.via ?? "the answer"}: ${error.message}`) : error
+      }
     },
     close: () => link.close(),
   }

@@ -1,9 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import type { Connection } from "../../../wire/kafka/connection.ts"
-import { errorName } from "../../../wire/kafka/errors.ts"
 import { type Answers, type Api, only, type Requests } from "../../../wire/kafka/messages.ts"
-import { NoAnswer, NotOffered } from "../../server.ts"
+import { NoAnswer, NotOffered, Stopped } from "../../server.ts"
 import type { Brokers } from "./brokers.ts"
+import { isNotYet, refusal } from "./refusal.ts"
+import { undo } from "./removal.ts"
 
 export interface Sending {
   /** The request cannot be put into a version outside these. */
@@ -13,22 +14,6 @@ export interface Sending {
   readonly channel?: string | undefined
   /** The request only prepares another one. It has the newest version, and the report does not name it. */
   readonly isAside?: boolean | undefined
-}
-
-/** Errors that mean "nothing was done, ask again". */
-const notYet = [
-  "COORDINATOR_LOAD_IN_PROGRESS",
-  "COORDINATOR_NOT_AVAILABLE",
-  "NOT_COORDINATOR",
-  "CONCURRENT_TRANSACTIONS",
-]
-
-export const isNotYet = ({ error }: { readonly error?: string | undefined }): boolean => notYet.includes(error ?? "")
-
-/** The refusal that an error code stands for. `refusal(code) ?? { offset }` is an answer for the model. */
-export const refusal = (...codes: readonly number[]): { readonly error: string } | undefined => {
-  const code = codes.find((one) => one !== 0)
-  return code === undefined ? undefined : { error: errorName(code) }
 }
 
 const keyTypes = { group: 0, transaction: 1 } as const
@@ -48,14 +33,23 @@ export class Link {
   readonly #connections = new Map<string, Connection>()
   readonly #coordinators = new Map<string, number>()
 
-  constructor(brokers: Brokers, topic: string) {
+  #isOver: () => boolean
+
+  constructor(brokers: Brokers, topic: string, isOver: () => boolean) {
+    this.#isOver = isOver
     this.brokers = brokers
     this.topic = topic
   }
 
-  /** The id of a group or of a transactional producer of this run. */
+  /** A name that belongs to this run, such as a transactional id. */
   named(name: string | number): string {
     return `${this.topic}-${name}`
+  }
+
+  /** The id of a group of this run. The group is removed afterwards. */
+  group(name: string | number): string {
+    this.brokers.created.groups.add(this.named(name))
+    return this.named(name)
   }
 
   /** A partition that does not exist is asked for at the first broker. */
@@ -72,13 +66,14 @@ export class Link {
     return newest - ((isAside === true ? 0 : this.age) % count)
   }
 
-  /** Sends a request once. Throws `NoAnswer` or `NotOffered`. */
+  /** Sends a request once. Throws `NoAnswer`, `NotOffered` or `Stopped`. */
   async call<A extends Api>(broker: number, api: A, request: Requests[A], sending: Sending = {}): Promise<Answers[A]> {
+    if (this.#isOver()) throw new Stopped()
     const version = this.version(api, sending)
     const connection = await this.connection(broker, sending.channel)
     this.note(api, version, sending)
-    const answer = await connection.call(api, request, { maxVersion: version, timeout: this.brokers.timeout })
-    if (typeof answer === "string") throw new NoAnswer(`${api} v${version}: ${answer}`)
+    const answer = await connection.call(api, request, { version })
+    if (typeof answer === "string") throw new NoAnswer(`${api} v${version}: ${connection.trouble?.message ?? answer}`)
     return answer
   }
 
@@ -102,7 +97,7 @@ export class Link {
     const end = performance.now() + 2 * this.brokers.timeout
     for (let pause = 5; ; pause = Math.min(2 * pause, 200)) {
       const answer = await ask()
-      if (isGood(answer) || performance.now() > end || this.brokers.isGivenUp()) return answer
+      if (isGood(answer) || performance.now() > end) return answer
       await sleep(pause)
     }
   }
@@ -127,14 +122,22 @@ export class Link {
 
   /** Undoes the run as far as the server allows, and closes the connections. */
   async close(): Promise<void> {
+    const end = performance.now() + this.brokers.timeout / 2
+    this.#isOver = () => performance.now() > end
     this.age = 0
-    for (const cleanup of this.cleanups.toReversed()) await cleanup().catch(() => {})
+    await undo(this)
+    this.disconnect()
+  }
+
+  disconnect(): void {
     for (const connection of this.#connections.values()) connection.close()
   }
 
   async #findCoordinator(keyType: number, key: string): Promise<number | { readonly error: string }> {
-    const answer = await this.call(this.brokers.first, "FindCoordinator", { key, keyType })
-    const { errorCode, nodeId } = only([answer])
+    const request = { key, coordinatorKeys: [key], keyType }
+    const answer = await this.call(this.brokers.first, "FindCoordinator", request, { isAside: true })
+    const { errorCode, nodeId } =
+      this.version("FindCoordinator", { isAside: true }) < 4 ? answer : only(answer.coordinators)
     return refusal(errorCode) ?? nodeId
   }
 }

@@ -1,0 +1,73 @@
+import { QuorateError } from "../../../errors.ts"
+import type { Address } from "../../../wire/dial.ts"
+import { Connection } from "../../../wire/kafka/connection.ts"
+import type { Answers } from "../../../wire/kafka/messages.ts"
+import type { Offered } from "../../../wire/kafka/negotiation.ts"
+import { asTrouble } from "../../../wire/trouble.ts"
+import { printable } from "../../model/text.ts"
+import { ownPrefix, type Reach } from "../../options.ts"
+import { addressText } from "../../url.ts"
+import { addressesOf } from "./addresses.ts"
+
+/** A cluster that may be tested. */
+export interface Contact {
+  /** By the id of the broker. */
+  readonly addresses: ReadonlyMap<number, Address>
+  readonly offered: Offered
+}
+
+interface Greeting {
+  readonly offered: Offered
+  readonly metadata: Answers["Metadata"]
+}
+
+/** Meets the servers at the given addresses with requests that change nothing, and refuses a cluster that is not safe to test. */
+export async function contact(given: readonly Address[], reach: Reach): Promise<Contact> {
+  const greetings = await Promise.all(given.map((address) => greet(address, reach)))
+  const [{ offered, metadata }] = greetings as [Greeting]
+  const stranger = given.find((_, index) => greetings[index]?.metadata.clusterId !== metadata.clusterId)
+  if (stranger !== undefined)
+    throw new QuorateError("USAGE", `${addressText(stranger)} belongs to another cluster than the first address`)
+  if (!reach.allowShared) refuseShared(metadata)
+
+  const { addresses, missing } = addressesOf(metadata.brokers, given, reach.allowAdvertised)
+  if (missing.length > 0)
+    throw new QuorateError(
+      "USAGE",
+      `the cluster has brokers at addresses that the URL does not name: ${printable(missing.map(addressText).join(","))}\n` +
+        "The test needs all brokers. Add them to the URL with commas, or pass --allow-advertised.",
+    )
+  const advertised = [...addresses.values()].filter((address) => !given.includes(address))
+  await Promise.all(advertised.map((address) => greet(address, reach)))
+  return { addresses, offered }
+}
+
+async function greet(address: Address, reach: Reach): Promise<Greeting> {
+  const unreachable = (why: string | undefined): never => {
+    throw new QuorateError("UNREACHABLE", printable(`${addressText(address)}: ${why}`))
+  }
+  const connection = await Connection.open(address, reach).catch((error) => unreachable(asTrouble(error).message))
+  // In version 0, an empty list means all topics.
+  const topics = reach.allowShared || connection.versionOf("Metadata") === 0 ? [] : null
+  const metadata = await connection.call("Metadata", { topics })
+  const why = connection.trouble?.message
+  connection.close()
+  if (typeof metadata === "string") return unreachable(`Metadata failed: ${why ?? "the server does not offer it"}`)
+  if (metadata.brokers.length === 0) return unreachable("the server knows no broker yet")
+  return { offered: connection.offered, metadata }
+}
+
+/** Topics of other tests do not count, so that several can run at once. */
+function refuseShared({ topics }: Answers["Metadata"]): void {
+  const foreign = topics
+    .filter(({ isInternal }) => !isInternal)
+    .map(({ name }) => name ?? "")
+    .filter((name) => !name.startsWith("__") && !name.startsWith(ownPrefix))
+  if (foreign.length === 0) return
+  const more = foreign.length > 3 ? ` and ${foreign.length - 3} more` : ""
+  throw new QuorateError(
+    "USAGE",
+    `the cluster holds other people's topics: ${printable(foreign.slice(0, 3).join(", "))}${more}\n` +
+      "The test would not touch them, but its requests can crash a server. If this is no production cluster, pass --allow-shared.",
+  )
+}

@@ -24,14 +24,27 @@ export class Room {
     this.left = megabytes * 2 ** 20
   }
 
+  overflow(): Garbled {
+    return new Garbled(`it needs more than ${this.#megabytes} MiB of memory`)
+  }
+
   take(bytes: number): void {
-    if (bytes > this.left) throw new Garbled(`it needs more than ${this.#megabytes} MB of memory`)
+    if (bytes > this.left) throw this.overflow()
     this.left -= bytes
+  }
+
+  takeEntries(count: number): void {
+    this.take(count * bytesOfEntry)
+  }
+
+  keep(bytes: Buffer): Buffer {
+    this.take(bytes.length)
+    return bytes
   }
 
   list<Entry>(count: number, read: () => Entry): Entry[] {
     if (count < 0) throw new Garbled(`a count is ${count}`)
-    this.take(count * bytesOfEntry)
+    this.takeEntries(count)
     return Array.from({ length: count }, read)
   }
 }

@@ -76,7 +76,7 @@ export function writeStruct(to: ByteWriter, fields: Fields, struct: Struct, enco
 }
 
 /** How a message lies on the wire, and the memory that is left for it. */
-interface Reading extends Encoding {
+export interface Reading extends Encoding {
   readonly room: Room
 }
 

@@ -10,7 +10,7 @@ import { metadataApis } from "./apis/metadata.ts"
 import { offsetApis } from "./apis/offsets.ts"
 import { topicApis } from "./apis/topics.ts"
 import { transactionApis } from "./apis/transactions.ts"
-import { type Encoding, readStruct, type Struct, writeStruct } from "./codec.ts"
+import { type Encoding, type Reading, readStruct, type Struct, writeStruct } from "./codec.ts"
 import { type StructOf, struct } from "./fields.ts"
 
 export const apis = {
@@ -80,24 +80,31 @@ export function writeRequest<A extends Api>(api: A, version: number, id: number,
 /** Enough for the metadata of some 250,000 partitions. */
 const megabytesMax = 256
 
+export const readingOf = (api: Api, version: number): Reading => ({
+  ...encodingOf(api, version),
+  room: new Room(megabytesMax),
+})
+
 /** Reads the bytes that follow the id of an answer. Throws only `Garbled`. */
 export function readAnswer<A extends Api>(api: A, version: number, bytes: Buffer): Answers[A] {
-  const reading = { ...encodingOf(api, version), room: new Room(megabytesMax) }
+  const reading = readingOf(api, version)
   const read = (from: ByteReader): Struct => {
     // The header of this answer has no tags, so that each client can read it.
     if (api !== "ApiVersions") within("header", () => readStruct(from, {}, reading))
     return readStruct(from, apis[api].answer, reading)
   }
-  return within(
-    `${api} v${version}`,
-    () => (api === "ApiVersions" && refusalIn(bytes)) || readAll(bytes, read),
-  ) as Answers[A]
+  const isRefusal = api === "ApiVersions" && bytes.length >= 2 && bytes.readInt16BE() !== 0
+  return within(`${api} v${version}`, () => (isRefusal ? readRefusal(bytes) : readAll(bytes, read))) as Answers[A]
 }
 
-/** Kafka refuses a version of `ApiVersions` in version 0, and other servers in other versions. All begin with the error. */
-function refusalIn(bytes: Buffer): Answers["ApiVersions"] | undefined {
-  const errorCode = new ByteReader(bytes).number("int16")
-  return errorCode === 0 ? undefined : { ...struct(apis.ApiVersions.answer).fallback, errorCode }
+/** Kafka refuses a version of `ApiVersions` in version 0 (KIP-511). Other servers have other forms, which begin with the error too. */
+function readRefusal(bytes: Buffer): Struct {
+  const { answer } = apis.ApiVersions
+  try {
+    return readStruct(new ByteReader(bytes), answer, readingOf("ApiVersions", 0))
+  } catch {
+    return { ...struct(answer).fallback, errorCode: bytes.readInt16BE() }
+  }
 }
 
 /** The part of an answer for the one topic, or the one partition, that the request named. */

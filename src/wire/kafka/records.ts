@@ -1,126 +1,80 @@
-import { ByteReader, ByteWriter } from "../bytes.ts"
+import { ByteReader } from "../bytes.ts"
+import { Garbled, Room, within } from "../garbled.ts"
+import { type Batch, isData, newBatch, type Sequence } from "./records/batch.ts"
+import { readMessageSet, writeMessageSet } from "./records/message-set.ts"
+import { readRecordBatch, writeRecordBatch } from "./records/record-batch.ts"
 
-/** The CRC-32C of some bytes. Node's zlib has only the other CRC-32. */
-function checksum(bytes: Buffer): number {
-  let sum = 0xffffffff
-  for (const byte of bytes) {
-    sum ^= byte
-    for (let bit = 0; bit < 8; bit += 1) sum = sum & 1 ? (sum >>> 1) ^ 0x82f63b78 : sum >>> 1
-  }
-  return ~sum >>> 0
+export type { Sequence }
+
+/** The newest format that a version of a request can carry. */
+export function magicOf(api: "Produce" | "Fetch", version: number): Batch["magic"] {
+  if (version < 2) return 0
+  return version < (api === "Produce" ? 3 : 4) ? 1 : 2
 }
 
-/** Who an idempotent producer is, and the number of the first record of a batch. */
-export interface Sequence {
-  readonly id: bigint
-  readonly epoch: number
-  readonly sequence: number
+export function writeBatches(batches: readonly Batch[]): Buffer {
+  return Buffer.concat(batches.map((batch) => (batch.magic === 2 ? writeRecordBatch(batch) : writeMessageSet(batch))))
 }
 
-/** Bits in the attributes of a batch. */
-const transactional = 16
-const control = 32
+const megabytesMax = 64
 
-function writeRecord(to: ByteWriter, value: string, index: number): void {
-  const text = Buffer.from(value)
-  const record = new ByteWriter()
-    .number("int8", 0) // attributes
-    .zigzag(0) // time
-    .zigzag(index)
-    .zigzag(-1) // key
-    .zigzag(text.length)
-    .bytes(text)
-    .zigzag(0) // headers
-    .done()
-  to.zigzag(record.length).bytes(record)
-}
+/** The offset and the length before each batch. */
+const frameBytes = 12
 
-export function writeBatch(
-  values: readonly string[],
-  { id, epoch, sequence }: Sequence = { id: -1n, epoch: -1, sequence: -1 },
-  isTransactional = false,
-): Buffer {
-  const now = Date.now()
-  const to = new ByteWriter()
-    .number("int16", isTransactional ? transactional : 0)
-    .number("int32", values.length - 1) // last offset in the batch
-    .number("int64", now)
-    .number("int64", now)
-    .bigint(id)
-    .number("int16", epoch)
-    .number("int32", sequence)
-    .number("int32", values.length)
-  for (const [index, value] of values.entries()) writeRecord(to, value, index)
-  const body = to.done()
-  return new ByteWriter()
-    .number("int64", 0) // first offset
-    .number("int32", body.length + 9)
-    .number("int32", -1) // leader epoch
-    .number("int8", 2) // format
-    .number("uint32", checksum(body))
-    .bytes(body)
-    .done()
-}
-
-export type KafkaRecord = readonly [offset: number, value: string, epoch: number]
-
-export interface Batch {
-  readonly lastOffset: number
-  readonly producerId: bigint
-  /** A marker ends a transaction. Applications never see it, so it has no `records`. */
-  readonly kind: "plain" | "transactional" | "marker"
-  readonly records: readonly KafkaRecord[]
-}
-
-function readBatch(batch: ByteReader, firstOffset: number): Batch {
-  const epoch = batch.number("int32")
-  batch.bytes(1 + 4) // format, checksum
-  const attributes = batch.number("int16")
-  const lastOffset = firstOffset + batch.number("int32")
-  batch.bytes(8 + 8) // times
-  const producerId = batch.bigint()
-  batch.bytes(2 + 4) // producer epoch, sequence
-  if (attributes & control) return { lastOffset, producerId, kind: "marker", records: [] }
-  const records = Array.from({ length: batch.number("int32") }, (): KafkaRecord => {
-    const record = new ByteReader(batch.bytes(batch.zigzag()))
-    record.bytes(1) // attributes
-    record.zigzag() // time
-    const offset = firstOffset + record.zigzag()
-    record.bytes(Math.max(0, record.zigzag())) // key
-    return [offset, record.bytes(Math.max(0, record.zigzag())).toString("utf8"), epoch]
-  })
-  return { lastOffset, producerId, kind: attributes & transactional ? "transactional" : "plain", records }
-}
-
-/** The uncompressed batches in the answer to a fetch, or in a log file. The last one may be cut off, and is then left out. */
+/** The batches in a request, an answer or a log file. The last one may be cut off, and is then left out. Throws only `Garbled`. */
 export function readBatches(bytes: Buffer | null): readonly Batch[] {
   const batches: Batch[] = []
-  const from = new ByteReader(bytes ?? Buffer.alloc(0))
-  while (from.left > 12) {
-    const firstOffset = from.number("int64")
-    const length = from.number("int32")
-    if (length === 0 || length > from.left) break
-    batches.push(readBatch(new ByteReader(from.bytes(length)), firstOffset))
+  const [from, room] = [new ByteReader(bytes ?? Buffer.alloc(0)), new Room(megabytesMax)]
+  while (from.left >= frameBytes) {
+    const [offset, length] = [from.number("int64"), from.number("int32")]
+    if (length > from.left) break
+    batches.push(within(`the batch at offset ${offset}`, () => readBatch(offset, from.bytes(length), room)))
   }
   return batches
 }
 
-export function readRecords(bytes: Buffer | null): readonly KafkaRecord[] {
-  return readBatches(bytes).flatMap(({ records }) => records)
+/** The magic is the fifth byte in each format. */
+function readBatch(offset: number, entry: Buffer, room: Room): Batch {
+  room.takeEntries(2)
+  const magic = new ByteReader(entry).bytes(5).readInt8(4)
+  if (magic < 0 || magic > 2) throw new Garbled(`no format has the magic ${magic}`)
+  return magic === 2 ? readRecordBatch(offset, entry, room) : readMessageSet(offset, entry, room)
 }
 
-/** A broker sends aborted records to `read_committed` too, with a list of where their transactions begin. The client drops them. */
+/**
+ * The batches that an application gets. A broker sends aborted records to `read_committed` too, with a list of where their
+ * transactions begin. The client drops them up to the next abort marker of their producer, as Java's consumer does.
+ */
 export function withoutAborted(
   batches: readonly Batch[],
   aborted: readonly { readonly producerId: bigint; readonly firstOffset: number }[],
 ): readonly Batch[] {
-  const lastMarkers = new Map<bigint, number>()
-  return batches.filter(({ producerId, lastOffset, kind }) => {
-    if (kind === "marker") lastMarkers.set(producerId, lastOffset)
-    if (kind !== "transactional") return true
-    const lastMarker = lastMarkers.get(producerId) ?? -1
-    return !aborted.some(
-      (one) => one.producerId === producerId && lastMarker < one.firstOffset && one.firstOffset <= lastOffset,
-    )
+  const waiting = aborted.toSorted((a, b) => b.firstOffset - a.firstOffset)
+  const aborting = new Set<bigint | undefined>()
+  return batches.filter(({ producer, lastOffset, kind }) => {
+    while (Number(waiting.at(-1)?.firstOffset) <= lastOffset) aborting.add(waiting.pop()?.producerId)
+    if (kind === "abort") aborting.delete(producer.id)
+    return kind === "plain" || (kind === "transactional" && !aborting.has(producer.id))
   })
 }
+
+/** One batch of records that have only a value, and the current time. */
+export function writeBatch(values: readonly string[], producer?: Sequence, isTransactional = false): Buffer {
+  const records = values.map((value) => ({ value, timestamp: Date.now() }))
+  return writeBatches([
+    newBatch(records, { ...(producer && { producer }), kind: isTransactional ? "transactional" : "plain" }),
+  ])
+}
+
+/** A record as a history shows it. */
+export type KafkaRecord = readonly [offset: number, value: string, epoch: number]
+
+export function recordsOf(batches: readonly Batch[]): readonly KafkaRecord[] {
+  return batches
+    .filter(isData)
+    .flatMap(({ records, leaderEpoch }) =>
+      records.map(({ offset, value }) => [offset, `${value ?? ""}`, leaderEpoch] as const),
+    )
+}
+
+export const readRecords = (bytes: Buffer | null): readonly KafkaRecord[] => recordsOf(readBatches(bytes))

@@ -1,5 +1,5 @@
 import { only } from "../../../../wire/kafka/messages.ts"
-import { readBatches, type Sequence, withoutAborted, writeBatch } from "../../../../wire/kafka/records.ts"
+import { readBatches, recordsOf, type Sequence, withoutAborted, writeBatch } from "../../../../wire/kafka/records.ts"
 import { call, type Partition, split, uncertain, uncertainWithAll } from "./call.ts"
 
 const acksNumbers = { all: -1, 1: 1, 0: 0 }
@@ -65,7 +65,7 @@ export function fetchFrom(partition: Partition, offset: number, reading: Reading
     read: ({ responses }) => {
       const answer = only(only(responses).partitions)
       const batches = readBatches(answer.records)
-      const records = withoutAborted(batches, answer.abortedTransactions ?? []).flatMap((batch) => batch.records)
+      const records = recordsOf(withoutAborted(batches, answer.abortedTransactions ?? []))
       return {
         errorCode: answer.errorCode,
         // A broker sends the whole batch in which the offset lies.

@@ -1,0 +1,49 @@
+import { gunzipSync, gzipSync } from "node:zlib"
+import { Garbled, type Room, within } from "../../garbled.ts"
+import { type Compression, compressions } from "./batch.ts"
+import { readLz4, writeLz4 } from "./lz4.ts"
+import { hasXerialFraming, readRawSnappy, readSnappy, writeRawSnappy, writeSnappy } from "./snappy.ts"
+import { readZstd, writeZstd } from "./zstd.ts"
+
+interface Codec {
+  /** In the lowest three bits of the attributes. */
+  readonly code: number
+  readonly write: (bytes: Buffer) => Buffer
+  /** Throws `Garbled`, also in place of unpacking more than the room holds. */
+  readonly read: (bytes: Buffer, room: Room) => Buffer
+}
+
+function readGzip(bytes: Buffer, room: Room): Buffer {
+  try {
+    return room.keep(gunzipSync(bytes, { maxOutputLength: room.left + 1 }))
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException
+    throw code === "ERR_BUFFER_TOO_LARGE" ? room.overflow() : new Garbled(message)
+  }
+}
+
+const codecs: { readonly [name in Compression]: Codec } = {
+  none: { code: 0, write: (bytes) => bytes, read: (bytes) => bytes },
+  gzip: { code: 1, write: gzipSync, read: readGzip },
+  snappy: { code: 2, write: writeSnappy, read: readSnappy },
+  "raw snappy": { code: 2, write: writeRawSnappy, read: readRawSnappy },
+  lz4: { code: 3, write: writeLz4, read: readLz4 },
+  zstd: { code: 4, write: writeZstd, read: readZstd },
+}
+
+export const codeOf = (compression: Compression): number => codecs[compression].code
+
+export const compress = (compression: Compression, bytes: Buffer): Buffer => codecs[compression].write(bytes)
+
+/** Unpacks bytes in the way that the attributes of their batch name. */
+export function decompress(
+  attributes: number,
+  packed: Buffer,
+  room: Room,
+): { compression: Compression; bytes: Buffer } {
+  const code = attributes & 7
+  const named = compressions.find((name) => codeOf(name) === code)
+  if (named === undefined) throw new Garbled(`no compression has the code ${code}`)
+  const compression = named === "snappy" && !hasXerialFraming(packed) ? "raw snappy" : named
+  return { compression, bytes: within(compression, () => codecs[compression].read(packed, room)) }
+}

@@ -1,0 +1,118 @@
+import { ByteReader, ByteWriter, readAll } from "../../bytes.ts"
+import { type Room, within } from "../../garbled.ts"
+import type { Batch, WireRecord } from "./batch.ts"
+import { compress, decompress } from "./compression.ts"
+import { attributesOf, bytesOrNull, checked, framed, timestampTypeIn } from "./frame.ts"
+
+const crcTable = Uint32Array.from({ length: 256 }, (_, byte) => {
+  let sum = byte
+  for (let bit = 0; bit < 8; bit += 1) sum = sum & 1 ? (sum >>> 1) ^ 0x82f63b78 : sum >>> 1
+  return sum
+})
+
+/** Node's zlib has only the other CRC-32. */
+export function crc32c(bytes: Buffer): number {
+  return ~bytes.reduce((sum, byte) => Number(crcTable[(sum ^ byte) & 255]) ^ (sum >>> 8), -1) >>> 0
+}
+
+/** Bits in the attributes of a batch. */
+const transactional = 16
+const control = 32
+const kindBits = { plain: 0, transactional, commit: transactional | control, abort: transactional | control, control }
+
+/** The key of a marker has a version and a type, of two bytes each. */
+const markerTypes = ["abort", "commit"] as const
+
+function keyOf({ kind }: Batch, { key }: WireRecord): Buffer | null {
+  return kind === "abort" || kind === "commit" ? Buffer.of(0, 0, 0, markerTypes.indexOf(kind)) : key
+}
+
+function kindOf(attributes: number, key: Buffer | null | undefined): Batch["kind"] {
+  if ((attributes & control) === 0) return attributes & transactional ? "transactional" : "plain"
+  return (key && key.length >= 4 && markerTypes[key.readInt16BE(2)]) || "control"
+}
+
+function writeBytes(to: ByteWriter, bytes: Buffer | null): void {
+  to.zigzag(bytes?.length ?? -1)
+  if (bytes !== null) to.bytes(bytes)
+}
+
+function writeRecords(batch: Batch, firstTimestamp: number): Buffer {
+  const all = new ByteWriter()
+  for (const record of batch.records) {
+    const to = new ByteWriter()
+      .number("int8", 0) // attributes
+      .zigzag(record.timestamp - firstTimestamp)
+      .zigzag(record.offset - batch.firstOffset)
+    writeBytes(to, keyOf(batch, record))
+    writeBytes(to, record.value)
+    to.zigzag(record.headers.length)
+    for (const [key, value] of record.headers) {
+      writeBytes(to, Buffer.from(key))
+      writeBytes(to, value)
+    }
+    writeBytes(all, to.done())
+  }
+  return all.done()
+}
+
+/** Writes a batch with magic 2. */
+export function writeRecordBatch(batch: Batch): Buffer {
+  const firstTimestamp = batch.records[0]?.timestamp ?? -1
+  const body = new ByteWriter()
+    .number("int16", attributesOf(batch) | kindBits[batch.kind])
+    .number("int32", batch.lastOffset - batch.firstOffset)
+    .number("int64", firstTimestamp)
+    .number("int64", batch.maxTimestamp)
+    .bigint(batch.producer.id)
+    .number("int16", batch.producer.epoch)
+    .number("int32", batch.producer.sequence)
+    .number("int32", batch.records.length)
+    .bytes(compress(batch.compression, writeRecords(batch, firstTimestamp)))
+    .done()
+  const head = new ByteWriter().number("int32", batch.leaderEpoch).number("int8", 2).number("uint32", crc32c(body))
+  return framed(batch.firstOffset, head.bytes(body).done())
+}
+
+function readRecord(from: ByteReader, first: Pick<WireRecord, "offset" | "timestamp">, room: Room): WireRecord {
+  const readBytes = (): Buffer | null => bytesOrNull(from, from.zigzag())
+  const readHeader = () => [from.bytes(from.zigzag()).toString("utf8"), readBytes()] as const
+  from.number("int8") // attributes
+  return {
+    timestamp: first.timestamp + from.zigzag(),
+    offset: first.offset + from.zigzag(),
+    key: within("key", readBytes),
+    value: within("value", readBytes),
+    headers: within("headers", () => room.list(from.zigzag(), readHeader)),
+  }
+}
+
+/** Reads the bytes that follow the offset and the length of a batch with magic 2. */
+export function readRecordBatch(firstOffset: number, entry: Buffer, room: Room): Batch {
+  const head = new ByteReader(entry)
+  const leaderEpoch = head.number("int32")
+  head.number("int8") // magic
+  const from = new ByteReader(checked(head, crc32c))
+  const attributes = from.number("int16")
+  const lastOffset = firstOffset + from.number("int32")
+  const first = { offset: firstOffset, timestamp: from.number("int64") }
+  const maxTimestamp = from.number("int64")
+  const producer = { id: from.bigint(), epoch: from.number("int16"), sequence: from.number("int32") }
+  const count = from.number("int32")
+  const { compression, bytes } = decompress(attributes, from.bytes(from.left), room)
+  const readOne = (all: ByteReader): WireRecord => all.part(all.zigzag(), (one) => readRecord(one, first, room))
+  const records = within("records", () => readAll(bytes, (all) => room.list(count, () => readOne(all))))
+  const timestampType = timestampTypeIn(attributes)
+  return {
+    magic: 2,
+    firstOffset,
+    lastOffset,
+    leaderEpoch,
+    compression,
+    timestampType,
+    maxTimestamp,
+    producer,
+    kind: kindOf(attributes, records[0]?.key),
+    records: timestampType === "append" ? records.map((record) => ({ ...record, timestamp: maxTimestamp })) : records,
+  }
+}

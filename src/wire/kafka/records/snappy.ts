@@ -1,0 +1,55 @@
+import { ByteReader, ByteWriter } from "../../bytes.ts"
+import { Garbled, type Room } from "../../garbled.ts"
+import { blocksOf, littleEndian, readLittleEndian, Unpacked } from "./blocks.ts"
+
+const xerialMagic = Buffer.from("\x82SNAPPY\0", "latin1")
+
+/** The tag of a literal whose length follows in two bytes. */
+const longLiteral = 61 << 2
+
+export const hasXerialFraming = (bytes: Buffer): boolean => bytes.subarray(0, xerialMagic.length).equals(xerialMagic)
+
+/** Writes only literals: valid, but no shorter. */
+export function writeRawSnappy(bytes: Buffer): Buffer {
+  const to = new ByteWriter().varint(bytes.length)
+  for (const block of blocksOf(bytes))
+    to.bytes(Buffer.of(longLiteral))
+      .bytes(littleEndian(block.length - 1, 2))
+      .bytes(block)
+  return to.done()
+}
+
+export function writeSnappy(bytes: Buffer): Buffer {
+  const to = new ByteWriter().bytes(xerialMagic).number("int32", 1).number("int32", 1) // version, oldest compatible version
+  for (const block of blocksOf(bytes).map(writeRawSnappy)) to.number("int32", block.length).bytes(block)
+  return to.done()
+}
+
+/** The lowest two bits of a tag say whether a literal or a copy follows. The other six hold a length. */
+function readElement(from: ByteReader, to: Unpacked): void {
+  const tag = readLittleEndian(from, 1)
+  const [type, size] = [tag & 3, tag >> 2]
+  if (type === 0) to.add(from.bytes(1 + (size < 60 ? size : readLittleEndian(from, size - 59))))
+  else if (type === 1) to.copy((size >> 3) * 256 + readLittleEndian(from, 1), 4 + (size & 7))
+  else to.copy(readLittleEndian(from, type === 2 ? 2 : 4), 1 + size)
+}
+
+function readBlock(from: ByteReader, to: Unpacked): void {
+  const stated = from.varint()
+  const start = to.length
+  while (from.left > 0) readElement(from, to)
+  if (to.length - start !== stated) throw new Garbled(`a block states ${stated} bytes, but holds ${to.length - start}`)
+}
+
+export function readRawSnappy(bytes: Buffer, room: Room): Buffer {
+  const to = new Unpacked(room)
+  readBlock(new ByteReader(bytes), to)
+  return to.done()
+}
+
+export function readSnappy(bytes: Buffer, room: Room): Buffer {
+  const [from, to] = [new ByteReader(bytes), new Unpacked(room)]
+  from.bytes(xerialMagic.length + 8) // two versions
+  while (from.left > 0) from.part(from.number("int32"), (block) => readBlock(block, to))
+  return to.done()
+}

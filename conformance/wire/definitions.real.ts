@@ -59,7 +59,8 @@ describe.each(["kafka-3.9.1", "kafka-4.4.0"] as const)("the schemas of %s", (rel
 
   test.each(Object.entries(apis))("%s has the same fields in each version", (api, definition) => {
     const [request, answer] = [read(`${api}Request`), read(`${api}Response`)]
-    expect([definition.key, `${definition.flexibleSince}+`]).toEqual([request.apiKey, request.flexibleVersions])
+    const flexible = Number.isFinite(definition.flexibleSince) ? `${definition.flexibleSince}+` : "none"
+    expect([definition.key, flexible]).toEqual([request.apiKey, request.flexibleVersions])
     const [first, last] = definition.versions
     const shared = Array.from({ length: last - first + 1 }, (_, index) => first + index).filter((version) =>
       includes(request.validVersions, version),

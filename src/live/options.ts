@@ -1,3 +1,4 @@
+import type { Access } from "../wire/access.ts"
 import type { Call } from "./model/feature.ts"
 
 /** A divergence that was saved, to be run again. */
@@ -28,6 +29,8 @@ export interface TestOptions {
   readonly timeout?: number | undefined
   /** How many runs go on at once, each with topics or nodes of its own. */
   readonly parallel?: number | undefined
+  /** For TLS and SASL: the path of a `client.properties`, or its settings. Variables such as `KAFKA_SASL_PASSWORD` add to them. */
+  readonly clientProperties?: string | Readonly<Record<string, string>> | undefined
   /** Connect to the addresses that the brokers advertise too, and not only to those in the URL. */
   readonly allowAdvertised?: boolean | undefined
   /** Test a server although it holds other people's topics or nodes. */
@@ -52,6 +55,7 @@ export interface Reach {
   readonly prefix: string
   /** In milliseconds. */
   readonly timeout: number
+  readonly access: Access
   readonly allowAdvertised: boolean
   readonly allowShared: boolean
 }

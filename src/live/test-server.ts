@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto"
 import { QuorateError } from "../errors.ts"
 import { suggestion } from "../spec/nearest.ts"
+import { readAccess } from "../wire/client-properties/read-access.ts"
 import { connectToKafka } from "./kafka/client/cluster.ts"
 import { kafkaModel } from "./kafka/model/index.ts"
 import type { StrictModel } from "./model/feature.ts"
@@ -29,9 +30,11 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
   const { seed = defaults.seed, known = [], replay, shouldStop = () => false } = options
   const wanted = chosenFeatures(model, options.features)
   const timeout = (options.timeout ?? defaults.timeout) * 1000
+  const { access, notes } = readAccess(system, options.clientProperties)
   const server = await connect(addresses, {
     prefix: `${ownPrefix}${randomBytes(4).toString("hex")}`,
     timeout,
+    access,
     allowAdvertised: options.allowAdvertised === true,
     allowShared: options.allowShared === true,
   })
@@ -86,7 +89,10 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
     versions: server.versions(),
     notSeen: (replay?.map(({ id }) => id) ?? known).filter((id) => !findings.has(id)),
     leftovers,
-    notes: tally.spoilers.map((name) => `Later runs left out the command ${name}, because it ended most runs.`),
+    notes: [
+      ...notes,
+      ...tally.spoilers.map((name) => `Later runs left out the command ${name}, because it ended most runs.`),
+    ],
   }
 }
 

@@ -64,8 +64,8 @@ const reasons: Readonly<Record<string, string>> = {
 }
 
 /** What went wrong with a file, without the machine's words where we have our own. */
-export function reason(error: unknown): string {
-  return reasons[codeOf(error)] ?? (error instanceof Error ? error.message : String(error))
+export function reason(error: unknown, other = error instanceof Error ? error.message : String(error)): string {
+  return reasons[codeOf(error)] ?? other
 }
 
 const codeOf = (error: unknown): string => (error instanceof Error && "code" in error ? String(error.code) : "")

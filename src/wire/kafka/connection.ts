@@ -2,6 +2,7 @@ import type { Access } from "../access.ts"
 import type { Address } from "../dial.ts"
 import { asTrouble, type Trouble } from "../trouble.ts"
 import type { Channel } from "./channel.ts"
+import { logIn } from "./log-in.ts"
 import type { Answers, Api, Requests } from "./messages.ts"
 import { commonVersions, type Negotiated, negotiate, type Offered } from "./negotiation.ts"
 
@@ -41,7 +42,14 @@ export class Connection {
   /** Connects, reads the versions of the broker, and logs in. Throws `Trouble`. */
   static async open(address: Address, { timeout = 3000, access = {} }: OpenOptions = {}): Promise<Connection> {
     const negotiated = await negotiate(address, { timeout, tls: access.tls })
-    return new Connection(negotiated, timeout)
+    const connection = new Connection(negotiated, timeout)
+    try {
+      if (access.sasl !== undefined) await logIn(negotiated, access.sasl, timeout)
+    } catch (error) {
+      connection.close()
+      throw error
+    }
+    return connection
   }
 
   get isOpen(): boolean {

@@ -1,0 +1,47 @@
+import type { Sasl } from "../access.ts"
+import { wrongPassword } from "../sasl.ts"
+import { asTrouble, Trouble } from "../trouble.ts"
+import { errorName } from "./errors.ts"
+import type { Answers } from "./messages.ts"
+import { commonVersions, type Negotiated } from "./negotiation.ts"
+
+const codes = { unsupportedMechanism: 33, illegalSaslState: 34, authenticationFailed: 58 } as const
+
+/** Logs in with SASL. After SaslHandshake v1 the tokens travel in requests, and after v0 they are bare. Throws `Trouble`. */
+export async function logIn({ channel, offered }: Negotiated, sasl: Sasl, timeout: number): Promise<void> {
+  const newest = commonVersions(offered, "SaslHandshake")?.[1]
+  if (newest === undefined) throw noSasl()
+  const version = newest === 0 ? undefined : commonVersions(offered, "SaslAuthenticate")?.[1]
+  const { mechanism } = sasl
+  checkHandshake(await channel.ask("SaslHandshake", version === undefined ? 0 : 1, { mechanism }, timeout), mechanism)
+  const exchange = async (authBytes: Buffer): Promise<Buffer> => {
+    if (version === undefined) return channel.askBare(authBytes, timeout)
+    const answer = await channel.ask("SaslAuthenticate", version, { authBytes }, timeout)
+    if (answer.errorCode === codes.authenticationFailed) throw wrongPassword()
+    if (answer.errorCode !== 0) throw new Trouble("denied", `SASL failed with ${errorName(answer.errorCode)}`)
+    return answer.authBytes
+  }
+  await sasl.logIn(exchange).catch((error: unknown) => {
+    // With bare tokens, a broker can refuse only by closing the connection.
+    throw version === undefined && asTrouble(error).kind === "closedByServer" ? wrongPassword() : error
+  })
+}
+
+const noSasl = (): Trouble =>
+  new Trouble("denied", "the server uses no SASL on this port. Set security.protocol to PLAINTEXT or SSL")
+
+function checkHandshake(answer: Answers["SaslHandshake"], mechanism: string): void {
+  const { errorCode } = answer
+  if (errorCode === codes.illegalSaslState) throw noSasl()
+  if (errorCode === codes.unsupportedMechanism)
+    throw new Trouble("denied", `the server has not enabled ${mechanism}. It offers ${enabledIn(answer) || "nothing"}`)
+  if (errorCode !== 0) throw new Trouble("denied", `SaslHandshake failed with ${errorName(errorCode)}`)
+}
+
+/** The mechanisms that a server names, as far as they look like names. */
+export const enabledIn = ({ mechanisms }: Answers["SaslHandshake"]): string =>
+  mechanisms
+    .filter((name) => /^[\w-]{1,20}$/.test(name))
+    .slice(0, 10)
+    .sort()
+    .join(", ")

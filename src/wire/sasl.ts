@@ -1,0 +1,75 @@
+import { createHash, createHmac, pbkdf2Sync, randomBytes } from "node:crypto"
+import { cached } from "../collections.ts"
+import type { Sasl } from "./access.ts"
+import { Trouble } from "./trouble.ts"
+
+export interface Credentials {
+  readonly username: string
+  readonly password: string
+}
+
+/** The mechanisms that we have, by their names. */
+export const mechanisms = new Map<string, (credentials: Credentials) => Sasl["logIn"]>([
+  ["PLAIN", plain],
+  ["SCRAM-SHA-256", (credentials) => scram("sha256", credentials)],
+  ["SCRAM-SHA-512", (credentials) => scram("sha512", credentials)],
+])
+
+/** RFC 4616. */
+function plain({ username, password }: Credentials): Sasl["logIn"] {
+  return async (exchange) => {
+    await exchange(Buffer.from(`\0${username}\0${password}`))
+  }
+}
+
+/** Fewer would make the password easy to guess from the proof. More would let a server keep us busy. */
+const iterationsAllowed = { least: 4096, most: 100_000 } as const
+
+/** RFC 5802. As in Kafka, the password is not normalized. */
+function scram(hash: "sha256" | "sha512", { username, password }: Credentials): Sasl["logIn"] {
+  const sign = (key: Buffer, text: string): Buffer => createHmac(hash, key).update(text).digest()
+  const digest = (bytes: Buffer): Buffer => createHash(hash).update(bytes).digest()
+  // A test opens thousands of connections, and the salt stays the same.
+  const keys = new Map<string, Buffer>()
+  const keyFor = ({ salt, iterations }: Challenge): Buffer =>
+    cached(keys, `${iterations} ${salt}`, () =>
+      pbkdf2Sync(password, Buffer.from(salt, "base64"), iterations, hash === "sha256" ? 32 : 64, hash),
+    )
+  return async (exchange) => {
+    const say = async (text: string): Promise<string> => (await exchange(Buffer.from(text))).toString()
+    const ownNonce = randomBytes(18).toString("hex")
+    const first = `n=${username.replaceAll("=", "=3D").replaceAll(",", "=2C")},r=${ownNonce}`
+    const reply = await say(`n,,${first}`)
+    const challenge = challengeIn(reply, ownNonce)
+    const key = keyFor(challenge)
+    const last = `c=biws,r=${challenge.nonce}`
+    const dialogue = `${first},${reply},${last}`
+    const clientKey = sign(key, "Client Key")
+    const signature = sign(digest(clientKey), dialogue)
+    const proof = Buffer.from(clientKey.map((byte, at) => byte ^ signature.readUInt8(at)))
+    const [verdict = ""] = (await say(`${last},p=${proof.toString("base64")}`)).split(",")
+    if (verdict.startsWith("e=")) throw wrongPassword()
+    if (verdict !== `v=${sign(sign(key, "Server Key"), dialogue).toString("base64")}`)
+      throw new Trouble("denied", "the server's SCRAM signature is wrong, so it does not know the password")
+  }
+}
+
+/** It never quotes the server, whose text may repeat what it received. */
+export const wrongPassword = (): Trouble => new Trouble("denied", "the server refused the user name or the password")
+
+interface Challenge {
+  readonly nonce: string
+  readonly salt: string
+  readonly iterations: number
+}
+
+function challengeIn(reply: string, ownNonce: string): Challenge {
+  if (reply.startsWith("e=")) throw wrongPassword()
+  const [, nonce = "", salt = "", digits] = /^r=([^,]+),s=([^,]{1,2000}),i=(\d{1,10})(?:,|$)/.exec(reply) ?? []
+  if (!nonce.startsWith(ownNonce)) throw new Trouble("denied", "the server's SCRAM challenge does not fit our request")
+  const iterations = Number(digits)
+  const { least, most } = iterationsAllowed
+  if (iterations < least || iterations > most)
+    throw new Trouble("denied", `expected ${least} to ${most} SCRAM iterations, the server asks for ${iterations}`)
+  return { nonce, salt, iterations }
+}

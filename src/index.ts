@@ -106,6 +106,9 @@ export {
   systems,
   zooKeeperConfig,
 } from "./library-configs.ts"
+export { assertServer, testServer } from "./live/library.ts"
+export type { Progress as TestProgress, SavedCase, TestOptions } from "./live/options.ts"
+export type { Divergence, FeatureResult, RuleResult, TestReport } from "./live/report.ts"
 export { type KraftCluster, type KraftClusterConfig, kraftCluster } from "./model/kraft/index.ts"
 export { isQuorum, majority, overlap, tolerated } from "./model/quorum/index.ts"
 export { type ClusterConfig, type ClusterState, cluster } from "./model/zk-mode/index.ts"

@@ -46,6 +46,9 @@ export interface TestOptions {
 
 export const defaults = { seed: 1, runs: 400, budget: 30, timeout: 10, parallel: 4 } as const
 
+/** The largest values that make sense. */
+export const most = { timeout: 3600, parallel: 64 } as const
+
 /** Every topic, group, transactional id and node of a test begins with this. */
 export const ownPrefix = "quorate-test-"
 

@@ -2,36 +2,30 @@ import { randomBytes } from "node:crypto"
 import { QuorateError } from "../errors.ts"
 import { suggestion } from "../spec/nearest.ts"
 import { readAccess } from "../wire/client-properties/read-access.ts"
+import { type LiveSystem, models, rowsOf } from "./catalog.ts"
 import { connectToKafka } from "./kafka/client/cluster.ts"
-import { kafkaModel } from "./kafka/model/index.ts"
 import type { StrictModel } from "./model/feature.ts"
 import { defaults, ownPrefix, type Progress, type Reach, type TestOptions } from "./options.ts"
 import type { TestReport } from "./report.ts"
-import { protocolRules } from "./run/play.ts"
 import { resultsOf, verdictOf } from "./run/results.ts"
 import { Search } from "./run/search.ts"
 import type { Address, Server } from "./server.ts"
-import { parseUrl, type ServerUrl } from "./url.ts"
+import { parseUrl } from "./url.ts"
 
-interface LiveSystem {
-  readonly model: StrictModel
-  connect(addresses: readonly Address[], reach: Reach): Promise<Server>
-}
+type Connect = (addresses: readonly Address[], reach: Reach) => Promise<Server>
 
-const systems = {
-  kafka: { model: kafkaModel, connect: connectToKafka },
-} as unknown as Record<ServerUrl["system"], LiveSystem>
+const connectTo = { kafka: connectToKafka } as unknown as Record<LiveSystem, Connect>
 
 /** Sends random requests to a live server, compares each answer with a strict model, and shrinks each divergence. */
 export async function testServer(url: string, options: TestOptions = {}): Promise<TestReport> {
   const start = performance.now()
   const { system, addresses } = parseUrl(url)
-  const { model, connect } = systems[system]
+  const model = models[system]
   const { seed = defaults.seed, known = [], replay, shouldStop = () => false } = options
   const wanted = chosenFeatures(model, options.features)
   const timeout = (options.timeout ?? defaults.timeout) * 1000
   const { access, notes } = readAccess(system, options.clientProperties)
-  const server = await connect(addresses, {
+  const server = await connectTo[system](addresses, {
     prefix: `${ownPrefix}${randomBytes(4).toString("hex")}`,
     timeout,
     access,
@@ -71,10 +65,9 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
     clearInterval(ticker)
   }
 
-  const rows = [{ name: "protocol", rules: protocolRules }, ...model.features]
   const results = {
     ...(search.stoppedBy && { stoppedBy: search.stoppedBy }),
-    ...resultsOf(rows, server.offer, search, known),
+    ...resultsOf(rowsOf(system), server.offer, search, known),
   }
   return {
     system,

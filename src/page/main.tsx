@@ -4,9 +4,11 @@ import { HistoryView } from "./history-page.tsx"
 import type { PageData } from "./page-data.ts"
 import style from "./style.css"
 import { SurviveView } from "./survive-page.tsx"
+import { TestView } from "./test-page.tsx"
 import { TraceView } from "./trace-page.tsx"
 
 function view(page: PageData) {
+  if (page.kind === "test") return <TestView page={page} />
   if (page.kind === "survive") return <SurviveView page={page} />
   return page.kind === "trace" ? <TraceView page={page} /> : <HistoryView page={page} />
 }

@@ -1,6 +1,7 @@
 import type { Where } from "../engine/index.ts"
 import type { Timeline } from "../judge/timeline.ts"
 import type { DrawnStep, Picture } from "../picture/picture.ts"
+import type { TestPage } from "./test-page-data.ts"
 
 /** What a page is about, in plain data: it is in the file, and the page draws itself from it. */
 export interface TracePage {
@@ -125,4 +126,4 @@ export interface StoryStep extends DrawnStep {
   readonly happened: readonly string[]
 }
 
-export type PageData = TracePage | HistoryPage | SurvivePage
+export type PageData = TracePage | HistoryPage | SurvivePage | TestPage

@@ -1,6 +1,8 @@
 import { join } from "node:path"
 import { propertiesNamed } from "../../engine/index.ts"
 import { QuorateError } from "../../errors.ts"
+import { liveSystems, ruleIn, rulesOf } from "../../live/catalog.ts"
+import { kindText, titles } from "../../live/words/sentences.ts"
 import { findEntry, readBugs } from "../../spec/bugs.ts"
 import { glossary, type Word } from "../../spec/glossary.ts"
 import { suggestion } from "../../spec/nearest.ts"
@@ -9,7 +11,7 @@ import { propertiesByName } from "../../spec/system.ts"
 import { readTerms, type Term } from "../../spec/terms.ts"
 import { storyOf } from "../../trace/story.ts"
 import { runOf } from "../../trace/term-run.ts"
-import { wrapped } from "../../trace/text.ts"
+import { listed, wrapped } from "../../trace/text.ts"
 import type { Context } from "../context.ts"
 import { parse } from "../input/arguments.ts"
 import { paintFor } from "../io.ts"
@@ -19,7 +21,7 @@ import { sourceText } from "./rules.ts"
 export const explainHelp = `quorate explain [TERM]
 
 Explains a word of Kafka or ZooKeeper in two sentences, shows it in a tiny run of the model, and names the rule behind
-it. Also knows the promises, Quorate's own words, and the usual words for them.
+it. Also knows the promises, the rules of quorate test, Quorate's own words, and the usual words for them.
 Without TERM, lists all words.
 
 Examples
@@ -48,6 +50,7 @@ export function explain(args: readonly string[], context: Context): number {
         termCalled(given, glossary) ??
           bugCalled(given, context) ??
           promiseCalled(given, context) ??
+          liveRuleCalled(given) ??
           refuse(given, terms),
         context,
       )
@@ -79,6 +82,19 @@ function promiseCalled(given: string, { systems }: Context): Word | undefined {
     term: given,
     also: [],
     says: `${promise.says}.${parts.length === 0 ? "" : ` Its parts: ${parts.join(", ")}.`}`,
+  }
+}
+
+/** A rule of `quorate test`. Both systems may have one of this name. */
+function liveRuleCalled(given: string): Word | undefined {
+  const rules = rulesOf(liveSystems).filter(({ name }) => name === ruleIn(given))
+  const [rule] = rules
+  if (rule === undefined) return undefined
+  const places = rules.map((one) => `${titles[one.system]}'s feature ${one.feature} (${kindText(one, one.system)})`)
+  return {
+    term: rule.name,
+    also: [],
+    says: `${rule.says}. quorate test checks it in ${listed(places)}. Source: ${rule.source}`,
   }
 }
 

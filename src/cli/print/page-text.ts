@@ -25,7 +25,10 @@ export function pageText(data: PageData): string {
   known ??= pageCode()
   const { code, style, draw } = known
   const json = JSON.stringify(data).replaceAll("<", "\\u003c")
-  const policy = `default-src 'none'; script-src ${hashOf(code)}; style-src ${hashOf(style)}; base-uri 'none'; form-action 'none'`
+  // The page of a test is only read, so it needs neither the code nor the models in it.
+  const isStatic = data.kind === "test"
+  const scripts = `<script type="application/json" id="data">${json}</script>\n<script>${code}</script>\n`
+  const policy = `default-src 'none'; script-src ${isStatic ? "'none'" : hashOf(code)}; style-src ${hashOf(style)}; base-uri 'none'; form-action 'none'`
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -37,9 +40,7 @@ export function pageText(data: PageData): string {
 </head>
 <body>
 <div id="page">${draw(json)}</div>
-<script type="application/json" id="data">${json}</script>
-<script>${code}</script>
-</body>
+${isStatic ? "" : scripts}</body>
 </html>
 `
 }

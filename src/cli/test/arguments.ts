@@ -8,8 +8,18 @@ export const testArguments = (args: readonly string[]) =>
     seed: { type: "string" },
     parallel: { type: "string" },
     timeout: { type: "string" },
+    "command-config": { type: "string" },
     "allow-advertised": { type: "boolean" },
     "allow-shared": { type: "boolean" },
+    known: { type: "string", multiple: true },
+    replay: { type: "string" },
+    save: { type: "string" },
+    junit: { type: "string" },
+    html: { type: "string" },
+    rules: { type: "boolean" },
   })
 
 export type Values = ReturnType<typeof testArguments>["values"]
+
+export const featuresIn = ({ feature }: Values): readonly string[] | undefined =>
+  feature?.flatMap((names) => names.split(",").map((name) => name.trim()))

@@ -1,21 +1,31 @@
 import { QuorateError } from "../../errors.ts"
+import { printable } from "../../trace/printable.ts"
 import type { Context } from "../context.ts"
 import type { Exit } from "../exit.ts"
-import { testArguments } from "./arguments.ts"
+import type { Io } from "../io.ts"
+import { testArguments, type Values } from "./arguments.ts"
 import { testHelp } from "./help.ts"
 
 /** `quorate test URL`: whether a live server answers as Kafka or ZooKeeper does. */
 export function test(args: readonly string[], { io, help }: Pick<Context, "io" | "help">): Exit {
   const { values, positionals } = testArguments(args)
   if (values.help === true) return help(testHelp)
-  const [url, ...more] = positionals
-  if (url === undefined)
-    throw new QuorateError("USAGE", "test: expected a URL such as kafka://localhost:9092, found none")
-  if (more.length > 0)
+  if (positionals.length > 1)
     throw new QuorateError(
       "USAGE",
       `test: expected one URL, found ${positionals.length} words. For a cluster, write kafka://HOST:PORT,HOST:PORT`,
     )
-  // Other commands must not load the wire layer.
-  return import("./run.ts").then(({ runTest }) => runTest(url, values, io))
+  return start(positionals[0], values, io).catch((error: unknown) => {
+    // A refusal may quote a file or a server.
+    if (error instanceof Error) error.message = error.message.split("\n").map(printable).join("\n")
+    throw error
+  })
+}
+
+/** Other commands do not load the wire layer, so it is imported only here. */
+async function start(url: string | undefined, values: Values, io: Io): Promise<number> {
+  if (values.rules === true) return (await import("./rules.ts")).listRules(url, values, io)
+  if (url === undefined)
+    throw new QuorateError("USAGE", "test: expected a URL such as kafka://localhost:9092, found none")
+  return (await import("./run.ts")).runTest(url, values, io)
 }

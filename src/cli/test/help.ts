@@ -1,4 +1,5 @@
 export const testHelp = `quorate test URL
+quorate test --rules [kafka|zookeeper]
 
 Sends random requests to a live server, and compares each answer with a strict model of a healthy one. Each divergence
 is shrunk to the few requests that show it. URL is kafka://HOST:PORT or zookeeper://HOST:PORT. For a cluster, list all
@@ -11,16 +12,24 @@ What to test
   --seed N                the same seed draws the same runs
   --parallel N            runs at the same time; 4 by default
   --timeout 10s           how long an answer may take
+  --known FILE            accept the divergences that FILE names, one on each line; also reads the file of --save
+  --replay FILE           run the cases that --save or --json wrote, in place of random ones
+  --rules                 list the features and their rules, each with its source; needs no server
 
 Access
+  --command-config FILE   a client.properties with the settings for TLS and SASL; see docs/connecting.md
   --allow-advertised      also connect to the addresses that the brokers advertise
   --allow-shared          test a server although it holds other topics or nodes
 
 Output
   --verbose               list each rule with its count, and every request of a divergence
+  --save FILE             write the case of each divergence, for --replay and --known
+  --junit FILE            write JUnit XML, with one test case for each rule
+  --html FILE             write a page with the report and all rules
   --json                  one JSON document on stdout; everything else goes to stderr
 
 Examples
 $ quorate test kafka://localhost:9092
 $ quorate test kafka://localhost:9092 --feature transactions --budget 5m
+$ quorate test kafka://localhost:9092 --known known.txt --junit results.xml
 $ quorate test zookeeper://localhost:2181`

@@ -1,32 +1,44 @@
-import type { TestOptions } from "../../live/options.ts"
+import { casesText } from "../../live/files/cases.ts"
 import { testServer } from "../../live/test-server.ts"
+import { parseUrl } from "../../live/url.ts"
 import { reportLines } from "../../live/words/report-lines.ts"
-import { exitCodes, exitInterrupted } from "../exit.ts"
-import { duration, seedNumber, wholeNumber } from "../input/arguments.ts"
+import type { Tested } from "../../live/words/sentences.ts"
+import { printable } from "../../trace/printable.ts"
+import { exitCodes, exitInterrupted, exitUnwritable } from "../exit.ts"
 import { type Io, paintFor } from "../io.ts"
+import { writePages } from "../print/page-file.ts"
 import { progressLine } from "../print/progress.ts"
 import type { Values } from "./arguments.ts"
+import { junitText } from "./junit.ts"
+import { nextSteps } from "./next-steps.ts"
+import { optionsOf } from "./options.ts"
+import { checkOutputFiles, writeOutput } from "./output-files.ts"
+import { testPage } from "./page.ts"
 import { progressText } from "./progress.ts"
 
-/** Tests the server, prints the report, and gives the exit code. */
+/** Tests the server, and gives the exit code. */
 export async function runTest(url: string, values: Values, io: Io): Promise<number> {
-  const options = optionsOf(values)
+  const options = optionsOf(values, parseUrl(url).system)
+  checkOutputFiles(values)
   const progress = progressLine(io, io.now(), progressText)
   const report = await testServer(url, { ...options, shouldStop: io.isInterrupted, onProgress: progress.show })
   progress.end()
-  const look = { width: io.width, isVerbose: values.verbose === true, paint: paintFor(io) }
-  if (values.json === true) io.out(JSON.stringify(report, null, 2))
-  else io.out(reportLines({ ...options, report }, look).join("\n"))
-  return report.stoppedBy === "interrupt" ? exitInterrupted : exitCodes[report.verdict]
+  return deliver({ ...options, report }, values, io)
 }
 
-const optionsOf = (values: Values): TestOptions => ({
-  features: values.feature?.flatMap((names) => names.split(",")),
-  runs: wholeNumber("runs", values.runs, 1),
-  budget: duration("budget", values.budget),
-  seed: seedNumber(values.seed),
-  parallel: wholeNumber("parallel", values.parallel, 1, 64),
-  timeout: duration("timeout", values.timeout),
-  allowAdvertised: values["allow-advertised"],
-  allowShared: values["allow-shared"],
-})
+/** Prints the report, writes the files that the user asked for, and gives the exit code. */
+export function deliver(tested: Tested, values: Values, io: Io): number {
+  const { report } = tested
+  const { save, junit, html } = values
+  const isSaved = save === undefined || writeOutput(save, casesText(report), io)
+  const hasJunit = junit === undefined || writeOutput(junit, junitText(tested), io)
+  const look = { width: io.width, isVerbose: values.verbose === true, paint: paintFor(io) }
+  const lines =
+    values.json === true
+      ? JSON.stringify(report, null, 2).split("\n").map(printable)
+      : [...reportLines(tested, look), ...nextSteps(report, values, isSaved ? save : undefined, io)]
+  io.out(lines.join("\n"))
+  if (html !== undefined) writePages(html, [testPage(tested)], io)
+  if (report.stoppedBy === "interrupt") return exitInterrupted
+  return exitCodes[report.verdict] || (isSaved && hasJunit ? 0 : exitUnwritable)
+}

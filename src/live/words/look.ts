@@ -9,6 +9,13 @@ export interface Look {
   readonly paint: Readonly<Record<"strong" | "faint" | "good" | "bad", (text: string) => string>>
 }
 
+/** For a file, or the message of an error. */
+export const plainLook: Look = {
+  width: 120,
+  isVerbose: false,
+  paint: { strong: String, faint: String, good: String, bad: String },
+}
+
 /** Wraps a text that may come from a server. */
 export const paragraph = (text: string, { width }: Look, first: string, rest = first): readonly string[] =>
   wrapped(printable(text), width, first, rest)

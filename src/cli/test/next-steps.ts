@@ -1,0 +1,45 @@
+import type { TestReport } from "../../live/report.ts"
+import { wrapped } from "../../trace/text.ts"
+import type { Io } from "../io.ts"
+import { commandLine } from "../print/command-line.ts"
+import type { Values } from "./arguments.ts"
+
+type Names = readonly (keyof Values)[]
+
+const toConnect: Names = ["command-config", "allow-advertised", "allow-shared", "timeout"]
+const toRepeat: Names = [...toConnect, "feature", "seed", "runs", "budget", "parallel", "known", "replay"]
+
+/** The commands that replay or accept new divergences. `saved` is the file that holds their cases. */
+export function nextSteps(report: TestReport, values: Values, saved: string | undefined, io: Io): readonly string[] {
+  const fresh = report.divergences.filter(({ isKnown }) => !isKnown)
+  const step = (says: string, kept: Names, ...more: readonly string[]): readonly string[] => [
+    ...wrapped(says, io.width),
+    `  ${commandLine(io.program, "test", report.url, ...wordsOf(values, kept), ...more)}`,
+  ]
+  if (fresh.length === 0) return []
+  const file = saved ?? values.replay
+  if (file === undefined)
+    return [
+      "",
+      ...step(
+        "To save these cases, for --replay to run them again or --known to accept them:",
+        toRepeat,
+        "--save",
+        "cases.yaml",
+      ),
+    ]
+  const canReplay = saved !== undefined && fresh.some(({ calls }) => calls !== undefined)
+  return [
+    "",
+    ...(canReplay ? step("To run these cases again:", toConnect, "--replay", file) : []),
+    ...step("To accept them:", toRepeat, "--known", file),
+  ]
+}
+
+const wordsOf = (values: Values, names: Names): readonly string[] =>
+  names.flatMap((name) =>
+    [values[name] ?? []].flat().flatMap((value) => {
+      if (typeof value === "boolean") return [`--${name}`]
+      return value.startsWith("-") ? [`--${name}=${value}`] : [`--${name}`, value]
+    }),
+  )

@@ -1,0 +1,61 @@
+import { accessSync, constants, realpathSync, statSync, writeFileSync } from "node:fs"
+import { dirname, resolve } from "node:path"
+import { QuorateError } from "../../errors.ts"
+import { reason } from "../../spec/file.ts"
+import type { Io } from "../io.ts"
+import { pageFile } from "../print/page-file.ts"
+import type { Values } from "./arguments.ts"
+
+const inputs = ["known", "replay", "command-config"] as const
+const outputs = ["save", "junit", "html"] as const
+
+/** Refuses a file that cannot be written, or that another option names too, before the test takes its time. */
+export function checkOutputFiles(values: Values): void {
+  const named = new Map<string, string>()
+  for (const option of inputs) for (const file of [values[option] ?? []].flat()) named.set(placeOf(file), option)
+  for (const option of outputs) {
+    const file = values[option]
+    if (file === undefined) continue
+    if (file === "") throw new QuorateError("USAGE", `--${option}: expected a file, found nothing`)
+    const obstacle = obstacleTo(file)
+    if (obstacle !== undefined) throw new QuorateError("FILE", `--${option} ${file}: ${obstacle}`)
+    const other = named.get(placeOf(file))
+    if (other !== undefined)
+      throw new QuorateError("USAGE", `--${option} ${file} would overwrite the file of --${other}; choose another name`)
+    named.set(placeOf(file), option)
+  }
+  pageFile(values.html)
+}
+
+function placeOf(file: string): string {
+  try {
+    return realpathSync(file)
+  } catch {
+    return resolve(file)
+  }
+}
+
+function obstacleTo(file: string): string | undefined {
+  const folder = dirname(file)
+  try {
+    if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
+      return `there is no folder ${folder}; create it first`
+    const existing = statSync(file, { throwIfNoEntry: false })
+    if (existing?.isDirectory() || /[/\\]$/.test(file)) return "expected a file, found a folder; name a file in it"
+    accessSync(existing === undefined ? folder : file, constants.W_OK)
+    return undefined
+  } catch (error) {
+    return `it cannot be written (${(error as NodeJS.ErrnoException).code}); choose another place`
+  }
+}
+
+/** Says whether the file was written. A full disk must not cost the rest of the report. */
+export function writeOutput(file: string, text: string, io: Io): boolean {
+  try {
+    writeFileSync(file, text)
+    return true
+  } catch (error) {
+    io.err(`${file}: the results cannot be written there: ${reason(error)}`)
+    return false
+  }
+}

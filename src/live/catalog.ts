@@ -1,0 +1,38 @@
+import { QuorateError } from "../errors.ts"
+import { suggestion } from "../spec/nearest.ts"
+import { kafkaModel } from "./kafka/model/index.ts"
+import type { Feature, StrictModel } from "./model/feature.ts"
+import type { Rule } from "./model/rule.ts"
+import { protocolRules } from "./run/play.ts"
+import type { ServerUrl } from "./url.ts"
+
+export type LiveSystem = ServerUrl["system"]
+
+export const models = { kafka: kafkaModel } as unknown as Readonly<Record<LiveSystem, StrictModel>>
+
+export const liveSystems = Object.keys(models) as readonly LiveSystem[]
+
+/** The rows of a report. They hold all rules that a test of this system can check. */
+export function rowsOf(system: LiveSystem): readonly Pick<Feature<unknown, unknown>, "name" | "rules" | "lacks">[] {
+  return [{ name: "protocol", rules: protocolRules }, ...models[system].features]
+}
+
+export interface ListedRule extends Rule {
+  readonly system: LiveSystem
+  readonly feature: string
+}
+
+/** The rules of some systems: all, or those of some features. */
+export function rulesOf(systems: readonly LiveSystem[], features?: readonly string[]): readonly ListedRule[] {
+  const rows = systems.flatMap((system) => rowsOf(system).map((row) => ({ system, ...row })))
+  const names = new Set(rows.map(({ name }) => name))
+  const unknown = features?.find((name) => !names.has(name))
+  if (unknown !== undefined)
+    throw new QuorateError("USAGE", `expected a feature, found ${unknown || "nothing"}${suggestion(unknown, names)}`)
+  return rows
+    .filter(({ name }) => features?.includes(name) ?? true)
+    .flatMap(({ system, name, rules }) => Object.values(rules).map((rule) => ({ system, feature: name, ...rule })))
+}
+
+/** The name of the rule in the id of a divergence. */
+export const ruleIn = (id: string): string => id.replace(/\/[\w-]+$/, "")

@@ -1,0 +1,22 @@
+import type { TestOptions } from "./options.ts"
+import type { TestReport } from "./report.ts"
+import { plainLook } from "./words/look.ts"
+import { reportLines } from "./words/report-lines.ts"
+
+/**
+ * Sends random requests to a live server, compares each answer with a strict model, and shrinks each divergence. `url` is
+ * `kafka://HOST:PORT` or `zookeeper://HOST:PORT`. A request can crash a faulty server, so never test one that is in production.
+ */
+export async function testServer(url: string, options: TestOptions = {}): Promise<TestReport> {
+  // A program that tests no server does not load the wire layer.
+  const [{ checkOptions }, tester] = await Promise.all([import("./check-options.ts"), import("./test-server.ts")])
+  checkOptions(url, options)
+  return tester.testServer(url, options)
+}
+
+/** `testServer` inside a test. Throws with the text of the report unless its verdict is `passed`. */
+export async function assertServer(url: string, options: TestOptions = {}): Promise<TestReport> {
+  const report = await testServer(url, options)
+  if (report.verdict === "passed") return report
+  throw new Error(reportLines({ ...options, report }, plainLook).join("\n"))
+}

@@ -116,6 +116,8 @@ function votesFor({ peers, servers, links }: ZooKeeperView, ensemble: Ensemble, 
   const peer = peers[id]
   const found = peers[leader]?.election
   if (peer?.state !== "looking" || !servers[id]?.up || found === undefined) return false
+  // The leader's reply has replaced its vote, and names a later epoch. Without other votes this election never ends.
+  if (peer.election.received[leader]?.state === "leading" && !peer.election.isDecided) return false
   return (
     isComingTo(peer.election, ensemble, leader, found) && connected(links, serverProcess(id), serverProcess(leader))
   )

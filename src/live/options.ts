@@ -13,6 +13,8 @@ export interface Progress {
   readonly runs: number
   readonly requests: number
   readonly divergences: number
+  /** The ids of these divergences. */
+  readonly found: readonly string[]
   readonly seconds: number
 }
 

@@ -53,6 +53,7 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
     runs: tally.runs,
     requests: tally.requests,
     divergences: findings.size,
+    found: [...findings.keys()],
     seconds: seconds(),
   })
   const ticker = setInterval(() => options.onProgress?.(progress()), 200)

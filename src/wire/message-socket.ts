@@ -82,7 +82,7 @@ function brokenBy(error: NodeJS.ErrnoException): Trouble {
 }
 
 /** Joins chunks only when a length or a message is complete, so the time is linear. */
-async function* messagesOf(socket: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+export async function* messagesOf(socket: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   let chunks: Buffer[] = []
   let size = 0
   let needed = 4

@@ -31,7 +31,7 @@ export const apis = {
 export type Api = keyof typeof apis
 
 /** A value of which each field may be left out. */
-type Sparse<Value> = Value extends Buffer | bigint | string | number | boolean | null
+export type Sparse<Value> = Value extends Buffer | bigint | string | number | boolean | null
   ? Value
   : Value extends readonly (infer Item)[]
     ? readonly Sparse<Item>[]

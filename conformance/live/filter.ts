@@ -1,0 +1,111 @@
+import { once } from "node:events"
+import { type AddressInfo, createServer, type Socket } from "node:net"
+import type { Address } from "../../src/wire/dial.ts"
+import type { Struct } from "../../src/wire/kafka/codec.ts"
+import { Connection } from "../../src/wire/kafka/connection.ts"
+import { struct } from "../../src/wire/kafka/fields.ts"
+import { type Api, apis, namedVersions } from "../../src/wire/kafka/messages.ts"
+import { messagesOf } from "../../src/wire/message-socket.ts"
+import { Trouble } from "../../src/wire/trouble.ts"
+import { type Received, readRequest, writeAnswer } from "./server-side.ts"
+import type { Hook, Hooks, Passing } from "./wrong-server.ts"
+
+const timeout = 60_000
+
+/** Only these have versions with both the name and the id of a topic, and Kafka refuses a request that gives both. */
+const namesOrIds: readonly Api[] = ["Metadata", "DeleteTopics"]
+
+/** A server on loopback that stands in for one real broker, and lets hooks change what passes. */
+export class Filter {
+  /** Mistakes of hooks. */
+  readonly errors: unknown[] = []
+  readonly #broker: Address
+  readonly #hooks: Hooks
+  readonly #sockets = new Set<Socket>()
+  readonly #topicNames = new Map<unknown, unknown>()
+  readonly #server = createServer({ noDelay: true }, (socket) => void this.#serve(socket))
+
+  private constructor(broker: Address, hooks: Hooks) {
+    this.#broker = broker
+    this.#hooks = hooks
+  }
+
+  static async start(broker: Address, hooks: Hooks): Promise<Filter> {
+    const filter = new Filter(broker, hooks)
+    await once(filter.#server.listen(0, "127.0.0.1"), "listening")
+    return filter
+  }
+
+  get url(): string {
+    return `kafka://127.0.0.1:${this.#port}`
+  }
+
+  close(): void {
+    this.#server.close()
+    for (const socket of this.#sockets) socket.destroy()
+  }
+
+  get #port(): number {
+    return (this.#server.address() as AddressInfo | null)?.port ?? 0
+  }
+
+  /** Like a broker, it handles the requests of a connection one after the other. */
+  async #serve(socket: Socket): Promise<void> {
+    this.#sockets.add(socket.on("error", () => {}))
+    let broker: Connection | undefined
+    try {
+      broker = await Connection.open(this.#broker, { timeout })
+      for await (const message of messagesOf(socket)) await this.#handle(readRequest(message), socket, broker)
+    } catch (error) {
+      if (!(error instanceof Trouble) && error !== socket.errored && !isPrematureClose(error)) this.errors.push(error)
+    } finally {
+      broker?.close()
+      socket.destroy()
+      this.#sockets.delete(socket)
+    }
+  }
+
+  async #handle(received: Received, socket: Socket, broker: Connection): Promise<void> {
+    const { api, version, request } = received
+    if (!namesOrIds.includes(api)) this.#complete(request)
+    const passing = {
+      version,
+      request,
+      socket,
+      forward: () => this.#send(broker, api, request, version),
+      ask: (other: Api, given: Struct) =>
+        this.#send(broker, other, given, broker.versionOf(other, namedVersions[other])),
+      bytesOf: (answer: Struct) => writeAnswer(received, answer),
+    }
+    const hadNoAcks = request.acks === 0
+    const hook = this.#hooks[api] as Hook<Api> | undefined
+    const reply = await (hook === undefined ? passing.forward() : hook(passing as unknown as Passing<Api>))
+    if (reply === "close") socket.destroy()
+    else if (Buffer.isBuffer(reply)) socket.write(reply)
+    else if (reply !== "silence" && !(hadNoAcks && request.acks === 0)) socket.write(passing.bytesOf(reply as Struct))
+  }
+
+  async #send(broker: Connection, api: Api, request: Struct, version: number | undefined): Promise<Struct> {
+    if (request.acks === 0 && broker.sendOnly(api, request, { version })) return struct(apis[api].answer).fallback
+    const answer = await broker.call(api, request, { version })
+    if (typeof answer === "string") throw broker.trouble ?? new Error(`${api}: ${answer}`)
+    this.#complete(answer)
+    return answer
+  }
+
+  /** Puts the filter's address in place of the broker's, and gives each topic that has only an id its name. */
+  #complete(value: unknown): void {
+    if (typeof value !== "object" || value === null || Buffer.isBuffer(value)) return
+    const fields = value as { [name: string]: unknown }
+    if (fields.port === this.#broker.port) fields.port = this.#port
+    if (typeof fields.topicId === "string" && /[^0-]/.test(fields.topicId)) {
+      const key = "topic" in fields ? "topic" : "name"
+      if (fields[key]) this.#topicNames.set(fields.topicId, fields[key])
+      else if (fields[key] === "") fields[key] = this.#topicNames.get(fields.topicId) ?? ""
+    }
+    for (const inner of Object.values(fields)) this.#complete(inner)
+  }
+}
+
+const isPrematureClose = (error: unknown): boolean =>
+  (error as NodeJS.ErrnoException).code === "ERR_STREAM_PREMATURE_CLOSE"

@@ -1,0 +1,43 @@
+import { kafkaModel } from "../../src/live/kafka/model/index.ts"
+import type { TestOptions } from "../../src/live/options.ts"
+import type { Divergence, TestReport } from "../../src/live/report.ts"
+import { testServer } from "../../src/live/test-server.ts"
+import type { Address } from "../../src/wire/dial.ts"
+import { Filter } from "./filter.ts"
+import type { Hooks, WrongServer } from "./wrong-server.ts"
+
+/** Tests a real broker through a filter. Throws the first mistake of a hook. */
+export async function testThrough(broker: Address, hooks: Hooks, options: TestOptions): Promise<TestReport> {
+  const filter = await Filter.start(broker, hooks)
+  const report = await testServer(filter.url, { allowShared: true, ...options }).finally(() => filter.close())
+  if (filter.errors.length > 0) throw filter.errors[0]
+  return report
+}
+
+export interface Caught {
+  readonly report: TestReport
+  /** Of the rule that the wrong server breaks. It is not shrunk. */
+  readonly divergence: Divergence | undefined
+}
+
+/** Tests a wrong server until its rule fails. */
+export async function catchWrongServer(
+  broker: Address,
+  server: WrongServer,
+  options: TestOptions = {},
+): Promise<Caught> {
+  const isIt = (id: string): boolean => id.split("/")[0] === server.rule
+  const own = kafkaModel.features.find(({ rules }) => server.rule in rules)
+  let isFound = false
+  const report = await testThrough(broker, server.hooks(), {
+    features: server.features ?? (own && [own.name]),
+    runs: 100,
+    timeout: 4,
+    onProgress: ({ found }) => {
+      isFound = found.some(isIt)
+    },
+    shouldStop: () => isFound,
+    ...options,
+  })
+  return { report, divergence: report.divergences.find(({ id }) => isIt(id)) }
+}

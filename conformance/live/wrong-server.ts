@@ -1,0 +1,85 @@
+import type { Socket } from "node:net"
+import type { StructOf } from "../../src/wire/kafka/fields.ts"
+import type { Answers, Api, apis, Requests, Sparse } from "../../src/wire/kafka/messages.ts"
+import { type Batch, isData, type WireRecord } from "../../src/wire/kafka/records/batch.ts"
+import { readBatches, writeBatches } from "../../src/wire/kafka/records.ts"
+
+type Editable<Value> = Value extends Buffer | bigint | string | number | boolean | null
+  ? Value
+  : { -readonly [name in keyof Value]: Editable<Value[name]> }
+
+export type Request<A extends Api> = Editable<StructOf<(typeof apis)[A]["request"]>>
+export type Answer<A extends Api> = Editable<Answers[A]>
+
+/** A request on its way through the filter. Where its version has only the id of a topic, the filter adds the name, also in answers. */
+export interface Passing<A extends Api> {
+  readonly version: number
+  readonly request: Request<A>
+  /** Sends the request to the broker as it is now. With acks=0, the answer is empty. */
+  forward(): Promise<Answer<A>>
+  /** Sends another request to the broker, in the newest version that names topics. */
+  ask<Other extends Api>(api: Other, request: Requests[Other]): Promise<Answer<Other>>
+  /** The connection of the client. */
+  readonly socket: Socket
+  /** An answer to this request as it lies on the wire, with its length and its id. */
+  bytesOf(answer: Sparse<Answers[A]>): Buffer
+}
+
+/** A field that is left out gets its fallback. A `Buffer` is sent as it is. A write that still has acks=0 gets no answer. */
+export type Reply<A extends Api> = Sparse<Answers[A]> | Buffer | "silence" | "close"
+
+export type Hook<A extends Api> = (passing: Passing<A>) => Reply<A> | Promise<Reply<A>>
+
+/** A request without a hook passes unchanged. */
+export type Hooks = { readonly [api in Api]?: Hook<api> }
+
+/** A real broker with one bug, which a filter in front of it adds. */
+export interface WrongServer {
+  /** The rule that must fail. */
+  readonly rule: string
+  /** Follows "a server that": "shows aborted records". */
+  readonly wrong: string
+  /** The features whose runs show it. By default that of the rule, or all for a rule of the protocol. */
+  readonly features?: readonly string[]
+  /** Matches the last answer in the report, if the rule can fail for other reasons too. */
+  readonly shows?: RegExp
+  /** Called once for each test, so it can make state for the hooks. All runs of a test share it, so keep it by topic or group. */
+  hooks(): Hooks
+}
+
+/** A hook that changes a request in place, and forwards it. */
+export function editRequest<A extends Api>(edit: (request: Request<A>, passing: Passing<A>) => unknown): Hook<A> {
+  return async (passing) => {
+    await edit(passing.request, passing)
+    return (await passing.forward()) as Reply<A>
+  }
+}
+
+/** A hook that forwards a request, and changes its answer in place. */
+export function editAnswer<A extends Api>(edit: (answer: Answer<A>, passing: Passing<A>) => unknown): Hook<A> {
+  return async (passing) => {
+    const answer = await passing.forward()
+    await edit(answer, passing)
+    return answer as Reply<A>
+  }
+}
+
+/** The partitions of all topics in a write, in its answer, and in the answer to a fetch. */
+export const written = ({ topicData }: Request<"Produce">) => topicData.flatMap((topic) => topic.partitionData)
+export const acknowledged = ({ responses }: Answer<"Produce">) => responses.flatMap((topic) => topic.partitionResponses)
+export const fetched = ({ responses }: Answer<"Fetch">) => responses.flatMap((topic) => topic.partitions)
+
+type WithRecords = readonly { records: Buffer | null }[]
+
+/** Replaces each batch of some partitions with none, one or several. They get right lengths and CRCs. */
+export function editBatches(partitions: WithRecords, edit: (batch: Batch) => Batch | readonly Batch[]): void {
+  for (const partition of partitions) partition.records = writeBatches(readBatches(partition.records).flatMap(edit))
+}
+
+/** The same for each record that is no marker. */
+export function editRecords(
+  partitions: WithRecords,
+  edit: (record: WireRecord) => WireRecord | readonly WireRecord[],
+): void {
+  editBatches(partitions, (batch) => (isData(batch) ? { ...batch, records: batch.records.flatMap(edit) } : batch))
+}

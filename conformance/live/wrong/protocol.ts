@@ -1,0 +1,81 @@
+import { Readable } from "node:stream"
+import type { Api } from "../../../src/wire/kafka/messages.ts"
+import { newBatch } from "../../../src/wire/kafka/records/batch.ts"
+import { writeBatches } from "../../../src/wire/kafka/records.ts"
+import { editAnswer, fetched, type Hook, type Hooks, type WrongServer } from "../wrong-server.ts"
+
+const rule = "requests-are-answered"
+
+function unanswering(wrong: string, shows: RegExp, hooks: Hooks): WrongServer {
+  return { rule, wrong, shows, hooks: () => hooks }
+}
+
+/** A hook that sends other bytes in place of the right answer, its length and its id. */
+function editBytes<A extends Api>(edit: (bytes: Buffer) => Buffer): Hook<A> {
+  return async ({ forward, bytesOf }) => edit(bytesOf((await forward()) as never))
+}
+
+function int32(value: number): Buffer {
+  const bytes = Buffer.alloc(4)
+  bytes.writeInt32BE(value)
+  return bytes
+}
+
+const withLength = (...parts: readonly Buffer[]): Buffer =>
+  Buffer.concat([int32(Buffer.concat(parts).length), ...parts])
+
+/** The longest length that there is, and as many bytes. */
+function* gigabytes(): Generator<Buffer> {
+  yield int32(2 ** 31 - 1)
+  for (let count = 0; count < 2048; count += 1) yield Buffer.alloc(2 ** 20)
+}
+
+/** Servers that hang, close, or send something that is no answer. */
+export const wrongProtocol: readonly WrongServer[] = [
+  unanswering("never answers a write", /no answer came within/, { Produce: () => "silence" }),
+  unanswering("closes the connection at a write", /closed the connection/, { Produce: () => "close" }),
+  unanswering("stops in the middle of an answer", /no answer came within/, {
+    Produce: editBytes((bytes) => bytes.subarray(0, -1)),
+  }),
+  unanswering("answers in HTTP", /as text: "HTTP"/, { Produce: () => Buffer.from("HTTP/1.1 400 Bad Request\r\n\r\n") }),
+  unanswering("announces a negative length", /a message of -1 bytes/, { Produce: () => int32(-1) }),
+  unanswering("streams gigabytes", /2147483647 bytes, above the limit/, {
+    Produce({ socket }) {
+      Readable.from(gigabytes(), { objectMode: false }).pipe(socket)
+      return "silence"
+    },
+  }),
+  unanswering("answers twice", /which no open request has/, {
+    Produce: editBytes((bytes) => Buffer.concat([bytes, bytes])),
+  }),
+  unanswering("answers with a wrong id", /correlation id -7/, {
+    Produce: editBytes((bytes) => withLength(int32(-7), bytes.subarray(8))),
+  }),
+  unanswering("answers nonsense", /cannot be read: Produce v\d+: /, {
+    Produce: editBytes((bytes) => withLength(bytes.subarray(4, 8), Buffer.alloc(100, 0xff))),
+  }),
+  unanswering("sends a field too many", /4 bytes after the last field/, {
+    Produce: editBytes((bytes) => withLength(bytes.subarray(4), int32(0))),
+  }),
+  unanswering("leaves the topic out of an answer", /one entry, found 0/, {
+    Produce: editAnswer(({ responses }) => responses.pop()),
+  }),
+  unanswering("changes the end of a batch, and keeps its CRC", /states the CRC/, {
+    Fetch: editAnswer((answer) =>
+      fetched(answer).map(({ records }) => records?.length && records.fill(0xff, records.length - 1)),
+    ),
+  }),
+  {
+    rule,
+    wrong: "sends a batch that unpacks to more than a client can hold",
+    shows: /gzip: it needs more than 64 MiB/,
+    hooks() {
+      const records = writeBatches([
+        newBatch([{ value: Buffer.alloc(2 ** 26), timestamp: 0 }], { compression: "gzip" }),
+      ])
+      return {
+        Fetch: editAnswer((answer) => fetched(answer).map((partition) => Object.assign(partition, { records }))),
+      }
+    },
+  },
+]

@@ -91,7 +91,7 @@ export const systems: readonly System[] = [
     profileAt: ["zookeeper"],
     knownSettings: zooKeeperSettings("servers"),
     model: zooKeeper,
-    revision: ({ zookeeper }) => (zookeeper.grain === "server" ? 1 : 0),
+    revision: (config) => (config?.zookeeper.grain === "server" ? 1 : 0),
     sweep: () => ({ work: { transactions: 1, writes: 1 } }),
     ...byNeeds(({ zookeeper }) => [...zooKeeperPropertiesOf(zookeeper), ...unpromised], needsOfZooKeeper),
   }),

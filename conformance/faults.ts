@@ -1,5 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises"
+import type { FaultRound } from "../src/live/options.ts"
 import type { History } from "../src/live/together/history.ts"
+import { Phase } from "../src/live/together/phase.ts"
+import type { Assignment, Workload } from "../src/live/together/workload.ts"
 import type { ServerProcesses } from "./servers/server-processes.ts"
 import { waitFor } from "./waiting.ts"
 
@@ -30,7 +33,7 @@ export interface Target {
 const duration = 3500
 
 /** Lets a fault happen, and undoes it. */
-export async function strike(target: Target, fault: Fault, history: History): Promise<void> {
+async function strike(target: Target, fault: Fault, history: History): Promise<void> {
   const [kind, role] = fault.split("-") as [(typeof kinds)[number], Role]
   const server = await waitFor(`a ${role}`, () => target.serverWith(role))
   history.note({ fault, server })
@@ -40,4 +43,23 @@ export async function strike(target: Target, fault: Fault, history: History): Pr
   if (kind === "pause") target.processes.resume(server)
   else target.restart(server)
   history.note({ undone: fault, server })
+}
+
+/** Runs the second phase of `quorate test` with these faults. `target` may wait before it names the servers to hit. */
+export async function recordPhase(
+  history: History,
+  { seed, faults }: Recording,
+  workload: (assignment: Assignment) => Workload,
+  target: (at: FaultRound) => Promise<Target>,
+): Promise<void> {
+  const timeout = 15_000
+  const assignment = { history, seed, timeout, hasFaults: true, mayUse: () => true, note: () => {} }
+  const fault = async (at: FaultRound): Promise<void> => {
+    const [servers, next] = [await target(at), faults[at.round - 1]]
+    if (next !== undefined) await strike(servers, next, history)
+  }
+  const plan = { timeout, fault, faults: Math.max(1, faults.length), shouldStop: () => false }
+  const { error, outage, unfinished } = await new Phase(workload(assignment), history, plan).run(async () => true)
+  if (error !== undefined) throw error
+  if (unfinished !== undefined) throw new Error(`The history has no end: ${outage?.awaited ?? unfinished}.`)
 }

@@ -1,14 +1,20 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
 import { historyOf, judgeHistory } from "../../src/index.ts"
+import {
+  type KafkaLine as Line,
+  type KafkaOperation as Operation,
+  writesOf,
+} from "../../src/live/together/kafka/counts.ts"
+import { operationsOf, succeeded } from "../../src/live/together/operations.ts"
 import { type Recorder, startRecorder } from "../recorder.ts"
-import { type Line, missingKinds, type Operation, operationsOf, succeeded, valuesOf } from "./operations.ts"
+import { missingKinds, valuesOf } from "./operations.ts"
 
 /** Some answers of a history, each with the line that replaces it. */
 type Changes = ReadonlyMap<Line, Line>
 
 /** The first write of a transaction that ended so, and the final `read_committed` fetch of its partition. */
 function writeAndRead(operations: readonly Operation[], end: "commit" | "abort") {
-  const write = operations.find((one) => succeeded(one, end))?.transaction.find((one) => succeeded(one, "produce"))
+  const write = operations.filter((one) => succeeded(one, end)).flatMap(writesOf)[0]
   const read = operations.findLast(
     (one) => succeeded(one, "fetch") && one.request.partition === write?.request.partition,
   )

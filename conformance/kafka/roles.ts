@@ -25,15 +25,14 @@ async function leaderOf(cluster: KafkaCluster, topic: string): Promise<number | 
   return metadata?.topics[0]?.partitions.find(({ partitionIndex }) => partitionIndex === 0)?.leaderId
 }
 
-/** The roles that servers have for the first partition of a topic. The coordinator is that of all transactions. */
-export function targetIn(cluster: KafkaCluster, topic: string): Target {
+/** The roles that servers have for a partition. The coordinator is that of all transactions. */
+export function targetIn(cluster: KafkaCluster, leader: number | undefined): Target {
   return {
     processes: cluster.processes,
     restart: (server) => cluster.restart(Number(server)),
     serverWith: async (role) => {
       const { brokers } = cluster.plan
       const controller = await cluster.controller()
-      const leader = await leaderOf(cluster, topic)
       const coordinator = await leaderOf(cluster, "__transaction_state")
       const followers = brokers.filter((broker) => broker !== leader && broker !== controller)
       const server = { leader, controller, coordinator, follower: followers[0] }[role]

@@ -52,7 +52,9 @@ export async function startKafkaTarget(): Promise<VectorTarget> {
   return {
     send,
     async restart(role) {
-      const server = await waitFor(`a ${role}`, () => targetIn(cluster, topic).serverWith(role))
+      const server = await waitFor(`a ${role}`, async () =>
+        targetIn(cluster, (await inSync(cluster, topic, 2))[0]).serverWith(role),
+      )
       await cluster.processes.stop(server)
       cluster.restart(Number(server))
       await cluster.ready()

@@ -1,4 +1,5 @@
-import { connect } from "node:net"
+import { type Mode, modeAt } from "../../src/live/together/zookeeper/mode.ts"
+import type { Address } from "../../src/wire/dial.ts"
 import type { ServerProcesses, Settings } from "./server-processes.ts"
 
 export interface ZooKeeperServer {
@@ -53,19 +54,7 @@ export function startZooKeeper(
   processes.start(name, [...javaOptions, "-cp", classpath, "org.apache.zookeeper.server.quorum.QuorumPeerMain", file])
 }
 
-/** What a server says it is. Undefined if it does not serve. */
-export function modeOf({ clientPort }: ZooKeeperServer): Promise<"standalone" | "leader" | "follower" | undefined> {
-  return new Promise((resolve) => {
-    let text = ""
-    const socket = connect({ port: clientPort, host: "127.0.0.1", timeout: 1000 }, () => socket.write("srvr"))
-    socket.on("data", (bytes) => {
-      text += bytes
-    })
-    socket.on("timeout", () => socket.destroy())
-    socket.on("error", () => socket.destroy())
-    socket.on("close", () => {
-      const mode = /^Mode: (standalone|leader|follower)$/m.exec(text)?.[1]
-      resolve(mode as "standalone" | "leader" | "follower" | undefined)
-    })
-  })
-}
+export const addressOf = ({ clientPort }: ZooKeeperServer): Address => ({ host: "127.0.0.1", port: clientPort })
+
+export const modeOf = (server: ZooKeeperServer): Promise<Mode | undefined> =>
+  modeAt(addressOf(server), { timeout: 1000 })

@@ -1,8 +1,10 @@
 import type { RequestVector } from "../../src/judge/vectors/vector.ts"
 import { History } from "../../src/live/together/history.ts"
+import { pick } from "../../src/live/together/random.ts"
 import { ZooKeeperClient } from "../../src/live/together/zookeeper/client.ts"
 import type { Operation } from "../../src/wire/zookeeper/operations.ts"
 import { ZooKeeperEnsemble } from "../servers/zookeeper-ensemble.ts"
+import { addressOf } from "../servers/zookeeper-server.ts"
 import type { VectorTarget } from "../vector-target.ts"
 import { waitFor } from "../waiting.ts"
 
@@ -30,7 +32,7 @@ export async function startZooKeeperTarget(): Promise<VectorTarget> {
   const clients = [0, 1].map((process) => new ZooKeeperClient(history, process))
   const connected = async (client: ZooKeeperClient, at: number): Promise<ZooKeeperClient> => {
     for (let server = at; !client.isConnected; server += 1)
-      await client.connect(ensemble.servers[server % ensemble.servers.length] as (typeof ensemble.servers)[number])
+      await client.connect({ address: addressOf(pick(ensemble.servers, server)) })
     return client
   }
   await (await connected(clients[0] as ZooKeeperClient, 0)).run({ f: "create", path: root, value: "" })

@@ -4,17 +4,29 @@ import { kafkaModel } from "./kafka/model/index.ts"
 import type { Feature, StrictModel } from "./model/feature.ts"
 import type { Rule } from "./model/rule.ts"
 import { protocolRules } from "./run/play.ts"
+import { kafkaPromises } from "./together/kafka/promises.ts"
+import { concurrency, type Promises, rulesIn } from "./together/promises.ts"
+import { zooKeeperPromises } from "./together/zookeeper/promises.ts"
 import type { ServerUrl } from "./url.ts"
 
 export type LiveSystem = ServerUrl["system"]
 
 export const models = { kafka: kafkaModel } as unknown as Readonly<Record<LiveSystem, StrictModel>>
 
+export const promises: Readonly<Record<LiveSystem, Promises>> = { kafka: kafkaPromises, zookeeper: zooKeeperPromises }
+
 export const liveSystems = Object.keys(models) as readonly LiveSystem[]
 
-/** The rows of a report. They hold all rules that a test of this system can check. */
-export function rowsOf(system: LiveSystem): readonly Pick<Feature<unknown, unknown>, "name" | "rules" | "lacks">[] {
+type Row = Pick<Feature<unknown, unknown>, "name" | "rules" | "lacks">
+
+/** The rows of the first phase. */
+export function strictRowsOf(system: LiveSystem): readonly Row[] {
   return [{ name: "protocol", rules: protocolRules }, ...models[system].features]
+}
+
+/** The rows of a report. They hold all rules that a test of this system can check. */
+export function rowsOf(system: LiveSystem): readonly Row[] {
+  return [...strictRowsOf(system), { name: concurrency, rules: rulesIn(promises[system]) }]
 }
 
 export interface ListedRule extends Rule {

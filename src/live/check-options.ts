@@ -29,6 +29,9 @@ export function checkOptions(url: string, options: TestOptions): void {
     allowShared: z.boolean(),
     known: z.array(idSchema(system)),
     replay: z.array(caseSchema(system)).min(1),
+    fault: callback,
+    faults: z.int().min(1),
+    record: z.string().min(1),
     shouldStop: callback,
     onProgress: callback,
   } satisfies Record<keyof TestOptions, z.ZodType>

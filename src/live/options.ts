@@ -18,6 +18,23 @@ export interface Progress {
   readonly seconds: number
 }
 
+/** The leader of the first partition of the second phase, or of a ZooKeeper ensemble. Only a broker has an `id`. */
+export interface Leader {
+  readonly id?: number
+  readonly host: string
+  readonly port: number
+}
+
+export interface FaultRound {
+  /** From 1 on. */
+  readonly round: number
+  /** Absent if no server says who leads. */
+  readonly leader?: Leader
+}
+
+/** Restarts or pauses a server, and undoes that before it returns. The signal fires if it takes over 12 times the `timeout`. */
+export type Fault = (at: FaultRound, signal: AbortSignal) => Promise<void>
+
 export interface TestOptions {
   /** The same seed draws the same runs. 1 by default. */
   readonly seed?: number | undefined
@@ -41,12 +58,18 @@ export interface TestOptions {
   readonly known?: readonly string[] | undefined
   /** Run these cases in place of random ones. */
   readonly replay?: readonly SavedCase[] | undefined
+  /** Runs a few times, one after another, while the clients of the second phase work. */
+  readonly fault?: Fault | undefined
+  /** How often `fault` runs. 3 by default. */
+  readonly faults?: number | undefined
+  /** A file for the history of the second phase, which `quorate judge` reads. */
+  readonly record?: string | undefined
   /** Ends the test early. It still removes what it has created. */
   readonly shouldStop?: (() => boolean) | undefined
   readonly onProgress?: ((progress: Progress) => void) | undefined
 }
 
-export const defaults = { seed: 1, runs: 400, budget: 30, timeout: 10, parallel: 4 } as const
+export const defaults = { seed: 1, runs: 400, budget: 30, timeout: 10, parallel: 4, faults: 3 } as const
 
 /** The largest values that make sense. */
 export const most = { timeout: 3600, parallel: 64 } as const

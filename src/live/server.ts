@@ -1,5 +1,6 @@
 import type { Fields } from "./model/pattern.ts"
 import type { VersionUse } from "./report.ts"
+import type { Assignment, Workload } from "./together/workload.ts"
 
 /** The server hung, closed the connection, or sent something that is no answer. The message says which. */
 export class NoAnswer extends Error {}
@@ -25,6 +26,8 @@ export interface Server<Offer = unknown> {
   readonly offer: Offer
   /** Once `isOver`, a client that waits for the server may throw `Stopped`. */
   newClient(isOver: () => boolean): Client
+  /** The clients of the second phase. */
+  together(assignment: Assignment): Workload
   isAlive(): Promise<boolean>
   /** The API versions that the server offers, and those that were used so far. */
   versions(): readonly VersionUse[]

@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto"
 import { QuorateError } from "../errors.ts"
 import { suggestion } from "../spec/nearest.ts"
 import { readAccess } from "../wire/client-properties/read-access.ts"
-import { type LiveSystem, models, rowsOf } from "./catalog.ts"
+import { type LiveSystem, models, promises, strictRowsOf } from "./catalog.ts"
 import { connectToKafka } from "./kafka/client/cluster.ts"
 import type { StrictModel } from "./model/feature.ts"
 import { defaults, ownPrefix, type Progress, type Reach, type TestOptions } from "./options.ts"
@@ -10,6 +10,8 @@ import type { TestReport } from "./report.ts"
 import { resultsOf, verdictOf } from "./run/results.ts"
 import { Search } from "./run/search.ts"
 import type { Address, Server } from "./server.ts"
+import { type Findings, Together } from "./together/index.ts"
+import { concurrency } from "./together/promises.ts"
 import { parseUrl } from "./url.ts"
 
 type Connect = (addresses: readonly Address[], reach: Reach) => Promise<Server>
@@ -25,6 +27,7 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
   const wanted = chosenFeatures(model, options.features)
   const timeout = (options.timeout ?? defaults.timeout) * 1000
   const { access, notes } = readAccess(system, options.clientProperties)
+  const together = new Together(system, promises[system], options)
   const server = await connectTo[system](addresses, {
     prefix: `${ownPrefix}${randomBytes(4).toString("hex")}`,
     timeout,
@@ -58,40 +61,42 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
   })
   const ticker = setInterval(() => options.onProgress?.(progress()), 200)
   let leftovers: readonly string[]
+  let results: Findings
   try {
     await (replay === undefined ? search.explore() : search.replay(replay))
+    phase = "together"
+    const stop = search.stoppedBy && { stoppedBy: search.stoppedBy }
+    results = await together.run(server, { ...stop, ...resultsOf(strictRowsOf(system), server.offer, search, known) })
   } finally {
     phase = "cleanup"
     leftovers = await server.close()
     clearInterval(ticker)
   }
+  together.end(leftovers)
 
-  const results = {
-    ...(search.stoppedBy && { stoppedBy: search.stoppedBy }),
-    ...resultsOf(rowsOf(system), server.offer, search, known),
-  }
   return {
     system,
     url,
     server: server.about,
-    verdict: verdictOf(results, replay === undefined ? wanted : []),
+    verdict: verdictOf(results, replay === undefined ? wanted : [], together.isUndecided),
     seed,
     runs: tally.runs,
-    requests: tally.requests,
+    requests: tally.requests + together.requests,
     seconds: seconds(),
     ...results,
     versions: server.versions(),
-    notSeen: (replay?.map(({ id }) => id) ?? known).filter((id) => !findings.has(id)),
+    notSeen: (replay?.map(({ id }) => id) ?? known).filter((id) => !results.divergences.some((one) => one.id === id)),
     leftovers,
     notes: [
       ...notes,
       ...tally.spoilers.map((name) => `Later runs left out the command ${name}, because it ended most runs.`),
+      ...together.notes,
     ],
   }
 }
 
 function chosenFeatures({ features }: StrictModel, names: readonly string[] | undefined): readonly string[] {
-  const all = features.map(({ name }) => name)
+  const all = [...features.map(({ name }) => name), concurrency]
   for (const name of names ?? [])
     if (!all.includes(name))
       throw new QuorateError("USAGE", `expected a feature, found ${name}${suggestion(name, all)}`)

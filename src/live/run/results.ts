@@ -30,9 +30,10 @@ export function resultsOf(
 export function verdictOf(
   { features, divergences, stoppedBy }: Pick<TestReport, "features" | "divergences" | "stoppedBy">,
   wanted: readonly string[],
+  isUndecided = false,
 ): TestReport["verdict"] {
   if (divergences.some(({ rule, isKnown }) => rule.kind === "guarantee" && !isKnown)) return "violated"
-  if (stoppedBy === "interrupt" || stoppedBy === "server") return "undecided"
+  if (isUndecided || stoppedBy === "interrupt" || stoppedBy === "server") return "undecided"
   const isUnchecked = ({ name, status }: FeatureResult): boolean => status === "not checked" && wanted.includes(name)
   const hasChecked = features.some(({ rules }) => rules.some(({ checks }) => checks > 0))
   return features.some(isUnchecked) || !hasChecked ? "unreached" : "passed"

@@ -7,13 +7,38 @@ export type Outcome<Observed = Fields> =
   | ({ readonly type: "ok" } & Observed)
   | { readonly type: "fail" | "info"; readonly error?: string }
 
+/** In characters. Clients stop at the first limit, so that the final reads fit below the second. */
+const limits = { work: 24_000_000, all: 48_000_000 }
+
 /** What clients asked for and saw, in the format that `quorate judge` reads. */
 export class History {
   readonly lines: string[] = []
+  readonly #header: Fields
   readonly #start = performance.now()
+  #size = 0
+  #isEnded = false
 
   constructor(system: "kafka" | "zookeeper", config: Fields, notes: Fields = {}) {
-    this.lines.push(JSON.stringify({ format: "quorate-history/1", system, config, ...notes }))
+    this.#header = { format: "quorate-history/1", system, config, ...notes }
+    this.describe({})
+  }
+
+  get isLong(): boolean {
+    return this.#size > limits.work
+  }
+
+  /** An ended history takes no more lines. Its open requests stay without an answer. */
+  get isEnded(): boolean {
+    return this.#isEnded
+  }
+
+  end(): void {
+    this.#isEnded = true
+  }
+
+  /** Puts facts into the header that were not known at the start. */
+  describe(facts: Fields): void {
+    this.lines[0] = JSON.stringify({ ...this.#header, ...facts })
   }
 
   /** Writes a request, and then how it ended. */
@@ -44,7 +69,11 @@ export class History {
   }
 
   #write(fields: Fields): void {
+    if (this.#isEnded) return
     const time = Math.round((performance.now() - this.#start) * 100) / 100
-    this.lines.push(JSON.stringify({ index: this.lines.length - 1, time, ...fields }))
+    const line = JSON.stringify({ index: this.lines.length - 1, time, ...fields })
+    this.#size += line.length
+    if (this.#size > limits.all) this.end()
+    else this.lines.push(line)
   }
 }

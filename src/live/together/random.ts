@@ -11,3 +11,9 @@ export function weighted<const Value>(
 export function pick<Item>(items: readonly Item[], drawn: number): Item {
   return items[drawn % items.length] as Item
 }
+
+/** Draws steps without end, a few at a time. */
+export function* endless<Step>(steps: fc.Arbitrary<Step>, seed: number): Generator<Step> {
+  for (let round = 0; ; round += 1)
+    yield* fc.sample(steps, { seed: Math.imul(seed, 1_000_003) + round, numRuns: 50, unbiased: true })
+}

@@ -99,6 +99,9 @@ const oneOrder: Named = {
   says: "Each write takes effect at most once, in one order for all clients, and every answer shows a state in that order.",
 }
 
+/** All that a violation can name. */
+export const promisesInOrder: readonly Named[] = [...promises, oneOrder]
+
 /** The promise without which some impossible steps are possible. Undefined if there is no time to find it. */
 export function brokenPromise(core: Problem, effort: Effort): Named | undefined {
   for (const { without, ...promise } of promises) {

@@ -3,6 +3,7 @@ import { Garbled } from "../../../wire/garbled.ts"
 import type { Fields } from "../../model/pattern.ts"
 import type { Reach } from "../../options.ts"
 import { type Client, NoAnswer, type Server } from "../../server.ts"
+import { KafkaWorkload } from "../../together/kafka/index.ts"
 import type { Offer } from "../model/state.ts"
 import { Brokers } from "./brokers.ts"
 import { type Calls, callsOn } from "./calls.ts"
@@ -17,6 +18,7 @@ export async function connectToKafka(addresses: readonly Address[], reach: Reach
     about: ids.length === 1 ? "1 broker" : `${ids.length} brokers`,
     offer: brokers.offer,
     newClient: (isOver) => clientOn(brokers.newLink(isOver)),
+    together: (assignment) => new KafkaWorkload(brokers, assignment),
     async isAlive() {
       const tries = await Promise.allSettled(ids.map(async (broker) => (await brokers.connect(broker)).close()))
       return tries.every(({ status }) => status === "fulfilled")

@@ -1,3 +1,4 @@
+import { Garbled } from "../../../wire/garbled.ts"
 import type { Connection } from "../../../wire/kafka/connection.ts"
 import { errorName } from "../../../wire/kafka/errors.ts"
 import { type Api, namedVersions } from "../../../wire/kafka/messages.ts"
@@ -19,6 +20,7 @@ export class KafkaClient {
   readonly #process: string | number
   readonly #connections = new Map<number, Connection>()
   #values = 0
+  #isClosed = false
 
   constructor(cluster: Cluster, history: History, process: string | number) {
     this.#cluster = cluster
@@ -26,7 +28,9 @@ export class KafkaClient {
     this.#process = process
   }
 
+  /** Later requests fail at once. */
   close(): void {
+    this.#isClosed = true
     for (const connection of this.#connections.values()) connection.close()
   }
 
@@ -62,16 +66,23 @@ export class KafkaClient {
       return connection.sendOnly(call.api, call.request, options) ? { type: "info" } : failure("BROKER_NOT_AVAILABLE")
     const answer = await connection.call(call.api, call.request, options)
     if (typeof answer === "string") return failure(answer)
-    const { errorCode, ...observed } = call.read(answer)
-    return errorCode === 0 ? { type: "ok", ...observed } : failure(errorName(errorCode))
+    try {
+      const { errorCode, ...observed } = call.read(answer)
+      return errorCode === 0 ? { type: "ok", ...observed } : failure(errorName(errorCode))
+    } catch (error) {
+      if (!(error instanceof Garbled)) throw error
+      connection.close()
+      return failure("NETWORK_EXCEPTION")
+    }
   }
 
   /** One connection to each server, opened again if it broke. */
   async #connect(server: number): Promise<Connection | undefined> {
     const known = this.#connections.get(server)
     if (known?.isOpen) return known
-    const connection = await this.#cluster.connect(server)
+    const connection = this.#isClosed ? undefined : await this.#cluster.connect(server)
     if (connection !== undefined) this.#connections.set(server, connection)
+    if (this.#isClosed) connection?.close()
     return connection
   }
 }

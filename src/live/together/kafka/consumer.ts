@@ -69,19 +69,25 @@ export class Consumer {
   }
 }
 
+/** A group, and a partition whose offset in it nobody reads. */
+export interface Group {
+  readonly id: string
+  readonly spare: Partition
+}
+
 /**
  * The offset of a group, and never an old one. A replaced coordinator answers with an old offset until it notices, but it cannot
- * acknowledge a commit. So a commit for another group goes first. The cluster has one coordinator for all groups.
+ * acknowledge a commit. So a commit for the spare partition goes first.
  */
 export function latestCommitted(
   router: Router,
-  group: string,
+  { id, spare }: Group,
   partition: Partition,
   reading: { readonly final?: boolean } = {},
 ): Promise<Outcome<{ readonly offset: number }>> {
   const { client } = router
-  return router.atCoordinator("group", group, async (coordinator) => {
-    const probe = await client.record(coordinator, commitOffset(`${group}-probe`, { partition, offset: 0 }))
-    return probe.type === "ok" ? client.record(coordinator, committed(group, partition, reading)) : probe
+  return router.atCoordinator("group", id, async (coordinator) => {
+    const probe = await client.record(coordinator, commitOffset(id, { partition: spare, offset: 0 }))
+    return probe.type === "ok" ? client.record(coordinator, committed(id, partition, reading)) : probe
   })
 }

@@ -27,23 +27,24 @@ export class Router {
     return pick(this.#brokers, this.#turn)
   }
 
-  /** The latest leader epoch that this client knows. */
-  epochOf(partition: Partition): number {
-    return this.#leaders.get(partition)?.epoch ?? 0
-  }
-
   /** Takes note of the leaders in an answer to `metadata`. An old broker cannot undo what a newer one said. */
   learn(answer: Result<Leaders>): void {
     for (const { name, partitions } of answer.type === "ok" ? answer.topics : [])
-      for (const { partition, leader, epoch } of partitions)
-        if (epoch >= this.epochOf(`${name}-${partition}`)) this.#leaders.set(`${name}-${partition}`, { leader, epoch })
+      for (const { partition, leader, epoch } of partitions) {
+        const key = `${name}-${partition}`
+        if (epoch >= (this.#leaders.get(key)?.epoch ?? epoch)) this.#leaders.set(key, { leader, epoch })
+      }
+  }
+
+  leaderOf(partition: Partition): number | undefined {
+    const leader = this.#leaders.get(partition)?.leader ?? -1
+    return leader < 0 ? undefined : leader
   }
 
   async atLeader<Observed>(partition: Partition, send: Send<Observed>): Promise<Outcome<Observed>> {
     if (this.#doubted.delete(partition) || !this.#leaders.has(partition))
       this.learn(await this.client.send(this.anyBroker(), metadata([split(partition)[0]])))
-    const leader = this.#leaders.get(partition)?.leader ?? -1
-    const outcome = await send(leader < 0 ? this.anyBroker() : leader)
+    const outcome = await send(this.leaderOf(partition) ?? this.anyBroker())
     if (outcome.type !== "ok") this.#doubted.add(partition)
     return outcome
   }

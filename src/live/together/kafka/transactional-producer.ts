@@ -28,6 +28,7 @@ export class TransactionalProducer {
   readonly #added = new Set<Partition>()
   #instance: Instance
   #isReady = false
+  #hasBegun = false
 
   constructor(router: Router, transactionalId: string, hasKip890: boolean) {
     this.#router = router
@@ -41,13 +42,23 @@ export class TransactionalProducer {
 
   /** Once this has succeeded, all earlier transactions of the id have their markers. */
   async init(): Promise<boolean> {
+    return (await this.#init()).type === "ok"
+  }
+
+  /** Ends the transaction that this producer may have left open. */
+  async settle(): Promise<Outcome<unknown>> {
+    return this.#hasBegun ? this.#init() : { type: "ok" }
+  }
+
+  async #init(): Promise<Outcome<unknown>> {
     const answer = await this.#ask("record", initProducer(this.#instance.transactionalId))
     if (answer.type === "ok") this.#become(answer.producer)
     this.#isReady = answer.type === "ok"
-    return this.#isReady
+    return answer
   }
 
   async begin(): Promise<void> {
+    this.#hasBegun = true
     this.#added.clear()
     await this.#router.client.recordWork("begin", {}, async () => ({ type: "ok" }))
   }

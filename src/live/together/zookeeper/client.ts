@@ -1,10 +1,12 @@
+import type { Address, Tls } from "../../../wire/dial.ts"
 import type { Operation } from "../../../wire/zookeeper/operations.ts"
 import { Session, type Success } from "../../../wire/zookeeper/session.ts"
+import { addressText } from "../../url.ts"
 import type { History, Outcome } from "../history.ts"
 
 export interface ZooKeeperServer {
-  readonly id: number
-  readonly clientPort: number
+  readonly address: Address
+  readonly tls?: Tls | undefined
 }
 
 export const sessionTimeout = 3000
@@ -15,6 +17,7 @@ export class ZooKeeperClient {
   readonly #process: string | number
   #session: Session | undefined
   #requests = 0
+  #isEnded = false
 
   constructor(history: History, process: string | number) {
     this.#history = history
@@ -25,8 +28,19 @@ export class ZooKeeperClient {
     return this.#session?.isConnected === true
   }
 
+  get hasSession(): boolean {
+    return this.#session !== undefined
+  }
+
   /** Opens a session, or moves the open one to this server. */
-  async connect({ id, clientPort }: ZooKeeperServer): Promise<void> {
+  async connect(server: ZooKeeperServer): Promise<void> {
+    if (!this.#isEnded) await this.#connect(server)
+    if (this.#isEnded) this.drop()
+  }
+
+  async #connect({ address }: ZooKeeperServer): Promise<void> {
+    const id = addressText(address)
+    const clientPort = address.port
     if (this.#session !== undefined) {
       const result = await this.#session.connect(clientPort)
       if (result === "expired") this.#session = undefined
@@ -61,6 +75,12 @@ export class ZooKeeperClient {
   /** Loses the connection. The session lives on until it expires. */
   drop(): void {
     this.#session?.drop()
+  }
+
+  /** Loses the connection for good. */
+  end(): void {
+    this.#isEnded = true
+    this.drop()
   }
 
   async close(): Promise<void> {

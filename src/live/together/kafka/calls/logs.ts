@@ -70,7 +70,7 @@ export function fetchFrom(partition: Partition, offset: number, reading: Reading
         errorCode: answer.errorCode,
         // A broker sends the whole batch in which the offset lies.
         records: records.filter(([at]) => at >= offset),
-        next: (batches.at(-1)?.lastOffset ?? offset - 1) + 1,
+        next: Math.max(offset, (batches.at(-1)?.lastOffset ?? -1) + 1),
         highWatermark: answer.highWatermark,
         logStart: answer.logStartOffset,
         lastStable: answer.lastStableOffset,
@@ -90,20 +90,6 @@ export function offsets(partition: Partition, at: End, isolation: Isolation = "r
     read: (answer) => {
       const { errorCode, offset, leaderEpoch } = only(only(answer.topics).partitions)
       return { errorCode, offset, epoch: leaderEpoch }
-    },
-  })
-}
-
-export function epochEnd(partition: Partition, epoch: number) {
-  const [topic, index] = split(partition)
-  return call({
-    f: "epoch-end",
-    seen: { partition, epoch },
-    api: "OffsetForLeaderEpoch",
-    request: { topics: [{ topic, partitions: [{ partition: index, leaderEpoch: epoch }] }] },
-    read: ({ topics }) => {
-      const { errorCode, leaderEpoch, endOffset } = only(only(topics).partitions)
-      return { errorCode, epoch: leaderEpoch, offset: endOffset }
     },
   })
 }

@@ -10,40 +10,55 @@ export interface Leaders {
 }
 
 /** What a server believes of some topics. */
-export function metadata(topics: readonly string[]) {
+export function metadata(topics: readonly string[], allowAutoTopicCreation = false) {
   return call({
     f: "metadata",
     seen: { topics },
     api: "Metadata",
-    request: { topics: topics.map((name) => ({ name })) },
+    request: { topics: topics.map((name) => ({ name })), allowAutoTopicCreation },
     read: (answer) => ({
       errorCode: 0,
       brokers: answer.brokers.map(({ nodeId }) => nodeId),
       topics: answer.topics
-        .filter(({ errorCode }) => errorCode === 0)
+        .filter(({ errorCode, name }) => errorCode === 0 && topics.includes(name ?? ""))
         .map(({ name, topicId, partitions }) => ({ name, id: topicId, partitions: partitions.map(seenOf) })),
     }),
   })
 }
 
-export function createTopic(topic: string, partitions: number) {
+/** How a topic is to be replicated. Without it, the server chooses. */
+export interface Replication {
+  readonly replicationFactor: number
+  readonly configs: Readonly<Record<string, string>>
+}
+
+export function createTopic(topic: string, partitions: number, replication?: Replication) {
+  const { replicationFactor = -1, configs = {} } = replication ?? {}
+  const settings = Object.entries(configs).map(([name, value]) => ({ name, value }))
   return call({
     f: "create-topic",
-    seen: { topic, partitions, replicationFactor: 3, minInsyncReplicas: 2 },
+    seen: { topic, partitions, replicationFactor },
     api: "CreateTopics",
-    request: { topics: [{ name: topic, numPartitions: partitions, replicationFactor: 3 }], timeoutMs: 2500 },
-    read: ({ topics }) => ({ errorCode: only(topics).errorCode, id: only(topics).topicId }),
+    request: {
+      topics: [{ name: topic, numPartitions: partitions, replicationFactor, configs: settings }],
+      timeoutMs: 2500,
+    },
+    read: ({ topics }) => ({ errorCode: only(topics).errorCode }),
     uncertain,
   })
 }
 
-export function deleteTopic(topic: string) {
+const topicResource = 2
+
+export function topicSettings(topic: string) {
   return call({
-    f: "delete-topic",
+    f: "topic-settings",
     seen: { topic },
-    api: "DeleteTopics",
-    request: { topicNames: [topic], timeoutMs: 2500 },
-    read: ({ responses }) => ({ errorCode: only(responses).errorCode }),
-    uncertain,
+    api: "DescribeConfigs",
+    request: { resources: [{ resourceType: topicResource, resourceName: topic, configurationKeys: null }] },
+    read: ({ results }) => {
+      const { errorCode, configs } = only(results)
+      return { errorCode, settings: new Map(configs.map(({ name, value }) => [name, value])) }
+    },
   })
 }

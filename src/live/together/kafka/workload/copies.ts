@@ -1,8 +1,7 @@
 import * as fc from "fast-check"
 import { weighted } from "../../random.ts"
-import { waitFor } from "../../waiting.ts"
 import type { Partition } from "../calls/call.ts"
-import { Consumer, latestCommitted } from "../consumer.ts"
+import { Consumer, type Group, latestCommitted } from "../consumer.ts"
 import type { Router } from "../router.ts"
 import type { TransactionalProducer } from "../transactional-producer.ts"
 import { batchSize, repeat, type Work } from "./work.ts"
@@ -12,7 +11,7 @@ const steps = fc.record({ count: batchSize, ending: weighted([4, "commit"], [1, 
 interface Copier {
   readonly router: Router
   readonly producer: TransactionalProducer
-  readonly group: string
+  readonly group: Group
   readonly output: Partition
 }
 
@@ -35,7 +34,7 @@ export async function copyRecords({ router, producer, group, output }: Copier, w
 
   const copy = async (partition: Partition, offsets: readonly number[]): Promise<boolean> => {
     for (const offset of offsets) if (!(await producer.produce(output, 1, { partition, offset }))) return false
-    return producer.sendOffset(group, { partition, offset: consumer.positionIn(partition) })
+    return producer.sendOffset(group.id, { partition, offset: consumer.positionIn(partition) })
   }
 
   await repeat(work, steps, async ({ count, ending }) => {
@@ -54,5 +53,4 @@ export async function copyRecords({ router, producer, group, output }: Copier, w
     isAhead = ending === "abort"
     return true
   })
-  await waitFor("the last transaction to end", () => producer.init())
 }

@@ -1,39 +1,93 @@
-import { waitFor } from "../../waiting.ts"
+import { setTimeout as sleep } from "node:timers/promises"
+import type { KafkaRecord } from "../../../../wire/kafka/records.ts"
+import { after, type Deadline } from "../../deadline.ts"
+import type { Outcome } from "../../history.ts"
 import type { Partition } from "../calls/call.ts"
-import { fetchFrom, produce } from "../calls/logs.ts"
-import { Consumer, latestCommitted } from "../consumer.ts"
+import { fetchFrom, type Isolation, type Position, produce } from "../calls/logs.ts"
+import { Consumer, type Group, latestCommitted } from "../consumer.ts"
 import type { Router } from "../router.ts"
-import type { Layout } from "./index.ts"
 
 const final = true
 
-/** Once a leader has acknowledged one more record, it shows all records before it. */
-function readToEnd(router: Router, partition: Partition) {
+/** No workload writes so many records to a partition. */
+const mostRecords = 200_000
+
+/** Writes one more record. Once a leader has acknowledged it, the leader shows all records before it. */
+export function writeOne(
+  router: Router,
+  partition: Partition,
+  deadline: Deadline,
+): Promise<{ readonly offset: number }> {
   const { client } = router
-  return router.atLeader(partition, async (leader) => {
-    const last = await client.record(leader, produce(partition, client.newValues(1)))
-    if (last.type !== "ok") return last
-    const all = await client.record(leader, fetchFrom(partition, 0, { isolation: "read_uncommitted", final }))
-    if (all.type !== "ok") return all
-    return client.record(leader, fetchFrom(partition, 0, { isolation: "read_committed", final }))
+  return deadline.insist(`a write to ${partition}`, () =>
+    router.atLeader(partition, (leader) => client.record(leader, produce(partition, client.newValues(1)))),
+  )
+}
+
+/** Reads a partition to its end, by fetches and by polls. Readers may get the last record `lag` milliseconds late. */
+export async function readPartition(
+  router: Router,
+  partition: Partition,
+  lag: number,
+  deadline: Deadline,
+): Promise<void> {
+  const last = { partition, offset: (await writeOne(router, partition, deadline)).offset }
+  const what = `a read of ${partition}`
+  let isWhole = true
+  for (const isolation of ["read_uncommitted", "read_committed"] as const) {
+    const { next } = await deadline.insist(what, () =>
+      router.client.recordWork("fetch", { partition, offset: 0, isolation, final }, () =>
+        fetchAll(router, last, isolation, lag),
+      ),
+    )
+    isWhole &&= next > last.offset
+  }
+  if (!isWhole) return
+
+  const consumer = new Consumer(router, "read_committed")
+  await consumer.assign([partition])
+  await deadline.insist(what, async () => {
+    // The final poll comes only at the end, because an earlier one may bring nothing but aborted records.
+    for (let from = -1; from < consumer.positionIn(partition); ) {
+      from = consumer.positionIn(partition)
+      const answer = await consumer.poll(1000, from > last.offset ? { final } : {})
+      if (answer.type !== "ok" || from > last.offset) return answer
+    }
+    return { type: "ok" }
   })
 }
 
-/** Reads every partition to its end, by fetches and by polls, and then the offsets of every group. */
-export async function readEverything(router: Router, { partitions, groups }: Layout): Promise<void> {
+/** A server may answer in pages. The history gets them as one read, so that the judge sees a hole between two pages. */
+async function fetchAll(
+  router: Router,
+  { partition, offset: last }: Position,
+  isolation: Isolation,
+  lag: number,
+): Promise<Outcome<{ readonly records: readonly KafkaRecord[]; readonly next: number }>> {
+  let records: readonly KafkaRecord[] = []
+  let next = 0
+  for (let isStuck = after(lag); next <= last; ) {
+    const wasStuck = isStuck()
+    const page = await router.atLeader(partition, (leader) =>
+      router.client.send(leader, fetchFrom(partition, next, { isolation })),
+    )
+    if (page.type !== "ok") return page
+    records = records.concat(page.records)
+    if (records.length > mostRecords) return { type: "fail", error: "too many records" }
+    if (page.next > next) isStuck = after(lag)
+    else if (wasStuck) break
+    else await sleep(20)
+    next = page.next
+  }
+  return { type: "ok", records, next }
+}
+
+export async function readOffsets(
+  router: Router,
+  group: Group,
+  partitions: readonly Partition[],
+  deadline: Deadline,
+): Promise<void> {
   for (const partition of partitions)
-    await waitFor(`the end of ${partition}`, async () => (await readToEnd(router, partition)).type === "ok")
-
-  const consumer = new Consumer(router, "read_committed")
-  await consumer.assign(partitions)
-  await waitFor("a poll that brings nothing", async () => {
-    const answer = await consumer.poll(200, { final })
-    return answer.type === "ok" && Object.keys(answer.polled).length === 0
-  })
-
-  for (const group of Object.values(groups))
-    for (const partition of partitions) {
-      const isRead = async () => (await latestCommitted(router, group, partition, { final })).type === "ok"
-      await waitFor(`the offset of ${group}`, isRead)
-    }
+    await deadline.insist(`the offsets of ${group.id}`, () => latestCommitted(router, group, partition, { final }))
 }

@@ -22,6 +22,8 @@ export async function pollAndCommit(router: Router, group: string, isolation: Is
   await repeat(work, steps, async ({ f, count, end, ...drawn }) => {
     const partition = pick(consumer.partitions, drawn.partition)
     const offset = consumer.positionIn(partition)
+    if (f === "seek to an end" && !work.uses.offsets) return true
+    if ((f === "commit" || f === "committed") && !work.uses.committedOffsets) return true
     switch (f) {
       case "poll":
         return (await consumer.poll(count)).type === "ok"

@@ -2,13 +2,13 @@ import * as fc from "fast-check"
 import type { Api } from "../../../../wire/kafka/messages.ts"
 import { pick, weighted } from "../../random.ts"
 import { type Call, type Partition, split } from "../calls/call.ts"
-import { epochEnd, fetchFrom, offsets, produce } from "../calls/logs.ts"
-import { createTopic, deleteTopic, metadata } from "../calls/topics.ts"
+import { fetchFrom, offsets, produce } from "../calls/logs.ts"
+import { metadata } from "../calls/topics.ts"
 import type { Router } from "../router.ts"
 import { batchSize, repeat, type Work } from "./work.ts"
 
 const steps = fc.record({
-  f: weighted([45, "produce"], [35, "fetch"], [4, "offsets"], [3, "epoch-end"], [11, "metadata"], [2, "topic"]),
+  f: weighted([45, "produce"], [35, "fetch"], [4, "offsets"], [11, "metadata"]),
   partition: fc.nat(),
   count: batchSize,
   acks: weighted([8, "all"], [1, "1"], [1, "0"]),
@@ -17,16 +17,16 @@ const steps = fc.record({
   isStray: weighted([9, false], [1, true]),
 })
 
-/** A client that writes and reads without idempotence, and creates and deletes a topic of its own. */
-export function sendSingleRequests(router: Router, ownTopic: string, work: Work): Promise<void> {
+/** A client that writes and reads without idempotence. */
+export function sendSingleRequests(router: Router, work: Work): Promise<void> {
   const { client } = router
   const positions = new Map<Partition, number>()
-  let hasOwnTopic = false
 
   return repeat(work, steps, async ({ f, count, acks, isolation, isStray, ...drawn }) => {
     const partition = pick(work.partitions, drawn.partition)
     const send = <A extends Api, Observed>(call: Call<A, Observed>) =>
       router.atLeader(partition, (leader) => client.record(isStray ? router.anyBroker() : leader, call))
+    if ((f === "offsets" || f === "metadata") && !work.uses[f]) return true
     switch (f) {
       case "produce":
         return (await send(produce(partition, client.newValues(count), { acks }))).type !== "fail"
@@ -38,18 +38,9 @@ export function sendSingleRequests(router: Router, ownTopic: string, work: Work)
       }
       case "offsets":
         return (await send(offsets(partition, isStray ? "earliest" : "latest"))).type === "ok"
-      case "epoch-end":
-        return (await send(epochEnd(partition, router.epochOf(partition)))).type === "ok"
       case "metadata":
         router.learn(await client.record(router.anyBroker(), metadata([split(partition)[0]])))
         return true
-      case "topic": {
-        const answer = hasOwnTopic
-          ? await client.record(router.anyBroker(), deleteTopic(ownTopic))
-          : await client.record(router.anyBroker(), createTopic(ownTopic, 1))
-        if (answer.type === "ok") hasOwnTopic = !hasOwnTopic
-        return true
-      }
     }
   })
 }

@@ -1,6 +1,5 @@
 import * as fc from "fast-check"
 import { pick, weighted } from "../../random.ts"
-import { waitFor } from "../../waiting.ts"
 import type { TransactionalProducer } from "../transactional-producer.ts"
 import { batchSize, repeat, type Work } from "./work.ts"
 
@@ -11,7 +10,7 @@ const steps = fc.record({
 
 type Pair = readonly [TransactionalProducer, TransactionalProducer]
 
-/** Two producers with one transactional id. They take turns, and each one fences the other. No transaction stays open. */
+/** Two producers with one transactional id. They take turns, and each one fences the other. */
 export async function runTransactions([first, second]: Pair, work: Work): Promise<void> {
   let [producer, successor] = [first, second]
 
@@ -35,5 +34,4 @@ export async function runTransactions([first, second]: Pair, work: Work): Promis
     }
     return true
   })
-  await waitFor("the last transaction to end", () => producer.init())
 }

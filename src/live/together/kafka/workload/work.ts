@@ -1,11 +1,22 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import * as fc from "fast-check"
+import { endless } from "../../random.ts"
 import type { Partition } from "../calls/call.ts"
+
+/** The features of the first phase that clients use beside writing and reading. */
+export interface Uses {
+  readonly offsets: boolean
+  readonly metadata: boolean
+  readonly idempotence: boolean
+  readonly transactions: boolean
+  readonly committedOffsets: boolean
+}
 
 /** What one client works on. */
 export interface Work {
   readonly seed: number
   readonly partitions: readonly Partition[]
+  readonly uses: Uses
   /** The work ends soon after this says so. */
   readonly isOver: () => boolean
 }
@@ -20,7 +31,7 @@ export async function repeat<Step>(
   run: (step: Step) => Promise<boolean>,
 ): Promise<void> {
   let delay = 100
-  for (const [step, pause] of fc.sample(fc.tuple(steps, fc.integer({ min: 20, max: 100 })), { seed, numRuns: 5000 })) {
+  for (const [step, pause] of endless(fc.tuple(steps, fc.integer({ min: 5, max: 60 })), seed)) {
     if (isOver()) return
     await sleep(pause)
     if (await run(step)) delay = 100

@@ -1,11 +1,9 @@
-import { setTimeout as sleep } from "node:timers/promises"
 import * as fc from "fast-check"
 import type { Operation, WriteOperation } from "../../../wire/zookeeper/operations.ts"
-import { pick, weighted } from "../random.ts"
-import { sessionTimeout, type ZooKeeperClient, type ZooKeeperServer } from "./client.ts"
+import { weighted } from "../random.ts"
 
 /** What a client does next. */
-interface Step {
+export interface Step {
   readonly f:
     | "create"
     | "set"
@@ -29,13 +27,15 @@ interface Step {
   readonly own: "set" | "delete" | "create" | "child" | undefined
   /** Whether the client sends its next request without waiting for the answer to this one. */
   readonly isPipelined: boolean
+  /** Whether the client cuts its connection before the answer comes, and sends the request again. */
+  readonly isCut: boolean
   readonly server: number
   readonly pause: number
 }
 
 const path = weighted([5, "/a"], [3, "/b"], [2, "/a/x"])
 
-const step: fc.Arbitrary<Step> = fc.record({
+export const steps: fc.Arbitrary<Step> = fc.record({
   f: weighted(
     [20, "create"],
     [20, "set"],
@@ -57,11 +57,12 @@ const step: fc.Arbitrary<Step> = fc.record({
   watch: fc.boolean(),
   own: weighted([3, undefined], [1, "set"], [2, "delete"], [1, "create"], [2, "child"]),
   isPipelined: weighted([2, false], [1, true]),
+  isCut: weighted([24, false], [1, true]),
   server: fc.nat(),
-  pause: fc.integer({ min: 10, max: 80 }),
+  pause: fc.integer({ min: 5, max: 60 }),
 })
 
-function operationOf(
+export function operationOf(
   { f, path, other, version, ephemeral, sequential, watch, own }: Step,
   root: string,
   value: string,
@@ -112,39 +113,24 @@ function onOneNode(
   return isNew ? [child, remove] : [child, { f: "delete", path: child.path }, { f: "set", path, value }]
 }
 
-export interface Work {
-  readonly seed: number
-  readonly name: string
-  readonly servers: readonly ZooKeeperServer[]
-  readonly root: string
-  /** The work ends soon after this says so. */
-  readonly isOver: () => boolean
+/** The features of the first phase that clients use beside plain nodes. */
+export interface Uses {
+  readonly multi: boolean
+  readonly watches: boolean
+  readonly ephemeral: boolean
+  readonly sequential: boolean
+  readonly sessions: boolean
 }
 
-/** One client at work. If it loses its server, it tries one after the other. */
-export async function work(client: ZooKeeperClient, { seed, name, servers, root, isOver }: Work): Promise<void> {
-  let written = 0
-  const open: Promise<unknown>[] = []
-  for (const next of fc.sample(step, { seed, numRuns: 1000 })) {
-    const isRequest = next.f !== "move" && next.f !== "close" && next.f !== "expire"
-    if (open.length === 0) await sleep(next.pause)
-    if (!isRequest || !client.isConnected || isOver()) await Promise.all(open.splice(0))
-    for (let server = next.server; !client.isConnected; server += 1) {
-      if (isOver()) return
-      await client.connect(pick(servers, server))
-      if (!client.isConnected) await sleep(200)
-    }
-    if (isOver()) break
-    if (next.f === "move") client.drop()
-    else if (next.f === "close") await client.close()
-    else if (next.f === "expire") {
-      client.drop()
-      await sleep(1.5 * sessionTimeout)
-    } else {
-      written += 1
-      open.push(client.run(operationOf(next, root, `${name}.${written}`)))
-      if (!next.isPipelined) await Promise.all(open.splice(0))
-    }
+/** A step that keeps to some features. Without sessions, a client never leaves its connection. */
+export function within(uses: Uses, drawn: Step): Step {
+  const isLeftOut = drawn.f === "multi" ? !uses.multi : !uses.sessions && (drawn.f === "move" || drawn.f === "expire")
+  return {
+    ...drawn,
+    f: isLeftOut ? "set" : drawn.f,
+    ephemeral: drawn.ephemeral && uses.ephemeral,
+    sequential: drawn.sequential && uses.sequential,
+    watch: drawn.watch && uses.watches,
+    isCut: drawn.isCut && uses.sessions,
   }
-  await Promise.all(open)
 }

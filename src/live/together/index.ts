@@ -1,0 +1,105 @@
+import { QuorateError } from "../../errors.ts"
+import { defaults, type TestOptions } from "../options.ts"
+import type { TestReport } from "../report.ts"
+import type { Server } from "../server.ts"
+import { History } from "./history.ts"
+import { Phase } from "./phase.ts"
+import { concurrency, type Promises } from "./promises.ts"
+import { checkRecord, saveRecord } from "./record.ts"
+import { type Results, resultsOf, withoutHistory } from "./results.ts"
+
+export type Findings = Pick<TestReport, "features" | "divergences" | "stoppedBy">
+
+/** The second phase of a test: several clients work at once, and the judge reads their history. */
+export class Together {
+  readonly notes: string[] = []
+  requests = 0
+  isUndecided = false
+  readonly #history: History
+  readonly #promises: Promises
+  readonly #options: TestOptions
+  readonly #isChosen: boolean
+  #error: QuorateError | undefined
+
+  /** Refuses options that cannot work, before the test connects. */
+  constructor(system: TestReport["system"], promises: Promises, options: TestOptions) {
+    const { fault, record, replay, features, seed = defaults.seed } = options
+    this.#history = new History(system, {}, { seed })
+    this.#promises = promises
+    this.#options = options
+    this.#isChosen = replay === undefined && features?.includes(concurrency) !== false
+    if (!this.#isChosen && (fault ?? record) !== undefined)
+      throw new QuorateError("USAGE", `a fault and a record need the feature ${concurrency}, and no replay`)
+    if (record !== undefined) checkRecord(record)
+  }
+
+  /** Adds its row and its divergences to those of the first phase. */
+  async run(server: Server, first: Findings): Promise<Findings> {
+    const { row, divergences, requests, isUndecided } = await this.#results(server, first)
+    this.requests = requests
+    this.isUndecided = isUndecided
+    const isInterrupted = this.#isChosen && this.#options.shouldStop?.() === true
+    return {
+      ...first,
+      ...(isInterrupted && { stoppedBy: "interrupt" }),
+      features: [...first.features, row],
+      divergences: [...first.divergences, ...divergences],
+    }
+  }
+
+  async #results(server: Server, first: Findings): Promise<Results> {
+    const {
+      seed = defaults.seed,
+      faults = defaults.faults,
+      fault,
+      known = [],
+      shouldStop = () => false,
+    } = this.#options
+    if (!this.#isChosen) return withoutHistory(this.#promises, "not chosen")
+    if (first.stoppedBy === "server" || shouldStop()) return withoutHistory(this.#promises, "the test had stopped")
+    const history = this.#history
+    const timeout = (this.#options.timeout ?? defaults.timeout) * 1000
+    const workload = server.together({
+      history,
+      seed,
+      timeout,
+      hasFaults: fault !== undefined,
+      mayUse: (feature) => this.#mayUse(feature, first),
+      note: (text) => this.notes.push(text),
+    })
+    const course = await new Phase(workload, history, { timeout, fault, faults, shouldStop }).run(() =>
+      server.isAlive(),
+    )
+    this.#error = course.error
+    if (fault !== undefined && history.isLong)
+      this.notes.push("The faults ended early, because the history grew too long.")
+    return resultsOf(this.#promises, history.lines, course, known)
+  }
+
+  /** After the cleanup: writes the record, and throws the error of a fault that has failed. */
+  end(leftovers: readonly string[]): void {
+    if (this.#options.record !== undefined) saveRecord(this.#options.record, this.#history)
+    if (this.#error === undefined) return
+    if (leftovers.length > 0) this.#error.message += `\nThe test could not remove ${leftovers.join(", ")}.`
+    throw this.#error
+  }
+
+  #mayUse(feature: string, first: Findings): boolean {
+    const reason = reasonAgainst(feature, first, this.#options.features)
+    if (reason !== undefined)
+      this.notes.push(`The concurrent clients left out the feature ${feature}, because ${reason}.`)
+    return reason === undefined
+  }
+}
+
+/** If the second phase alone was chosen, it uses all features. */
+function reasonAgainst(
+  feature: string,
+  { features, divergences }: Findings,
+  chosen: TestOptions["features"],
+): string | undefined {
+  if (features.some(({ name, status }) => name === feature && status === "not offered")) return "it is not offered"
+  if (chosen?.includes(feature) === false && chosen.some((name) => name !== concurrency)) return "it was not chosen"
+  const broken = divergences.find((one) => one.feature === feature && one.rule.kind === "guarantee")
+  return broken && `it broke the rule ${broken.id}`
+}

@@ -1,4 +1,3 @@
-import type { Access } from "../wire/access.ts"
 import type { Call } from "./model/feature.ts"
 
 /** A divergence that was saved, to be run again. */
@@ -76,14 +75,3 @@ export const most = { timeout: 3600, parallel: 64 } as const
 
 /** Every topic, group, transactional id and node of a test begins with this. */
 export const ownPrefix = "quorate-test-"
-
-/** What a client needs to connect. */
-export interface Reach {
-  /** `ownPrefix`, and random letters that no other test has. */
-  readonly prefix: string
-  /** In milliseconds. */
-  readonly timeout: number
-  readonly access: Access
-  readonly allowAdvertised: boolean
-  readonly allowShared: boolean
-}

@@ -1,3 +1,4 @@
+import type { Access } from "../wire/access.ts"
 import type { Fields } from "./model/pattern.ts"
 import type { VersionUse } from "./report.ts"
 import type { Assignment, Workload } from "./together/workload.ts"
@@ -38,4 +39,15 @@ export interface Server<Offer = unknown> {
 export interface Address {
   readonly host: string
   readonly port: number
+}
+
+/** What a client needs to connect. */
+export interface Reach {
+  /** `ownPrefix`, and random letters that no other test has. */
+  readonly prefix: string
+  /** In milliseconds. */
+  readonly timeout: number
+  readonly access: Access
+  readonly allowAdvertised: boolean
+  readonly allowShared: boolean
 }

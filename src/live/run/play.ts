@@ -2,17 +2,11 @@ import { setTimeout as sleep } from "node:timers/promises"
 import { type Check, checksOf, type Exchange, type Steps } from "../model/exchange.ts"
 import { type Call, commandsOf, type StrictModel } from "../model/feature.ts"
 import type { Fields } from "../model/pattern.ts"
-import { guarantee, named, type Rule } from "../model/rule.ts"
+import { protocolRules } from "../model/protocol.ts"
+import type { Rule } from "../model/rule.ts"
 import { allowedText, answerText, printable } from "../model/text.ts"
 import type { Line } from "../report.ts"
 import { type Client, NoAnswer, NotOffered, type Server, Stopped } from "../server.ts"
-
-export const protocolRules = named({
-  "requests-are-answered": guarantee(
-    "Each request in a version that the server offers gets one answer in time, in the format of that version",
-    "Kafka protocol guide, Network and Compatibility; ZooKeeper's zookeeper.jute",
-  ),
-})
 
 const answered = protocolRules["requests-are-answered"]
 

@@ -1,9 +1,10 @@
 import { drawCalls } from "../model/cases.ts"
 import { type Call, type Command, commandsOf, type Feature } from "../model/feature.ts"
+import { protocolRules } from "../model/protocol.ts"
 import type { SavedCase } from "../options.ts"
 import type { TestReport } from "../report.ts"
 import { briefly, type Examined, examine } from "./examine.ts"
-import { type Finding, play, protocolRules, type Target } from "./play.ts"
+import { type Finding, play, type Target } from "./play.ts"
 import { Tally } from "./tally.ts"
 
 export interface Plan {

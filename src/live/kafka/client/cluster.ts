@@ -1,7 +1,7 @@
 import type { Address } from "../../../wire/dial.ts"
 import { Garbled } from "../../../wire/garbled.ts"
 import type { Fields } from "../../model/pattern.ts"
-import type { Reach } from "../../options.ts"
+import type { Reach } from "../../server.ts"
 import { type Client, NoAnswer, type Server } from "../../server.ts"
 import { KafkaWorkload } from "../../together/kafka/index.ts"
 import type { Offer } from "../model/state.ts"

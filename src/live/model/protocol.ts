@@ -1,0 +1,9 @@
+import { guarantee, named } from "./rule.ts"
+
+/** The rules of every system. */
+export const protocolRules = named({
+  "requests-are-answered": guarantee(
+    "Each request in a version that the server offers gets one answer in time, in the format of that version",
+    "Kafka protocol guide, Network and Compatibility; ZooKeeper's zookeeper.jute",
+  ),
+})

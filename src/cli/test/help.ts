@@ -16,6 +16,11 @@ What to test
   --replay FILE           run the cases that --save or --json wrote, in place of random ones
   --rules                 list the features and their rules, each with its source; needs no server
 
+Several clients at once (the feature concurrency)
+  --fault 'COMMAND'       run this shell command while they work, to restart or pause a server
+  --faults N              how often to run it; 3 by default
+  --record FILE           keep their history, for quorate judge
+
 Access
   --command-config FILE   a client.properties with the settings for TLS and SASL; see docs/connecting.md
   --allow-advertised      also connect to the addresses that the brokers advertise

@@ -7,7 +7,18 @@ import type { Values } from "./arguments.ts"
 type Names = readonly (keyof Values)[]
 
 const toConnect: Names = ["command-config", "allow-advertised", "allow-shared", "timeout"]
-const toRepeat: Names = [...toConnect, "feature", "seed", "runs", "budget", "parallel", "known", "replay"]
+const toRepeat: Names = [
+  ...toConnect,
+  "feature",
+  "seed",
+  "runs",
+  "budget",
+  "parallel",
+  "fault",
+  "faults",
+  "known",
+  "replay",
+]
 
 /** The commands that replay or accept new divergences. `saved` is the file that holds their cases. */
 export function nextSteps(report: TestReport, values: Values, saved: string | undefined, io: Io): readonly string[] {

@@ -3,6 +3,7 @@ import { type LiveSystem, ruleIn, rulesOf } from "../../live/catalog.ts"
 import { readCases } from "../../live/files/cases.ts"
 import { readKnown } from "../../live/files/known.ts"
 import { most, type SavedCase, type TestOptions } from "../../live/options.ts"
+import { shellFault } from "../../live/together/shell-fault.ts"
 import { duration, seedNumber, wholeNumber } from "../input/arguments.ts"
 import { featuresIn, type Values } from "./arguments.ts"
 
@@ -11,6 +12,7 @@ export function optionsOf(values: Values, system: LiveSystem): TestOptions {
   const timeout = duration("timeout", values.timeout)
   if (timeout !== undefined && timeout > most.timeout)
     throw new QuorateError("USAGE", `--timeout: expected at most ${most.timeout}s, found ${values.timeout}`)
+  if (values.fault?.trim() === "") throw new QuorateError("USAGE", "--fault: expected a command, found nothing")
   return {
     features: featuresIn(values),
     runs: wholeNumber("runs", values.runs, 1),
@@ -21,6 +23,9 @@ export function optionsOf(values: Values, system: LiveSystem): TestOptions {
     clientProperties: values["command-config"],
     allowAdvertised: values["allow-advertised"],
     allowShared: values["allow-shared"],
+    fault: values.fault === undefined ? undefined : shellFault(values.fault),
+    faults: wholeNumber("faults", values.faults, 1),
+    record: values.record,
     known: values.known?.flatMap((file) => readKnown(file, system)),
     replay: values.replay === undefined ? undefined : casesToReplay(values.replay, values, system),
   }

@@ -7,7 +7,7 @@ import { pageFile } from "../print/page-file.ts"
 import type { Values } from "./arguments.ts"
 
 const inputs = ["known", "replay", "command-config"] as const
-const outputs = ["save", "junit", "html"] as const
+const outputs = ["save", "junit", "html", "record"] as const
 
 /** Refuses a file that cannot be written, or that another option names too, before the test takes its time. */
 export function checkOutputFiles(values: Values): void {

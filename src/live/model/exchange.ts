@@ -15,8 +15,11 @@ export interface Outlook<Given = Fields> {
    * After any other wrong answer the run goes on.
    */
   readonly writes?: boolean
-  /** A healthy server may be behind for a moment, so the request is sent again until its answer is right. */
-  readonly mayLag?: boolean
+  /**
+   * A healthy server may be behind for a moment, so the request is sent again until its answer is right. With a rule, it is sent
+   * again only while it breaks that one.
+   */
+  readonly mayLag?: boolean | Rule
 }
 
 export interface Exchange extends Outlook {
@@ -45,6 +48,8 @@ export function askOf<Operations extends Signatures<Operations>>(): Ask<Operatio
     return (yield { f, request, ...outlook } as Exchange) as never
   }
 }
+
+export const mayLagIn = ({ mayLag }: Outlook, rule: Rule): boolean => mayLag === true || mayLag === rule
 
 /** An expectation that an answer was compared with. */
 export interface Check {

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { type Check, checksOf, type Exchange, type Steps } from "../model/exchange.ts"
+import { type Check, checksOf, type Exchange, mayLagIn, type Steps } from "../model/exchange.ts"
 import { type Call, commandsOf, type StrictModel } from "../model/feature.ts"
 import type { Fields } from "../model/pattern.ts"
 import { protocolRules } from "../model/protocol.ts"
@@ -105,7 +105,7 @@ class Run {
         const [rule] = check.expectation
         this.#watcher.onCheck?.(rule, check.isKept)
         if (!check.isKept)
-          this.#find(rule.name, rule, lineAbout(check), allowedText(check.expectation), exchange.mayLag)
+          this.#find(rule.name, rule, lineAbout(check), allowedText(check.expectation), mayLagIn(exchange, rule))
       }
       this.#lines.push(lineAbout())
       this.#isSpoiled = exchange.writes === true && checks[0]?.isKept === false
@@ -129,8 +129,8 @@ class Run {
       const sent = await this.#client.send(exchange.f, exchange.request, age)
       const checks = checksOf(exchange, sent.answer)
       const mayHeal = ({ isKept, expectation: [rule] }: Check): boolean =>
-        !isKept && waited < this.#watcher.patience(rule.name)
-      if (exchange.mayLag !== true || !checks.some(mayHeal)) return { ...sent, checks }
+        !isKept && mayLagIn(exchange, rule) && waited < this.#watcher.patience(rule.name)
+      if (!checks.some(mayHeal)) return { ...sent, checks }
       // An answer that had no time to become right is not judged.
       if (this.#isOver()) throw new Stopped()
       await sleep(pause)

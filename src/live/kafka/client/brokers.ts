@@ -9,6 +9,7 @@ import { NoAnswer } from "../../server.ts"
 import { addressText } from "../../url.ts"
 import type { Offer } from "../model/state.ts"
 import type { Contact } from "./contact.ts"
+import { Openings } from "./groups/openings.ts"
 import { Link } from "./link.ts"
 
 /** The brokers of a cluster, each with the one address that we may connect to. */
@@ -24,6 +25,7 @@ export class Brokers {
   readonly created = { topics: new Set<string>(), groups: new Set<string>() }
   /** A request to remove something got no answer. Then runs leave that to the end of the test. */
   isRemovalStuck = false
+  readonly openings: Openings = new Openings(this)
   readonly #reach: Reach
   readonly #offered: Offered
   readonly #used = new Map<Api, Set<number>>()

@@ -1,5 +1,6 @@
 import type { Answer } from "../../model/exchange.ts"
 import type { Operations } from "../model/operations/index.ts"
+import { groupCalls } from "./groups/index.ts"
 import type { Link } from "./link.ts"
 
 /** Turns requests of the model into requests of the protocol, and their answers back. */
@@ -8,6 +9,6 @@ export type Calls<Names extends keyof Operations = keyof Operations> = {
 }
 
 /** All requests of one run. */
-export function callsOn(_link: Link): Calls {
-  return {} as Calls
+export function callsOn(link: Link): Calls {
+  return { ...groupCalls(link) } as Calls
 }

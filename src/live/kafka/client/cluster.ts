@@ -24,7 +24,10 @@ export async function connectToKafka(addresses: readonly Address[], reach: Reach
       return tries.every(({ status }) => status === "fulfilled")
     },
     versions: () => brokers.versions(),
-    close: () => removeAll(brokers),
+    async close() {
+      await brokers.openings.close()
+      return removeAll(brokers)
+    },
   }
 }
 

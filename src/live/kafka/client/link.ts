@@ -12,6 +12,8 @@ export interface Sending {
   readonly maxVersion?: number | undefined
   /** A connection of its own, for a request that waits for another one. */
   readonly channel?: string | undefined
+  /** Milliseconds for which a healthy broker may hold the request, on top of the timeout. */
+  readonly waits?: number | undefined
   /** The request only prepares another one. It has the newest version, and the report does not name it. */
   readonly isAside?: boolean | undefined
 }
@@ -72,7 +74,10 @@ export class Link {
     const version = this.version(api, sending)
     const connection = await this.connection(broker, sending.channel)
     this.note(api, version, sending)
-    const answer = await connection.call(api, request, { version })
+    const answer = await connection.call(api, request, {
+      version,
+      timeout: this.brokers.timeout + (sending.waits ?? 0),
+    })
     if (typeof answer === "string") throw new NoAnswer(`${api} v${version}: ${connection.trouble?.message ?? answer}`)
     return answer
   }

@@ -1,3 +1,4 @@
+import type { Groups } from "./groups/state.ts"
 import type { KafkaRecord } from "./operations/logs.ts"
 
 /** What a cluster says about itself. */
@@ -44,6 +45,7 @@ export interface State {
   partitions: Partition[] | undefined
   /** How many records were made. Each has a value of its own. */
   records: number
+  readonly groups: Groups
 }
 
 export const newPartition = (): Partition => ({ log: [], start: 0, end: 0, mayLag: false })

@@ -1,8 +1,15 @@
 import { askOf } from "../../../model/exchange.ts"
+import type { ClassicOperations, ConsumerOperations } from "./groups.ts"
 import type { LogOperations } from "./logs.ts"
+import type { OffsetOperations } from "./offsets.ts"
 import type { TopicOperations } from "./topics.ts"
 
 /** The requests that the model can send, with the fields of their answers. */
-export interface Operations extends LogOperations, TopicOperations {}
+export interface Operations
+  extends LogOperations,
+    TopicOperations,
+    OffsetOperations,
+    ClassicOperations,
+    ConsumerOperations {}
 
 export const ask = askOf<Operations>()

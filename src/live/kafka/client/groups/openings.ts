@@ -1,0 +1,75 @@
+import type { Answer } from "../../../model/exchange.ts"
+import { founder, type Round } from "../../model/operations/groups.ts"
+import type { Brokers } from "../brokers.ts"
+import type { Link } from "../link.ts"
+import { Group } from "./group.ts"
+import { joinRound, sessionTimeoutMs } from "./join.ts"
+
+/** A new group that its first member has begun to join. It has a link of its own, which removes it. */
+export interface Opening {
+  readonly link: Link
+  readonly group: Group
+  readonly round: Promise<Answer<Round>>
+  readonly start: number
+}
+
+/** Enough for the runs of three seconds. */
+const ahead = 12
+
+/** Milliseconds after which a first join counts as delayed. */
+const slow = 400
+
+/**
+ * Kafka delays the first join of a group by three seconds, whatever timeouts the request has. So groups are opened ahead of time
+ * once a join has been slow. Each is still new, and serves only one run.
+ */
+export class Openings {
+  readonly #brokers: Brokers
+  readonly #spare: Opening[] = []
+  readonly #expired: Opening[] = []
+  #isOver = false
+
+  constructor(brokers: Brokers) {
+    this.#brokers = brokers
+  }
+
+  take(): Opening {
+    const isOld = ({ start }: Opening): boolean => performance.now() - start > sessionTimeoutMs / 3
+    this.#expired.push(...this.#spare.splice(0, this.#spare.filter(isOld).length))
+    const spare = this.#spare.shift()
+    if (spare !== undefined) {
+      this.#refill()
+      return spare
+    }
+    const opening = this.#open()
+    const timer = setTimeout(() => this.#refill(), slow)
+    void Promise.allSettled([opening.round]).then(() => clearTimeout(timer))
+    return opening
+  }
+
+  /** Removes the groups that no run has taken. */
+  async close(): Promise<void> {
+    this.#isOver = true
+    await Promise.all([...this.#spare, ...this.#expired].map(closeOpening))
+  }
+
+  #refill(): void {
+    while (!this.#isOver && this.#spare.length < ahead) this.#spare.push(this.#open())
+  }
+
+  #open(): Opening {
+    const link = this.#brokers.newLink(() => this.#isOver)
+    const group = new Group(link.group("g"))
+    link.cleanups.push(() => group.empty(link))
+    const round = joinRound(link, group, { member: founder, others: [], generation: -1 })
+    // The run that takes it receives the error.
+    round.catch(() => {})
+    return { link, group, round, start: performance.now() }
+  }
+}
+
+/** A group cannot be deleted before its first join has ended. */
+export async function closeOpening({ link, round }: Opening): Promise<void> {
+  await Promise.allSettled([round])
+  await link.close()
+}

@@ -1,0 +1,93 @@
+import type { Sender } from "./offsets.ts"
+
+/** A member of a classic group, as it joins. */
+export interface Joiner {
+  readonly name: string
+  readonly instance?: string | undefined
+  readonly protocols: readonly string[]
+  /** Its metadata for a protocol is the name of that protocol, and this. */
+  readonly note: string
+  /** Milliseconds for which a rebalance waits for this member. By default, longer than a run takes. */
+  readonly rebalanceTimeout?: number | undefined
+}
+
+/** The first member of every classic group. It is always the same, so that the client can open groups ahead of time. */
+export const founder: Joiner = { name: "m1", protocols: ["range", "roundrobin"], note: "v0" }
+
+export const metadataOf = ({ note }: Joiner, protocol: string): string => `${protocol} ${note}`
+
+/** The answers to the members that joined together. Each list holds the different values among them. */
+export interface Round {
+  readonly generations?: readonly number[]
+  readonly leaders?: readonly string[]
+  /** This and `metadata` are absent unless the members agree on one of them as the leader. */
+  readonly protocols?: readonly string[]
+  /** The metadata that the leader got, by member. */
+  readonly metadata?: { readonly [member: string]: string }
+  /** A heartbeat of the other members was refused, so they joined too. Absent if there are no others. */
+  readonly othersAlerted?: boolean
+  /** The first answer was MEMBER_ID_REQUIRED. Absent unless a new dynamic member joins in a version that has this error. */
+  readonly idRequired?: boolean
+}
+
+/** A member of a group of KIP-848, and the partitions of the run's topic that it owns. */
+export interface Consumer {
+  readonly name: string
+  readonly epoch: number
+  readonly partitions: readonly number[]
+}
+
+interface InGroup {
+  readonly group: string
+}
+
+/** Requests of the members of classic groups, and about them. */
+export interface ClassicOperations {
+  /** The `founder` joins a new group. */
+  readonly openGroup: { readonly request: InGroup; readonly answer: Round }
+  /** A member joins. The others send heartbeats in their `generation`, and join when one is refused, as clients do. */
+  readonly joinGroup: {
+    readonly request: InGroup & {
+      readonly member: Joiner
+      readonly others: readonly Joiner[]
+      readonly generation: number
+    }
+    readonly answer: Round
+  }
+  /** The members send their requests in this order. None waits for the answer to an earlier one. */
+  readonly syncGroup: {
+    readonly request: InGroup & {
+      readonly protocol: string
+      readonly members: readonly (Sender & { readonly assigns?: { readonly [member: string]: string } | undefined })[]
+    }
+    readonly answer: { readonly assignments: { readonly [member: string]: string } }
+  }
+  readonly heartbeat: { readonly request: InGroup & { readonly member: Sender }; readonly answer: object }
+  readonly leaveGroup: { readonly request: InGroup & { readonly member: Sender }; readonly answer: object }
+  readonly describeGroup: {
+    readonly request: InGroup
+    readonly answer: {
+      readonly state: string
+      readonly members: readonly string[]
+      readonly assignments: { readonly [member: string]: string }
+    }
+  }
+  /** Asks every broker. */
+  readonly listGroups: {
+    readonly request: InGroup
+    readonly answer: { readonly isListed: boolean; readonly states?: readonly string[] }
+  }
+}
+
+/** The same for groups of KIP-848. */
+export interface ConsumerOperations {
+  /** One heartbeat of each consumer, in this order. Epoch 0 joins, and -1 leaves. The answer says what each must own now. */
+  readonly consumerHeartbeats: {
+    readonly request: InGroup & { readonly consumers: readonly Consumer[] }
+    readonly answer: { readonly consumers: readonly Consumer[] }
+  }
+  readonly describeConsumers: {
+    readonly request: InGroup
+    readonly answer: { readonly consumers: readonly Consumer[] }
+  }
+}

@@ -1,4 +1,5 @@
 import { ByteReader, ByteWriter } from "../bytes.ts"
+import { Room } from "../garbled.ts"
 
 /** ZooKeeper's serialization: numbers of fixed size, and texts and lists with their length before them. */
 export class JuteWriter extends ByteWriter {
@@ -18,8 +19,8 @@ export class JuteWriter extends ByteWriter {
     return this.int(value.length).bytes(value)
   }
 
-  text(value: string): this {
-    return this.buffer(Buffer.from(value))
+  text(value: string | null): this {
+    return value === null ? this.int(-1) : this.buffer(Buffer.from(value))
   }
 
   texts(values: readonly string[]): this {
@@ -28,6 +29,8 @@ export class JuteWriter extends ByteWriter {
     return this
   }
 }
+
+const megabytesOfList = 64
 
 export class JuteReader extends ByteReader {
   int(): number {
@@ -42,16 +45,18 @@ export class JuteReader extends ByteReader {
     return this.number("int8") !== 0
   }
 
-  /** A length of -1 means null, which we read as empty. */
-  buffer(): Buffer {
-    return this.bytes(Math.max(0, this.int()))
+  buffer(): Buffer | null {
+    const length = this.int()
+    return length === -1 ? null : this.bytes(length)
   }
 
+  /** Reads null as empty. So does `texts`. */
   text(): string {
-    return this.buffer().toString("utf8")
+    return this.buffer()?.toString() ?? ""
   }
 
   texts(): readonly string[] {
-    return Array.from({ length: Math.max(0, this.int()) }, () => this.text())
+    const count = this.int()
+    return count === -1 ? [] : new Room(megabytesOfList).list(count, () => this.text())
   }
 }

@@ -47,10 +47,14 @@ export class ZooKeeperClient {
       if (result !== undefined) this.#history.event(this.#process, result, { server: id })
       return
     }
-    const session = new Session(sessionTimeout, {
-      onWatch: (event) => this.#history.event(this.#process, "watch", { ...event }),
-      onDisconnect: () => this.#history.event(this.#process, "disconnected"),
-    })
+    const session = new Session(
+      sessionTimeout,
+      {
+        onWatch: (event) => this.#history.event(this.#process, "watch", { ...event }),
+        onDisconnect: () => this.#history.event(this.#process, "disconnected"),
+      },
+      { create2: true, getChildren2: true },
+    )
     const request = { timeout: sessionTimeout, server: id }
     await this.#history.record<{ readonly session: string }>(this.#process, "connect", request, async () => {
       if ((await session.connect(clientPort)) !== "connected") return { type: "info", error: "ConnectionLoss" }

@@ -1,0 +1,128 @@
+import { Garbled } from "../garbled.ts"
+import type { JuteReader } from "./jute.ts"
+import { type Forms, type MultiOperation, type Opcode, type Operation, opcodeOf, opcodes } from "./operations.ts"
+
+/** Zxids and the owner are in hexadecimal, as in a history. */
+export type Stat = Readonly<
+  Record<"czxid" | "mzxid" | "pzxid" | "ephemeralOwner", string> &
+    Record<"ctime" | "mtime" | "version" | "cversion" | "aversion" | "dataLength" | "numChildren", number>
+>
+
+/** What an answer says, with the names of a history. */
+export type Result = {
+  readonly error?: string
+  readonly path?: string
+  readonly value?: string
+  /** The data is null, and `value` is empty. */
+  readonly isNull?: true
+  readonly exists?: boolean
+  readonly children?: readonly string[]
+  readonly version?: number
+  readonly stat?: Stat
+  readonly results?: readonly Result[]
+  /** The error of each part of a multi that failed. */
+  readonly errors?: readonly string[]
+}
+
+const errors: { readonly [code: number]: string } = {
+  0: "Ok",
+  [-1]: "SystemError",
+  [-2]: "RuntimeInconsistency",
+  [-4]: "ConnectionLoss",
+  [-5]: "MarshallingError",
+  [-6]: "Unimplemented",
+  [-7]: "OperationTimeout",
+  [-8]: "BadArguments",
+  [-100]: "APIError",
+  [-101]: "NoNode",
+  [-102]: "NoAuth",
+  [-103]: "BadVersion",
+  [-108]: "NoChildrenForEphemerals",
+  [-110]: "NodeExists",
+  [-111]: "NotEmpty",
+  [-112]: "SessionExpired",
+  [-114]: "InvalidACL",
+  [-118]: "SessionMoved",
+  [-119]: "NotReadOnly",
+}
+
+const errorName = (code: number): string => errors[code] ?? `Error${code}`
+
+/** A zxid or a session as ZooKeeper's logs show it. */
+export const hex = (value: number | bigint): string => `0x${BigInt.asUintN(64, BigInt(value)).toString(16)}`
+
+/** An answer that has no fields. */
+export const readStatus = (code: number): Result => (code === 0 ? {} : { error: errorName(code) })
+
+/** Asking whether a node exists is no error if it does not. */
+export function readAnswer(operation: Operation, forms: Forms, code: number, from: JuteReader): Result {
+  if (operation.f === "exists" && errorName(code) === "NoNode") return { exists: false }
+  if (code !== 0) return readStatus(code)
+  return operation.f === "multi" ? readMulti(from, operation) : readResult(from, opcodeOf(operation, forms))
+}
+
+function readResult(from: JuteReader, opcode: Opcode): Result {
+  switch (opcode) {
+    case "create":
+      return { path: from.text() }
+    case "create2":
+      return { path: from.text(), ...readVersionedStat(from) }
+    case "setData":
+      return readVersionedStat(from)
+    case "getData": {
+      const data = from.buffer()
+      return { value: data?.toString() ?? "", ...(data === null && { isNull: true }), ...readVersionedStat(from) }
+    }
+    case "exists":
+      return { exists: true, stat: readStat(from) }
+    case "getChildren":
+      return { children: from.texts() }
+    case "getChildren2":
+      return { children: from.texts(), stat: readStat(from) }
+    default:
+      return {}
+  }
+}
+
+function readVersionedStat(from: JuteReader): Result {
+  const stat = readStat(from)
+  return { version: stat.version, stat }
+}
+
+function readStat(from: JuteReader): Stat {
+  return {
+    czxid: hex(from.bigint()),
+    mzxid: hex(from.bigint()),
+    ctime: from.long(),
+    mtime: from.long(),
+    version: from.int(),
+    cversion: from.int(),
+    aversion: from.int(),
+    ephemeralOwner: hex(from.bigint()),
+    dataLength: from.int(),
+    numChildren: from.int(),
+    pzxid: hex(from.bigint()),
+  }
+}
+
+const failedPart = -1
+
+const partOpcodes = ["create", "create2", "setData", "delete", "check"] as const
+
+/** A multi is answered without an error even if it failed: the operation that failed is among its results. */
+function readMulti(from: JuteReader, { operations }: MultiOperation): Result {
+  const results: Result[] = []
+  const failures: string[] = []
+  for (let count = 0; ; count += 1) {
+    const [type, isEnd] = [from.int(), from.bool(), from.int()]
+    if (isEnd) break
+    if (count === operations.length) throw new Garbled("a multi has more results than parts")
+    const opcode = partOpcodes.find((name) => opcodes[name] === type)
+    if (type === failedPart) failures.push(errorName(from.int()))
+    else if (opcode === undefined) throw new Garbled(`a result of a multi has the type ${type}`)
+    else results.push(readResult(from, opcode))
+  }
+  if (failures.length === 0) return { results }
+  const cause = failures.find((name) => name !== "Ok" && name !== "RuntimeInconsistency")
+  return { error: cause ?? "RuntimeInconsistency", errors: failures }
+}

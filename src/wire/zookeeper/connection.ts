@@ -1,0 +1,136 @@
+import type { Address } from "../dial.ts"
+import { MessageSocket } from "../message-socket.ts"
+import { inSeconds, Trouble } from "../trouble.ts"
+import { JuteReader, JuteWriter } from "./jute.ts"
+import { ids, type Reply, type Request, requests } from "./requests.ts"
+
+/** What a client shows to open a session, or to resume it. */
+export interface Ticket {
+  /** 0 for a new session. */
+  readonly id: bigint
+  readonly password: Buffer
+  /** The milliseconds of silence after which the session expires. */
+  readonly timeout: number
+}
+
+export const newTicket = (timeout: number): Ticket => ({ id: 0n, password: Buffer.alloc(16), timeout })
+
+export interface WatchEvent {
+  readonly event: string
+  readonly path: string
+}
+
+export interface Listener {
+  readonly onWatch?: (event: WatchEvent) => void
+  readonly onClose?: () => void
+}
+
+const eventNames = ["None", "NodeCreated", "NodeDeleted", "NodeDataChanged", "NodeChildrenChanged"]
+
+/** A request that has no answer yet. The handshake has no id. */
+interface Sent {
+  readonly id?: number
+  readonly receive: (from: JuteReader) => void
+  readonly fail: (trouble: Trouble) => void
+}
+
+/**
+ * One connection to one server. It hands on every event, and closes at the first answer that is late or does not fit.
+ * Its methods throw `Trouble`.
+ */
+export class Connection {
+  readonly #socket: MessageSocket
+  readonly #sent: Sent[]
+  readonly #timeLimit: number
+  #count = 0
+  #pings: NodeJS.Timeout | undefined
+
+  private constructor(socket: MessageSocket, sent: Sent[], timeLimit: number) {
+    this.#socket = socket
+    this.#sent = sent
+    this.#timeLimit = timeLimit
+  }
+
+  /** `timeLimit` is in milliseconds, and holds for each answer too. */
+  static async open(address: Address, timeLimit: number, listener: Listener = {}): Promise<Connection> {
+    const sent: Sent[] = []
+    const onMessage = (message: Buffer): void => receive(sent, new JuteReader(message), listener)
+    const onClose = (trouble: Trouble): void => {
+      clearInterval(connection.#pings)
+      for (const { fail } of sent.splice(0)) fail(trouble)
+      listener.onClose?.()
+    }
+    const socket = await MessageSocket.open(address, { onMessage, onClose }, { timeout: timeLimit })
+    const connection = new Connection(socket, sent, timeLimit)
+    return connection
+  }
+
+  get isOpen(): boolean {
+    return this.#socket.isOpen
+  }
+
+  /** Opens or resumes a session, and keeps it alive. A server that has not reached `lastZxid` closes the connection. */
+  async handshake({ id, password, timeout }: Ticket, lastZxid = 0): Promise<Ticket | "expired"> {
+    const request = new JuteWriter().int(0).long(lastZxid).int(timeout).bigint(id).buffer(password).bool(false)
+    const granted = await this.#exchange({}, request.done(), readTicket)
+    if (granted.timeout <= 0) {
+      this.close()
+      return "expired"
+    }
+    // A ping that fails closes the connection, and the next request reports that.
+    const ping = (): void => void this.send(requests.ping).catch(() => {})
+    if (this.isOpen) this.#pings = setInterval(ping, Math.max(50, granted.timeout / 6))
+    return granted
+  }
+
+  send({ id = ++this.#count, type, body, read }: Request): Promise<Reply> {
+    const message = new JuteWriter().int(id).int(type).bytes(body).done()
+    return this.#exchange({ id }, message, (from) => ({ zxid: from.long(), ...read(from.int(), from) }))
+  }
+
+  close(): void {
+    this.#socket.close()
+  }
+
+  #exchange<Answer>(sent: Pick<Sent, "id">, message: Buffer, read: (from: JuteReader) => Answer): Promise<Answer> {
+    const socket = this.#socket
+    if (socket.trouble !== undefined) return Promise.reject(socket.trouble)
+    const giveUp = (): void =>
+      socket.close(new Trouble("timedOut", `no answer came within ${inSeconds(this.#timeLimit)}`))
+    const timer = setTimeout(giveUp, this.#timeLimit)
+    return new Promise<Answer>((resolve, fail) => {
+      this.#sent.push({ ...sent, receive: (from) => resolve(read(from)), fail })
+      socket.send(message)
+    }).finally(() => clearTimeout(timer))
+  }
+}
+
+/** Answers come in the order of the requests. Those with a fixed id, which is negative, may come at any time. */
+function receive(sent: Sent[], from: JuteReader, { onWatch }: Listener): void {
+  const isHandshake = sent[0] !== undefined && sent[0].id === undefined
+  const id = isHandshake ? undefined : from.int()
+  if (id === ids.event) {
+    onWatch?.(readEvent(from))
+    return
+  }
+  const request = sent.find((one) => one.id === id)
+  if (request === undefined)
+    throw new Trouble("unasked", `the server sent an answer with the xid ${id}, which no open request has`)
+  if (sent.some(({ id: other = 0 }) => other > 0 && other < (id ?? 0)))
+    throw new Trouble("outOfOrder", "the server answered a request before an earlier one")
+  request.receive(from)
+  sent.splice(sent.indexOf(request), 1)
+}
+
+function readTicket(from: JuteReader): Ticket {
+  const protocol = from.int()
+  if (protocol !== 0) throw new Trouble("garbled", "the server does not speak ZooKeeper's protocol")
+  return { timeout: from.int(), id: from.bigint(), password: Buffer.from(from.buffer() ?? []) }
+}
+
+function readEvent(from: JuteReader): WatchEvent {
+  from.bytes(12) // a zxid and an error
+  const type = from.int()
+  from.int() // the state of the connection
+  return { event: eventNames[type] ?? `Event${type}`, path: from.text() }
+}

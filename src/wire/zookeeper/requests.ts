@@ -1,0 +1,65 @@
+import { type Result, readAnswer, readStatus } from "./answers.ts"
+import { type JuteReader, JuteWriter } from "./jute.ts"
+import { type CheckOperation, type Forms, type Operation, opcodeOf, opcodes } from "./operations.ts"
+
+/** A request as bytes, and how to read its answer. */
+export interface Request {
+  /** Most requests have none of their own, and are numbered. */
+  readonly id?: number
+  readonly type: number
+  readonly body: Buffer
+  readonly read: (code: number, from: JuteReader) => Result
+}
+
+/** An answer, and the zxid in its header. */
+export type Reply = Result & { readonly zxid: number }
+
+/** The messages whose id is fixed. */
+export const ids = { event: -1, ping: -2, setWatches: -8 } as const
+
+/** The paths that a session watches. `exists` has those of missing nodes. */
+export type WatchedPaths = Readonly<Record<"data" | "exists" | "children", Iterable<string>>>
+
+const plain = (type: number, to = new JuteWriter()): Request => ({ type, body: to.done(), read: readStatus })
+
+export const requests = {
+  ping: { ...plain(opcodes.ping), id: ids.ping },
+  close: plain(opcodes.closeSession),
+  operation: (operation: Operation, forms: Forms = {}): Request => ({
+    type: opcodes[opcodeOf(operation, forms)],
+    body: writeFields(new JuteWriter(), operation, forms).done(),
+    read: (code, from) => readAnswer(operation, forms, code, from),
+  }),
+  /** The server fires each watch whose node has changed since `lastZxid`, and sets the others. */
+  setWatches(lastZxid: number, { data, exists, children }: WatchedPaths): Request {
+    const to = new JuteWriter().long(lastZxid)
+    for (const paths of [data, exists, children]) to.texts([...paths])
+    return { ...plain(opcodes.setWatches, to), id: ids.setWatches }
+  },
+  addWatch: (path: string, isRecursive: boolean): Request =>
+    plain(opcodes.addWatch, new JuteWriter().text(path).int(Number(isRecursive))),
+} as const
+
+const everybodyMayAll = 31
+
+function writeFields(to: JuteWriter, operation: Operation | CheckOperation, forms: Forms): JuteWriter {
+  switch (operation.f) {
+    case "multi":
+      for (const part of operation.operations)
+        writeFields(to.int(opcodes[opcodeOf(part, forms)]).bool(false).int(-1), part, forms)
+      return to.int(-1).bool(true).int(-1)
+    case "create":
+      to.text(operation.path).text(operation.value).int(1).int(everybodyMayAll).text("world").text("anyone")
+      return to.int((operation.ephemeral ? 1 : 0) + (operation.sequential ? 2 : 0))
+    case "set":
+      to.text(operation.path).text(operation.value)
+      return to.int(operation.version ?? -1)
+    case "delete":
+    case "check":
+      return to.text(operation.path).int(operation.version ?? -1)
+    case "sync":
+      return to.text(operation.path)
+    default:
+      return to.text(operation.path).bool(operation.watch ?? false)
+  }
+}

@@ -8,10 +8,11 @@ import { kafkaPromises } from "./together/kafka/promises.ts"
 import { concurrency, type Promises, rulesIn } from "./together/promises.ts"
 import { zooKeeperPromises } from "./together/zookeeper/promises.ts"
 import type { ServerUrl } from "./url.ts"
+import { zooKeeperModel } from "./zookeeper/model/index.ts"
 
 export type LiveSystem = ServerUrl["system"]
 
-export const models = { kafka: kafkaModel } as unknown as Readonly<Record<LiveSystem, StrictModel>>
+export const models: Readonly<Record<LiveSystem, StrictModel>> = { kafka: kafkaModel, zookeeper: zooKeeperModel }
 
 export const promises: Readonly<Record<LiveSystem, Promises>> = { kafka: kafkaPromises, zookeeper: zooKeeperPromises }
 

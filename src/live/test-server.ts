@@ -13,28 +13,33 @@ import type { Address, Reach, Server } from "./server.ts"
 import { type Findings, Together } from "./together/index.ts"
 import { concurrency } from "./together/promises.ts"
 import { parseUrl } from "./url.ts"
+import { connectToZooKeeper } from "./zookeeper/client/ensemble.ts"
 
-type Connect = (addresses: readonly Address[], reach: Reach) => Promise<Server>
+type Connect = (addresses: readonly Address[], reach: Reach, chroot: string) => Promise<Server>
 
-const connectTo = { kafka: connectToKafka } as unknown as Record<LiveSystem, Connect>
+const connectTo: Readonly<Record<LiveSystem, Connect>> = { kafka: connectToKafka, zookeeper: connectToZooKeeper }
 
 /** Sends random requests to a live server, compares each answer with a strict model, and shrinks each divergence. */
 export async function testServer(url: string, options: TestOptions = {}): Promise<TestReport> {
   const start = performance.now()
-  const { system, addresses } = parseUrl(url)
+  const { system, addresses, chroot = "" } = parseUrl(url)
   const model = models[system]
   const { seed = defaults.seed, known = [], replay, shouldStop = () => false } = options
   const wanted = chosenFeatures(model, options.features)
   const timeout = (options.timeout ?? defaults.timeout) * 1000
   const { access, notes } = readAccess(system, options.clientProperties)
   const together = new Together(system, promises[system], options)
-  const server = await connectTo[system](addresses, {
-    prefix: `${ownPrefix}${randomBytes(4).toString("hex")}`,
-    timeout,
-    access,
-    allowAdvertised: options.allowAdvertised === true,
-    allowShared: options.allowShared === true,
-  })
+  const server = await connectTo[system](
+    addresses,
+    {
+      prefix: `${ownPrefix}${randomBytes(4).toString("hex")}`,
+      timeout,
+      access,
+      allowAdvertised: options.allowAdvertised === true,
+      allowShared: options.allowShared === true,
+    },
+    chroot,
+  )
 
   const search = new Search(
     { model, server },

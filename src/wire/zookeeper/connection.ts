@@ -1,4 +1,4 @@
-import type { Address } from "../dial.ts"
+import type { Address, DialOptions } from "../dial.ts"
 import { MessageSocket } from "../message-socket.ts"
 import { inSeconds, Trouble } from "../trouble.ts"
 import { JuteReader, JuteWriter } from "./jute.ts"
@@ -51,8 +51,8 @@ export class Connection {
     this.#timeLimit = timeLimit
   }
 
-  /** `timeLimit` is in milliseconds, and holds for each answer too. */
-  static async open(address: Address, timeLimit: number, listener: Listener = {}): Promise<Connection> {
+  /** The timeout holds for each answer too. */
+  static async open(address: Address, options: DialOptions, listener: Listener = {}): Promise<Connection> {
     const sent: Sent[] = []
     const onMessage = (message: Buffer): void => receive(sent, new JuteReader(message), listener)
     const onClose = (trouble: Trouble): void => {
@@ -60,8 +60,8 @@ export class Connection {
       for (const { fail } of sent.splice(0)) fail(trouble)
       listener.onClose?.()
     }
-    const socket = await MessageSocket.open(address, { onMessage, onClose }, { timeout: timeLimit })
-    const connection = new Connection(socket, sent, timeLimit)
+    const socket = await MessageSocket.open(address, { onMessage, onClose }, options)
+    const connection = new Connection(socket, sent, options.timeout)
     return connection
   }
 

@@ -1,3 +1,4 @@
+import type { DialOptions } from "../dial.ts"
 import { asTrouble, Trouble } from "../trouble.ts"
 import { hex, type Result } from "./answers.ts"
 import { Connection, newTicket, type Ticket, type WatchEvent } from "./connection.ts"
@@ -8,6 +9,8 @@ interface Listener {
   readonly onWatch: (event: WatchEvent) => void
   readonly onDisconnect: () => void
 }
+
+type Options = Forms & Pick<DialOptions, "tls">
 
 export type Success = { readonly error?: never; readonly zxid: string; readonly [field: string]: unknown }
 
@@ -50,16 +53,16 @@ class Watches {
  */
 export class Session {
   readonly #listener: Listener
-  readonly #forms: Forms
+  readonly #options: Options
   readonly #watches = new Watches()
   #ticket: Ticket
   #connection: Connection | undefined
   #lastZxid = 0
 
-  constructor(timeout: number, listener: Listener, forms: Forms = {}) {
+  constructor(timeout: number, listener: Listener, options: Options = {}) {
     this.#ticket = newTicket(timeout)
     this.#listener = listener
-    this.#forms = forms
+    this.#options = options
   }
 
   get id(): string {
@@ -74,8 +77,8 @@ export class Session {
   async connect(port: number, host = "127.0.0.1"): Promise<"connected" | "expired" | undefined> {
     this.drop()
     // ZooKeeper's own client leaves a silent server after this time too.
-    const timeLimit = (this.#ticket.timeout * 2) / 3
-    const connection: Connection | Trouble = await Connection.open({ host, port }, timeLimit, {
+    const options = { timeout: (this.#ticket.timeout * 2) / 3, tls: this.#options.tls }
+    const connection: Connection | Trouble = await Connection.open({ host, port }, options, {
       onWatch: (event) => {
         if (this.#watches.fire(event)) this.#listener.onWatch(event)
       },
@@ -94,7 +97,7 @@ export class Session {
   }
 
   async call(operation: Operation): Promise<Answer> {
-    const reply = await this.#send(requests.operation(operation, this.#forms))
+    const reply = await this.#send(requests.operation(operation, this.#options))
     if (reply === undefined) return { error: "ConnectionLoss" }
     const { zxid, errors: _, ...result } = reply
     this.#lastZxid = Math.max(this.#lastZxid, zxid)

@@ -1,0 +1,84 @@
+import { asTrouble, Trouble } from "../../../wire/trouble.ts"
+import type { Connection } from "../../../wire/zookeeper/connection.ts"
+import type { Operation } from "../../../wire/zookeeper/operations.ts"
+import { type Reply, requests } from "../../../wire/zookeeper/requests.ts"
+import { type Dialer, hangUp } from "./dialer.ts"
+
+/** No run makes more nodes below its root. A strange server can list children without end. */
+const mostNodes = 20_000
+
+/** A name that cannot lead out of its parent. */
+const isPlain = (name: string): boolean => name !== ".." && !name.includes("/") && name.length < 100
+
+/** The root nodes of a test. It creates and removes them in a session of its own. */
+export class Roots {
+  readonly #dialer: Dialer
+  readonly #prefix: string
+  readonly #left = new Set<string>()
+  #count = 0
+  #connection: Promise<Connection | Trouble> | undefined
+
+  constructor(dialer: Dialer, chroot: string) {
+    this.#dialer = dialer
+    this.#prefix = `${chroot}/${dialer.reach.prefix}`
+  }
+
+  /** A path that nobody has used. */
+  newName(): string {
+    return `${this.#prefix}-${++this.#count}`
+  }
+
+  /** Throws `Trouble`. */
+  async create(root: string): Promise<Reply> {
+    this.#left.add(root)
+    const reply = await this.call({ f: "create", path: root, value: "" })
+    if (reply.error === "NoAuth") this.#left.delete(root)
+    return reply
+  }
+
+  /** Throws `Trouble`. */
+  async call(operation: Operation): Promise<Reply> {
+    const pending = this.#connection
+    let connection = await pending
+    if (connection === undefined || connection instanceof Trouble || !connection.isOpen) {
+      if (this.#connection === pending) this.#connection = this.#connect()
+      connection = await (this.#connection as Promise<Connection | Trouble>)
+    }
+    if (connection instanceof Trouble) throw connection
+    return connection.send(requests.operation(operation))
+  }
+
+  /** Removes a root and all below it, as far as it can. */
+  async remove(root: string): Promise<void> {
+    if (!this.#left.has(root)) return
+    const limit = { nodes: mostNodes, end: performance.now() + this.#dialer.reach.timeout }
+    if ((await this.#removeTree(root, limit).catch(asTrouble)) === true) this.#left.delete(root)
+  }
+
+  /** Removes all roots, and returns those that are still there. */
+  async close(): Promise<readonly string[]> {
+    await Promise.all([...this.#left].map((root) => this.remove(root)))
+    const connection = await this.#connection
+    if (connection !== undefined && !(connection instanceof Trouble)) await hangUp(connection)
+    return [...this.#left]
+  }
+
+  /** The first delete also brings the server up to date, so the list of children is complete. */
+  async #removeTree(path: string, limit: { nodes: number; readonly end: number }): Promise<boolean> {
+    const deletes = async (): Promise<boolean> =>
+      ["NoNode", undefined].includes((await this.call({ f: "delete", path })).error)
+    if (await deletes()) return true
+    const { children = [] } = await this.call({ f: "children", path })
+    limit.nodes -= children.length
+    if (limit.nodes < 0 || performance.now() > limit.end) return false
+    await Promise.allSettled(children.filter(isPlain).map((name) => this.#removeTree(`${path}/${name}`, limit)))
+    return deletes()
+  }
+
+  /** Takes the first server that answers. */
+  async #connect(server = 0): Promise<Connection | Trouble> {
+    const greeted = await this.#dialer.newSession(server).catch(asTrouble)
+    if (!(greeted instanceof Trouble)) return greeted.connection
+    return server + 1 < this.#dialer.addresses.length ? this.#connect(server + 1) : greeted
+  }
+}

@@ -38,11 +38,10 @@ export class ZooKeeperClient {
     if (this.#isEnded) this.drop()
   }
 
-  async #connect({ address }: ZooKeeperServer): Promise<void> {
+  async #connect({ address, tls }: ZooKeeperServer): Promise<void> {
     const id = addressText(address)
-    const clientPort = address.port
     if (this.#session !== undefined) {
-      const result = await this.#session.connect(clientPort)
+      const result = await this.#session.connect(address.port, address.host)
       if (result === "expired") this.#session = undefined
       if (result !== undefined) this.#history.event(this.#process, result, { server: id })
       return
@@ -53,11 +52,12 @@ export class ZooKeeperClient {
         onWatch: (event) => this.#history.event(this.#process, "watch", { ...event }),
         onDisconnect: () => this.#history.event(this.#process, "disconnected"),
       },
-      { create2: true, getChildren2: true },
+      { create2: true, getChildren2: true, tls },
     )
     const request = { timeout: sessionTimeout, server: id }
     await this.#history.record<{ readonly session: string }>(this.#process, "connect", request, async () => {
-      if ((await session.connect(clientPort)) !== "connected") return { type: "info", error: "ConnectionLoss" }
+      if ((await session.connect(address.port, address.host)) !== "connected")
+        return { type: "info", error: "ConnectionLoss" }
       this.#session = session
       return { type: "ok", session: session.id }
     })

@@ -2,6 +2,8 @@ import { asTrouble, Trouble } from "../../../wire/trouble.ts"
 import type { Reach } from "../../options.ts"
 import type { VersionUse } from "../../report.ts"
 import { type Address, type Client, type Server, Stopped } from "../../server.ts"
+import type { Assignment, Workload } from "../../together/workload.ts"
+import { ZooKeeperWorkload } from "../../together/zookeeper/index.ts"
 import type { Offer } from "../model/state.ts"
 import { firstContact } from "./contact.ts"
 import { Dialer } from "./dialer.ts"
@@ -15,16 +17,16 @@ export async function connectToZooKeeper(
   addresses: readonly Address[],
   reach: Reach,
   chroot: string,
-): Promise<Ensemble> {
+): Promise<Server<Offer>> {
   const dialer = new Dialer(addresses, reach)
   const roots = new Roots(dialer, chroot)
   return new Ensemble(dialer, roots, await firstContact(dialer, roots, chroot))
 }
 
 /** The servers of a URL. */
-export class Ensemble implements Server<Offer> {
-  readonly dialer: Dialer
-  readonly roots: Roots
+class Ensemble implements Server<Offer> {
+  readonly #dialer: Dialer
+  readonly #roots: Roots
   readonly offer: Offer
   readonly #used = new Set<string>()
   /** The runs that wait for their turn. */
@@ -32,8 +34,8 @@ export class Ensemble implements Server<Offer> {
   #runs = 0
 
   constructor(dialer: Dialer, roots: Roots, offer: Offer) {
-    this.dialer = dialer
-    this.roots = roots
+    this.#dialer = dialer
+    this.#roots = roots
     this.offer = offer
   }
 
@@ -42,7 +44,7 @@ export class Ensemble implements Server<Offer> {
   }
 
   newClient(isOver: () => boolean): Client {
-    const client = new RunClient(this.dialer, this.roots, this.offer)
+    const client = new RunClient(this.#dialer, this.#roots, this.offer)
     const turn = new Promise<void>((resolve) => (++this.#runs > mostRuns ? this.#waiting.push(resolve) : resolve()))
     return {
       send: async (f, request, age) => {
@@ -61,8 +63,14 @@ export class Ensemble implements Server<Offer> {
     }
   }
 
+  together(assignment: Assignment): Workload {
+    const { addresses, reach } = this.#dialer
+    const root = this.#roots.claim(this.#roots.newName())
+    return new ZooKeeperWorkload({ addresses, tls: reach.access.tls, root }, assignment)
+  }
+
   async isAlive(): Promise<boolean> {
-    return !((await this.roots.call({ f: "exists", path: "/" }).catch(asTrouble)) instanceof Trouble)
+    return !((await this.#roots.call({ f: "exists", path: "/" }).catch(asTrouble)) instanceof Trouble)
   }
 
   /** Two requests have a second version, which has a 2 in its name. */
@@ -75,6 +83,6 @@ export class Ensemble implements Server<Offer> {
   }
 
   close(): Promise<readonly string[]> {
-    return this.roots.close()
+    return this.#roots.close()
   }
 }

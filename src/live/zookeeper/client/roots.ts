@@ -28,10 +28,15 @@ export class Roots {
     return `${this.#prefix}-${++this.#count}`
   }
 
+  /** Marks a root that is about to be created, so that it is removed in the end. */
+  claim(root: string): string {
+    this.#left.add(root)
+    return root
+  }
+
   /** Throws `Trouble`. */
   async create(root: string): Promise<Reply> {
-    this.#left.add(root)
-    const reply = await this.call({ f: "create", path: root, value: "" })
+    const reply = await this.call({ f: "create", path: this.claim(root), value: "" })
     if (reply.error === "NoAuth") this.#left.delete(root)
     return reply
   }

@@ -7,18 +7,8 @@ import type { Values } from "./arguments.ts"
 type Names = readonly (keyof Values)[]
 
 const toConnect: Names = ["command-config", "allow-advertised", "allow-shared", "timeout"]
-const toRepeat: Names = [
-  ...toConnect,
-  "feature",
-  "seed",
-  "runs",
-  "budget",
-  "parallel",
-  "fault",
-  "faults",
-  "known",
-  "replay",
-]
+/** The command of `--fault` is left out, because it may hold a secret. */
+const toRepeat: Names = [...toConnect, "feature", "seed", "runs", "budget", "parallel", "known", "replay"]
 
 /** The commands that replay or accept new divergences. `saved` is the file that holds their cases. */
 export function nextSteps(report: TestReport, values: Values, saved: string | undefined, io: Io): readonly string[] {

@@ -23,26 +23,30 @@ export function inOrder({ divergences }: TestReport): readonly Divergence[] {
   return divergences.toSorted((a, b) => rank(a) - rank(b))
 }
 
-/** "2 guarantees", "1 convention" and "3 known", as far as there are any. */
-function countsOf(divergences: readonly Divergence[]): readonly string[] {
-  const broken = divergences.filter(failsTest).length
-  const known = divergences.filter(({ isKnown }) => isKnown).length
-  const other = divergences.length - broken - known
-  return [
-    broken === 0 ? [] : [counted(broken, "broken guarantee")],
-    other === 0 ? [] : [counted(other, "harmless difference")],
-    known === 0 ? [] : [counted(known, "known divergence")],
-  ].flat()
+/** "2 guarantees" and "1 convention", as far as new divergences break any. */
+function brokenIn(divergences: readonly Divergence[]): readonly string[] {
+  return (["guarantee", "convention"] as const).flatMap((kind) => {
+    const { length } = divergences.filter(({ rule, isKnown }) => rule.kind === kind && !isKnown)
+    return length === 0 ? [] : [counted(length, kind)]
+  })
 }
+
+const knownIn = (divergences: readonly Divergence[]): number => divergences.filter(({ isKnown }) => isKnown).length
+
+const limits = {
+  passed: "",
+  violated: "",
+  undecided: " so far, but the test did not finish",
+  unreached: " so far, but some features were not checked",
+} as const
 
 /** What follows the verdict. */
 export function findingText({ url, verdict, divergences }: TestReport): string {
-  const counts = countsOf(divergences)
-  const found = listed(
-    divergences.some(failsTest) || counts.length === 0 ? counts : ["no new broken guarantee", ...counts],
-  )
-  const limit = { undecided: ", but the test did not finish", unreached: ", but not all features were checked" }
-  return `${url} shows ${found || "no divergence"}${verdict === "undecided" || verdict === "unreached" ? limit[verdict] : ""}`
+  const broken = listed(brokenIn(divergences))
+  const known = knownIn(divergences)
+  const found = divergences.some(failsTest) ? broken : broken === "" ? "no rule" : `no guarantee and ${broken}`
+  const apart = known === 0 ? "" : ` apart from ${counted(known, "known divergence")}`
+  return `${url} breaks ${found}${apart}${limits[verdict]}`
 }
 
 export const checkedRules = ({ rules }: FeatureResult): number => rules.filter(({ checks }) => checks > 0).length
@@ -53,9 +57,10 @@ export const sum = (counts: readonly number[]): number => counts.reduce((all, on
 export function effortText({ report, replay }: Tested): string {
   const { server, seed, runs, requests, seconds, features } = report
   const all = sum(features.map(({ rules }) => rules.length))
-  const work = replay === undefined ? `${counted(runs, "run")} of seed ${seed}` : counted(runs, "saved case")
+  const work = replay === undefined ? `seed ${seed}, ${counted(runs, "run")}` : counted(runs, "saved case")
   const time = seconds < 10 ? seconds.toFixed(1) : Math.round(seconds)
-  return `${server}: ${sum(features.map(checkedRules))} of ${all} rules checked by ${work}, with ${counted(requests, "request")} in ${time} s`
+  const checked = sum(features.map(checkedRules))
+  return `Checked ${checked} of ${all} rules on ${server}: ${work}, ${counted(requests, "request")}, ${time} s`
 }
 
 const isAsked = ({ features, replay }: Tested, { name }: FeatureResult): boolean =>
@@ -67,10 +72,9 @@ export const shownFeatures = (tested: Tested): readonly FeatureResult[] =>
 
 /** What a feature lacks, or which divergences it has. */
 export function remarkOn({ name, reason }: FeatureResult, { divergences }: TestReport): string {
-  return [
-    ...countsOf(divergences.filter(({ feature }) => feature === name)),
-    ...(reason === undefined ? [] : [reason]),
-  ].join(", ")
+  const own = divergences.filter(({ feature }) => feature === name)
+  const known = knownIn(own)
+  return [...brokenIn(own), known > 0 && `${known} known`, reason].filter(Boolean).join(", ")
 }
 
 /** `undefined` if the divergence showed every time. */

@@ -22,6 +22,7 @@ export class Filter {
   readonly #broker: Address
   readonly #hooks: Hooks
   readonly #sockets = new Set<Socket>()
+  readonly #connections = new Set<Connection>()
   readonly #topicNames = new Map<unknown, unknown>()
   readonly #server = createServer({ noDelay: true }, (socket) => void this.#serve(socket))
 
@@ -43,6 +44,7 @@ export class Filter {
   close(): void {
     this.#server.close()
     for (const socket of this.#sockets) socket.destroy()
+    for (const connection of this.#connections) connection.close()
   }
 
   get #port(): number {
@@ -55,13 +57,13 @@ export class Filter {
     let broker: Connection | undefined
     try {
       broker = await Connection.open(this.#broker, { timeout })
+      this.#connections.add(broker)
       for await (const message of messagesOf(socket)) await this.#handle(readRequest(message), socket, broker)
     } catch (error) {
       if (!(error instanceof Trouble) && error !== socket.errored && !isPrematureClose(error)) this.errors.push(error)
     } finally {
       broker?.close()
       socket.destroy()
-      this.#sockets.delete(socket)
     }
   }
 

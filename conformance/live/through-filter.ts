@@ -1,3 +1,4 @@
+import { ruleIn } from "../../src/live/catalog.ts"
 import { kafkaModel } from "../../src/live/kafka/model/index.ts"
 import type { TestOptions } from "../../src/live/options.ts"
 import type { Divergence, TestReport } from "../../src/live/report.ts"
@@ -26,7 +27,6 @@ export async function catchWrongServer(
   server: WrongServer,
   options: TestOptions = {},
 ): Promise<Caught> {
-  const isIt = (id: string): boolean => id.split("/")[0] === server.rule
   const own = kafkaModel.features.find(({ rules }) => server.rule in rules)
   let isFound = false
   const report = await testThrough(broker, server.hooks(), {
@@ -34,10 +34,10 @@ export async function catchWrongServer(
     runs: 100,
     timeout: 4,
     onProgress: ({ found }) => {
-      isFound = found.some(isIt)
+      isFound = found.map(ruleIn).includes(server.rule)
     },
     shouldStop: () => isFound,
     ...options,
   })
-  return { report, divergence: report.divergences.find(({ id }) => isIt(id)) }
+  return { report, divergence: report.divergences.find(({ rule }) => rule.name === server.rule) }
 }

@@ -18,6 +18,7 @@ interface SchemaField {
   readonly name: string
   readonly type: string
   readonly versions: string
+  readonly nullableVersions?: string
   readonly tag?: number
   readonly fields?: readonly SchemaField[]
 }
@@ -34,10 +35,11 @@ const plain = (name: string): string => name.toLowerCase().replace(/v3andbelow|(
 function theirs(schema: Schema, fields: readonly SchemaField[], version: number): readonly unknown[] {
   return fields
     .filter(({ versions, tag }) => includes(versions, version) && tag === undefined)
-    .map(({ name, type, fields: own }) => {
+    .map(({ name, type, fields: own, nullableVersions }) => {
+      const head = [plain(name), nullableVersions !== undefined]
       const inner = own ?? schema.commonStructs?.find((one) => one.name === type.replace("[]", ""))?.fields
-      if (inner === undefined) return [plain(name), type.replace("records", "bytes")]
-      return [plain(name), type.startsWith("[]") ? "[]" : "", theirs(schema, inner, version)]
+      if (inner === undefined) return [...head, type.replace("records", "bytes")]
+      return [...head, type.startsWith("[]") ? "[]" : "", theirs(schema, inner, version)]
     })
 }
 
@@ -49,8 +51,11 @@ function ourType({ type }: Field<unknown>, version: number, prefix = ""): readon
 function ours(fields: Fields, version: number): readonly unknown[] {
   return Object.entries(fields)
     .filter(([, field]) => field.isIn(version) && field.tag === undefined)
-    .map(([name, field]) => [plain(name), ...ourType(field, version)])
+    .map(([name, field]) => [plain(name), field.isNullable, ...ourType(field, version)])
 }
+
+/** Of all other APIs, each version is described. */
+const inPart = ["AddPartitionsToTxn", "ElectLeaders", "AlterPartitionReassignments"]
 
 describe.each(["kafka-3.9.1", "kafka-4.4.0"] as const)("the schemas of %s", (release) => {
   const folder = join(jarsOf(release).folder, "common/message")
@@ -66,6 +71,7 @@ describe.each(["kafka-3.9.1", "kafka-4.4.0"] as const)("the schemas of %s", (rel
       includes(request.validVersions, version),
     )
     expect(shared).not.toEqual([])
+    if (!inPart.includes(api)) expect(`${shared[0]}-${shared.at(-1)}`.replace("0-0", "0")).toBe(request.validVersions)
     for (const version of shared) {
       expect(ours(definition.request, version), `request ${version}`).toEqual(theirs(request, request.fields, version))
       expect(ours(definition.answer, version), `answer ${version}`).toEqual(theirs(answer, answer.fields, version))

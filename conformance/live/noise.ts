@@ -1,0 +1,63 @@
+import fc from "fast-check"
+import { pick } from "../../src/live/together/random.ts"
+import type { Struct } from "../../src/wire/kafka/codec.ts"
+import type { Field, Fields } from "../../src/wire/kafka/fields.ts"
+import { type Api, apis } from "../../src/wire/kafka/messages.ts"
+import { type Answer, editAnswer, editBatches, fetched, type Hooks } from "./wrong-server.ts"
+
+const small = [-2, -1, 0, 1, 2, 3, 16, 27, 100]
+const large = [...small, 2 ** 31 - 1, -(2 ** 31)]
+
+/** Values that the format allows for a field, and that a client does not expect. */
+function oddValues({ type, isNullable }: Field<unknown>, value: unknown): readonly unknown[] {
+  const items = Array.isArray(value) ? value : []
+  const byKind = {
+    int8: small,
+    int16: [...small, 2 ** 15 - 1],
+    uint16: [0],
+    int32: large,
+    uint32: [0],
+    int64: [...large, 2 ** 62],
+    bigint: [-1n, 0n, 2n ** 63n - 1n],
+    bool: [!value],
+    uuid: ["0".repeat(32), "f".repeat(32)],
+    string: ["", "__proto__", "\u001b[2J"],
+    bytes: [Buffer.alloc(0), Buffer.alloc(3, 0xff), Buffer.alloc(70, 0x7f), Buffer.alloc(70)],
+    array: [[], items.slice(1), items.toReversed(), [...items, ...items]],
+    struct: [value],
+  }
+  return isNullable ? [null, ...byKind[type.kind]] : byKind[type.kind]
+}
+
+type Change = (drawn: number) => void
+
+/** One change for each field of a struct and of those in it. Addresses stay, so that no test leaves this machine. */
+function changesOf(struct: Struct, fields: Fields): readonly Change[] {
+  return Object.entries(fields).flatMap(([name, field]) => {
+    if (name === "host" || name === "port") return []
+    const { type } = field.type.kind === "array" ? field.type.items : field
+    const inner =
+      type.kind === "struct" ? [struct[name] ?? []].flat().flatMap((one) => changesOf(one as Struct, type.fields)) : []
+    return [...inner, (drawn) => Object.assign(struct, { [name]: pick(oddValues(field, struct[name]), drawn) })]
+  })
+}
+
+/** Makes one field wrong in about one of `rarity` answers. The answers of the first contact stay right. */
+export function noisyHooks(seed: number, rarity = 8): Hooks {
+  const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 10_007 })
+  let [draws, hasBegun] = [0, false]
+  const draw = (): number => pick(numbers, draws++)
+  const hookOf = (api: Api) =>
+    editAnswer((answer) => {
+      hasBegun ||= api === "CreateTopics"
+      if (!hasBegun || draw() % rarity > 0) return
+      const field = pick(["firstOffset", "lastOffset", "maxTimestamp", "leaderEpoch"], draw())
+      if (api === "Fetch" && draw() % 3 === 0)
+        editBatches(fetched(answer as Answer<"Fetch">), (batch) => ({
+          ...batch,
+          [field]: batch.firstOffset + pick(small, draw()),
+        }))
+      else pick(changesOf(answer, apis[api].answer), draw())(draw())
+    })
+  return Object.fromEntries((Object.keys(apis) as Api[]).map((api) => [api, hookOf(api)]))
+}

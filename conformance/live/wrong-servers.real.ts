@@ -1,0 +1,46 @@
+import { afterAll, beforeAll, describe, expect, test } from "vitest"
+import { rulesOf } from "../../src/live/catalog.ts"
+import { kafkaModel } from "../../src/live/kafka/model/index.ts"
+import { parseUrl } from "../../src/live/url.ts"
+import type { Address } from "../../src/wire/dial.ts"
+import type { KafkaCluster } from "../servers/kafka-cluster.ts"
+import { startHealthyKafka } from "./healthy-kafka.ts"
+import { noisyHooks } from "./noise.ts"
+import { catchWrongServer, testThrough } from "./through-filter.ts"
+import { wrongServers } from "./wrong/index.ts"
+
+const features = kafkaModel.features.map(({ name }) => name)
+
+test("each rule has a wrong server", () => {
+  const rules = rulesOf(["kafka"], ["protocol", ...features]).map(({ name }) => name)
+  expect(new Set(wrongServers.map(({ rule }) => rule))).toEqual(new Set(rules))
+})
+
+describe("a real broker behind a filter", () => {
+  let cluster: KafkaCluster
+  let broker: Address
+  beforeAll(async () => {
+    cluster = await startHealthyKafka("kafka-4.4.0", 1)
+    broker = parseUrl(cluster.url).addresses[0] as Address
+  })
+  afterAll(() => cluster?.close())
+
+  // This also makes the broker create its internal topics, which would take too long for the short timeout of a wrong server.
+  test("passes if the filter changes nothing", async () => {
+    const report = await testThrough(broker, {}, { features, runs: 3 * features.length })
+    expect(report).toMatchObject({ verdict: "passed", divergences: [], leftovers: [] })
+  })
+
+  test.concurrent.for(wrongServers.map((server) => [server.rule, server.wrong, server] as const))(
+    "breaks %s if it %s",
+    async ([, , server], { expect }) => {
+      const { divergence } = await catchWrongServer(broker, server)
+      expect(divergence?.lines.at(-1)?.answer).toMatch(server.shows ?? /./)
+    },
+  )
+
+  test("gives findings, and no crash, if random fields of its answers are wrong", async () => {
+    const report = await testThrough(broker, noisyHooks(1), { features, budget: 5, timeout: 1 })
+    expect(report.verdict).toBe("violated")
+  })
+})

@@ -1,7 +1,7 @@
 import { execFile } from "node:child_process"
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
-import { join } from "node:path"
+import { dirname, join } from "node:path"
 import { promisify } from "node:util"
 import { afterAll, beforeAll, expect, test } from "vitest"
 import { packageRoot } from "../src/spec/package-root.ts"
@@ -35,4 +35,35 @@ test("a build that fails says why, so that old code does not run", async () => {
     code: 1,
     stderr: expect.stringContaining("missing.ts"),
   })
+})
+
+/** Our modules in the files that Node loads for an entry, by the comments of esbuild. */
+function modulesOf(entry: string, imports: RegExp): readonly string[] {
+  const loaded = new Set([join(folder, entry)])
+  const modules: string[] = []
+  for (const file of loaded) {
+    const text = readFileSync(file, "utf8")
+    for (const [, path = ""] of text.matchAll(imports)) loaded.add(join(dirname(file), path))
+    modules.push(...(text.match(/(?<=^\/\/ )src\/\S+\.ts$/gm) ?? []))
+  }
+  return modules
+}
+
+const atOnce = /^(?:import|(?:import .*|export .*|\}) from) "(\.[^"]+)";$/gm
+const everNeeded = /\b(?:import[ (]|from )"(\.[^"]+)"/g
+const talksToServers = (module: string): boolean => /^src\/(wire\/|live\/(run\/|.*\b(client|workload)\b))/.test(module)
+
+test.each(["src/index.js", "src/cli/worker.js", "src/cli/test-worker.js"])(
+  "%s loads the wire layer only when it talks to a server",
+  (entry) => {
+    expect(modulesOf(entry, atOnce)).toContain("src/errors.ts")
+    expect(modulesOf(entry, atOnce).filter(talksToServers)).toEqual([])
+    expect(modulesOf(entry, everNeeded)).toContain("src/wire/message-socket.ts")
+  },
+)
+
+test("quorate test loads no model of a cluster", () => {
+  const ofKraft = (module: string): boolean => module.startsWith("src/model/kraft/")
+  expect(modulesOf("src/cli/test-worker.js", everNeeded).filter(ofKraft)).toEqual([])
+  expect(modulesOf("src/cli/worker.js", atOnce).some(ofKraft)).toBe(true)
 })

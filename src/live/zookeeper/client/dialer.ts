@@ -2,8 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises"
 import { asTrouble, Trouble } from "../../../wire/trouble.ts"
 import { Connection, type Listener, newTicket, type Ticket } from "../../../wire/zookeeper/connection.ts"
 import { requests } from "../../../wire/zookeeper/requests.ts"
-import type { Reach } from "../../options.ts"
-import type { Address } from "../../server.ts"
+import type { Address, Reach } from "../../server.ts"
 
 /** Milliseconds. A server may shorten it. */
 const sessionTimeout = 30_000

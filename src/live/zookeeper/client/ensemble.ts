@@ -1,6 +1,6 @@
 import { asTrouble, Trouble } from "../../../wire/trouble.ts"
-import type { Reach } from "../../options.ts"
 import type { VersionUse } from "../../report.ts"
+import type { Reach } from "../../server.ts"
 import { type Address, type Client, type Server, Stopped } from "../../server.ts"
 import type { Assignment, Workload } from "../../together/workload.ts"
 import { ZooKeeperWorkload } from "../../together/zookeeper/index.ts"

@@ -18,6 +18,16 @@ export interface SurviveOptions extends Given {
   readonly events?: number | undefined
 }
 
+/** How to reach a running cluster. Files may add to it, such as a `zoo.cfg`. */
+export interface LiveOptions extends SurviveOptions {
+  /** For TLS and SASL: the path of a `client.properties`, or its settings. */
+  readonly clientProperties?: string | Readonly<Record<string, string>> | undefined
+  /** Also read the settings of brokers that the URL does not name, at the addresses that they advertise. */
+  readonly allowAdvertised?: boolean | undefined
+  /** Seconds that an answer may take; 10 by default. */
+  readonly timeout?: number | undefined
+}
+
 /** The largest value of each number. The smallest is 1. */
 export const most = {
   brokers: 1_000,
@@ -29,8 +39,16 @@ export const most = {
   events: 8,
 } as const
 
+/** A mistake would quote the value, so `clientProperties` is left to its reader. */
+export const checkLiveOptions = (options: LiveOptions): void =>
+  checkOptions(options, {
+    clientProperties: z.unknown(),
+    allowAdvertised: z.boolean(),
+    timeout: z.number().positive().max(3600),
+  })
+
 /** Refuses options that no caller can mean. Types do not reach JavaScript, or values from a file. */
-export function checkOptions(options: SurviveOptions): void {
+export function checkOptions(options: SurviveOptions, more: z.ZodRawShape = {}): void {
   const names = z.array(z.string())
   const schema = z.strictObject({
     ...Object.fromEntries(Object.entries(most).map(([name, limit]) => [name, z.int().min(1).max(limit)])),
@@ -41,6 +59,7 @@ export function checkOptions(options: SurviveOptions): void {
     texts: z.record(z.string(), z.string()),
     composeProfiles: names,
     require: names,
+    ...more,
   })
   const checked = check(schema.partial(), options)
   if (!checked.ok) {

@@ -1,6 +1,7 @@
 import { QuorateError } from "../errors.ts"
 import { printable } from "../trace/printable.ts"
 import { readInputs } from "./files/read-inputs.ts"
+import type { Described } from "./files/setting.ts"
 import { checkOptions, type SurviveOptions } from "./options.ts"
 import { failureIn, NotInCluster } from "./required-failure.ts"
 import { type Question, type Survival, survivalOf } from "./survival.ts"
@@ -46,26 +47,26 @@ export function withPrintableErrors<T>(work: () => T): T {
   try {
     return work()
   } catch (error) {
-    if (!(error instanceof QuorateError)) throw error
-    throw new QuorateError(error.code, error.message.split("\n").map(printable).join("\n"), { cause: error })
+    return throwPrintable(error)
   }
 }
 
+export function throwPrintable(error: unknown): never {
+  if (!(error instanceof QuorateError)) throw error
+  throw new QuorateError(error.code, error.message.split("\n").map(printable).join("\n"), { cause: error })
+}
+
 /** An answer for each cluster of the input. There is at least one. */
-export function answersTo({
-  files = [],
-  texts = {},
-  composeProfiles = [],
-  require: required = [],
-  events = 5,
-  ...given
-}: SurviveOptions): readonly Answer[] {
+export function answersTo(
+  { files = [], texts = {}, composeProfiles = [], require: required = [], events = 5, ...given }: SurviveOptions,
+  live: readonly Described[] = [],
+): readonly Answer[] {
   if (given.zookeeper !== undefined && given.controllers !== undefined)
     throw new QuorateError(
       "USAGE",
       "survive: expected --zookeeper or --controllers, found both: a cluster has one of them",
     )
-  const clusters = understand(readInputs(files, { texts, composeProfiles }), given)
+  const clusters = understand([...readInputs(files, { texts, composeProfiles }), ...live], given)
   return clusters
     .map((cluster) => ({ cluster, requires: requiredOf(cluster, clusters.length, required) }))
     .map(({ cluster, requires }, index): Answer => {

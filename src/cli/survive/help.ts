@@ -1,4 +1,4 @@
-export const surviveHelp = `quorate survive [FILE…]
+export const surviveHelp = `quorate survive [FILE…] [kafka://HOST:PORT[,…]]
 
 What does a cluster survive? Lets brokers, racks, ZooKeeper servers or controllers fail in a model of it, and shows what
 then happens to writes, reads, new topics, acknowledged records, consumer groups and transactions. Then it lists the
@@ -11,6 +11,13 @@ FILE is a file, a folder, a pipe, or - for standard input. Together they may hav
     kafka-broker-api-versions and kcat -L.
 Each cluster in the input gets an answer. Without a FILE, it is the default cluster: three brokers, three copies,
 min.insync.replicas=2, and three ZooKeeper servers.
+
+A URL reads a running cluster, with requests that change nothing. If no address answers, the exit code is 69.
+  --command-config FILE
+                    a client.properties for TLS and SASL
+  --allow-advertised
+                    also read the settings of brokers that the URL does not name, at their advertised addresses
+  --timeout TIME    how long an answer may take; 10s by default
 
 The cluster, where no file says it or something else is to be tried
   --brokers N       number of brokers

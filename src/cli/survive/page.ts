@@ -1,6 +1,7 @@
 import type { DrawnStory, FailureTable, Finding, SurvivePage } from "../../page/page-data.ts"
 import { lanesOf } from "../../picture/lanes.ts"
 import { list } from "../../spec/nearest.ts"
+import { placeText } from "../../survive/files/setting.ts"
 import type { Row } from "../../survive/rows.ts"
 import type { Chapter } from "../../survive/runs/chapter.ts"
 import type { Answer } from "../../survive/survive.ts"
@@ -56,10 +57,10 @@ export function survivePage(answer: Answer): SurvivePage {
           : "What this cluster survives",
     isBroken: unmet.length > 0,
     says: describe(answer),
-    settings: taken.slice(0, listedMost).map(({ setting, value, file, line }) => ({
+    settings: taken.slice(0, listedMost).map(({ setting, value, ...place }) => ({
       name: setting,
       value,
-      place: `${file}:${line}`,
+      place: placeText(place),
     })),
     notes: [
       ...(taken.length > listedMost ? [`${taken.length - listedMost} more settings were read; --json lists them`] : []),

@@ -57,6 +57,6 @@ function takenText(taken: readonly Taken[], isWhole: boolean): string {
   const texts = taken
     .filter(({ topic }) => !isCounted || topic === undefined)
     .sort((a, b) => a.line - b.line)
-    .map(({ setting, value, line }) => `${setting}=${value} (line ${line})`)
+    .map(({ setting, value, line }) => `${setting}=${value}${line === 0 ? "" : ` (line ${line})`}`)
   return [...texts, ...(isCounted ? [`the settings of ${counted(topics, "topic")}`] : [])].join(", ")
 }

@@ -1,8 +1,10 @@
-/** A line of a file. */
+/** A line of a file, or the URL of a running cluster with line 0. */
 export interface Place {
   readonly file: string
   readonly line: number
 }
+
+export const placeText = ({ file, line }: Place): string => (line === 0 ? file : `${file}:${line}`)
 
 /** The place alone, so that a result does not keep a whole document in memory. */
 export const placeOf = ({ file, line }: Place): Place => ({ file, line })
@@ -103,6 +105,10 @@ export interface Described {
   readonly kraft?: Place
   /** Set if the output of a tool shows that some voter lags or is down, but not which. */
   readonly laggingVoter?: Place
+  /** The release of Kafka that a running cluster shows. It wins over that of files. */
+  readonly release?: Setting
+  /** What could not be read of a running cluster, and may break a requirement. */
+  readonly doubts?: readonly string[]
   /** The host names of servers that the files describe and do not start. */
   readonly stopped?: readonly string[]
   readonly notes?: readonly Note[]

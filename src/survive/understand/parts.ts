@@ -13,6 +13,7 @@ export interface Parts extends Processes {
   readonly observed: readonly Observed[]
   readonly defaults: readonly Setting[]
   readonly kraft: Place | undefined
+  readonly release: Setting | undefined
   /** The host names of servers that do not start. */
   readonly stopped: readonly string[]
 }
@@ -74,6 +75,7 @@ export function partsOf(
       : (all.find(({ label }) => label === topic.cluster) ??
         (all.length === 1 && all[0]?.label === undefined ? all[0] : undefined)),
   )
+  const isObserved = (cluster: Named): boolean => observed.some((one) => owners.get(one) === cluster)
   const inUse = new Set(all.flatMap(({ ensembles }) => ensembles.flat()))
   const spare = processes.filter((one) => one.kind === "zookeeper" && !inUse.has(one))
   return {
@@ -83,6 +85,7 @@ export function partsOf(
       observed: observed.filter((one) => owners.get(one) === cluster),
       defaults: defaults.filter((one) => owners.get(one) === cluster),
       kraft,
+      release: isObserved(cluster) ? described.find((one) => one.release !== undefined)?.release : undefined,
       stopped: described.flatMap((one) => one.stopped ?? []).map((host) => host.toLowerCase()),
     })),
     unused: [

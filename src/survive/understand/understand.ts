@@ -1,7 +1,7 @@
 import { groupedBy } from "../../collections.ts"
 import { list } from "../../spec/nearest.ts"
 import { printable } from "../../trace/printable.ts"
-import { type Described, isRelevant, type Unused } from "../files/setting.ts"
+import { type Described, isRelevant, placeText, type Unused } from "../files/setting.ts"
 import { type Layout, votersOf } from "../layout.ts"
 import { Findings, type Taken } from "./findings.ts"
 import type { Given } from "./given.ts"
@@ -40,7 +40,8 @@ export function understand(described: readonly Described[], given: Given): reado
     const servers = serversOf(parts, given, releaseOf(parts, given), findings)
     const profiles = profilesFrom(parts, given, servers.metadata, findings)
     const topics = topicsOf({ ...servers, parts, given, profiles, hasFiles: described.length > 0 }, findings)
-    const doubts = [...(topics.doubts ?? []), ...unknownVoter(described, servers.servers)]
+    const unread = described.flatMap((one) => one.doubts ?? []).map(printable)
+    const doubts = [...unread, ...(topics.doubts ?? []), ...unknownVoter(described, servers.servers)]
     for (const doubt of doubts) findings.note(undefined, doubt)
     const whole = index === 0 ? [...described, { unused }] : []
     const notes = [...findings.notes, ...whole.flatMap((one: Described) => one.notes ?? [])]
@@ -78,7 +79,7 @@ const unknownVoter = (described: readonly Described[], servers: Layout["servers"
 /** Notes with the same text become one, with the place of the first. */
 const noteTexts = (notes: Findings["notes"]): readonly string[] =>
   [...groupedBy(notes, ({ says }) => says)].map(([says, same]) => {
-    const places = [...new Set(same.flatMap((one) => ("file" in one ? `${one.file}:${one.line}` : [])))]
+    const places = [...new Set(same.flatMap((one) => ("file" in one ? placeText(one) : [])))]
     return printable(places.length === 0 ? says : `${list(places, 1)}: ${says}`)
   })
 

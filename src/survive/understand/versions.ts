@@ -7,17 +7,21 @@ import type { Findings } from "./findings.ts"
 import type { Given } from "./given.ts"
 import type { Parts } from "./parts.ts"
 
-const versionsOf = (processes: readonly Configured[]): readonly Setting[] =>
+type Versioned = Pick<Configured, "version">
+
+const versionsOf = (processes: readonly Versioned[]): readonly Setting[] =>
   processes.flatMap(({ version }) => version ?? []).sort((a, b) => compareVersions(a.value, b.value))
 
+const kafkaOf = ({ kafka, release }: Parts): readonly Versioned[] => (release ? [{ version: release }] : kafka)
+
 /** The release of Kafka. During an upgrade there are two, and the old one has more of the bugs. */
-export const releaseOf = ({ kafka }: Parts, given: Given): string | undefined =>
-  given.kafka?.replace(/^\D*/, "") ?? versionsOf(kafka)[0]?.value
+export const releaseOf = (parts: Parts, given: Given): string | undefined =>
+  given.kafka?.replace(/^\D*/, "") ?? versionsOf(kafkaOf(parts))[0]?.value
 
 /** The versions whose rules apply, with what there is to say of them. */
 export function profilesFrom(parts: Parts, given: Given, { kind }: Metadata, findings: Findings): Profiles | undefined {
   const system = kind === "kraft" ? "kraft" : "cluster"
-  const kafka = given.kafka === undefined ? oldest(parts.kafka, system, findings) : ofOption(given.kafka, system)
+  const kafka = given.kafka === undefined ? oldest(kafkaOf(parts), system, findings) : ofOption(given.kafka, system)
   const zookeeper = kind === "kraft" ? undefined : oldest(parts.ensembles.flat(), "zookeeper", findings)
   if (kafka === undefined && zookeeper === undefined) return undefined
   return { ...(kafka !== undefined && { kafka }), ...(zookeeper !== undefined && { zookeeper }) }
@@ -33,7 +37,7 @@ function ofOption(release: string, system: "cluster" | "kraft"): string {
 const earliest = { cluster: "0.10.2", kraft: "3.3", zookeeper: "3.4.14" } as const
 
 function oldest(
-  processes: readonly Configured[],
+  processes: readonly Versioned[],
   system: keyof typeof earliest,
   findings: Findings,
 ): string | undefined {

@@ -4,24 +4,35 @@ import { Connection, type OpenOptions } from "./connection.ts"
 import { enabledIn } from "./log-in.ts"
 import type { Answers } from "./messages.ts"
 
-export interface Contact {
+export interface Greeting {
+  readonly address: Address
   readonly connection: Connection
-  /** The brokers. It need not have any topic. */
   readonly metadata: Answers["Metadata"]
 }
 
+interface BootstrapOptions extends OpenOptions {
+  /** Whether the metadata must have all topics. */
+  readonly listsTopics: boolean
+}
+
 /** The first contact with a cluster. A broker that needs SASL answers ApiVersions, so only this can tell. Throws `Trouble`. */
-export async function bootstrap(address: Address, options: OpenOptions): Promise<Contact> {
+export async function bootstrap(address: Address, options: BootstrapOptions, maxVersion?: number): Promise<Greeting> {
   const connection = await Connection.open(address, options)
-  const metadata = await connection.call("Metadata", { topics: [], allowAutoTopicCreation: false })
-  if (typeof metadata !== "string") return { connection, metadata }
+  // It names no topic, so it creates none. In version 0, an empty list means all topics.
+  const topics = options.listsTopics && connection.versionOf("Metadata") !== 0 ? null : []
+  const metadata = await connection.call("Metadata", { topics }, { maxVersion })
+  if (typeof metadata !== "string" && metadata.brokers.length > 0) return { address, connection, metadata }
   const { trouble } = connection
   connection.close()
+  if (typeof metadata !== "string") throw new Trouble("unreachable", "the server knows no broker yet")
   if (trouble === undefined)
     throw new Trouble(
       "denied",
       "the server offers no Metadata. If this is the port of a controller, use that of a broker",
     )
+  // Some servers write the newest versions wrongly, as librdkafka's mock does. Version 8 is the last without tagged fields.
+  if (trouble.kind === "garbled" && maxVersion === undefined && connection.versionOf("Metadata", 8) !== undefined)
+    return bootstrap(address, options, 8)
   const mayNeedSasl = trouble.kind === "closedByServer" && options.access?.sasl === undefined
   const mechanisms = mayNeedSasl ? await mechanismsAt(address, options) : ""
   if (mechanisms === "") throw new Trouble(trouble.kind, `Metadata failed: ${trouble.message}`)

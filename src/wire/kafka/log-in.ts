@@ -5,8 +5,6 @@ import { errorName } from "./errors.ts"
 import type { Answers } from "./messages.ts"
 import { commonVersions, type Negotiated } from "./negotiation.ts"
 
-const codes = { unsupportedMechanism: 33, illegalSaslState: 34, authenticationFailed: 58 } as const
-
 /** Logs in with SASL. After SaslHandshake v1 the tokens travel in requests, and after v0 they are bare. Throws `Trouble`. */
 export async function logIn({ channel, offered }: Negotiated, sasl: Sasl, timeout: number): Promise<void> {
   const newest = commonVersions(offered, "SaslHandshake")?.[1]
@@ -17,7 +15,7 @@ export async function logIn({ channel, offered }: Negotiated, sasl: Sasl, timeou
   const exchange = async (authBytes: Buffer): Promise<Buffer> => {
     if (version === undefined) return channel.askBare(authBytes, timeout)
     const answer = await channel.ask("SaslAuthenticate", version, { authBytes }, timeout)
-    if (answer.errorCode === codes.authenticationFailed) throw wrongPassword()
+    if (errorName(answer.errorCode) === "SASL_AUTHENTICATION_FAILED") throw wrongPassword()
     if (answer.errorCode !== 0) throw new Trouble("denied", `SASL failed with ${errorName(answer.errorCode)}`)
     return answer.authBytes
   }
@@ -31,11 +29,11 @@ const noSasl = (): Trouble =>
   new Trouble("denied", "the server uses no SASL on this port. Set security.protocol to PLAINTEXT or SSL")
 
 function checkHandshake(answer: Answers["SaslHandshake"], mechanism: string): void {
-  const { errorCode } = answer
-  if (errorCode === codes.illegalSaslState) throw noSasl()
-  if (errorCode === codes.unsupportedMechanism)
+  const error = errorName(answer.errorCode)
+  if (error === "ILLEGAL_SASL_STATE") throw noSasl()
+  if (error === "UNSUPPORTED_SASL_MECHANISM")
     throw new Trouble("denied", `the server has not enabled ${mechanism}. It offers ${enabledIn(answer) || "nothing"}`)
-  if (errorCode !== 0) throw new Trouble("denied", `SaslHandshake failed with ${errorName(errorCode)}`)
+  if (answer.errorCode !== 0) throw new Trouble("denied", `SaslHandshake failed with ${error}`)
 }
 
 /** The mechanisms that a server names, as far as they look like names. */

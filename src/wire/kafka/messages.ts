@@ -8,7 +8,6 @@ import { handshakeApis } from "./apis/handshake.ts"
 import { logApis } from "./apis/logs.ts"
 import { metadataApis } from "./apis/metadata.ts"
 import { offsetApis } from "./apis/offsets.ts"
-import { saslApis } from "./apis/sasl.ts"
 import { topicApis } from "./apis/topics.ts"
 import { transactionApis } from "./apis/transactions.ts"
 import { type Encoding, type Reading, readStruct, type Struct, writeStruct } from "./codec.ts"
@@ -20,7 +19,6 @@ export const apis = {
   ...logApis,
   ...topicApis,
   ...transactionApis,
-  ...saslApis,
   ...offsetApis,
   ...groupApis,
   ...groupAdminApis,

@@ -1,4 +1,7 @@
+import { QuorateError } from "../../../errors.ts"
 import type { Address } from "../../../wire/dial.ts"
+import type { Greeting } from "../../../wire/kafka/bootstrap.ts"
+import { addressText } from "../../url.ts"
 
 type Advertised = Address & { readonly nodeId: number }
 
@@ -32,4 +35,14 @@ export function addressesOf(
     else addresses.set(broker.nodeId, address)
   }
   return { addresses, missing }
+}
+
+/** All addresses of a URL must lead to one cluster. */
+export function refuseStrangers(greetings: readonly Greeting[]): void {
+  const stranger = greetings.find(({ metadata }) => metadata.clusterId !== greetings[0]?.metadata.clusterId)
+  if (stranger !== undefined)
+    throw new QuorateError(
+      "USAGE",
+      `${addressText(stranger.address)} belongs to another cluster than the first address`,
+    )
 }

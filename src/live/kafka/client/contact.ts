@@ -1,6 +1,6 @@
 import { QuorateError } from "../../../errors.ts"
 import type { Address } from "../../../wire/dial.ts"
-import { Connection } from "../../../wire/kafka/connection.ts"
+import { bootstrap, type Greeting } from "../../../wire/kafka/bootstrap.ts"
 import type { Answers } from "../../../wire/kafka/messages.ts"
 import type { Offered } from "../../../wire/kafka/negotiation.ts"
 import { asTrouble } from "../../../wire/trouble.ts"
@@ -8,7 +8,7 @@ import { printable } from "../../model/text.ts"
 import { ownPrefix } from "../../options.ts"
 import type { Reach } from "../../server.ts"
 import { addressText } from "../../url.ts"
-import { addressesOf } from "./addresses.ts"
+import { addressesOf, refuseStrangers } from "./addresses.ts"
 
 /** A cluster that may be tested. */
 export interface Contact {
@@ -17,18 +17,11 @@ export interface Contact {
   readonly offered: Offered
 }
 
-interface Greeting {
-  readonly offered: Offered
-  readonly metadata: Answers["Metadata"]
-}
-
 /** Meets the servers at the given addresses with requests that change nothing, and refuses a cluster that is not safe to test. */
 export async function contact(given: readonly Address[], reach: Reach): Promise<Contact> {
   const greetings = await Promise.all(given.map((address) => greet(address, reach)))
-  const [{ offered, metadata }] = greetings as [Greeting]
-  const stranger = given.find((_, index) => greetings[index]?.metadata.clusterId !== metadata.clusterId)
-  if (stranger !== undefined)
-    throw new QuorateError("USAGE", `${addressText(stranger)} belongs to another cluster than the first address`)
+  refuseStrangers(greetings)
+  const [{ connection, metadata }] = greetings as [Greeting]
   if (!reach.allowShared) refuseShared(metadata)
 
   const { addresses, missing } = addressesOf(metadata.brokers, given, reach.allowAdvertised)
@@ -40,22 +33,15 @@ export async function contact(given: readonly Address[], reach: Reach): Promise<
     )
   const advertised = [...addresses.values()].filter((address) => !given.includes(address))
   await Promise.all(advertised.map((address) => greet(address, reach)))
-  return { addresses, offered }
+  return { addresses, offered: connection.offered }
 }
 
 async function greet(address: Address, reach: Reach): Promise<Greeting> {
-  const unreachable = (why: string | undefined): never => {
-    throw new QuorateError("UNREACHABLE", printable(`${addressText(address)}: ${why}`))
-  }
-  const connection = await Connection.open(address, reach).catch((error) => unreachable(asTrouble(error).message))
-  // In version 0, an empty list means all topics.
-  const topics = reach.allowShared || connection.versionOf("Metadata") === 0 ? [] : null
-  const metadata = await connection.call("Metadata", { topics })
-  const why = connection.trouble?.message
-  connection.close()
-  if (typeof metadata === "string") return unreachable(`Metadata failed: ${why ?? "the server does not offer it"}`)
-  if (metadata.brokers.length === 0) return unreachable("the server knows no broker yet")
-  return { offered: connection.offered, metadata }
+  const greeting = await bootstrap(address, { ...reach, listsTopics: !reach.allowShared }).catch((error) => {
+    throw new QuorateError("UNREACHABLE", printable(`${addressText(address)}: ${asTrouble(error).message}`))
+  })
+  greeting.connection.close()
+  return greeting
 }
 
 /** Topics of other tests do not count, so that several can run at once. */

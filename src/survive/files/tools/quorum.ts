@@ -11,14 +11,18 @@ const statusLine =
 const replicaRow =
   /^(\d{1,10})\s+(?:[\w-]{22}\s+)?(-?\d+)\s+(-?\d+)\s+(-?\d+)( ms ago)?\s+(-?\d+)(?: ms ago)?\s*(Leader|Follower|Observer)$/
 
-/** A row of `--replication`. Its times are negated if they are ages, so that a later time is always greater. */
-interface Replica extends Place {
-  readonly id: number
+/** How far a node follows the quorum. Its times are negated if they are ages, so that a later time is always greater. */
+export interface Progress {
   readonly status: string
   readonly endOffset: number
   readonly lag: number
   readonly fetched: number | undefined
   readonly caughtUp: number | undefined
+}
+
+/** A row of `--replication`. */
+interface Replica extends Progress, Place {
+  readonly id: number
 }
 
 /** Reads the lines of `--status` and the table of `--replication`. */
@@ -136,7 +140,7 @@ export class QuorumReader {
 }
 
 /** A voter that is far behind cannot help to commit, even if it runs. Undefined if the table has no times and the node lags. */
-function keepsUp(replica: Replica, leader: Replica): boolean | undefined {
+export function keepsUp(replica: Progress, leader: Progress): boolean | undefined {
   if (replica === leader) return true
   if (replica.endOffset < 0) return false
   if (leader.fetched === undefined) return replica.lag === 0 ? true : undefined

@@ -6,20 +6,22 @@ export class Such<Value> {
   readonly says: string
   /** The value that the real server gives, or could give. */
   readonly example: Value
-  readonly #test: (value: unknown) => boolean
+  readonly #test: (value: unknown, answer: Fields) => boolean
 
-  constructor(says: string, example: Value, test: (value: Value) => boolean) {
+  /** The test also gets the whole answer, for a field that depends on another one. */
+  constructor(says: string, example: Value, test: (value: Value, answer: Fields) => boolean) {
     this.says = says
     this.example = example
-    this.#test = test as (value: unknown) => boolean
+    this.#test = test as (value: unknown, answer: Fields) => boolean
   }
 
-  allows(value: unknown): boolean {
-    return this.#test(value)
+  allows(value: unknown, answer: Fields): boolean {
+    return this.#test(value, answer)
   }
 }
 
-export const atLeast = (least: number): Such<number> => new Such(`${least} or more`, least, (value) => value >= least)
+export const atLeast = (least: number, example = least): Such<number> =>
+  new Such(`${least} or more`, example, (value) => value >= least)
 
 /** A refusal with whatever error. `example` is the error of the real server. */
 export const anyError = (example: string): { readonly error: Such<string> } => ({
@@ -41,7 +43,7 @@ export function matches(pattern: Pattern, answer: Fields): boolean {
   if ((pattern.error === undefined) !== (answer.error === undefined)) return false
   return Object.entries(pattern).every(([field, right]) =>
     right instanceof Such
-      ? answer[field] !== undefined && right.allows(answer[field])
+      ? answer[field] !== undefined && right.allows(answer[field], answer)
       : isDeepStrictEqual(right, answer[field]),
   )
 }

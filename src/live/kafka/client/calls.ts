@@ -2,6 +2,7 @@ import type { Answer } from "../../model/exchange.ts"
 import type { Operations } from "../model/operations/index.ts"
 import { groupCalls } from "./groups/index.ts"
 import type { Link } from "./link.ts"
+import { logCalls } from "./logs/index.ts"
 
 /** Turns requests of the model into requests of the protocol, and their answers back. */
 export type Calls<Names extends keyof Operations = keyof Operations> = {
@@ -10,5 +11,5 @@ export type Calls<Names extends keyof Operations = keyof Operations> = {
 
 /** All requests of one run. */
 export function callsOn(link: Link): Calls {
-  return { ...groupCalls(link) } as Calls
+  return { ...logCalls(link), ...groupCalls(link) }
 }

@@ -26,6 +26,10 @@ export class Link {
   readonly topic: string
   /** The id of the topic, and the leader of each partition, when the topic was last seen. */
   seen: { readonly topicId: string; readonly leaders: readonly number[] } | undefined
+  /** The times of records count from this moment. It lies so far back that none is in the future. */
+  readonly began = Date.now() - 600_000
+  /** The topic may hold a batch that old versions of Fetch cannot carry. */
+  hasZstd = false
   /** The `age` of the current call. */
   age = 0
   /** The API and the version of the last request. */

@@ -3,15 +3,32 @@ import { classicGroups } from "./groups/classic/index.ts"
 import { consumerGroups } from "./groups/consumer/index.ts"
 import { committedOffsets } from "./groups/offsets.ts"
 import { newGroups } from "./groups/state.ts"
-import { ask } from "./operations/index.ts"
-import { newPartition, type Offer, type State } from "./state.ts"
+import { deleteRecordsFeature } from "./logs/delete-records.ts"
+import { fetchFeature } from "./logs/fetch.ts"
+import { metadataFeature } from "./logs/metadata.ts"
+import { offsetsFeature } from "./logs/offsets.ts"
+import { produceFeature } from "./logs/produce.ts"
+import { createTopic } from "./logs/topic-life.ts"
+import { topicsFeature } from "./logs/topics.ts"
+import { type Offer, type State } from "./state.ts"
 
 /** A healthy Kafka cluster, as one client sees it. Each run has one topic, which begins with two partitions. */
 export const kafkaModel: StrictModel<State, Offer> = {
   title: "Kafka",
-  features: [committedOffsets, classicGroups, consumerGroups],
+  features: [
+    metadataFeature,
+    topicsFeature,
+    produceFeature,
+    fetchFeature,
+    offsetsFeature,
+    deleteRecordsFeature,
+    committedOffsets,
+    classicGroups,
+    consumerGroups,
+  ],
   *begin(offer) {
-    yield* ask("createTopic", { partitions: 2 }, { says: "create the topic", expect: [], writes: true })
-    return { offer, partitions: [newPartition(), newPartition()], records: 0, groups: newGroups() }
+    const state: State = { offer, partitions: undefined, records: 0, groups: newGroups() }
+    yield* createTopic(state, 2)
+    return state
   },
 }

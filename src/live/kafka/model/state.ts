@@ -29,6 +29,7 @@ export interface Entry extends KafkaRecord {
 }
 
 export interface Partition {
+  readonly index: number
   /** All records that were written, also deleted ones. Markers take offsets, and have no entry. */
   readonly log: Entry[]
   start: number
@@ -43,12 +44,28 @@ export interface State {
   readonly offer: Offer
   /** The partitions of the run's topic. Undefined while it is deleted. */
   partitions: Partition[] | undefined
+  /** Set by a feature whose state depends on the partitions. No command then deletes the topic or adds partitions. */
+  keepsTopic?: boolean
+  topicId?: string | undefined
+  /** The id of the topic that was deleted last. */
+  oldTopicId?: string | undefined
   /** How many records were made. Each has a value of its own. */
   records: number
   readonly groups: Groups
 }
 
-export const newPartition = (): Partition => ({ log: [], start: 0, end: 0, mayLag: false })
+export const newPartition = (index: number): Partition => ({ index, log: [], start: 0, end: 0, mayLag: false })
+
+/** The partition that an argument of a command stands for. A topic may have only one, or be deleted. */
+export const partitionAt = ({ partitions }: State, choice: number): Partition | undefined =>
+  partitions?.[choice % partitions.length]
+
+/** The offset after the last record. Markers may follow. */
+export const recordsEnd = ({ log }: Partition): number => (log.at(-1)?.offset ?? -1) + 1
+
+/** Each offset holds a record, and none is part of a transaction. */
+export const isPlain = ({ log, end }: Partition): boolean =>
+  log.length === end && log.every(({ transaction }) => transaction === undefined)
 
 /** The first offset of the oldest open transaction, or the end. */
 export function lastStableOffset({ log, start, end }: Partition): number {

@@ -1,19 +1,110 @@
 export interface KafkaRecord {
   readonly key: string | null
+  /** The client sends "r1 (70000 bytes)" as that many bytes. */
   readonly value: string | null
   readonly headers: readonly (readonly [key: string, value: string | null])[]
-  /** Milliseconds after a moment that the client chooses for the run, shortly before it. */
-  readonly time: number
+  /** Milliseconds after a moment that the client chooses for the run, shortly before it. The oldest format has no time. */
+  readonly time: number | null
+}
+
+export type Isolation = "read_uncommitted" | "read_committed"
+
+/** A request cannot be put into a version outside these. The client adds the limits that follow from its fields. */
+interface Versions {
+  readonly minVersion?: number | undefined
+  readonly maxVersion?: number | undefined
+}
+
+export interface Batch {
+  readonly partition: number
+  readonly records: readonly KafkaRecord[]
+}
+
+export interface Produce extends Batch, Versions {
+  /** Brokers refuse "2". */
+  readonly acks: "all" | "1" | "0" | "2"
+  readonly compression?: "gzip" | "snappy" | "lz4" | "zstd" | undefined
+  /** The id is in decimal, because it may use all 64 bits. */
+  readonly producer?: { readonly id: string; readonly epoch: number; readonly sequence: number } | undefined
+  /** Makes the batch transactional. The client puts the name of the run before it. */
+  readonly transactionalId?: string | number | undefined
+  /** The client closes the connection as soon as the request has left. The answer is empty. */
+  readonly isCut?: boolean | undefined
+  readonly hasWrongChecksum?: boolean | undefined
+  /** The request goes to a broker that does not lead the partition. */
+  readonly avoidsLeader?: boolean | undefined
+}
+
+export interface Position {
+  readonly partition: number
+  readonly offset: number
+}
+
+export interface Fetch extends Position, Versions {
+  readonly isolation: Isolation
+  /** For the whole answer, and for the partition. */
+  readonly maxBytes?: number | undefined
+  /** Milliseconds that the broker may wait for a record. */
+  readonly wait: number
+  /** In place of the current id of the topic. */
+  readonly topicId?: string | undefined
+}
+
+/** Offsets and values. */
+export type Read = readonly (readonly [offset: number, value: string | null])[]
+
+/** What a consumer makes of an answer. */
+export interface Fetched {
+  readonly records: Read
+  /** The offset of its next fetch. */
+  readonly next: number
+  /** These three lists have an item for each record. Times are absent if the broker says that it has set them. */
+  readonly keys: readonly KafkaRecord["key"][]
+  readonly headers?: readonly KafkaRecord["headers"][]
+  readonly times?: readonly KafkaRecord["time"][]
+  readonly highWatermark: number
+  readonly lastStableOffset?: number
+  readonly logStart?: number
 }
 
 /** Requests to the leader of a partition of the run's topic. */
 export interface LogOperations {
+  /** With acks=0 the answer has only `answered`. The client sends a request again while a coordinator is not ready. */
   readonly produce: {
+    readonly request: Produce
+    readonly answer: { readonly offset?: number; readonly answered?: boolean }
+  }
+  /** One request to each leader. The answer has an offset or an error for each batch. */
+  readonly produceToSeveral: {
+    readonly request: { readonly batches: readonly Batch[] }
+    readonly answer: { readonly results: readonly (number | string)[] }
+  }
+  readonly fetch: { readonly request: Fetch; readonly answer: Fetched }
+  /** One request to each leader. The answer has records or an error for each position. */
+  readonly fetchFromSeveral: {
+    readonly request: { readonly positions: readonly Position[] }
+    readonly answer: { readonly results: readonly (Read | string)[] }
+  }
+  /** Sends a fetch on a connection of its own, and leaves the answer to `awaitFetch`. */
+  readonly startFetch: { readonly request: Fetch; readonly answer: object }
+  /** The answer is empty if so much of the wait had passed that it tells nothing. */
+  readonly awaitFetch: {
+    readonly request: object
+    readonly answer: { readonly records?: Read; readonly waitedInFull?: boolean }
+  }
+  /** Epoch 0 opens a session for one partition. Later epochs name no partition. */
+  readonly fetchInSession: {
+    readonly request: Position & { readonly epoch: number; readonly wait: number }
+    readonly answer: { readonly hasSession: boolean; readonly records: Read }
+  }
+  readonly offsets: {
     readonly request: {
       readonly partition: number
-      readonly records: readonly KafkaRecord[]
-      readonly acks: "all" | "1" | "0"
+      readonly at: "earliest" | "latest" | "largest time" | number
+      readonly isolation: Isolation
     }
-    readonly answer: { readonly offset: number }
+    readonly answer: { readonly offset: number; readonly time?: number | null }
   }
+  /** The offset -1 stands for the high watermark. */
+  readonly deleteRecords: { readonly request: Position; readonly answer: { readonly logStart: number } }
 }

@@ -1,5 +1,48 @@
-/** Requests about the run's topic. */
+/** Names a topic beside the run's own. The client puts the name of the run before it. */
+interface Other {
+  readonly other?: string | undefined
+}
+
+/** The run's topic, once every broker knows it and each leader serves. */
+export interface Served {
+  readonly partitions: number
+  readonly topicId?: string
+}
+
+export interface Placement {
+  readonly leader: number
+  readonly isr: readonly number[]
+  readonly replicas: readonly number[]
+}
+
+/** Requests about topics and brokers. A `broker` is a place in the list of all brokers. */
 export interface TopicOperations {
-  /** After a success, the client waits until every broker knows the topic and each leader serves. */
-  readonly createTopic: { readonly request: { readonly partitions: number }; readonly answer: object }
+  /** A server without CreateTopics creates the topic when Metadata asks for it, and chooses the number of partitions. */
+  readonly createTopic: { readonly request: { readonly partitions: number }; readonly answer: Served }
+  /** A request that must create nothing, so the client does not wait for a topic. */
+  readonly tryTopic: {
+    readonly request: Other & {
+      readonly partitions: number
+      readonly replicationFactor?: number | undefined
+      readonly validateOnly?: boolean | undefined
+    }
+    readonly answer: object
+  }
+  /** After a success, the client waits until no broker knows the topic. */
+  readonly deleteTopic: { readonly request: Other; readonly answer: object }
+  readonly addPartitions: { readonly request: { readonly total: number }; readonly answer: Served }
+  /** It creates no topic. */
+  readonly metadata: {
+    readonly request: Other & { readonly broker: number; readonly mayBeMissing?: boolean | undefined }
+    readonly answer: Served & {
+      readonly missingBrokers: readonly number[]
+      readonly leaders: readonly number[]
+      readonly placements: readonly Placement[]
+    }
+  }
+  /** `differing` names the APIs whose versions are not those that the broker gave when the client connected. */
+  readonly apiVersions: {
+    readonly request: { readonly broker: number; readonly isTooNew?: boolean | undefined }
+    readonly answer: { readonly differing: readonly string[] }
+  }
 }

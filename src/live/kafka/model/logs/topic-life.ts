@@ -1,0 +1,69 @@
+import type { Answer, Expectation, Steps } from "../../../model/exchange.ts"
+import { Such } from "../../../model/pattern.ts"
+import { convention, guarantee, named } from "../../../model/rule.ts"
+import { ask } from "../operations/index.ts"
+import type { Served } from "../operations/topics.ts"
+import { newPartition, type State } from "../state.ts"
+
+export const lifeRules = named({
+  "topics-can-be-created": guarantee(
+    "A new topic can be created. Soon every broker knows it, and each of its partitions has a leader that serves",
+    "Kafka's ReplicationControlManager.createTopic",
+  ),
+  "topics-have-their-partitions": guarantee(
+    "A topic has as many partitions as CreateTopics or CreatePartitions asked for",
+    "Kafka's ReplicationControlManager.createTopic and createPartitions",
+  ),
+  "topics-can-be-deleted": guarantee(
+    "A topic can be deleted, and soon no broker knows it",
+    "Kafka's ReplicationControlManager.deleteTopic",
+  ),
+  "new-topics-get-new-ids": convention(
+    "A topic that is created again has a new id",
+    "Kafka's ReplicationControlManager.createTopic",
+  ),
+})
+
+const rules = lifeRules
+
+/** The model uses no more partitions than this, however many a server makes. */
+const mostPartitions = 64
+
+export const somePartitions = (example: number): Such<number> =>
+  new Such(`1 to ${mostPartitions}`, example, (count) => count >= 1 && count <= mostPartitions)
+
+/** Follows the number of partitions in an answer. */
+export function grow(state: State, { partitions = 0 }: Answer<Served>): void {
+  const old = state.partitions ?? []
+  const length = Math.min(partitions, mostPartitions)
+  state.partitions = Array.from({ length }, (_, index) => old[index] ?? newPartition(index))
+}
+
+export function* createTopic(state: State, partitions: number): Steps {
+  const { oldTopicId, offer } = state
+  const expect: Expectation<Served>[] = [[rules["topics-can-be-created"], { partitions: somePartitions(partitions) }]]
+  if (offer.versions.CreateTopics !== undefined) expect.push([rules["topics-have-their-partitions"], { partitions }])
+  if (oldTopicId !== undefined) {
+    const topicId = new Such(`other than ${oldTopicId}`, `${oldTopicId}+`, (id) => id !== oldTopicId)
+    expect.push([rules["new-topics-get-new-ids"], { topicId }])
+  }
+  const says = `create the topic with ${partitions} ${partitions === 1 ? "partition" : "partitions"}`
+  const answer = yield* ask("createTopic", { partitions }, { says, expect, writes: true })
+  grow(state, answer)
+  state.topicId = answer.topicId
+}
+
+/** Returns whether the topic is deleted now. What a deletion does to an open transaction depends on timing. */
+export function* deleteTopic(state: State): Steps<boolean> {
+  if (state.partitions === undefined) return true
+  const isOpen = state.partitions.some(({ log }) => log.some(({ transaction }) => transaction?.outcome === "open"))
+  if (isOpen || state.keepsTopic === true) return false
+  yield* ask(
+    "deleteTopic",
+    {},
+    { says: "delete the topic", expect: [[rules["topics-can-be-deleted"], {}]], writes: true },
+  )
+  state.partitions = undefined
+  state.oldTopicId = state.topicId
+  return true
+}

@@ -1,0 +1,88 @@
+import { once } from "node:events"
+import { type AddressInfo, createServer, type Socket } from "node:net"
+import { JuteReader, JuteWriter } from "../../src/wire/zookeeper/jute.ts"
+import { opcodes } from "../../src/wire/zookeeper/operations.ts"
+import type { Flaw } from "./flaws.ts"
+import { Tree } from "./tree.ts"
+import { isWrite, Visitor, type World } from "./visitor.ts"
+import { Watcher } from "./watcher.ts"
+
+export interface FakeZooKeeper {
+  readonly url: string
+  /** All nodes, except / and /zookeeper. */
+  paths(): readonly string[]
+  /** The most connections that were open at once. */
+  mostConnections(): number
+  close(): Promise<void>
+}
+
+/** A ZooKeeper in this process, on loopback, with at most one flaw. It begins with some `nodes`, and its sessions never expire. */
+export async function startFakeZooKeeper(flaw?: Flaw, nodes: readonly string[] = []): Promise<FakeZooKeeper> {
+  const has = (one: Flaw): boolean => one === flaw
+  const world: World = { has, tree: new Tree(has, nodes), sessions: new Map(), watchers: new Set() }
+  const sockets = new Set<Socket>()
+  let mostConnections = 0
+  const server = createServer({ noDelay: true }, (socket) => {
+    mostConnections = Math.max(mostConnections, sockets.add(socket).size)
+    socket.on("close", () => sockets.delete(socket)).on("error", () => socket.destroy())
+    serve(world, socket)
+  })
+  await once(server.listen(0, "127.0.0.1"), "listening")
+  return {
+    url: `zookeeper://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    paths: () => world.tree.below("/").filter((path) => path !== "/zookeeper"),
+    mostConnections: () => mostConnections,
+    async close() {
+      for (const socket of sockets) socket.destroy()
+      await new Promise((resolve) => server.close(resolve))
+    },
+  }
+}
+
+const typeOf = (message: Buffer): number => message.readInt32BE(4)
+
+const newer: readonly number[] = [opcodes.create2, opcodes.getChildren2, opcodes.setWatches, opcodes.addWatch]
+
+function serve(world: World, socket: Socket): void {
+  const { has, watchers } = world
+  const send = (message: Buffer): void => void socket.write(new JuteWriter().buffer(message).done())
+  const watcher = new Watcher(has, send)
+  const visitor = new Visitor(world, watcher)
+  watchers.add(watcher)
+  socket.on("close", () => watchers.delete(watcher))
+
+  const respond = (type: number, answer: Buffer): void => {
+    const atMulti = (flaw: Flaw): boolean => type === opcodes.multi && has(flaw)
+    if (atMulti("closes at a multi") || (newer.includes(type) && has("closes at newer requests"))) socket.destroy()
+    else if (atMulti("announces gigabytes at a multi")) socket.write(new JuteWriter().int(2e9).done())
+    else if (atMulti("cuts the answer to a multi short")) send(answer.subarray(0, 18))
+    else if (!atMulti("hangs at a multi")) watcher.answer(answer)
+  }
+  onMessages(socket, (messages) => {
+    if (has("never greets")) return
+    if (visitor.session === 0n) return send(visitor.handshake(new JuteReader(messages[0] as Buffer)))
+    const goesFirst = (message: Buffer): number =>
+      Number(isWrite(typeOf(message)) && has("runs waiting writes before waiting reads"))
+    const answers = new Map(
+      messages.toSorted((a, b) => goesFirst(b) - goesFirst(a)).map((one) => [one, visitor.answer(one)]),
+    )
+    const isBackwards =
+      has("answers waiting requests backwards") && messages.some((one) => typeOf(one) === opcodes.setData)
+    for (const message of isBackwards ? messages.toReversed() : messages)
+      respond(typeOf(message), answers.get(message) as Buffer)
+  })
+}
+
+/** Hands on the messages that have arrived together. */
+function onMessages(socket: Socket, receive: (messages: readonly Buffer[]) => void): void {
+  let bytes = Buffer.alloc(0)
+  socket.on("data", (chunk: Buffer) => {
+    const messages: Buffer[] = []
+    for (bytes = Buffer.concat([bytes, chunk]); bytes.length >= 4 && bytes.length >= 4 + bytes.readInt32BE(); ) {
+      const end = 4 + bytes.readInt32BE()
+      messages.push(bytes.subarray(4, end))
+      bytes = bytes.subarray(end)
+    }
+    if (messages.length > 0) receive(messages)
+  })
+}

@@ -100,6 +100,11 @@ export class ByteReader {
     return this.bytes(8).readBigInt64BE()
   }
 
+  /** Snappy and LZ4 put the lowest byte of a number first. */
+  littleEndian(size: number): number {
+    return this.#bytes.readUIntLE(this.#advance(size), size)
+  }
+
   varint(): number {
     let value = 0
     for (let index = 0; index < varintBytesMax; index += 1) {

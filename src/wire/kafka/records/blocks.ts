@@ -1,9 +1,6 @@
-import type { ByteReader } from "../../bytes.ts"
 import { Garbled, type Room } from "../../garbled.ts"
 
 /** Snappy, LZ4 and zstd put the lowest byte of a number first. */
-export const readLittleEndian = (from: ByteReader, size: number): number => from.bytes(size).readUIntLE(0, size)
-
 export function littleEndian(value: number, size: number): Buffer {
   const bytes = Buffer.alloc(size)
   bytes.writeUIntLE(value, 0, size)

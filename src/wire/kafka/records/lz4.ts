@@ -1,6 +1,6 @@
 import { ByteReader } from "../../bytes.ts"
 import { Garbled, type Room } from "../../garbled.ts"
-import { blocksOf, littleEndian, readLittleEndian, Unpacked } from "./blocks.ts"
+import { blocksOf, littleEndian, Unpacked } from "./blocks.ts"
 
 const magic = Buffer.from("04224d18", "hex")
 
@@ -22,25 +22,25 @@ export function writeLz4(bytes: Buffer): Buffer {
 /** A length of 15 in a token goes on in the next bytes, up to the first that is not 255. */
 function readLength(from: ByteReader, start: number): number {
   let length = start
-  for (let byte = start === 15 ? 255 : 0; byte === 255; length += byte) byte = readLittleEndian(from, 1)
+  for (let byte = start === 15 ? 255 : 0; byte === 255; length += byte) byte = from.littleEndian(1)
   return length
 }
 
 /** Literals and copies take turns, and a literal comes last. */
 function readBlock(from: ByteReader, to: Unpacked): void {
   while (from.left > 0) {
-    const token = readLittleEndian(from, 1)
+    const token = from.littleEndian(1)
     to.add(from.bytes(readLength(from, token >> 4)))
-    if (from.left > 0) to.copy(readLittleEndian(from, 2), 4 + readLength(from, token & 15))
+    if (from.left > 0) to.copy(from.littleEndian(2), 4 + readLength(from, token & 15))
   }
 }
 
 /** Skips the checksums of the frame. The CRC of its batch covers the same bytes. */
 function readFrame(from: ByteReader, to: Unpacked): void {
   if (!from.bytes(magic.length).equals(magic)) throw new Garbled("a frame does not begin with the magic number")
-  const given = readLittleEndian(from, 1)
+  const given = from.littleEndian(1)
   from.bytes(given & flags.contentSize ? 10 : 2) // the rest of the descriptor
-  for (let length = readLittleEndian(from, 4); length !== 0; length = readLittleEndian(from, 4)) {
+  for (let length = from.littleEndian(4); length !== 0; length = from.littleEndian(4)) {
     if (length >= stored) to.add(from.bytes(length - stored))
     else from.part(length, (block) => readBlock(block, to))
     if (given & flags.blockChecksums) from.bytes(4)

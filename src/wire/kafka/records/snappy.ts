@@ -1,6 +1,6 @@
 import { ByteReader, ByteWriter } from "../../bytes.ts"
 import { Garbled, type Room } from "../../garbled.ts"
-import { blocksOf, littleEndian, readLittleEndian, Unpacked } from "./blocks.ts"
+import { blocksOf, littleEndian, Unpacked } from "./blocks.ts"
 
 const xerialMagic = Buffer.from("\x82SNAPPY\0", "latin1")
 
@@ -27,11 +27,11 @@ export function writeSnappy(bytes: Buffer): Buffer {
 
 /** The lowest two bits of a tag say whether a literal or a copy follows. The other six hold a length. */
 function readElement(from: ByteReader, to: Unpacked): void {
-  const tag = readLittleEndian(from, 1)
+  const tag = from.littleEndian(1)
   const [type, size] = [tag & 3, tag >> 2]
-  if (type === 0) to.add(from.bytes(1 + (size < 60 ? size : readLittleEndian(from, size - 59))))
-  else if (type === 1) to.copy((size >> 3) * 256 + readLittleEndian(from, 1), 4 + (size & 7))
-  else to.copy(readLittleEndian(from, type === 2 ? 2 : 4), 1 + size)
+  if (type === 0) to.add(from.bytes(1 + (size < 60 ? size : from.littleEndian(size - 59))))
+  else if (type === 1) to.copy((size >> 3) * 256 + from.littleEndian(1), 4 + (size & 7))
+  else to.copy(from.littleEndian(type === 2 ? 2 : 4), 1 + size)
 }
 
 function readBlock(from: ByteReader, to: Unpacked): void {

@@ -39,7 +39,7 @@ export interface WrongServer {
   readonly rule: string
   /** Follows "a server that": "shows aborted records". */
   readonly wrong: string
-  /** The features whose runs show it. By default that of the rule, or all for a rule of the protocol. */
+  /** The features whose runs show it. By default that of the rule. */
   readonly features?: readonly string[]
   /** Matches the last answer in the report, if the rule can fail for other reasons too. */
   readonly shows?: RegExp

@@ -5,9 +5,10 @@ import { writeBatches } from "../../../src/wire/kafka/records.ts"
 import { editAnswer, fetched, type Hook, type Hooks, type WrongServer } from "../wrong-server.ts"
 
 const rule = "requests-are-answered"
+const features = ["fetch"]
 
 function unanswering(wrong: string, shows: RegExp, hooks: Hooks): WrongServer {
-  return { rule, wrong, shows, hooks: () => hooks }
+  return { rule, features, wrong, shows, hooks: () => hooks }
 }
 
 /** A hook that sends other bytes in place of the right answer, its length and its id. */
@@ -57,7 +58,7 @@ export const wrongProtocol: readonly WrongServer[] = [
   unanswering("sends a field too many", /4 bytes after the last field/, {
     Produce: editBytes((bytes) => withLength(bytes.subarray(4), int32(0))),
   }),
-  unanswering("leaves the topic out of an answer", /one entry, found 0/, {
+  unanswering("leaves the topic out of an answer", /no entry for partition/, {
     Produce: editAnswer(({ responses }) => responses.pop()),
   }),
   unanswering("changes the end of a batch, and keeps its CRC", /states the CRC/, {
@@ -67,6 +68,7 @@ export const wrongProtocol: readonly WrongServer[] = [
   }),
   {
     rule,
+    features,
     wrong: "sends a batch that unpacks to more than a client can hold",
     shows: /gzip: it needs more than 64 MiB/,
     hooks() {

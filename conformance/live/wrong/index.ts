@@ -1,5 +1,13 @@
 import type { WrongServer } from "../wrong-server.ts"
+import { wrongClassicGroups } from "./classic-groups.ts"
+import { wrongCommittedOffsets } from "./committed-offsets.ts"
+import { wrongConsumerGroups } from "./consumer-groups.ts"
 import { wrongProtocol } from "./protocol.ts"
 
 /** At least one for each rule of the Kafka model. */
-export const wrongServers: readonly WrongServer[] = [...wrongProtocol]
+export const wrongServers: readonly WrongServer[] = [
+  ...wrongProtocol,
+  ...wrongCommittedOffsets,
+  ...wrongClassicGroups,
+  ...wrongConsumerGroups,
+]

@@ -1,9 +1,11 @@
 import { Garbled } from "../../../../wire/garbled.ts"
+import { uuid } from "../../../../wire/kafka/fields.ts"
 import { only } from "../../../../wire/kafka/messages.ts"
 import type { Answer } from "../../../model/exchange.ts"
 import type { OffsetOperations } from "../../model/operations/offsets.ts"
 import type { Calls } from "../calls.ts"
 import type { Link } from "../link.ts"
+import { topicIdOf } from "../logs/routing.ts"
 import { isNotYet, refusal } from "../refusal.ts"
 import type { Group, Roster } from "./group.ts"
 
@@ -15,13 +17,10 @@ const firstVersion = 1
 /** The lowest version that has all the features which a request uses. */
 const since = (...versions: readonly (number | false)[]): number => Math.max(firstVersion, ...versions.map(Number))
 
-const topicOf = ({ topic, seen }: Link): { readonly name: string; readonly topicId?: string } => ({
-  name: topic,
-  ...(seen && { topicId: seen.topicId }),
-})
+const topicOf = (link: Link) => ({ name: link.topic, topicId: topicIdOf(link) ?? uuid.fallback })
 
 /** From version 10 on, a request needs the id of the topic. */
-const lastVersion = ({ seen }: Link): number | undefined => (seen === undefined ? 9 : undefined)
+const lastVersion = (link: Link): number | undefined => (topicIdOf(link) === undefined ? 9 : undefined)
 
 async function commit(
   link: Link,

@@ -84,6 +84,7 @@ export function* readOffsets(state: State, request: Omit<Fetch["request"], "part
     expect.push([rules["commit-metadata-is-kept"], { offsets, metadata: right.map(({ metadata }) => metadata) }])
   const mayLag = outlived.length > 0 && plain
   yield* ask("fetchOffsets", { ...request, partitions }, { says: fetchText(request), expect, writes: true, mayLag })
+  for (const { partition } of outlived) stored.delete(partition)
 }
 
 /** Sends a commit that the server should refuse, between two reads. */

@@ -1,6 +1,8 @@
 import fc from "fast-check"
+import type { Steps } from "../../../model/exchange.ts"
 import { command, type Feature, oneOf } from "../../../model/feature.ts"
 import { errors } from "../../../model/pattern.ts"
+import { createTopic, deleteTopic } from "../logs/topic-life.ts"
 import { ask } from "../operations/index.ts"
 import { needs, type Offer, type State } from "../state.ts"
 import { commit, hasOffsets, nextOffset, partitionNumbers, plainOffset, readOffsets, refusedCommit } from "./commits.ts"
@@ -52,15 +54,22 @@ const fetchTwoGroups = command(2, { group }, function* (state: State, { group })
   yield* readOffsets(state, { group, after: group === "g1" ? "g2" : "g1" }, rules["groups-are-fetched-together"])
 })
 
-const commitMissingPartition = command(1, {}, function* (state: State) {
-  const isDeleted = state.partitions === undefined
-  const request = { group: newName(state.groups, "g"), offsets: [plainOffset(isDeleted ? 0 : 99, 1)] }
-  const what = isDeleted ? "partition 0 of the deleted topic" : "partition 99, which does not exist,"
+/** It uses a group of its own, because the model cannot tell what a server stores that accepts it. */
+function* commitMissing(state: State, partition: number, why: string): Steps {
+  const request = { group: newName(state.groups, "g"), offsets: [plainOffset(partition, 1)] }
   yield* ask("commitOffsets", request, {
-    says: `commit offset 1 for ${what} in group ${request.group}`,
+    says: `commit offset 1 for partition ${partition}${why} in group ${request.group}`,
     expect: [[rules["commits-need-a-partition"], ...errors("UNKNOWN_TOPIC_OR_PARTITION", "UNKNOWN_TOPIC_ID")]],
-    mayLag: isDeleted,
   })
+}
+
+const commitToMissingPartition = command(1, {}, (state: State) => commitMissing(state, 99, ", which does not exist,"))
+
+const recreateCommittedTopic = command(1, { group }, function* (state: State, { group }) {
+  if (!hasOffsets(state, group) || !(yield* deleteTopic(state))) return
+  yield* commitMissing(state, 0, " of the deleted topic")
+  yield* createTopic(state, 2)
+  yield* readOffsets(state, { group })
 })
 
 const commitLargeMetadata = command(1, { group }, function* (state: State, { group }) {
@@ -107,18 +116,19 @@ export const committedOffsets: Feature<State, Offer> = {
   name: "committed-offsets",
   rules,
   commands: {
-    commitOffset,
-    commitAllPartitions,
-    fetchOffsets,
-    commitLeaderEpoch,
-    fetchAllOffsets,
-    fetchTwoGroups,
-    commitMissingPartition,
-    commitLargeMetadata,
-    commitAtOtherBroker,
-    deleteGroup,
-    deleteUnknownGroup,
-    findCoordinator,
+    "commit-offset": commitOffset,
+    "commit-all-offsets": commitAllPartitions,
+    "fetch-offsets": fetchOffsets,
+    "commit-leader-epoch": commitLeaderEpoch,
+    "fetch-all-offsets": fetchAllOffsets,
+    "fetch-two-groups": fetchTwoGroups,
+    "commit-to-missing-partition": commitToMissingPartition,
+    "recreate-committed-topic": recreateCommittedTopic,
+    "commit-large-metadata": commitLargeMetadata,
+    "commit-at-other-broker": commitAtOtherBroker,
+    "delete-group": deleteGroup,
+    "delete-unknown-group": deleteUnknownGroup,
+    "find-group-coordinator": findCoordinator,
   },
   lacks: needs("FindCoordinator", "OffsetCommit", "OffsetFetch"),
 }

@@ -119,7 +119,8 @@ const emptyGroup = command(1, {}, function* (state: State) {
  * counts only once the other member has left, and no slow machine can miss it.
  */
 const missRebalance = command(1, {}, function* (state: State) {
-  if ((state.offer.versions.JoinGroup?.[1] ?? 0) < 1 || (state.groups.classic?.members.length ?? 1) > 1) return
+  if ((state.offer.versions.JoinGroup?.[1] ?? 0) < 1) return
+  if (state.groups.classic?.members.length !== 1) state.groups.classic = undefined
   const group = yield* grownGroup(state, { rebalanceTimeout: 50 })
   const [absent, other] = group?.members ?? []
   if (group === undefined || absent === undefined || other === undefined) return
@@ -168,22 +169,22 @@ export const classicGroups: Feature<State, Offer> = {
   name: "classic-groups",
   rules,
   commands: {
-    addMember,
-    joinAgain,
-    joinWithOtherProtocol,
-    syncGroup,
-    heartbeat,
-    removeMember,
-    emptyGroup,
-    missRebalance,
-    commitAsMember,
-    commitAsOutsider,
-    actInOldGeneration,
-    actAfterLeaving,
-    restartStaticMember,
-    describeGroup,
-    listGroups,
-    deleteGroupWithMembers,
+    "add-member": addMember,
+    "join-again": joinAgain,
+    "join-with-other-protocol": joinWithOtherProtocol,
+    "sync-group": syncGroup,
+    "member-heartbeat": heartbeat,
+    "remove-member": removeMember,
+    "remove-all-members": emptyGroup,
+    "miss-rebalance": missRebalance,
+    "commit-as-member": commitAsMember,
+    "commit-as-outsider": commitAsOutsider,
+    "act-in-old-generation": actInOldGeneration,
+    "act-after-leaving": actAfterLeaving,
+    "restart-static-member": restartStaticMember,
+    "describe-group": describeGroup,
+    "list-groups": listGroups,
+    "delete-group-with-members": deleteGroupWithMembers,
   },
   lacks: needs("FindCoordinator", "JoinGroup", "SyncGroup", "Heartbeat", "LeaveGroup"),
 }

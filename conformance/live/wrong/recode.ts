@@ -1,0 +1,17 @@
+import { errorCode } from "../../../src/wire/kafka/errors.ts"
+import type { Api } from "../../../src/wire/kafka/messages.ts"
+import { editAnswer, type Hooks } from "../wrong-server.ts"
+
+type ErrorName = Parameters<typeof errorCode>[0]
+
+function replace(value: unknown, from: number, to: number): void {
+  if (typeof value !== "object" || value === null || Buffer.isBuffer(value)) return
+  if ("errorCode" in value && value.errorCode === from) value.errorCode = to
+  for (const inner of Object.values(value)) replace(inner, from, to)
+}
+
+/** The hooks of a server that gives one error in place of another, wherever it stands in the answers of some APIs. */
+export function recode(from: ErrorName, to: ErrorName, ...apis: readonly Api[]): () => Hooks {
+  const hook = editAnswer((answer) => replace(answer, errorCode(from), errorCode(to)))
+  return () => Object.fromEntries(apis.map((api) => [api, hook]))
+}

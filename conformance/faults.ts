@@ -53,7 +53,15 @@ export async function recordPhase(
   target: (at: FaultRound) => Promise<Target>,
 ): Promise<void> {
   const timeout = 15_000
-  const assignment = { history, seed, timeout, hasFaults: true, mayUse: () => true, note: () => {} }
+  const assignment = {
+    history,
+    seed,
+    timeout,
+    hasFaults: true,
+    mayUse: () => true,
+    hasBroken: () => false,
+    note: () => {},
+  }
   const fault = async (at: FaultRound): Promise<void> => {
     const [servers, next] = [await target(at), faults[at.round - 1]]
     if (next !== undefined) await strike(servers, next, history)

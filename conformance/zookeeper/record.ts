@@ -7,7 +7,11 @@ import { addressOf } from "../servers/zookeeper-server.ts"
 /** Clients work below a new node while servers fail. Once all of them are back, everything is read at each server. */
 export async function recordZooKeeper(ensemble: ZooKeeperEnsemble, recording: Recording): Promise<History> {
   const history = new History("zookeeper", {}, { release: "zookeeper-3.9.4", ...recording })
-  const place = { addresses: ensemble.servers.map(addressOf), root: `/history${recording.seed}` }
+  const place = {
+    addresses: ensemble.servers.map(addressOf),
+    forms: { create2: true, getChildren2: true },
+    root: `/history${recording.seed}`,
+  }
   await recordPhase(
     history,
     recording,

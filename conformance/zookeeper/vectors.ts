@@ -29,7 +29,9 @@ function operationOf({ process: _, allowed: __, ...request }: RequestVector): Op
 export async function startZooKeeperTarget(): Promise<VectorTarget> {
   const ensemble = await ZooKeeperEnsemble.start()
   const history = new History("zookeeper", {})
-  const clients = [0, 1].map((process) => new ZooKeeperClient(history, process))
+  const clients = [0, 1].map(
+    (process) => new ZooKeeperClient(history, process, { forms: { create2: true, getChildren2: true }, hidden: [] }),
+  )
   const connected = async (client: ZooKeeperClient, at: number): Promise<ZooKeeperClient> => {
     for (let server = at; !client.isConnected; server += 1)
       await client.connect({ address: addressOf(pick(ensemble.servers, server)) })

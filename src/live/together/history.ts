@@ -13,7 +13,7 @@ const limits = { work: 24_000_000, all: 48_000_000 }
 /** What clients asked for and saw, in the format that `quorate judge` reads. */
 export class History {
   readonly lines: string[] = []
-  readonly #header: Fields
+  #header: Fields
   readonly #start = performance.now()
   #size = 0
   #isEnded = false
@@ -38,7 +38,8 @@ export class History {
 
   /** Puts facts into the header that were not known at the start. */
   describe(facts: Fields): void {
-    this.lines[0] = JSON.stringify({ ...this.#header, ...facts })
+    this.#header = { ...this.#header, ...facts }
+    this.lines[0] = JSON.stringify(this.#header)
   }
 
   /** Writes a request, and then how it ended. */

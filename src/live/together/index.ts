@@ -2,6 +2,7 @@ import { QuorateError } from "../../errors.ts"
 import { defaults, type TestOptions } from "../options.ts"
 import type { TestReport } from "../report.ts"
 import type { Server } from "../server.ts"
+import { after } from "./deadline.ts"
 import { History } from "./history.ts"
 import { Phase } from "./phase.ts"
 import { concurrency, type Promises } from "./promises.ts"
@@ -36,6 +37,8 @@ export class Together {
   /** Adds its row and its divergences to those of the first phase. */
   async run(server: Server, first: Findings): Promise<Findings> {
     const { row, divergences, requests, isUndecided } = await this.#results(server, first)
+    if (divergences.length > 1)
+      this.notes.push("The divergences of the concurrent clients may have one cause. Begin with the first.")
     this.requests = requests
     this.isUndecided = isUndecided
     const isInterrupted = this.#isChosen && this.#options.shouldStop?.() === true
@@ -65,15 +68,18 @@ export class Together {
       timeout,
       hasFaults: fault !== undefined,
       mayUse: (feature) => this.#mayUse(feature, first),
+      hasBroken: (rule) => first.divergences.some(({ id }) => id === rule),
       note: (text) => this.notes.push(text),
     })
+    const isPhaseOver = after(Math.max(11_500, timeout))
     const course = await new Phase(workload, history, { timeout, fault, faults, shouldStop }).run(() =>
       server.isAlive(),
     )
     this.#error = course.error
     if (fault !== undefined && history.isLong)
       this.notes.push("The faults ended early, because the history grew too long.")
-    return resultsOf(this.#promises, history.lines, course, known)
+    const isLate = fault === undefined ? isPhaseOver : after(6 * timeout)
+    return resultsOf(this.#promises, history.lines, course, { known, isLate: () => isLate() || shouldStop() })
   }
 
   /** After the cleanup: writes the record, and throws the error of a fault that has failed. */

@@ -35,10 +35,10 @@ export function resultsOf(
   promises: Promises,
   lines: readonly string[],
   course: Course,
-  known: readonly string[],
+  { known, isLate }: { readonly known: readonly string[]; readonly isLate: () => boolean },
 ): Results {
   const parsed = lines.map((line) => JSON.parse(line))
-  const report = judged(lines)
+  const report = judged(lines, isLate)
   const undecided = typeof report === "string" ? report : undefined
   const { violation, others = [] } = typeof report === "string" ? ({} as Partial<HistoryReport>) : report
   const violations = violation === undefined ? [] : [violation, ...others]
@@ -76,12 +76,14 @@ export function resultsOf(
   }
 }
 
-/** The report of the judge, or why it gives no verdict. Its limit is in CPU time, so a busy machine changes no verdict. */
-function judged(lines: readonly string[]): HistoryReport | string {
+/** The report of the judge, or why it gives no verdict. Even if it is late, the judge gets the CPU time that a usual history needs. */
+function judged(lines: readonly string[], isLate: () => boolean): HistoryReport | string {
   const start = process.cpuUsage()
   const microseconds = 1_500_000 + 200 * lines.length
   try {
-    const report = judgeHistory(historyOf(lines), { shouldStop: () => process.cpuUsage(start).user > microseconds })
+    const report = judgeHistory(historyOf(lines), {
+      shouldStop: () => isLate() && process.cpuUsage(start).user > microseconds,
+    })
     return report.verdict === "undecided"
       ? "the judge is undecided. Record the history, and give it to quorate judge"
       : report

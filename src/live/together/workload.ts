@@ -11,6 +11,8 @@ export interface Assignment {
   readonly timeout: number
   /** Whether clients may use a feature of the first phase. If not, the report says why. */
   mayUse(feature: string): boolean
+  /** Whether the first phase has seen this rule broken. The history must not show the same difference again. */
+  hasBroken(rule: string): boolean
   /** Adds a sentence to the report. */
   note(text: string): void
 }

@@ -35,13 +35,15 @@ export class KafkaWorkload implements Workload {
     const { history, hasFaults, note } = this.#assignment
     this.#created = await createTopics(this.#brokers, this.#admin, deadline)
     const { config } = this.#created
-    history.describe({ config: { ...config, reset: "earliest" }, hasKip890: this.#hasKip890 })
+    history.describe({ config: { ...config, reset: "earliest" } })
     if (hasFaults && config.replicationFactor === 1) note(oneReplica)
     if (config.uncleanElection === true) note("The topic allows unclean elections, so lost records were not judged.")
   }
 
   async work(isOver: () => boolean): Promise<void> {
     const { seed, mayUse } = this.#assignment
+    const transactions = mayUse("transactions")
+    const level = this.#brokers.offer.levels["transaction.version"] ?? 0
     const link = this.#brokers.newLink()
     const stage = {
       partitions: this.#topics.partitions,
@@ -49,14 +51,16 @@ export class KafkaWorkload implements Workload {
         offsets: mayUse("offsets"),
         metadata: mayUse("metadata"),
         idempotence: mayUse("idempotence"),
-        transactions: mayUse("transactions"),
+        transactions,
         committedOffsets: mayUse("committed-offsets"),
       },
-      hasKip890: this.#hasKip890,
+      // All producers must agree on the protocol, or fencing can fail.
+      hasKip890: transactions && level >= 2 && mayUse("transactions-kip-890"),
       connect: (process: string) => this.#connect(process),
       group: (name: string) => link.group(name),
       transactionalId: (name: string) => link.named(name),
     }
+    this.#assignment.history.describe({ hasKip890: stage.hasKip890 })
     this.#clients = startClients(stage, seed, isOver)
     await this.#clients.done
   }
@@ -101,11 +105,6 @@ export class KafkaWorkload implements Workload {
   get #topics(): Topics {
     invariant(this.#created !== undefined, "clients work only on topics that exist")
     return this.#created
-  }
-
-  /** Whether the cluster has the transaction protocol of KIP-890. All producers must agree on it, or fencing can fail. */
-  get #hasKip890(): boolean {
-    return (this.#brokers.offer.levels["transaction.version"] ?? 0) >= 2
   }
 
   #connect(process: string): Router {

@@ -1,12 +1,19 @@
 import type { Address, Tls } from "../../../wire/dial.ts"
-import type { Operation } from "../../../wire/zookeeper/operations.ts"
+import type { Forms, Operation } from "../../../wire/zookeeper/operations.ts"
 import { Session, type Success } from "../../../wire/zookeeper/session.ts"
 import { addressText } from "../../url.ts"
 import type { History, Outcome } from "../history.ts"
+import { modeAt } from "./mode.ts"
 
 export interface ZooKeeperServer {
   readonly address: Address
   readonly tls?: Tls | undefined
+}
+
+export interface Habits {
+  readonly forms: Forms
+  /** The fields of answers that the history does not get. */
+  readonly hidden: readonly string[]
 }
 
 export const sessionTimeout = 3000
@@ -15,11 +22,14 @@ export const sessionTimeout = 3000
 export class ZooKeeperClient {
   readonly #history: History
   readonly #process: string | number
+  readonly #habits: Habits
   #session: Session | undefined
+  #server: ZooKeeperServer | undefined
   #requests = 0
   #isEnded = false
 
-  constructor(history: History, process: string | number) {
+  constructor(history: History, process: string | number, habits: Habits) {
+    this.#habits = habits
     this.#history = history
     this.#process = process
   }
@@ -34,6 +44,7 @@ export class ZooKeeperClient {
 
   /** Opens a session, or moves the open one to this server. */
   async connect(server: ZooKeeperServer): Promise<void> {
+    this.#server = server
     if (!this.#isEnded) await this.#connect(server)
     if (this.#isEnded) this.drop()
   }
@@ -52,7 +63,7 @@ export class ZooKeeperClient {
         onWatch: (event) => this.#history.event(this.#process, "watch", { ...event }),
         onDisconnect: () => this.#history.event(this.#process, "disconnected"),
       },
-      { create2: true, getChildren2: true, tls },
+      { ...this.#habits.forms, tls },
     )
     const request = { timeout: sessionTimeout, server: id }
     await this.#history.record<{ readonly session: string }>(this.#process, "connect", request, async () => {
@@ -69,11 +80,20 @@ export class ZooKeeperClient {
     this.#requests += 1
     const op = this.#requests
     return this.#history.record(this.#process, f, { op, ...request }, async () => {
-      const answer = (await this.#session?.call(operation)) ?? { error: "ConnectionLoss" }
+      const answer = this.#shown((await this.#session?.call(operation)) ?? { error: "ConnectionLoss" })
       if (answer.error === undefined) return { type: "ok", op, ...answer }
       const isRead = ["get", "exists", "children", "sync"].includes(f)
       return { type: answer.error === "ConnectionLoss" && !isRead ? "info" : "fail", op, ...answer }
     })
+  }
+
+  /**
+   * Whether a sync at this server must show every acknowledged write. A leader answers it like a read, and may not yet have applied a
+   * write that a follower has acknowledged (`CommitProcessor.needCommit`). A server closes its connections when its role changes.
+   */
+  async canSync(): Promise<boolean> {
+    const mode = this.#server && (await modeAt(this.#server.address, { timeout: 1000, tls: this.#server.tls }))
+    return mode === "follower" || mode === "standalone"
   }
 
   /** Loses the connection. The session lives on until it expires. */
@@ -94,5 +114,9 @@ export class ZooKeeperClient {
     await this.#history.record(this.#process, "close", {}, async () => ({
       type: (await session.close()) ? "ok" : "info",
     }))
+  }
+
+  #shown<Answer extends { readonly error?: string }>(answer: Answer): Answer {
+    return JSON.parse(JSON.stringify(answer, (name, value) => (this.#habits.hidden.includes(name) ? undefined : value)))
   }
 }

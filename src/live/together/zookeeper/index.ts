@@ -1,11 +1,13 @@
+import { listed } from "../../../trace/text.ts"
 import type { Address, Tls } from "../../../wire/dial.ts"
+import type { Forms } from "../../../wire/zookeeper/operations.ts"
 import type { Leader } from "../../options.ts"
 import { addressText } from "../../url.ts"
 import type { Deadline } from "../deadline.ts"
 import type { Outcome } from "../history.ts"
 import { pick } from "../random.ts"
 import type { Assignment, Workload } from "../workload.ts"
-import { ZooKeeperClient, type ZooKeeperServer } from "./client.ts"
+import { type Habits, ZooKeeperClient, type ZooKeeperServer } from "./client.ts"
 import { modeAt } from "./mode.ts"
 import { work } from "./work.ts"
 
@@ -13,6 +15,7 @@ import { work } from "./work.ts"
 export interface Place {
   readonly addresses: readonly Address[]
   readonly tls?: Tls | undefined
+  readonly forms: Forms
   /** A node that does not exist yet. Its parent does. */
   readonly root: string
 }
@@ -21,17 +24,36 @@ const oneServer =
   "The URL names one server. ZooKeeper writes each change to the disk before it acknowledges it, so even one server must lose " +
   "nothing, unless it runs with forceSync=no and its machine loses power."
 
+/** The fields of answers, with the rules of the first phase about them. The judge stops at the first wrong field. */
+const rulesAbout = {
+  zxid: ["answers-carry-the-newest-zxid", "multi-has-one-zxid", "zxids-rise"],
+  czxid: ["czxid-names-the-create", "multi-has-one-zxid"],
+  mzxid: ["mzxid-names-the-last-set", "multi-has-one-zxid"],
+  pzxid: ["pzxid-names-the-last-child-change", "multi-has-one-zxid"],
+  cversion: ["cversion-counts-child-changes"],
+  numChildren: ["num-children-counts-children"],
+}
+
 /** Four sessions that work on the same few nodes. */
 export class ZooKeeperWorkload implements Workload {
   readonly #servers: readonly ZooKeeperServer[]
   readonly #root: string
   readonly #assignment: Assignment
+  readonly #habits: Habits
   readonly #clients: ZooKeeperClient[] = []
 
-  constructor({ addresses, tls, root }: Place, assignment: Assignment) {
+  constructor({ addresses, tls, forms, root }: Place, assignment: Assignment) {
     this.#servers = addresses.map((address) => ({ address, tls }))
     this.#root = root
     this.#assignment = assignment
+    const hidden = Object.entries(rulesAbout).flatMap(([field, rules]) =>
+      rules.some(assignment.hasBroken) ? field : [],
+    )
+    this.#habits = { forms: { ...forms, create2: forms.create2 === true && assignment.mayUse("create2") }, hidden }
+    if (hidden.length > 0)
+      assignment.note(
+        `The history of the concurrent clients has no ${listed(hidden, "or")}, because of the divergences above.`,
+      )
   }
 
   async prepare(deadline: Deadline): Promise<void> {
@@ -47,7 +69,7 @@ export class ZooKeeperWorkload implements Workload {
     const { seed, mayUse } = this.#assignment
     const uses = {
       multi: mayUse("multi"),
-      watches: mayUse("watches"),
+      watches: mayUse("watches") && mayUse("resumed-watches"),
       ephemeral: mayUse("ephemeral"),
       sequential: mayUse("sequential"),
       sessions: mayUse("sessions"),
@@ -85,7 +107,8 @@ export class ZooKeeperWorkload implements Workload {
       const synced = await client.run({ f: "sync", path: this.#root })
       return synced.type === "ok" ? readTree(client, this.#root) : synced
     }
-    await Promise.all(this.#servers.map((server) => this.#visit(server, deadline, read)))
+    // One after the other, because a session that begins or ends is a write, and a final read must miss none.
+    for (const server of this.#servers) await this.#visit(server, deadline, read)
   }
 
   close(): void {
@@ -93,7 +116,7 @@ export class ZooKeeperWorkload implements Workload {
   }
 
   #client(process: string | number): ZooKeeperClient {
-    const client = new ZooKeeperClient(this.#assignment.history, process)
+    const client = new ZooKeeperClient(this.#assignment.history, process, this.#habits)
     this.#clients.push(client)
     return client
   }

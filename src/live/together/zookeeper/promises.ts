@@ -8,7 +8,7 @@ interface ZooKeeperLine extends Line {
   readonly sequential?: boolean
   readonly operations?: readonly ZooKeeperLine[]
   readonly zxid?: string
-  readonly stat?: { readonly ephemeralOwner: string }
+  readonly stat?: { readonly ephemeralOwner: string; readonly cversion?: number; readonly numChildren?: number }
 }
 
 type Answered = Operation<ZooKeeperLine>
@@ -26,14 +26,21 @@ const about: Readonly<Record<string, readonly [source: string, isJudged: (one: A
   ],
   "syncs-are-fresh": [
     `${guide}, Consistency Guarantees`,
-    (one) => isRead(one) && one.previous !== undefined && succeeded(one.previous, "sync"),
+    (one) =>
+      isRead(one) &&
+      one.previous !== undefined &&
+      succeeded(one.previous, "sync") &&
+      one.previous.answer.zxid !== undefined,
   ],
   "sequential-names-are-new": [
     `${guide}, Sequence Nodes`,
     (one) => isWrite(one) && (one.request.operations ?? [one.request]).some(({ sequential }) => sequential),
   ],
   "acknowledged-writes-survive": [`${guide}, Reliability`, (one) => isRead(one) && one.request.final === true],
-  "parents-count-their-children": [`${guide}, ZooKeeper Stat Structure`, ({ answer }) => answer.stat !== undefined],
+  "parents-count-their-children": [
+    `${guide}, ZooKeeper Stat Structure`,
+    ({ answer: { stat } }) => (stat?.cversion ?? stat?.numChildren) !== undefined,
+  ],
   "requests-keep-their-order": [
     `${guide}, Sequential Consistency`,
     (one) => one.wasPipelined && (isRead(one) || isWrite(one)),
@@ -43,7 +50,7 @@ const about: Readonly<Record<string, readonly [source: string, isJudged: (one: A
     `${guide}, Ephemeral Nodes`,
     ({ answer }) => (answer.stat?.ephemeralOwner ?? "0x0") !== "0x0",
   ],
-  "zxids-tell-the-order": [`${guide}, Time in ZooKeeper`, isWrite],
+  "zxids-tell-the-order": [`${guide}, Time in ZooKeeper`, (one) => isWrite(one) && one.answer.zxid !== undefined],
   "writes-have-one-order": [`${guide}, Consistency Guarantees`, (one) => isRead(one) || isWrite(one)],
 }
 

@@ -27,7 +27,7 @@ export interface Step {
   readonly own: "set" | "delete" | "create" | "child" | undefined
   /** Whether the client sends its next request without waiting for the answer to this one. */
   readonly isPipelined: boolean
-  /** Whether the client cuts its connection before the answer comes, and sends the request again. */
+  /** Whether the client cuts its connection before the answer comes, and sends the request again with a new value. */
   readonly isCut: boolean
   readonly server: number
   readonly pause: number
@@ -57,7 +57,7 @@ export const steps: fc.Arbitrary<Step> = fc.record({
   watch: fc.boolean(),
   own: weighted([3, undefined], [1, "set"], [2, "delete"], [1, "create"], [2, "child"]),
   isPipelined: weighted([2, false], [1, true]),
-  isCut: weighted([24, false], [1, true]),
+  isCut: weighted([14, false], [1, true]),
   server: fc.nat(),
   pause: fc.integer({ min: 5, max: 60 }),
 })
@@ -131,6 +131,7 @@ export function within(uses: Uses, drawn: Step): Step {
     ephemeral: drawn.ephemeral && uses.ephemeral,
     sequential: drawn.sequential && uses.sequential,
     watch: drawn.watch && uses.watches,
-    isCut: drawn.isCut && uses.sessions,
+    // A multi or a sequential node without an answer leaves the judge too many orders to try.
+    isCut: drawn.isCut && uses.sessions && drawn.f !== "multi" && !drawn.sequential,
   }
 }

@@ -1,9 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import type { Operation } from "../../../wire/zookeeper/operations.ts"
 import { after } from "../deadline.ts"
 import { endless, pick } from "../random.ts"
 import { sessionTimeout, type ZooKeeperClient, type ZooKeeperServer } from "./client.ts"
-import { operationOf, steps, type Uses, within } from "./steps.ts"
+import { operationOf, type Step, steps, type Uses, within } from "./steps.ts"
 
 export interface Work {
   readonly seed: number
@@ -23,13 +22,13 @@ export async function work(
   { seed, name, servers, root, uses, mayExpire, isOver }: Work,
 ): Promise<void> {
   let written = 0
-  let unanswered: Operation | undefined
+  let unanswered: Step | undefined
   const open: Promise<unknown>[] = []
   for (const drawn of endless(steps, seed)) {
-    const next = within(uses, drawn)
+    const next: Step = unanswered ?? within(uses, drawn)
     const isRequest = next.f !== "move" && next.f !== "close" && next.f !== "expire"
     if (open.length === 0) await sleep(next.pause)
-    if (!isRequest || !client.isConnected || isOver()) await Promise.all(open.splice(0))
+    if (!isRequest || next.isCut || !client.isConnected || isOver()) await Promise.all(open.splice(0))
     for (let server = next.server; !client.isConnected && !isOver(); server += 1) {
       await client.connect(pick(servers, server))
       if (!client.isConnected) await sleep(200)
@@ -40,10 +39,9 @@ export async function work(
       client.drop()
       const isExpired = after(next.f === "expire" && mayExpire ? 1.5 * sessionTimeout : 0)
       while (!isExpired() && !isOver()) await sleep(20)
-    } else {
-      const operation: Operation = unanswered ?? operationOf(next, root, `${name}.${++written}`)
-      open.push(client.run(operation))
-      unanswered = next.isCut ? operation : undefined
+    } else if (next.f !== "sync" || (await client.canSync())) {
+      open.push(client.run(operationOf(next, root, `${name}.${++written}`)))
+      unanswered = next.isCut ? { ...next, isCut: false } : undefined
       if (next.isCut) client.drop()
       if (!next.isPipelined) await Promise.all(open.splice(0))
     }

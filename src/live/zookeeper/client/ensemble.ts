@@ -66,7 +66,11 @@ class Ensemble implements Server<Offer> {
   together(assignment: Assignment): Workload {
     const { addresses, reach } = this.#dialer
     const root = this.#roots.claim(this.#roots.newName())
-    return new ZooKeeperWorkload({ addresses, tls: reach.access.tls, root }, assignment)
+    const { create2, getChildren2 } = this.offer
+    return new ZooKeeperWorkload(
+      { addresses, tls: reach.access.tls, forms: { create2, getChildren2 }, root },
+      assignment,
+    )
   }
 
   async isAlive(): Promise<boolean> {

@@ -31,16 +31,18 @@ export async function readPartition(
   lag: number,
   deadline: Deadline,
 ): Promise<void> {
-  const last = { partition, offset: (await writeOne(router, partition, deadline)).offset }
+  let { offset: last } = await writeOne(router, partition, deadline)
   const what = `a read of ${partition}`
   let isWhole = true
   for (const isolation of ["read_uncommitted", "read_committed"] as const) {
     const { next } = await deadline.insist(what, () =>
       router.client.recordWork("fetch", { partition, offset: 0, isolation, final }, () =>
-        fetchAll(router, last, isolation, lag),
+        fetchAll(router, { partition, offset: last }, isolation, lag),
       ),
     )
-    isWhole &&= next > last.offset
+    isWhole &&= next > last
+    // A write that got no answer may have come even later.
+    last = Math.max(last, next - 1)
   }
   if (!isWhole) return
 
@@ -50,8 +52,8 @@ export async function readPartition(
     // The final poll comes only at the end, because an earlier one may bring nothing but aborted records.
     for (let from = -1; from < consumer.positionIn(partition); ) {
       from = consumer.positionIn(partition)
-      const answer = await consumer.poll(1000, from > last.offset ? { final } : {})
-      if (answer.type !== "ok" || from > last.offset) return answer
+      const answer = await consumer.poll(1000, from > last ? { final } : {})
+      if (answer.type !== "ok" || from > last) return answer
     }
     return { type: "ok" }
   })

@@ -1,0 +1,253 @@
+import { errorCode } from "../../../src/wire/kafka/errors.ts"
+import { type Batch, newBatch } from "../../../src/wire/kafka/records/batch.ts"
+import { readBatches, writeBatches } from "../../../src/wire/kafka/records.ts"
+import {
+  acknowledged,
+  editAnswer,
+  editBatches,
+  editRecords,
+  editRequest,
+  fetched,
+  type Hooks,
+  type Request,
+  type WrongServer,
+  written,
+} from "../wrong-server.ts"
+
+/** A wrong server for the second phase. One that `restarts` is tested with a fault, which sets `hasRestarted`. */
+export interface ConcurrentWrongServer extends Pick<WrongServer, "rule" | "wrong"> {
+  readonly restarts?: boolean
+  hooks(machine: { readonly hasRestarted: boolean }): Hooks
+}
+
+const batchesIn = (request: Request<"Produce">): readonly Batch[] =>
+  written(request).flatMap(({ records }) => readBatches(records))
+const valuesIn = (request: Request<"Produce">): readonly string[] =>
+  batchesIn(request).flatMap(({ records }) => records.map(({ value }) => `${value}`))
+const isPlain = (request: Request<"Produce">): boolean => batchesIn(request).every(({ producer }) => producer.id < 0n)
+
+const backwards = (batch: Batch): Batch => ({
+  ...batch,
+  records: batch.records.map((record, index) => ({ ...record, value: batch.records.at(-1 - index)?.value ?? null })),
+})
+
+/** A hook for fetches that leaves out the records with some values. */
+const hiding = (isHidden: (value: string) => boolean): NonNullable<Hooks["Fetch"]> =>
+  editAnswer((answer) => editRecords(fetched(answer), (record) => (isHidden(`${record.value}`) ? [] : record)))
+
+const logs: readonly ConcurrentWrongServer[] = [
+  {
+    rule: "acknowledged-records-survive",
+    wrong: "loses a write that follows one of another client, and gives it the same offset",
+    hooks() {
+      const last = new Map<unknown, { readonly socket: unknown; readonly baseOffset: number }>()
+      return {
+        async Produce({ request, socket, forward }) {
+          const index = written(request)[0]?.index ?? 0
+          const before = last.get(index)
+          last.delete(index)
+          if (before !== undefined && before.socket !== socket && isPlain(request))
+            return {
+              responses: [{ name: request.topicData[0]?.name ?? "", partitionResponses: [{ index, ...before }] }],
+            }
+          const answer = await forward()
+          for (const { baseOffset } of acknowledged(answer)) last.set(index, { socket, baseOffset })
+          return answer
+        },
+      }
+    },
+  },
+  {
+    rule: "acknowledged-records-survive",
+    wrong: "loses its last 20 records at a restart",
+    restarts: true,
+    hooks(machine) {
+      let last: readonly string[] = []
+      return {
+        Produce: editRequest((request) => {
+          if (!machine.hasRestarted) last = [...last, ...valuesIn(request)].slice(-20)
+        }),
+        Fetch: hiding((value) => machine.hasRestarted && last.includes(value)),
+      }
+    },
+  },
+  {
+    rule: "cluster-serves-again",
+    wrong: "elects no leader after a restart",
+    restarts: true,
+    hooks: (machine) => ({
+      Metadata: editAnswer(({ topics }) => {
+        if (machine.hasRestarted)
+          for (const partition of topics.flatMap(({ partitions }) => partitions)) partition.leaderId = -1
+      }),
+    }),
+  },
+  {
+    rule: "consumers-read-what-stays",
+    wrong: "shows a record with acks=1 once, and then loses it",
+    hooks() {
+      const reads = new Map<string, number>()
+      return {
+        Produce: editRequest((request) => {
+          if (request.acks !== -1) for (const value of valuesIn(request)) reads.set(value, 0)
+        }),
+        Fetch: hiding((value) => {
+          const before = reads.get(value)
+          if (before !== undefined) reads.set(value, before + 1)
+          return (before ?? 0) > 0
+        }),
+      }
+    },
+  },
+  {
+    rule: "consumers-read-what-was-sent",
+    wrong: "writes a batch of three records, and then refuses it",
+    hooks: () => ({
+      Produce: editAnswer((answer, { request }) => {
+        if (isPlain(request) && valuesIn(request).length === 3)
+          for (const partition of acknowledged(answer)) partition.errorCode = errorCode("MESSAGE_TOO_LARGE")
+      }),
+    }),
+  },
+  {
+    rule: "records-appear-once",
+    wrong: "does not know idempotent producers",
+    hooks: () => ({
+      Produce: editRequest((request) =>
+        editBatches(written(request), (batch) => (batch.kind === "plain" ? newBatch(batch.records) : batch)),
+      ),
+    }),
+  },
+  {
+    rule: "records-keep-their-order",
+    wrong: "stores a batch with acks=1 backwards",
+    hooks: () => ({
+      Produce: editRequest((request) => request.acks === -1 || editBatches(written(request), backwards)),
+    }),
+  },
+  {
+    rule: "sequences-are-in-order",
+    wrong: "stores the batch of an idempotent producer backwards, and names no offset",
+    hooks: () => ({
+      async Produce({ request, forward }) {
+        if (isPlain(request)) return forward()
+        editBatches(written(request), backwards)
+        const answer = await forward()
+        for (const partition of acknowledged(answer)) partition.baseOffset = -1
+        return answer
+      },
+    }),
+  },
+  {
+    rule: "logs-have-no-gaps",
+    wrong: "spends an offset behind each batch",
+    hooks: () => ({
+      Produce: editRequest(
+        (request) =>
+          isPlain(request) &&
+          editBatches(written(request), ({ records }) =>
+            newBatch([...records, { timestamp: Date.now(), value: "gap" }]),
+          ),
+      ),
+      Fetch: hiding((value) => value === "gap"),
+    }),
+  },
+  {
+    rule: "one-leader-per-epoch",
+    wrong: "stamps batches with a leader epoch when they are read",
+    hooks() {
+      let leaderEpoch = 0
+      return {
+        Fetch: editAnswer((answer) => {
+          leaderEpoch += 1
+          editBatches(fetched(answer), (batch) => ({ ...batch, leaderEpoch }))
+        }),
+      }
+    },
+  },
+  {
+    rule: "polls-go-forward",
+    wrong: "sends the batches of a fetch twice",
+    hooks: () => ({ Fetch: editAnswer((answer) => editBatches(fetched(answer), (batch) => [batch, batch])) }),
+  },
+  {
+    rule: "polls-skip-nothing",
+    wrong: "answers a fetch with its newest batch only",
+    hooks: () => ({
+      Fetch: editAnswer((answer) => {
+        for (const partition of fetched(answer))
+          partition.records = writeBatches(readBatches(partition.records).slice(-1))
+      }),
+    }),
+  },
+]
+
+const transactions: readonly ConcurrentWrongServer[] = [
+  {
+    rule: "only-committed-is-visible",
+    wrong: "lists no aborted transactions",
+    hooks: () => ({
+      Fetch: editAnswer((answer) => {
+        for (const partition of fetched(answer)) partition.abortedTransactions = []
+      }),
+    }),
+  },
+  {
+    rule: "one-outcome",
+    wrong: "writes an abort marker for each transaction into one partition",
+    hooks: () => ({
+      Fetch: editAnswer((answer, { request }) => {
+        const partitions = fetched(answer).filter(
+          ({ partitionIndex }) => request.isolationLevel === 1 && partitionIndex === 2,
+        )
+        editBatches(partitions, (batch) => (batch.kind === "transactional" ? [] : batch))
+      }),
+    }),
+  },
+  {
+    rule: "transactions-end",
+    wrong: "never moves the last stable offset beyond a transaction",
+    hooks: () => ({
+      Fetch: editAnswer((answer, { request }) => {
+        const partitions = fetched(answer).filter(
+          ({ partitionIndex }) => request.isolationLevel === 1 && partitionIndex === 2,
+        )
+        editBatches(partitions, (batch) => (batch.firstOffset < 5 ? batch : []))
+      }),
+    }),
+  },
+  {
+    rule: "successors-fence",
+    wrong: "acknowledges the commit of a fenced producer",
+    hooks: () => ({
+      EndTxn: editAnswer((answer) => {
+        if (answer.errorCode === errorCode("PRODUCER_FENCED")) answer.errorCode = 0
+      }),
+    }),
+  },
+  {
+    rule: "processed-once",
+    wrong: "stores too high an offset for a transaction",
+    hooks: () => ({
+      TxnOffsetCommit: editRequest(({ topics }) => {
+        for (const partition of topics.flatMap(({ partitions }) => partitions)) partition.committedOffset += 1000
+      }),
+    }),
+  },
+  {
+    rule: "committed-offsets-were-sent",
+    wrong: "adds one to each committed offset",
+    hooks: () => ({
+      OffsetCommit: editRequest(({ topics }) => {
+        for (const partition of topics.flatMap(({ partitions }) => partitions)) partition.committedOffset += 1
+      }),
+    }),
+  },
+  {
+    rule: "acknowledged-offsets-survive",
+    wrong: "acknowledges offsets, and stores none",
+    hooks: () => ({ OffsetCommit: ({ request }) => ({ topics: request.topics }) }),
+  },
+]
+
+export const concurrentWrongServers: readonly ConcurrentWrongServer[] = [...logs, ...transactions]

@@ -52,7 +52,7 @@ export const wrongProtocol: readonly WrongServer[] = [
   unanswering("answers with a wrong id", /correlation id -7/, {
     Produce: editBytes((bytes) => withLength(int32(-7), bytes.subarray(8))),
   }),
-  unanswering("answers nonsense", /cannot be read: Produce v\d+: /, {
+  unanswering("answers nonsense", /a message that cannot be read/, {
     Produce: editBytes((bytes) => withLength(bytes.subarray(4, 8), Buffer.alloc(100, 0xff))),
   }),
   unanswering("sends a field too many", /4 bytes after the last field/, {

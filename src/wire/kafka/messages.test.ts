@@ -68,8 +68,8 @@ describe.each(Object.keys(apis) as Api[])("each version of %s", (api) => {
 })
 
 test.each([
-  ["is cut off", 0, "0000 0000", "SaslAuthenticate v0: authBytes: expected 4 bytes, found 0"],
-  ["goes on", 0, "0000 ffff 00000000 00", "SaslAuthenticate v0: found 1 byte after the last field"],
+  ["is cut off", 0, "0000 0000", "authBytes: expected 4 bytes, found 0"],
+  ["goes on", 0, "0000 ffff 00000000 00", "found 1 byte after the last field"],
   ["has a negative length", 0, "0000 fffe", "errorMessage: a length is -2"],
   ["has a huge length", 0, "0000 ffff 7fffffff", "authBytes: expected 2147483647 bytes, found 0"],
   ["has a null in place of bytes", 0, "0000 ffff ffffffff", "authBytes: it is null"],

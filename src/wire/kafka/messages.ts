@@ -94,7 +94,7 @@ export function readAnswer<A extends Api>(api: A, version: number, bytes: Buffer
     return readStruct(from, apis[api].answer, reading)
   }
   const isRefusal = api === "ApiVersions" && bytes.length >= 2 && bytes.readInt16BE() !== 0
-  return within(`${api} v${version}`, () => (isRefusal ? readRefusal(bytes) : readAll(bytes, read))) as Answers[A]
+  return (isRefusal ? readRefusal(bytes) : readAll(bytes, read)) as Answers[A]
 }
 
 /** Kafka refuses a version of `ApiVersions` in version 0 (KIP-511). Other servers have other forms, which begin with the error too. */

@@ -3,11 +3,12 @@ import { History } from "../src/live/together/history.ts"
 import type { Partition } from "../src/live/together/kafka/calls/call.ts"
 import { fetchFrom, produce } from "../src/live/together/kafka/calls/logs.ts"
 import { KafkaClient } from "../src/live/together/kafka/client.ts"
+import { surviveLive } from "../src/survive/survive-live.ts"
 import { inSync } from "./kafka/roles.ts"
 import { KafkaCluster } from "./servers/kafka-cluster.ts"
 import { quick } from "./servers/kafka-settings.ts"
 import { ZooKeeperEnsemble } from "./servers/zookeeper-ensemble.ts"
-import { predicted } from "./survive/predictions.ts"
+import { expectSameLive, predicted } from "./survive/predictions.ts"
 import { waitFor } from "./waiting.ts"
 
 let ensemble: ZooKeeperEnsemble
@@ -69,6 +70,11 @@ const canCreate = (name: string, minInsyncReplicas: number, seconds = patience.f
     return (metadata?.topics[0]?.partitions[0]?.leaderId ?? -1) >= 0
   })
 
+test("the running cluster gets the answers of its files", async () => {
+  await Promise.all(["one", "two"].map((topic) => inSync(cluster, topic, 1)))
+  await expectSameLive(cluster, ["1 broker", "2 ZooKeeper servers"])
+})
+
 test("two of four ZooKeeper servers are down: writes go on, and no topic can be created", async () => {
   const down = ["zookeeper-3", "zookeeper-4"]
   await Promise.all(down.map((server) => ensemble.processes.kill(server)))
@@ -93,6 +99,8 @@ test("one of three brokers is down: writes go on, and no topic with three copies
     newTopics,
   })
   expect({ writes, newTopics }).toEqual({ writes: true, newTopics: false })
+  const { requirements } = await surviveLive(cluster.url, { events: 1, timeout: 60, require: ["broker 2"] })
+  expect(requirements).toMatchObject([{ broken: "writes", topics: expect.arrayContaining(["two"]) }])
 })
 
 test("two of three brokers are down: writes stop with min.insync.replicas=2, and go on with 1", async () => {

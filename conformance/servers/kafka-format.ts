@@ -13,7 +13,7 @@ function newId(): string {
 
 /** Formats the disks of a cluster with KRaft, and returns the id of each disk. */
 export async function format(
-  { brokers, controllers, hasDynamicQuorum = false, features = {} }: ClusterPlan,
+  { brokers, controllers, hasDynamicQuorum = false, features = {}, scramUsers = [] }: ClusterPlan,
   processes: ServerProcesses,
   ports: ClusterPorts,
   java: readonly string[],
@@ -29,7 +29,8 @@ export async function format(
   const quorum = hasDynamicQuorum ? ["--initial-controllers", voters.join(",")] : []
   const settings = join(home(first), "server.properties")
   const tool = ["kafka.tools.StorageTool", "format", "--cluster-id", newId(), "--config", settings]
-  await promisify(execFile)("java", [...java, ...tool, ...levels, ...quorum])
+  const users = scramUsers.flatMap((user) => ["--add-scram", user])
+  await promisify(execFile)("java", [...java, ...tool, ...levels, ...quorum, ...users])
 
   // A format costs seconds, and the results differ in two lines. So the others get copies.
   const meta = readFileSync(join(home(first), "data/meta.properties"), "utf8")

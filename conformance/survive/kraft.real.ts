@@ -5,7 +5,7 @@ import type { Settings } from "../servers/server-processes.ts"
 import { waitFor } from "../waiting.ts"
 import { Application, partitions, topic } from "./application.ts"
 import { atRest, eventually, goesOn, leadersOf } from "./observations.ts"
-import { type Columns, predicted } from "./predictions.ts"
+import { type Columns, expectSameLive, predicted } from "./predictions.ts"
 
 /** Starts nodes that are both brokers and controllers. */
 const start = (release: KafkaRelease, nodes: readonly number[], settings: Settings): Promise<KafkaCluster> =>
@@ -78,6 +78,9 @@ describe.each(clusters)(
       expect(observed).toMatchObject({ groups: offsets === 3, transactions: transactionLog === 3 })
       expect(predicted(cluster, fails)).toEqual(observed)
     }
+
+    test("the running cluster gets the answers of its files", () =>
+      expectSameLive(cluster, ["1 broker", "rolling restart"]))
 
     test("1 broker: the active controller is killed", async () => {
       const controller = await waitFor("an active controller", () => cluster.controller())

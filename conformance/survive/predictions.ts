@@ -1,3 +1,5 @@
+import { expect } from "vitest"
+import { surviveLive } from "../../src/survive/survive-live.ts"
 import { quorate } from "../../test/toy-io.ts"
 import type { KafkaCluster } from "../servers/kafka-cluster.ts"
 
@@ -26,4 +28,12 @@ export function predicted(cluster: KafkaCluster, fails: string, ...options: read
   if (row === undefined) throw new Error(`quorate survive has no row "${fails}".`)
   const { writes, reads, newTopics, groups, transactions, keepsRecords } = row.outcome
   return { writes, reads, newTopics, groups, transactions, keepsRecords }
+}
+
+/** The running cluster shows its release and its quorum, and gets the table that its files get. */
+export async function expectSameLive(cluster: KafkaCluster, fails: readonly string[]): Promise<void> {
+  const { rows, cluster: read, settings } = await surviveLive(cluster.url, { events: 1, timeout: 60 })
+  expect(settings.notes).toEqual([])
+  expect(cluster.plan.release).toContain(read.profiles?.kafka)
+  for (const one of fails) expect(rows.find((row) => row.fails === one)?.outcome).toMatchObject(predicted(cluster, one))
 }

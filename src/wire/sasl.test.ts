@@ -1,0 +1,57 @@
+import { expect, test } from "vitest"
+import { readRequest, writeAnswer } from "../../conformance/live/server-side.ts"
+import { fakeBroker, listening } from "../../test/fake-broker.ts"
+import { readAccess } from "./client-properties/read-access.ts"
+import { Connection } from "./kafka/connection.ts"
+import { errorCode } from "./kafka/errors.ts"
+import { messagesOf } from "./message-socket.ts"
+
+function optionsFor(mechanism: string, password = "hunter2") {
+  const settings = { "sasl.mechanism": mechanism, "sasl.username": "ann", "sasl.password": password }
+  return { timeout: 600_000, ...readAccess("kafka", { "security.protocol": "SASL_PLAINTEXT", ...settings }, {}) }
+}
+
+test.each([
+  ["r=NONCE1,s=c2FsdA==,i=4096", "v=AAAA", /signature is wrong/],
+  ["r=NONCE1,s=c2FsdA==,i=4096", "", /signature is wrong/],
+  ["r=NONCE1,s=c2FsdA==,i=4096", "e=invalid-proof", /refused the user name or the password/],
+  ["r=NONCE1,s=c2FsdA==,i=2000000000", "", /4096 to 100000 SCRAM iterations/],
+  ["r=NONCE1,s=c2FsdA==,i=1", "", /4096 to 100000 SCRAM iterations/],
+  ["r=other,s=c2FsdA==,i=4096", "", /does not fit our request/],
+])("SCRAM refuses a server that says %s and then %s", async (first, last, says) => {
+  const { address } = await fakeBroker({
+    SaslHandshake: () => ({}),
+    SaslAuthenticate: ({ request }) => {
+      const nonce = /^n,,n=ann,r=(.*)$/.exec(String(request.authBytes))?.[1]
+      return { authBytes: Buffer.from(nonce === undefined ? last : first.replace("NONCE", nonce)) }
+    },
+  })
+  await expect(Connection.open(address, optionsFor("SCRAM-SHA-256"))).rejects.toThrow(says)
+})
+
+test("a refusal that repeats the password is not quoted", async () => {
+  const { address } = await fakeBroker({
+    SaslHandshake: () => ({}),
+    SaslAuthenticate: ({ request }) => ({
+      errorCode: errorCode("SASL_AUTHENTICATION_FAILED"),
+      errorMessage: String(request.authBytes),
+    }),
+  })
+  await expect(Connection.open(address, optionsFor("PLAIN"))).rejects.toThrow(/^[a-z ]+ or the password$/)
+})
+
+test("after SaslHandshake v0 the tokens are bare, and a closed connection is a refusal", async () => {
+  const apiKeys = [{ apiKey: 17, minVersion: 0, maxVersion: 0 }]
+  const address = await listening((socket) => {
+    const serve = async (): Promise<void> => {
+      for await (const message of messagesOf(socket))
+        if (String(message) === "\0ann\0hunter2") socket.write(Buffer.alloc(4))
+        else socket.write(writeAnswer(readRequest(message), { apiKeys }))
+    }
+    serve().catch(() => socket.destroy())
+  })
+  const connection = await Connection.open(address, optionsFor("PLAIN"))
+  expect(connection.isOpen).toBe(true)
+  connection.close()
+  await expect(Connection.open(address, optionsFor("PLAIN", "other"))).rejects.toThrow("or the password")
+})

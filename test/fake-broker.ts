@@ -1,0 +1,55 @@
+import { once } from "node:events"
+import { type AddressInfo, createServer, type Socket } from "node:net"
+import { onTestFinished } from "vitest"
+import { type Received, readRequest, writeAnswer } from "../conformance/live/server-side.ts"
+import type { Address } from "../src/wire/dial.ts"
+import type { Struct } from "../src/wire/kafka/codec.ts"
+import { type Answers, type Api, apis, type Requests } from "../src/wire/kafka/messages.ts"
+import { messagesOf } from "../src/wire/message-socket.ts"
+
+export interface Call<A extends Api = Api> extends Omit<Received, "request"> {
+  readonly request: Required<Requests[A]>
+  readonly socket: Socket
+}
+
+/** An answer, other bytes, or nothing. */
+export type Handlers = {
+  readonly [api in Api]?: (call: Call<api>) => Partial<Answers[api]> | Struct | Buffer | undefined
+}
+
+export interface FakeBroker {
+  readonly address: Address
+  readonly url: string
+  readonly received: readonly Received[]
+}
+
+/** A server on loopback that ends with the test. */
+export async function listening(serve: (socket: Socket) => void): Promise<Address> {
+  const server = createServer({ noDelay: true }, (socket) => serve(socket.on("error", () => {})))
+  onTestFinished(() => void server.close())
+  await once(server.listen(0, "127.0.0.1"), "listening")
+  return { host: "127.0.0.1", port: (server.address() as AddressInfo).port }
+}
+
+/** An offer of all our versions of some APIs. */
+export const offerOf = (names: readonly string[]): Pick<Answers["ApiVersions"], "apiKeys"> => ({
+  apiKeys: names
+    .map((name) => apis[name as Api])
+    .map(({ key, versions: [minVersion, maxVersion] }) => ({ apiKey: key, minVersion, maxVersion })),
+})
+
+/** A broker that offers the APIs for which it has a handler. */
+export async function fakeBroker(given: Handlers): Promise<FakeBroker> {
+  const handlers = { ApiVersions: () => offerOf(Object.keys(given)), ...given }
+  const received: Received[] = []
+  const serve = async (socket: Socket): Promise<void> => {
+    for await (const message of messagesOf(socket)) {
+      const call = readRequest(message)
+      received.push(call)
+      const reply = handlers[call.api]?.({ ...call, socket } as never)
+      if (reply !== undefined) socket.write(Buffer.isBuffer(reply) ? reply : writeAnswer(call, reply))
+    }
+  }
+  const address = await listening((socket) => void serve(socket).catch(() => socket.destroy()))
+  return { address, url: `kafka://127.0.0.1:${address.port}`, received }
+}

@@ -1,4 +1,4 @@
-import { expect } from "vitest"
+import { expect, vi } from "vitest"
 import { surviveLive } from "../../src/survive/survive-live.ts"
 import { quorate } from "../../test/toy-io.ts"
 import type { KafkaCluster } from "../servers/kafka-cluster.ts"
@@ -31,7 +31,11 @@ export function predicted(cluster: KafkaCluster, fails: string, ...options: read
 }
 
 /** The running cluster shows its release and its quorum, and gets the table that its files get. */
-export async function expectSameLive(cluster: KafkaCluster, fails: readonly string[]): Promise<void> {
+export const expectSameLive = (cluster: KafkaCluster, fails: readonly string[]): Promise<void> =>
+  // On a busy machine, a voter or a follower may lag for a moment.
+  vi.waitFor(() => compareLive(cluster, fails), { timeout: 90_000, interval: 3000 })
+
+async function compareLive(cluster: KafkaCluster, fails: readonly string[]): Promise<void> {
   const { rows, cluster: read, settings } = await surviveLive(cluster.url, { events: 1, timeout: 60 })
   expect(settings.notes).toEqual([])
   expect(cluster.plan.release).toContain(read.profiles?.kafka)

@@ -18,8 +18,7 @@ beforeAll(async () => {
   makeStores(folder)
   writePemFiles()
   // The cluster takes the first three.
-  ;[, ports.PLAINTEXT = 0, , ports.SSL = 0, ports.SASL_PLAINTEXT = 0, ports.SASL_SSL = 0] =
-    await freePorts(6)
+  ;[, ports.PLAINTEXT = 0, , ports.SSL = 0, ports.SASL_PLAINTEXT = 0, ports.SASL_SSL = 0] = await freePorts(6)
   const module = (name: string): string => `org.apache.kafka.common.security.${name}LoginModule required`
   const plainUsers = `${module("plain.Plain")} user_ann="ann-secret" user_guest="guest-secret";`
   cluster = await KafkaCluster.start({

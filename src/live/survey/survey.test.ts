@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { type FakeBroker, fakeBroker, type Handlers, listening, offerOf } from "../../../test/fake-broker.ts"
+import { isThorough } from "../../../test/thorough.ts"
 import { fileIn, quorate, quorateLive, toyRoot } from "../../../test/toy-io.ts"
 import { survive } from "../../survive/survive.ts"
 import { surviveLive } from "../../survive/survive-live.ts"
@@ -85,8 +86,8 @@ test("advertised addresses are used only if that is allowed", async () => {
   expect(await notesOf(url, { allowAdvertised: true })).not.toContain("were not read")
 })
 
-test("20,000 partitions are read with their eligible leader replicas, a page at a time", async () => {
-  const partitions = Array.from({ length: 10 }, (_, index) => partition(index, [1]))
+test("a large cluster is read with their eligible leader replicas, a page at a time", async () => {
+  const partitions = Array.from({ length: isThorough ? 25 : 1 }, (_, index) => partition(index, [1]))
   const topics = Array.from({ length: 2000 }, (_, index) => ({ name: `t${index + 1000}`, partitions }))
   const detailed = partitions.map((one) => ({ ...one, eligibleLeaderReplicas: [2] }))
   const DescribeTopicPartitions: Handlers["DescribeTopicPartitions"] = ({ request: { cursor } }) => {
@@ -99,7 +100,9 @@ test("20,000 partitions are read with their eligible leader replicas, a page at 
   }
   const read = await survey((await cluster({ DescribeTopicPartitions }, { topics })).url, quick)
   const whole = read.topics?.filter((topic) => topic.minInsyncReplicas?.value === "2")
-  expect(whole?.flatMap((topic) => topic.partitions ?? []).filter(({ elr }) => elr?.[0] === 2)).toHaveLength(20_000)
+  expect(whole?.flatMap((topic) => topic.partitions ?? []).filter(({ elr }) => elr?.[0] === 2)).toHaveLength(
+    2000 * partitions.length,
+  )
 })
 
 test("a voter that has not caught up is down", async () => {

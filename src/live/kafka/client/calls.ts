@@ -3,6 +3,7 @@ import type { Operations } from "../model/operations/index.ts"
 import { groupCalls } from "./groups/index.ts"
 import type { Link } from "./link.ts"
 import { logCalls } from "./logs/index.ts"
+import { producerCalls } from "./producers/index.ts"
 
 /** Turns requests of the model into requests of the protocol, and their answers back. */
 export type Calls<Names extends keyof Operations = keyof Operations> = {
@@ -11,5 +12,5 @@ export type Calls<Names extends keyof Operations = keyof Operations> = {
 
 /** All requests of one run. */
 export function callsOn(link: Link): Calls {
-  return { ...logCalls(link), ...groupCalls(link) }
+  return { ...logCalls(link), ...producerCalls(link), ...groupCalls(link) }
 }

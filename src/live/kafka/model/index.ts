@@ -10,6 +10,9 @@ import { offsetsFeature } from "./logs/offsets.ts"
 import { produceFeature } from "./logs/produce.ts"
 import { createTopic } from "./logs/topic-life.ts"
 import { topicsFeature } from "./logs/topics.ts"
+import { idempotence } from "./producers/idempotence.ts"
+import { newProducers } from "./producers/state.ts"
+import { kip890Transactions, transactions } from "./producers/transactions.ts"
 import { type Offer, type State } from "./state.ts"
 
 /** A healthy Kafka cluster, as one client sees it. Each run has one topic, which begins with two partitions. */
@@ -22,12 +25,15 @@ export const kafkaModel: StrictModel<State, Offer> = {
     fetchFeature,
     offsetsFeature,
     deleteRecordsFeature,
+    idempotence,
+    transactions,
+    kip890Transactions,
     committedOffsets,
     classicGroups,
     consumerGroups,
   ],
   *begin(offer) {
-    const state: State = { offer, partitions: undefined, records: 0, groups: newGroups() }
+    const state: State = { offer, partitions: undefined, records: 0, producers: newProducers(), groups: newGroups() }
     yield* createTopic(state, 2)
     return state
   },

@@ -1,5 +1,6 @@
 import type { Groups } from "./groups/state.ts"
 import type { KafkaRecord } from "./operations/logs.ts"
+import type { Producers } from "./producers/state.ts"
 
 /** What a cluster says about itself. */
 export interface Offer {
@@ -51,6 +52,7 @@ export interface State {
   oldTopicId?: string | undefined
   /** How many records were made. Each has a value of its own. */
   records: number
+  readonly producers: Producers
   readonly groups: Groups
 }
 

@@ -3,6 +3,7 @@ import { Such } from "../../../model/pattern.ts"
 import { convention, guarantee, named } from "../../../model/rule.ts"
 import { ask } from "../operations/index.ts"
 import type { Served } from "../operations/topics.ts"
+import { hasOpenTransaction } from "../producers/state.ts"
 import { newPartition, type State } from "../state.ts"
 
 export const lifeRules = named({
@@ -56,8 +57,7 @@ export function* createTopic(state: State, partitions: number): Steps {
 /** Returns whether the topic is deleted now. What a deletion does to an open transaction depends on timing. */
 export function* deleteTopic(state: State): Steps<boolean> {
   if (state.partitions === undefined) return true
-  const isOpen = state.partitions.some(({ log }) => log.some(({ transaction }) => transaction?.outcome === "open"))
-  if (isOpen || state.keepsTopic === true) return false
+  if (hasOpenTransaction(state.producers) || state.keepsTopic === true) return false
   yield* ask(
     "deleteTopic",
     {},

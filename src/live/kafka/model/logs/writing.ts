@@ -1,6 +1,6 @@
 import type { Expectation, Steps } from "../../../model/exchange.ts"
 import { atLeast } from "../../../model/pattern.ts"
-import { convention, guarantee, named } from "../../../model/rule.ts"
+import { convention, guarantee, named, type Rule } from "../../../model/rule.ts"
 import { ask } from "../operations/index.ts"
 import type { Batch, KafkaRecord, Produce } from "../operations/logs.ts"
 import { append, type Partition, recordsEnd } from "../state.ts"
@@ -13,10 +13,13 @@ export const writeRules = named({
   "offsets-have-no-gaps": convention("A batch gets the next offset of its partition", "Kafka's UnifiedLog.append"),
 })
 
-/** What a write of a new batch must answer. */
-export const appended = (partition: Partition): readonly Expectation<{ readonly offset: number }>[] => [
+/** What a write of a new batch must answer. `exact` is the rule that a gap before it breaks. */
+export const appended = (
+  partition: Partition,
+  exact: Rule = writeRules["offsets-have-no-gaps"],
+): readonly Expectation<{ readonly offset: number }>[] => [
   [writeRules["writes-are-appended"], { offset: atLeast(recordsEnd(partition), partition.end) }],
-  [writeRules["offsets-have-no-gaps"], { offset: partition.end }],
+  [exact, { offset: partition.end }],
 ]
 
 function recordText({ key, value, headers }: KafkaRecord): string {

@@ -18,6 +18,7 @@ export const ruleBrokenBy = {
   "begins versions at 1": "version-counts-sets",
   "ignores versions": "wrong-versions-are-refused",
   "takes no zxid for a delete": "zxids-rise",
+  "takes no zxid for a close": "close-takes-a-zxid",
   "answers reads with zxid 0": "answers-carry-the-newest-zxid",
   "counts only creates in cversion": "cversion-counts-child-changes",
   "counts deleted children": "num-children-counts-children",

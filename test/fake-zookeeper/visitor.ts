@@ -61,7 +61,11 @@ export class Visitor implements Context {
     const { has, tree } = this
     const from = new JuteReader(message)
     const [xid, type] = [from.int(), from.int()]
-    if (isWrite(type) && !(type === opcodes.delete && has("takes no zxid for a delete"))) tree.zxid += 1
+    const isFree =
+      type === opcodes.delete
+        ? has("takes no zxid for a delete")
+        : type === opcodes.closeSession && has("takes no zxid for a close")
+    if (isWrite(type) && !isFree) tree.zxid += 1
     const result = attempt(() => (isWrite(type) ? this.#write(type, from) : this.#read(type, from)))
     if (isWrite(type) || type === opcodes.sync) this.#seen = tree.zxid
     for (const [event, path] of tree.changes.splice(0))

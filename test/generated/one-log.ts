@@ -1,8 +1,8 @@
 import { sameData } from "../../src/engine/data.ts"
-import { answerToRead, answerToWrite, isWrite, written } from "../../src/judge/vectors/zookeeper-store.ts"
 import { emptyTree } from "../../src/model/zookeeper/data/tree.ts"
 import type { Tree } from "../../src/model/zookeeper/state.ts"
 import type { ZooKeeperEvent } from "./zookeeper-history.ts"
+import { answerToRead, answerToWrite, isWrite, written } from "./zookeeper-store.ts"
 
 interface Client {
   /** The tree that it has seen last. */

@@ -1,9 +1,9 @@
 import { newRandom } from "../../src/judge/vectors/random.ts"
 import { drawRequest } from "../../src/judge/vectors/zookeeper-requests.ts"
-import { answerToRead, answerToWrite, isWrite, type Moment, written } from "../../src/judge/vectors/zookeeper-store.ts"
 import type { Result } from "../../src/model/zookeeper/data/operations.ts"
 import { treeWith } from "../../src/model/zookeeper/data/tree.ts"
 import { type Entry, eventsOf } from "./zookeeper-log.ts"
+import { answerToRead, answerToWrite, isWrite, type Moment, written } from "./zookeeper-store.ts"
 
 export type ZooKeeperEvent = Readonly<Record<string, unknown>>
 

@@ -1,8 +1,8 @@
 import { newRandom } from "../../src/judge/vectors/random.ts"
-import { answerToRead } from "../../src/judge/vectors/zookeeper-store.ts"
 import { treeWith } from "../../src/model/zookeeper/data/tree.ts"
 import { isFiredBy, type Watch, type ZooKeeperEvent } from "./zookeeper-history.ts"
 import { type Entry, ended, opened, sessionId, statOf, written } from "./zookeeper-log.ts"
+import { answerToRead } from "./zookeeper-store.ts"
 import { workloads } from "./zookeeper-workloads.ts"
 
 export interface SessionsSize {

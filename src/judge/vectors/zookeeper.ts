@@ -1,39 +1,70 @@
 import { dataText } from "../../engine/data.ts"
-import { emptyTree } from "../../model/zookeeper/data/tree.ts"
+import type { Steps } from "../../live/model/exchange.ts"
+import { type Imagined, imagine } from "../../live/model/imagine.ts"
+import type { Fields } from "../../live/model/pattern.ts"
+import { zooKeeperModel } from "../../live/zookeeper/model/index.ts"
+import type { Operation } from "../../live/zookeeper/model/operations.ts"
+import { read, sync } from "../../live/zookeeper/model/reads.ts"
+import { sessionOf } from "../../live/zookeeper/model/sessions.ts"
+import type { State } from "../../live/zookeeper/model/state.ts"
+import { write } from "../../live/zookeeper/model/writes.ts"
 import { newRandom } from "./random.ts"
 import type { Answer, Vector, VectorOptions } from "./vector.ts"
 import { drawRequest } from "./zookeeper-requests.ts"
-import { answerToRead, answerToWrite, isWrite, type Moment, written } from "./zookeeper-store.ts"
 
 const paths = ["/a", "/b", "/a/x"]
-const clients = 2
+const clients = [0, 1]
+const offer = { servers: 3, create2: true, getChildren2: false, setWatches: false, addWatch: false }
 
 /**
- * Requests of two sessions to an empty tree, one after another. A read can show an old state, but none from before what its
- * session has certainly seen. So some requests have several right answers.
+ * Requests of two sessions to an empty tree, one after another, with the answers of the strict model. A read can show an old
+ * state, but none from before what its session has certainly seen. So some requests have several right answers.
  */
 export function* zooKeeperVectors({ seed, steps }: VectorOptions): Iterable<Vector> {
   const random = newRandom(seed)
-  const log: Moment[] = [{ zxid: 0, tree: emptyTree() }]
-  /** By client: the oldest moment that it can be shown. */
-  const from = Array.from({ length: clients }, () => 0)
+  const state = resultOf(zooKeeperModel.begin(offer))
+  for (const client of clients) resultOf(sessionOf(state, client))
   for (let step = 1; step <= steps; step += 1) {
     if (random.below(20) === 0) {
       yield { fault: "restart", of: random.below(2) === 0 ? "leader" : "follower" }
       continue
     }
-    const process = random.below(clients)
-    const request = { process, ...drawRequest(random, paths, false, `v${step}`) } as { process: number; f: string }
-    if (isWrite(request)) {
-      const { result, next } = written(log.at(-1) as Moment, request)
-      log.push(next)
-      yield { ...request, allowed: [answerToWrite(result)] }
-    } else
-      yield { ...request, allowed: distinct(log.slice(from[process]).map(({ tree }) => answerToRead(request, tree))) }
-    if (isWrite(request) || request.f === "sync") from[process] = log.length - 1
+    const process = random.below(clients.length)
+    const request = drawRequest(random, paths, false, `v${step}`) as unknown as Operation
+    // The model goes on with the first answer, which is the oldest, so it allows later answers whichever one a server gave.
+    for (const imagined of imagine(perform(state, process, request)))
+      yield { process, ...request, allowed: answersIn(imagined) }
   }
 }
 
-const distinct = (answers: readonly Answer[]): readonly Answer[] => [
-  ...new Map(answers.map((answer) => [dataText(answer), answer])).values(),
-]
+function* perform(state: State, client: number, operation: Operation): Steps {
+  const session = yield* sessionOf(state, client)
+  switch (operation.f) {
+    case "sync":
+      return yield* sync(state, session)
+    case "get":
+    case "exists":
+    case "children":
+      return yield* read(state, session, operation)
+    default:
+      yield* write(state, session, operation)
+  }
+}
+
+function resultOf<Result>(steps: Steps<Result>): Result {
+  const run = imagine(steps)
+  for (;;) {
+    const next = run.next()
+    if (next.done === true) return next.value
+  }
+}
+
+/** Vectors have only the fields that the usual clients show. */
+function answersIn({ exchange, allowed }: Imagined): readonly Answer[] {
+  const shown = exchange.f === "children" ? ["children"] : ["value", "exists", "version"]
+  const answerOf = (fields: Fields): Answer =>
+    fields.error === undefined
+      ? { type: "ok", ...Object.fromEntries(Object.entries(fields).filter(([name]) => shown.includes(name))) }
+      : { type: "fail", error: fields.error }
+  return [...new Map(allowed.map(answerOf).map((answer) => [dataText(answer), answer])).values()]
+}

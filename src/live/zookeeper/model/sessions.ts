@@ -96,9 +96,10 @@ function* resume(state: State, session: Session, cutAt: number): Steps {
 export function* close(state: State, client: number): Steps<readonly string[]> {
   const session = yield* sessionOf(state, client)
   const owned = ephemeralsOf(treeOf(state), session.number)
-  const expect: Expected[] = [[nodeRules["valid-writes-succeed"], {}]]
-  if (owned.length > 0)
-    expect.push([statRules["answers-carry-the-newest-zxid"], { zxid: atLeast(lastZxid(state) + 1) }])
+  const expect: readonly Expected[] = [
+    [nodeRules["valid-writes-succeed"], {}],
+    [statRules["close-takes-a-zxid"], { zxid: atLeast(lastZxid(state) + 1) }],
+  ]
   const answer = yield* ask("close", { session: session.number }, { says: by(session, "close"), expect, writes: true })
   state.sessions.delete(client)
   const { tree, changes } = planOf(
@@ -106,6 +107,6 @@ export function* close(state: State, client: number): Steps<readonly string[]> {
     session,
     owned.map((path) => ({ f: "delete", path })),
   )
-  if (owned.length > 0) commit(state, { tree, changes, cause: "close", zxid: zxidIn(state, answer) })
+  commit(state, { tree, changes, cause: "close", zxid: zxidIn(state, answer) })
   return owned
 }

@@ -81,7 +81,7 @@ export const stat: Feature<State, Offer> = {
   name: "stat",
   rules: statRules,
   commands: { writeAtVersion: versionedWrite(3, [0]), writeAtWrongVersion: versionedWrite(2, [1, -1]) },
-  uses: [...basics, "writeOddBytes"],
+  uses: [...basics, "writeOddBytes", "close"],
 }
 
 /** The `age` of a call chooses between create and create2. */

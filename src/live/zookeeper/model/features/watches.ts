@@ -49,6 +49,12 @@ export const watches: Feature<State, Offer> = {
       yield* change(state, path, given)
       yield* read(state, session, { f: given.f, path })
     }),
+    watchAndDelete: inSession(2, { f: anyRead, place: anyPlace, writer: anyClient }, function* (state, session, given) {
+      const path = pathFor(treeOf(state), "delete", given.place)
+      yield* watch(state, session, given.f, path)
+      yield* write(state, yield* sessionOf(state, given.writer), { f: "delete", path })
+      yield* catchUp(state, session)
+    }),
     watchTwoAndChangeBoth: inSession(1, { place: anyPlace, ...changed }, function* (state, session, given) {
       const paths = [somePath(given.place), livePath(treeOf(state), given.place)]
       for (const path of paths) yield* watch(state, session, "exists", path)

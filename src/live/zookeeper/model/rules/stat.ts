@@ -12,6 +12,10 @@ export const statRules = named({
     prepareWrite,
   ),
   "zxids-rise": guarantee("Each write has a higher zxid than all writes before it", guide("Time in ZooKeeper")),
+  "close-takes-a-zxid": convention(
+    "The close of a session has a zxid of its own, like a write",
+    "ZooKeeper's PrepRequestProcessor, case OpCode.closeSession",
+  ),
   "answers-carry-the-newest-zxid": convention(
     "The header of an answer has at least the zxid of the last change that it can show",
     answering,

@@ -1,7 +1,7 @@
-import type { Operation, Result, Write } from "../../model/zookeeper/data/operations.ts"
-import { prepare } from "../../model/zookeeper/data/prepare.ts"
-import { applyTxn, children } from "../../model/zookeeper/data/tree.ts"
-import type { Tree } from "../../model/zookeeper/state.ts"
+import type { Operation, Result, Write } from "../../src/model/zookeeper/data/operations.ts"
+import { prepare } from "../../src/model/zookeeper/data/prepare.ts"
+import { applyTxn, children } from "../../src/model/zookeeper/data/tree.ts"
+import type { Tree } from "../../src/model/zookeeper/state.ts"
 
 type Fields = Readonly<Record<string, unknown>>
 

@@ -1,0 +1,18 @@
+import { expect, test } from "vitest"
+import { testServer } from "../../src/live/test-server.ts"
+import { zooKeeperModel } from "../../src/live/zookeeper/model/index.ts"
+import { ZooKeeperEnsemble } from "../servers/zookeeper-ensemble.ts"
+
+const features = zooKeeperModel.features.map(({ name }) => name)
+
+test("three real ZooKeeper servers keep every rule of the strict model", async () => {
+  const ensemble = await ZooKeeperEnsemble.start()
+  try {
+    const report = await testServer(ensemble.url, { features, runs: 200 })
+    expect(report).toMatchObject({ verdict: "passed", divergences: [], leftovers: [] })
+    const rules = report.features.filter(({ name }) => features.includes(name)).flatMap((feature) => feature.rules)
+    expect(rules.filter(({ checks }) => checks === 0)).toEqual([])
+  } finally {
+    await ensemble.close()
+  }
+})

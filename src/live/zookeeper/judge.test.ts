@@ -1,0 +1,39 @@
+import { expect, test } from "vitest"
+import { imaginedHistory } from "../../../test/generated/imagined-zookeeper.ts"
+import { runs } from "../../../test/thorough.ts"
+import { historyOf, judgeHistory } from "../../index.ts"
+import { commandsOf } from "../model/feature.ts"
+import type { Fields } from "../model/pattern.ts"
+import { zooKeeperModel } from "./model/index.ts"
+
+/** A history cannot show these. */
+const unknown = ["watchPersistently", "watchRecursively", "createBadPath"]
+
+const known = [...commandsOf(zooKeeperModel.features)].filter(([name]) => !unknown.includes(name))
+
+const suites = [
+  ...zooKeeperModel.features.map(({ name, commands, uses = [] }) => ({
+    name,
+    commands: new Map(known.filter(([command]) => command in commands || uses.includes(command))),
+  })),
+  { name: "all features", commands: new Map(known) },
+]
+
+const verdictOf = (lines: readonly Fields[]): string =>
+  judgeHistory(historyOf(JSON.parse(JSON.stringify(lines)))).verdict
+
+test.each(suites)("$name: the judge allows all that the strict model allows", ({ commands }) => {
+  for (let seed = 1; seed <= runs(16); seed += 1)
+    expect(verdictOf(imaginedHistory(commands, seed)), `seed ${seed}`).toBe("allowed")
+})
+
+test.each<[string, (line: Fields) => Fields | false]>([
+  ["value", (line) => line.type === "ok" && typeof line.value === "string" && { ...line, value: "never written" }],
+  ["version", (line) => line.stat !== undefined && { ...line, stat: { version: 99 } }],
+  ["event", (line) => line.f === "watch" && { ...line, path: "/never-watched" }],
+])("the judge refuses such a history with one wrong %s", (_, alter) => {
+  const lines = imaginedHistory(new Map(known), 1)
+  const at = lines.findIndex(alter)
+  expect(at).toBeGreaterThan(0)
+  expect(verdictOf(lines.with(at, alter(lines[at] as Fields) as Fields))).toBe("violated")
+})

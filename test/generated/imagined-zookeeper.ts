@@ -1,0 +1,102 @@
+import { newRandom } from "../../src/judge/vectors/random.ts"
+import { drawCalls } from "../../src/live/model/cases.ts"
+import type { Steps } from "../../src/live/model/exchange.ts"
+import type { Command } from "../../src/live/model/feature.ts"
+import { type Imagined, imagine } from "../../src/live/model/imagine.ts"
+import type { Fields } from "../../src/live/model/pattern.ts"
+import { onServer, wireOperation } from "../../src/live/zookeeper/client/translate.ts"
+import { zooKeeperModel } from "../../src/live/zookeeper/model/index.ts"
+import type { Operation, Operations, Part, Said } from "../../src/live/zookeeper/model/operations.ts"
+import type { State } from "../../src/live/zookeeper/model/state.ts"
+
+const root = "/r"
+const offer = { servers: 3, create2: true, getChildren2: true, setWatches: true, addWatch: true }
+
+/** The history of a random run, in which each request gets one of the answers that the strict model allows. */
+export function imaginedHistory(commands: ReadonlyMap<string, Command<State>>, seed: number): readonly Fields[] {
+  function* run(): Steps {
+    const state = yield* zooKeeperModel.begin(offer)
+    for (const call of drawCalls(commands, seed))
+      yield* (commands.get(call.command) as Command<State>).play(state, call)
+  }
+  const recorder = new Recorder()
+  for (const imagined of imagine(run(), newRandom(seed).below)) recorder.add(imagined)
+  return [
+    { format: "quorate-history/1", system: "zookeeper", config: { nodes: [], sync: "barrier" } },
+    ...recorder.lines,
+  ]
+}
+
+class Recorder {
+  readonly lines: Fields[] = []
+  /** By session: the first answer of its last exchange. Events come before it. */
+  readonly #lastAnswer = new Map<unknown, Fields>()
+  /** By session: how many of its kept events are in the history. */
+  readonly #kept = new Map<unknown, number>()
+  #requests = 0
+
+  add({ exchange: { f, request }, answer }: Imagined): void {
+    const { session: process = 0 } = request
+    const operation = request.operation as Operation | undefined
+    if (operation !== undefined)
+      this.#send(process, [{ ...wireOperation(root, operation) }, answerTo(operation, answer)])
+    else if (f === "createRoot") this.#send(process, [{ f: "create", path: root, value: "" }, answer])
+    else if (f === "connect") {
+      this.#send(process, [{ f }, { session: process }])
+      this.#send(process, [{ f: "sync" }, {}])
+    } else if (f === "close") this.#send(process, [{ f }, answer])
+    else if (f === "cut") this.lines.push({ process, type: "event", f: "disconnected" })
+    else if (f === "resume") this.lines.push({ process, type: "event", f: "connected" })
+    else if (f === "pipeline") this.#pipeline(request as Operations["pipeline"]["request"], answer.values as string[])
+    else if (f === "events") this.#events(process, answer.events as string[], request.keep === true)
+  }
+
+  #send(process: unknown, ...exchanges: (readonly [request: Fields, answer: Fields])[]): void {
+    const first = this.#requests
+    this.#requests += exchanges.length
+    const answers = exchanges.map(([, answer], at) => ({ process, op: first + at, type: "ok", ...answer }))
+    this.lines.push(
+      ...exchanges.map(([request], at) => ({ process, op: first + at, type: "invoke", ...request })),
+      ...answers,
+    )
+    this.#lastAnswer.set(process, answers[0] as Fields)
+  }
+
+  #pipeline({ session, path: inRun, values }: Operations["pipeline"]["request"], read: readonly string[]): void {
+    const path = onServer(root, inRun)
+    const pairOf = (value: string, at: number) =>
+      [
+        [{ f: "set", path, value }, {}],
+        [{ f: "get", path }, { value: read[at] }],
+      ] as const
+    this.#send(session, ...values.flatMap(pairOf))
+  }
+
+  #events(process: unknown, events: readonly string[], keep: boolean): void {
+    const lines = events.slice(this.#kept.get(process)).map((text) => {
+      const [event, path = ""] = text.split(" ")
+      return { process, type: "event", f: "watch", event, path: onServer(root, path) }
+    })
+    this.#kept.set(process, keep ? events.length : 0)
+    this.lines.splice(this.lines.indexOf(this.#lastAnswer.get(process) as Fields), 0, ...lines)
+  }
+}
+
+function answerTo(operation: Operation, answer: Fields): Fields {
+  if (answer.error !== undefined) return { type: "fail", error: answer.error }
+  const { zxid, value, isNull, exists, children, created = [], results = [], ...stat } = answer as Partial<Said>
+  const paths = created.map((path) => onServer(root, path))
+  const resultOf = ({ f }: Part, at: number): Fields =>
+    f === "create" ? { path: paths.shift() } : f === "set" ? { version: Number(results[at]?.split(" ")[1]) } : {}
+  if (operation.f === "multi") return { zxid, results: operation.operations.map(resultOf) }
+  // The model compares null data with empty data only where a read cannot lag.
+  const isUnsure = value === "" && isNull === undefined
+  return {
+    zxid,
+    exists,
+    children,
+    path: paths[0],
+    ...(!isUnsure && { value: isNull ? null : value }),
+    ...(Object.keys(stat).length > 0 && { stat }),
+  }
+}

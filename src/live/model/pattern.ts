@@ -25,7 +25,7 @@ export const atLeast = (least: number, example = least): Such<number> =>
 
 /** A refusal with whatever error. `example` is the error of the real server. */
 export const anyError = (example: string): { readonly error: Such<string> } => ({
-  error: new Such("any error", example, () => true),
+  error: new Such(`${example} (any error will do)`, example, () => true),
 })
 
 /** A refusal with one of these errors. */

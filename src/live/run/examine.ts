@@ -14,17 +14,19 @@ const shrinkingTime = 15_000
 export interface Limits {
   /** Milliseconds that a read may lag. */
   readonly patience: number
+  readonly isBroken: (rule: string) => boolean
   readonly isOver: () => boolean
 }
 
 export type Examined = Finding & Pick<Divergence, "repeats">
 
 /** Shrinks a finding against the server, and runs the result again to see how often it shows. */
-export async function examine(target: Target, found: Finding, { patience, isOver }: Limits): Promise<Examined> {
+export async function examine(target: Target, found: Finding, limits: Limits): Promise<Examined> {
+  const { patience, isBroken, isOver } = limits
   const showAgain = async (calls: readonly Call[], wait: number): Promise<Finding | undefined> => {
     const isIt = ({ id }: Finding): boolean => id === found.id
     const findings = await play(target, calls, {
-      patience: (rule) => (rule === found.id ? wait : briefly),
+      patience: (rule) => (rule === found.id || !isBroken(rule) ? wait : briefly),
       isOver: (soFar) => soFar.some(isIt) || isOver(),
     })
     return findings.find(isIt)

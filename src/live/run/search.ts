@@ -3,7 +3,7 @@ import { type Call, type Command, commandsOf, type Feature } from "../model/feat
 import { protocolRules } from "../model/protocol.ts"
 import type { SavedCase } from "../options.ts"
 import type { TestReport } from "../report.ts"
-import { briefly, type Examined, examine } from "./examine.ts"
+import { briefly, type Examined, examine, type Limits } from "./examine.ts"
 import { type Finding, play, type Target } from "./play.ts"
 import { Tally } from "./tally.ts"
 
@@ -30,7 +30,8 @@ export class Search {
   readonly #target: Target
   readonly #plan: Plan
   readonly #start = performance.now()
-  #hasCrashed = false
+  /** Bugs of ours. The first one is thrown once all runs have cleaned up. */
+  readonly #errors: unknown[] = []
 
   constructor(target: Target, plan: Plan) {
     this.#target = target
@@ -70,17 +71,9 @@ export class Search {
 
   /** Waits for all work, so that each run removes what it has created even if another one throws. */
   async #all(working: readonly Promise<void>[], examining: readonly Promise<void>[]): Promise<void> {
-    const guarded = working.map((work) => work.catch((error: unknown) => this.#crash(error)))
-    await Promise.all(guarded)
+    await Promise.all(working.map((work) => work.catch((error: unknown) => this.#errors.push(error))))
     await Promise.all(examining)
-    if (this.#hasCrashed) throw this.#error
-  }
-
-  #error: unknown
-
-  #crash(error: unknown): void {
-    if (!this.#hasCrashed) this.#error = error
-    this.#hasCrashed = true
+    if (this.#errors.length > 0) throw this.#errors[0]
   }
 
   #suites(features: Plan["features"]): readonly ReadonlyMap<string, Command<unknown>>[] {
@@ -117,17 +110,21 @@ export class Search {
   }
 
   async #examine(finding: Finding): Promise<void> {
-    const limits = { patience: this.#plan.patience, isOver: () => this.#isOver(grace) }
+    const limits: Limits = {
+      patience: this.#plan.patience,
+      isBroken: (rule) => this.findings.has(rule),
+      isOver: () => this.#isOver(grace),
+    }
     try {
       this.findings.set(finding.id, await examine(this.#target, finding, limits))
     } catch (error) {
-      this.#crash(error)
+      this.#errors.push(error)
     }
   }
 
   #isOver(beyondBudget: number): boolean {
     if (this.#plan.shouldStop()) this.stoppedBy = "interrupt"
     const isLate = performance.now() - this.#start > this.#plan.budget + beyondBudget
-    return isLate || this.#hasCrashed || this.stoppedBy === "interrupt" || this.stoppedBy === "server"
+    return isLate || this.#errors.length > 0 || this.stoppedBy === "interrupt" || this.stoppedBy === "server"
   }
 }

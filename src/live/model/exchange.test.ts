@@ -1,0 +1,33 @@
+import { expect, test } from "vitest"
+import { checksOf, type Exchange } from "./exchange.ts"
+import { rightAnswers } from "./imagine.ts"
+import { anyError, atLeast } from "./pattern.ts"
+import { convention, guarantee, named } from "./rule.ts"
+import { printable } from "./text.ts"
+
+const { wide, exact, other } = named({ wide: guarantee("", ""), exact: convention("", ""), other: guarantee("", "") })
+const exchange = (...expectations: Exchange["expect"]) => ({ f: "f", request: {}, says: "", expect: expectations })
+const write = exchange([wide, { offset: atLeast(3) }], [exact, { offset: 3 }], [other, { start: 0 }])
+const refusal = exchange([wide, anyError("A")], [exact, { error: "A" }, { error: "B" }])
+
+test.each([
+  [write, { offset: 3, start: 0 }, "wide exact other"],
+  [write, { offset: 4, start: 1 }, "wide !exact !other"],
+  [write, { offset: 2, start: 0 }, "!wide other"],
+  [write, { offset: 3 }, "wide exact"],
+  [write, { error: "A" }, "!wide"],
+  [refusal, { error: "C" }, "wide !exact"],
+  [refusal, { offset: 3 }, "!wide"],
+])("one cause breaks one rule, and a field that is lacking is not counted (%#)", (asked, answer, checked) => {
+  const names = checksOf(asked, answer).map(({ expectation: [rule], isKept }) => (isKept ? "" : "!") + rule.name)
+  expect(names.join(" ")).toBe(checked)
+})
+
+test("the right answers keep all rules", () => {
+  expect([write, refusal].map(rightAnswers)).toEqual([[{ offset: 3, start: 0 }], [{ error: "A" }, { error: "B" }]])
+})
+
+test("text of a server is cut, and cannot steer a terminal", () => {
+  expect(printable("a\u001b[2J\nb")).toBe("a\\u{1b}[2J\\u{a}b")
+  expect(printable("x".repeat(1e6))).toHaveLength(301)
+})

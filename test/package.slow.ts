@@ -1,4 +1,4 @@
-import { execFileSync, spawnSync } from "node:child_process"
+import { execFile, execFileSync, spawnSync } from "node:child_process"
 import {
   cpSync,
   existsSync,
@@ -13,9 +13,11 @@ import {
 } from "node:fs"
 import { tmpdir } from "node:os"
 import { basename, join } from "node:path"
-import { afterAll, beforeAll, describe, expect, test } from "vitest"
+import { promisify } from "node:util"
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest"
 import { systems } from "../properties/systems.ts"
 import { packageRoot } from "../src/spec/package-root.ts"
+import { startFakeZooKeeper } from "./fake-zookeeper/index.ts"
 import { deadLinks, examplesOf } from "./markdown.ts"
 import { copyProject } from "./project-files.ts"
 
@@ -125,6 +127,19 @@ describe.each([
       expect(stdout).toContain("violated")
     },
   )
+
+  test("the command and the library test a live server", async () => {
+    const server = await startFakeZooKeeper()
+    onTestFinished(server.close)
+    // The server runs in this process, which must not block.
+    const runBeside = (program: string, ...args: readonly string[]) => promisify(execFile)(program, args, { cwd: app })
+    const options = ["--feature", "nodes", "--runs", "5", "--html", "live.html"]
+    const { stdout } = await runBeside("npx", "--no-install", "quorate", "test", server.url, ...options)
+    expect(stdout).toMatch(/^✓ passed: /)
+    expect(readFileSync(join(app, "live.html"), "utf8")).toContain("create-never-overwrites")
+    const code = `import("quorate").then((q) => q.assertServer("${server.url}", { features: ["nodes"], runs: 5 })).then(({ verdict }) => console.log(verdict))`
+    expect(await runBeside(process.execPath, "-e", code)).toEqual({ stdout: "passed\n", stderr: "" })
+  })
 
   test("the library is typed: a consumer, tests, the example and the snippets of the pages compile, and run", () => {
     const sources = [

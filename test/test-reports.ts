@@ -58,7 +58,7 @@ export const someReport: TestReport = {
     {
       name: "groups",
       status: "not offered",
-      reason: "lacks JoinGroup",
+      reason: "JoinGroup",
       rules: [{ ...rule("one-leader", "guarantee", "A group has one leader"), checks: 0, failures: 0 }],
     },
   ],

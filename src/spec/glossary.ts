@@ -74,6 +74,21 @@ export const glossary: readonly Word[] = [
     says: "How often each fault or request may happen in one run. The flag `--budget` is something else: a time limit.",
   },
   {
+    term: "divergence",
+    also: ["incompatibility"],
+    says: "An answer of a live server that breaks a rule of `quorate test`. The report shows each one once, with the few requests that lead to it.",
+  },
+  {
+    term: "guarantee",
+    also: ["requirement"],
+    says: "A rule of `quorate test` that applications rely on. If a server breaks it, they lose, double or wrongly see data, or get stuck. That fails the test.",
+  },
+  {
+    term: "convention",
+    also: ["as Kafka does it", "as ZooKeeper does it"],
+    says: "A rule of `quorate test` about a detail, such as the exact error code. A server that breaks it is reported, and still passes.",
+  },
+  {
     term: "unreported defect",
     also: ["candidate bug"],
     says: "A bug that the model predicts and no issue reports. It has a name such as `missed-epoch`, and commands also accept its number, CANDIDATE-5.",

@@ -1,6 +1,7 @@
 import {
   action,
   assertModel,
+  assertServer,
   cluster,
   clusterConfig,
   explore,
@@ -14,6 +15,8 @@ import {
   type Property,
   survive,
   systems,
+  type TestReport,
+  testServer,
   type Verdict,
 } from "quorate"
 
@@ -51,7 +54,13 @@ export function wrong(): void {
   explore(kraftCluster(config), kafkaProperties)
   // @ts-expect-error: a size is a number
   survive({ brokers: "3" })
+  // @ts-expect-error: a budget is a number of seconds
+  void testServer("kafka://localhost", { budget: "60s" })
 }
+
+/** Only compiled, because it needs a server. */
+export const acceptAll = ({ url, divergences }: TestReport): Promise<TestReport> =>
+  assertServer(url, { known: divergences.map(({ id }) => id) })
 
 assertModel(model, [cannotFall])
 const verdict: Verdict = explore(model, [cannotFall], { runs: 5 }).verdict

@@ -21,7 +21,7 @@ test("each rule is a case, and only a broken guarantee fails", () => {
     "one-leader": "skipped",
   })
   expect(xml).toMatch(/<testsuites [^>]* tests="5" failures="1" errors="0" skipped="2"/)
-  expect(xml).toContain('message="not offered: lacks JoinGroup"')
+  expect(xml).toContain('message="not offered: JoinGroup"')
   expect(xml).toMatch(/This server: records \[r1\]\n +Kafka: +records \[\]<\/failure>/)
 })
 

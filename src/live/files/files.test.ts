@@ -1,7 +1,11 @@
+import { readFileSync } from "node:fs"
+import { join } from "node:path"
 import fc from "fast-check"
 import { describe, expect, test } from "vitest"
+import { fencedBlocks } from "../../../test/markdown.ts"
 import { brokenGuarantee, nastyText, someReport } from "../../../test/test-reports.ts"
 import { fileIn, toyRoot } from "../../../test/toy-io.ts"
+import { packageRoot } from "../../spec/package-root.ts"
 import { liveSystems, models } from "../catalog.ts"
 import { callsOf } from "../model/cases.ts"
 import { type Call, commandsOf } from "../model/feature.ts"
@@ -18,11 +22,13 @@ function reportWith(system: TestReport["system"], calls: readonly Call[]): TestR
   return { ...someReport, system, divergences: [{ ...brokenGuarantee, id, lines, expected: nastyText, calls }] }
 }
 
-const someCalls = (system: TestReport["system"], numRuns: number): readonly Call[] =>
-  [...commandsOf(models[system].features)].flatMap(([name, one]) => fc.sample(callsOf(name, one), { seed: 1, numRuns }))
+const someCalls = (system: TestReport["system"]): readonly Call[] =>
+  [...commandsOf(models[system].features)].flatMap(([name, one]) =>
+    fc.sample(callsOf(name, one), { seed: 1, numRuns: 1 }),
+  )
 
 describe.each(liveSystems)("every command of %s", (system) => {
-  const calls = someCalls(system, 2)
+  const calls = someCalls(system)
   const report = reportWith(system, calls)
 
   test.each([
@@ -36,7 +42,7 @@ describe.each(liveSystems)("every command of %s", (system) => {
 })
 
 describe("saved cases that cannot be run", () => {
-  const call = someCalls("zookeeper", 1).find((one) => Object.keys(one).length > 2) as Call
+  const call = someCalls("zookeeper").find((one) => Object.keys(one).length > 2) as Call
   const [, , key = ""] = Object.keys(call)
   const saved = (changes: object): string => casesText(reportWith("zookeeper", [{ ...call, ...changes }]))
 
@@ -75,4 +81,12 @@ describe("a list of known divergences", () => {
       /:2:3: expected a rule of Kafka, found logs-have-no-gap; did you mean logs-have-no-gaps\?\n.*:3:1: .*--rules lists them$/,
     )
   })
+})
+
+test("the manual shows files that can be read", () => {
+  const blocks = fencedBlocks(readFileSync(join(packageRoot, "docs/test.md"), "utf8"))
+  const shown = (start: string): string =>
+    fileIn(root, "shown", blocks.find(({ text }) => text.startsWith(start))?.text ?? "")
+  expect(readCases(shown("format:"), "kafka")).toHaveLength(1)
+  expect(readKnown(shown("# One id"), "kafka")).toHaveLength(2)
 })

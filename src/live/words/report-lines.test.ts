@@ -14,10 +14,10 @@ test("a report has the verdict, the features, what was not checked, and broken g
   expect(printed({}, { width: 80 })).toBe(`✗ violated: kafka://localhost:9092 breaks 1 guarantee and 1 convention
   Checked 3 of 5 rules on 1 broker: seed 1, 400 runs, 12,345 requests, 21 s
 
-  Feature       Result         Rules checked  Checks
-  fetch         ✓ passed              1 of 1   2,000
-  transactions  ✗ diverges            2 of 3      52  1 guarantee, 1 convention
-  groups        – not offered         0 of 1       0  lacks JoinGroup
+  Feature       Result          Rules  Checks
+  fetch         ✓ passed       1 of 1   2,000
+  transactions  ✗ diverges     2 of 3      52  1 guarantee, 1 convention
+  groups        – not offered  0 of 1       0  lacks JoinGroup
 
   Never checked: old-epochs-are-fenced
   API versions: used 5 of the 9 offered for 2 APIs. Not used: Produce v3–5,8
@@ -46,8 +46,7 @@ test("a report has the verdict, the features, what was not checked, and broken g
 
 test.each([50, 80, 120])("lines fit %i columns, and colours change no text", (width) => {
   const text = printed({}, { width, isVerbose: true })
-  // The table of features needs 52.
-  expect(text.split("\n").filter((line) => line.length > Math.max(width, 52))).toEqual([])
+  expect(text.split("\n").filter((line) => line.length > width)).toEqual([])
   const coloured = printed({}, { width, isVerbose: true, paint: paintFor({ hasColour: true }) })
   expect(coloured).not.toBe(text)
   expect(stripVTControlCharacters(coloured)).toBe(text)

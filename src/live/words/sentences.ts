@@ -26,8 +26,8 @@ export function inOrder({ divergences }: TestReport): readonly Divergence[] {
 /** "2 guarantees" and "1 convention", as far as new divergences break any. */
 function brokenIn(divergences: readonly Divergence[]): readonly string[] {
   return (["guarantee", "convention"] as const).flatMap((kind) => {
-    const { length } = divergences.filter(({ rule, isKnown }) => rule.kind === kind && !isKnown)
-    return length === 0 ? [] : [counted(length, kind)]
+    const fresh = divergences.filter(({ rule, isKnown }) => rule.kind === kind && !isKnown)
+    return fresh.length === 0 ? [] : [counted(new Set(fresh.map(({ rule }) => rule.name)).size, kind)]
   })
 }
 
@@ -71,10 +71,11 @@ export const shownFeatures = (tested: Tested): readonly FeatureResult[] =>
   tested.report.features.filter((one) => isAsked(tested, one) || checkedRules(one) > 0 || one.status === "diverges")
 
 /** What a feature lacks, or which divergences it has. */
-export function remarkOn({ name, reason }: FeatureResult, { divergences }: TestReport): string {
+export function remarkOn({ name, status, reason }: FeatureResult, { divergences }: TestReport): string {
   const own = divergences.filter(({ feature }) => feature === name)
   const known = knownIn(own)
-  return [...brokenIn(own), known > 0 && `${known} known`, reason].filter(Boolean).join(", ")
+  const why = status === "not offered" ? `lacks ${reason}` : reason
+  return [...brokenIn(own), known > 0 && `${known} known`, why].filter(Boolean).join(", ")
 }
 
 /** `undefined` if the divergence showed every time. */
@@ -84,7 +85,7 @@ export function rateText({ repeats, calls }: Divergence): string | undefined {
 }
 
 const stops = {
-  budget: "The budget ran out before the last run.",
+  budget: "The runs have used up their budget. A longer one checks more.",
   interrupt: "The test was interrupted.",
   server: "The server stopped answering, so the test ended early. It may have crashed.",
 } as const
@@ -110,6 +111,7 @@ export function remarks(tested: Tested): readonly string[] {
 function versionsText(versions: readonly VersionUse[]): string {
   const offered = sum(versions.map(({ offered: [first, last] }) => last - first + 1))
   const unused = versions
+    .toSorted((a, b) => a.api.localeCompare(b.api, "en"))
     .map((one) => ({ api: one.api, numbers: unusedVersions(one) }))
     .filter(({ numbers }) => numbers.length > 0)
   const used = offered - sum(unused.map(({ numbers }) => numbers.length))

@@ -4,7 +4,7 @@ import type { FeatureResult, RuleResult } from "../report.ts"
 import { type Look, paragraph } from "./look.ts"
 import { checkedRules, failsTest, remarkOn, shownFeatures, sum, type Tested } from "./sentences.ts"
 
-export const featureHeads = ["Feature", "Result", "Rules checked", "Checks"] as const
+export const featureHeads = ["Feature", "Result", "Rules", "Checks"] as const
 
 const marks = { passed: "✓", diverges: "≠", "not offered": "–", "not checked": "?" } as const
 
@@ -32,7 +32,7 @@ export function featureRows(tested: Tested): readonly FeatureRow[] {
 }
 
 /** A remark stands beside its row if that leaves it so many characters, and below it if not. */
-const remarkRoom = 40
+const remarkRoom = 22
 
 export function tableLines(tested: Tested, look: Look): readonly string[] {
   const { good, bad, faint } = look.paint

@@ -1,0 +1,22 @@
+import { spawn } from "node:child_process"
+import { once } from "node:events"
+import { text } from "node:stream/consumers"
+import { expect, onTestFinished, test } from "vitest"
+import { bundledCommand } from "../../../scripts/bundled-command.ts"
+import { startFakeZooKeeper } from "../../../test/fake-zookeeper/index.ts"
+import { until } from "../../../test/time.ts"
+
+test.each([
+  ["SIGINT", 130],
+  ["SIGTERM", 143],
+] as const)("after %s the program removes its nodes, reports, and exits with %i", async (signal, code) => {
+  const server = await startFakeZooKeeper()
+  onTestFinished(server.close)
+  const child = spawn(process.execPath, [bundledCommand(), "test", server.url, "--budget", "10m", "--json"])
+  const [out, closed] = [text(child.stdout), once(child, "close")]
+  await until(() => server.paths().length > 2)
+  child.kill(signal)
+  expect(await closed).toEqual([code, null])
+  expect(JSON.parse(await out)).toMatchObject({ verdict: "undecided", stoppedBy: "interrupt", leftovers: [] })
+  expect(server.paths()).toEqual([])
+})

@@ -7,6 +7,7 @@ import type { KafkaCluster } from "../servers/kafka-cluster.ts"
 import { startHealthyKafka } from "./healthy-kafka.ts"
 import { noisyHooks } from "./noise.ts"
 import { catchWrongServer, testThrough } from "./through-filter.ts"
+import { concurrentWrongServers } from "./wrong/concurrency.ts"
 import { wrongServers } from "./wrong/index.ts"
 
 const features = kafkaModel.features.map(({ name }) => name)
@@ -14,6 +15,11 @@ const features = kafkaModel.features.map(({ name }) => name)
 test("each rule has a wrong server", () => {
   const rules = rulesOf(["kafka"], ["protocol", ...features]).map(({ name }) => name)
   expect(new Set(wrongServers.map(({ rule }) => rule))).toEqual(new Set(rules))
+})
+
+test("each rule of the second phase has a wrong server", () => {
+  const rules = rulesOf(["kafka"], ["concurrency"]).map(({ name }) => name)
+  expect(new Set(concurrentWrongServers.map(({ rule }) => rule))).toEqual(new Set(rules))
 })
 
 describe("a real broker behind a filter", () => {
@@ -36,6 +42,19 @@ describe("a real broker behind a filter", () => {
     async ([, , server], { expect }) => {
       const { divergence } = await catchWrongServer(broker, server)
       expect(divergence?.lines.at(-1)?.answer).toMatch(server.shows ?? /./)
+    },
+  )
+
+  test.concurrent.for(concurrentWrongServers.map((server) => [server.rule, server.wrong, server] as const))(
+    "breaks %s for concurrent clients if it %s",
+    async ([rule, , { hooks, restarts }], { expect }) => {
+      const machine = { hasRestarted: false }
+      const fault = async (): Promise<void> => {
+        machine.hasRestarted = true
+      }
+      const options = { features: ["concurrency"], ...(restarts && { fault, faults: 1, timeout: 1 }) }
+      const { divergences } = await testThrough(broker, hooks(machine), options)
+      expect(divergences.map(({ id }) => id)).toContain(rule)
     },
   )
 

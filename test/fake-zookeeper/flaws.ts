@@ -81,7 +81,13 @@ export type Oddity =
   | "refuses every delete"
   | "never greets"
 
-export type Flaw = keyof typeof ruleBrokenBy | Oddity
+/** Servers for the promises of the second phase that no other flaw breaks first. */
+type Lag =
+  | "reads from a copy that only its writes refresh"
+  | "reads from a copy that only a sync refreshes"
+  | "loses the data of sequential nodes"
+
+export type Flaw = keyof typeof ruleBrokenBy | Oddity | Lag
 
 /** Whether the server has this flaw. */
 export type Has = (flaw: Flaw) => boolean

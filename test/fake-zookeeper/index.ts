@@ -61,15 +61,13 @@ function serve(world: World, socket: Socket): void {
   onMessages(socket, (messages) => {
     if (has("never greets")) return
     if (visitor.session === 0n) return send(visitor.handshake(new JuteReader(messages[0] as Buffer)))
-    const goesFirst = (message: Buffer): number =>
-      Number(isWrite(typeOf(message)) && has("runs waiting writes before waiting reads"))
-    const answers = new Map(
-      messages.toSorted((a, b) => goesFirst(b) - goesFirst(a)).map((one) => [one, visitor.answer(one)]),
-    )
+    // Without a flaw, each answer leaves before the events of the next request.
+    const early = has("runs waiting writes before waiting reads") ? messages.filter((one) => isWrite(typeOf(one))) : []
+    const answers = new Map(early.map((one) => [one, visitor.answer(one)]))
     const isBackwards =
       has("answers waiting requests backwards") && messages.some((one) => typeOf(one) === opcodes.setData)
     for (const message of isBackwards ? messages.toReversed() : messages)
-      respond(typeOf(message), answers.get(message) as Buffer)
+      respond(typeOf(message), answers.get(message) ?? visitor.answer(message))
   })
 }
 
@@ -77,6 +75,7 @@ function serve(world: World, socket: Socket): void {
 function onMessages(socket: Socket, receive: (messages: readonly Buffer[]) => void): void {
   let bytes = Buffer.alloc(0)
   socket.on("data", (chunk: Buffer) => {
+    if (chunk.toString() === "srvr") return void socket.end("Mode: standalone\n")
     const messages: Buffer[] = []
     for (bytes = Buffer.concat([bytes, chunk]); bytes.length >= 4 && bytes.length >= 4 + bytes.readInt32BE(); ) {
       const end = 4 + bytes.readInt32BE()

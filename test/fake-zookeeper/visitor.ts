@@ -34,6 +34,7 @@ export class Visitor implements Context {
   readonly #watcher: Watcher
   readonly #cache = new Map<string, Buffer>()
   #seen = 0
+  #copy: Pick<Tree, "nodes" | "zxid"> | undefined
 
   constructor(world: World, watcher: Watcher) {
     this.has = world.has
@@ -57,7 +58,23 @@ export class Visitor implements Context {
     return new JuteWriter().int(0).int(timeout).bigint(id).text(password).done()
   }
 
+  /** With some flaws, a read sees an old copy of the tree. */
   answer(message: Buffer): Buffer {
+    const { has, tree } = this
+    const { nodes, zxid } = tree
+    const type = message.readInt32BE(4)
+    const isRefresh = has("reads from a copy that only a sync refreshes") ? type === opcodes.sync : isWrite(type)
+    const copy = isRefresh || isWrite(type) ? undefined : this.#copy
+    Object.assign(tree, copy)
+    const answer = this.#answer(message)
+    if (copy !== undefined) Object.assign(tree, { nodes, zxid })
+    const hasCopy =
+      has("reads from a copy that only a sync refreshes") || has("reads from a copy that only its writes refresh")
+    if (hasCopy && isRefresh) this.#copy = { nodes: new Map(tree.nodes), zxid: tree.zxid }
+    return answer
+  }
+
+  #answer(message: Buffer): Buffer {
     const { has, tree } = this
     const from = new JuteReader(message)
     const [xid, type] = [from.int(), from.int()]

@@ -5,6 +5,7 @@ import { historyOf } from "../../judge/read/history.ts"
 import type { HistoryReport, HistoryViolation, ToldOperation } from "../../judge/report.ts"
 import { counted } from "../../trace/text.ts"
 import { printable } from "../model/text.ts"
+import { ownPrefix } from "../options.ts"
 import type { Divergence, FeatureResult } from "../report.ts"
 import { type Line, type Operation, operationsOf } from "./operations.ts"
 import type { Course } from "./phase.ts"
@@ -93,15 +94,20 @@ function judged(lines: readonly string[], isLate: () => boolean): HistoryReport 
   }
 }
 
+const prefixes = new RegExp(`${ownPrefix}[\\da-f]+-`, "g")
+
+/** A text of the judge, with `…` for the prefix that all names of a test have. */
+const shortly = (text: string): string => printable(text.replaceAll(prefixes, "…"))
+
 function foundIn({ promise, operation, matters, allowed }: HistoryViolation, { rules }: Promises): readonly Found[] {
   // The last rule is the widest.
   const rule = rules[promise?.name ?? ""] ?? Object.values(rules).at(-1)
   const before = matters.filter(({ lines }) => lines[0] !== operation.lines[0])
   const lineOf = ({ process, request, answer }: ToldOperation) => ({
-    request: printable(`client ${process} ${request}`),
-    answer: printable(answer),
+    request: shortly(`client ${process} ${request}`),
+    answer: shortly(answer),
   })
-  const expected = printable(allowed.join(", or ")) || "an answer that agrees with the others"
+  const expected = shortly(allowed.join(", or ")) || "an answer that agrees with the others"
   return rule === undefined ? [] : [{ rule, lines: [...before, operation].map(lineOf), expected }]
 }
 

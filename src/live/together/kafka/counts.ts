@@ -49,7 +49,7 @@ export function progressOf(operations: readonly KafkaOperation[]): { readonly wr
 /** For each promise, the number of answers that could have broken it. */
 export function countsOf(
   operations: readonly KafkaOperation[],
-  { uncleanElection }: Readonly<Record<string, unknown>>,
+  { uncleanElection, gaps }: Readonly<Record<string, unknown>>,
 ): Readonly<Record<Judged, number>> {
   const ok = (...fs: readonly string[]) => operations.filter((one) => succeeded(one, ...fs))
   const reads = operations.filter((one) => shownBy(one).length > 0)
@@ -75,7 +75,8 @@ export function countsOf(
     "records-appear-once": firm(reads),
     "records-keep-their-order": firm(acknowledged),
     "sequences-are-in-order": firm(acknowledged.filter(({ request }) => request.producer !== undefined)),
-    "logs-have-no-gaps": firm(reads.filter((one) => shownBy(one).some((partition) => !transactional.has(partition)))),
+    "logs-have-no-gaps":
+      gaps === true ? 0 : firm(reads.filter((one) => shownBy(one).some((partition) => !transactional.has(partition)))),
     "one-leader-per-epoch": firm(reads.filter(hasEpoch)),
     "only-committed-is-visible": reads.filter(isolated).length,
     "one-outcome": firm(commits.filter((writes) => writes.length > 1 && readToEnd.has(writes[0]?.request.partition))),

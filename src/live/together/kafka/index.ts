@@ -32,23 +32,24 @@ export class KafkaWorkload implements Workload {
   }
 
   async prepare(deadline: Deadline): Promise<void> {
-    const { history, hasFaults, note } = this.#assignment
+    const { history, hasFaults, hasBroken, note } = this.#assignment
     this.#created = await createTopics(this.#brokers, this.#admin, deadline)
     const { config } = this.#created
-    history.describe({ config: { ...config, reset: "earliest" } })
+    const gaps = hasBroken("offsets-have-no-gaps") && { gaps: true, compaction: false }
+    history.describe({ config: { ...config, ...gaps, reset: "earliest" } })
     if (hasFaults && config.replicationFactor === 1) note(oneReplica)
     if (config.uncleanElection === true) note("The topic allows unclean elections, so lost records were not judged.")
   }
 
   async work(isOver: () => boolean): Promise<void> {
-    const { seed, mayUse } = this.#assignment
+    const { seed, mayUse, hasBroken } = this.#assignment
     const transactions = mayUse("transactions")
     const level = this.#brokers.offer.levels["transaction.version"] ?? 0
     const link = this.#brokers.newLink()
     const stage = {
       partitions: this.#topics.partitions,
       uses: {
-        offsets: mayUse("offsets"),
+        offsets: mayUse("offsets") && !hasBroken("latest-offset-is-the-next-offset"),
         metadata: mayUse("metadata"),
         idempotence: mayUse("idempotence"),
         transactions,

@@ -2,7 +2,7 @@ import { QuorateError } from "../errors.ts"
 import { suggestion } from "../spec/nearest.ts"
 import { kafkaModel } from "./kafka/model/index.ts"
 import type { Feature, StrictModel } from "./model/feature.ts"
-import { protocolRules } from "./model/protocol.ts"
+import { protocolRules, surplusRules } from "./model/protocol.ts"
 import type { Rule } from "./model/rule.ts"
 import { kafkaPromises } from "./together/kafka/promises.ts"
 import { concurrency, type Promises, rulesIn } from "./together/promises.ts"
@@ -22,7 +22,8 @@ type Row = Pick<Feature<unknown, unknown>, "name" | "rules" | "lacks">
 
 /** The rows of the first phase. */
 export function strictRowsOf(system: LiveSystem): readonly Row[] {
-  return [{ name: "protocol", rules: protocolRules }, ...models[system].features]
+  const rules = { ...protocolRules, ...(system === "kafka" && surplusRules) }
+  return [{ name: "protocol", rules }, ...models[system].features]
 }
 
 /** The rows of a report. They hold all rules that a test of this system can check. */

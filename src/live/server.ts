@@ -12,10 +12,19 @@ export class NotOffered extends Error {}
 /** The test ends before a request has its answer, so there is nothing to judge. */
 export class Stopped extends Error {}
 
+/** An answer, and how it came. */
+export interface Reply {
+  readonly answer: Fields
+  /** The API and its version, where they can differ. */
+  readonly via?: string | undefined
+  /** For each message that was read, its name and the number of bytes after its last field. */
+  readonly surplus?: readonly (readonly [message: string, bytes: number])[]
+}
+
 /** The connections of one run. All that it creates has a name that no other run uses. */
 export interface Client {
-  /** Sends a request of the model. `via` names its API and version, where they can differ. */
-  send(f: string, request: Fields, age: number): Promise<{ readonly answer: Fields; readonly via?: string | undefined }>
+  /** Sends a request of the model. */
+  send(f: string, request: Fields, age: number): Promise<Reply>
   /** Removes what the run has created, as far as it can. Never throws. */
   close(): Promise<void>
 }

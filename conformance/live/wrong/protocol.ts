@@ -55,9 +55,12 @@ export const wrongProtocol: readonly WrongServer[] = [
   unanswering("answers nonsense", /a message that cannot be read/, {
     Produce: editBytes((bytes) => withLength(bytes.subarray(4, 8), Buffer.alloc(100, 0xff))),
   }),
-  unanswering("sends a field too many", /4 bytes after the last field/, {
-    Produce: editBytes((bytes) => withLength(bytes.subarray(4), int32(0))),
-  }),
+  {
+    ...unanswering("sends a field too many", /after the last field: 4/, {
+      Produce: editBytes((bytes) => withLength(bytes.subarray(4), int32(0))),
+    }),
+    rule: "answers-end-with-their-last-field",
+  },
   unanswering("leaves the topic out of an answer", /no entry for partition/, {
     Produce: editAnswer(({ responses }) => responses.pop()),
   }),

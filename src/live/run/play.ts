@@ -2,11 +2,11 @@ import { setTimeout as sleep } from "node:timers/promises"
 import { type Check, checksOf, type Exchange, mayLagIn, type Steps } from "../model/exchange.ts"
 import { type Call, commandsOf, type StrictModel } from "../model/feature.ts"
 import type { Fields } from "../model/pattern.ts"
-import { protocolRules } from "../model/protocol.ts"
+import { protocolRules, surplusRules } from "../model/protocol.ts"
 import type { Rule } from "../model/rule.ts"
 import { allowedText, answerText, printable } from "../model/text.ts"
 import type { Line } from "../report.ts"
-import { type Client, NoAnswer, NotOffered, type Server, Stopped } from "../server.ts"
+import { type Client, NoAnswer, NotOffered, type Reply, type Server, Stopped } from "../server.ts"
 
 const answered = protocolRules["requests-are-answered"]
 
@@ -94,13 +94,14 @@ class Run {
 
   async #exchange(exchange: Exchange, age: number): Promise<Fields | undefined> {
     try {
-      const { answer, via, checks } = await this.#settled(exchange, age)
+      const { answer, via, checks, surplus = [] } = await this.#settled(exchange, age)
       const lineAbout = (check?: Check): Line => ({
         request: printable(exchange.says),
         answer: answerText(exchange, answer, check?.expectation),
         via,
       })
       this.#watcher.onCheck?.(answered, true)
+      for (const [message, bytes] of surplus) this.#checkEnd(lineAbout(), message, bytes)
       for (const check of checks) {
         const [rule] = check.expectation
         this.#watcher.onCheck?.(rule, check.isKept)
@@ -118,10 +119,7 @@ class Run {
   }
 
   /** Sends a request, and again while its answer may still become right. */
-  async #settled(
-    exchange: Exchange,
-    age: number,
-  ): Promise<{ readonly answer: Fields; readonly via?: string | undefined; readonly checks: readonly Check[] }> {
+  async #settled(exchange: Exchange, age: number): Promise<Reply & { readonly checks: readonly Check[] }> {
     const start = performance.now()
     for (let pause = 5; ; pause = Math.min(2 * pause, 200)) {
       this.#watcher.onRequest?.()
@@ -135,6 +133,12 @@ class Run {
       if (this.#isOver()) throw new Stopped()
       await sleep(pause)
     }
+  }
+
+  #checkEnd({ request }: Line, via: string, bytes: number): void {
+    const rule = surplusRules["answers-end-with-their-last-field"]
+    this.#watcher.onCheck?.(rule, bytes === 0)
+    if (bytes > 0) this.#find(rule.name, rule, { request, via, answer: `bytes after the last field: ${bytes}` }, "none")
   }
 
   #unanswered({ f, says, expect: [first] }: Exchange, { message }: NoAnswer): void {

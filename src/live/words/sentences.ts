@@ -104,9 +104,13 @@ export function remarks(tested: Tested): readonly string[] {
     ...(versions.length === 0 || tested.replay !== undefined ? [] : [versionsText(versions)]),
     ...naming(tested.replay === undefined ? "Known, but did not show" : "Did not show again", notSeen),
     ...notes,
-    ...naming("Could not be removed from the server", leftovers),
+    ...naming("Could not be removed from the server", firstOf(leftovers)),
   ]
 }
+
+/** A server that cannot delete keeps a topic of each run. */
+const firstOf = (names: readonly string[]): readonly string[] =>
+  names.length > 4 ? [...names.slice(0, 3), `and ${names.length - 3} more (--json names all)`] : names
 
 function versionsText(versions: readonly VersionUse[]): string {
   const offered = sum(versions.map(({ offered: [first, last] }) => last - first + 1))

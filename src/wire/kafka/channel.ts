@@ -37,9 +37,15 @@ export class Channel {
   }
 
   /** Throws `Trouble`. With a timeout of 0, the connection is cut as soon as the request has left. */
-  ask<A extends Api>(api: A, version: number, request: Requests[A], timeout: number): Promise<Answers[A]> {
+  ask<A extends Api>(
+    api: A,
+    version: number,
+    request: Requests[A],
+    timeout: number,
+    onSurplus: (count: number) => void = () => {},
+  ): Promise<Answers[A]> {
     const id = ++this.#count
-    const read = (bytes: Buffer): Answers[A] => readAnswer(api, version, bytes)
+    const read = (bytes: Buffer): Answers[A] => readAnswer(api, version, bytes, onSurplus)
     return this.#exchange({ id, name: `${api} v${version}` }, writeRequest(api, version, id, request), read, timeout)
   }
 

@@ -25,6 +25,8 @@ export interface CallOptions {
   readonly maxVersion?: number | undefined
   /** The request gets exactly this version, even if the broker does not offer it. */
   readonly version?: number | undefined
+  /** Gets the number of bytes that follow the last field of the answer. */
+  readonly onSurplus?: ((count: number) => void) | undefined
 }
 
 /** A connection to one broker that hides nothing: it sends each request once, and returns the whole answer. */
@@ -83,7 +85,7 @@ export class Connection {
     if (version === undefined) return "UNSUPPORTED_VERSION"
     if (!this.isOpen) return "BROKER_NOT_AVAILABLE"
     try {
-      return await this.#channel.ask(api, version, request, options.timeout ?? this.#timeout)
+      return await this.#channel.ask(api, version, request, options.timeout ?? this.#timeout, options.onSurplus)
     } catch (error) {
       return asTrouble(error).kind === "timedOut" ? "REQUEST_TIMED_OUT" : "NETWORK_EXCEPTION"
     }

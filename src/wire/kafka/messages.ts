@@ -85,13 +85,23 @@ export const readingOf = (api: Api, version: number): Reading => ({
   room: new Room(megabytesMax),
 })
 
-/** Reads the bytes that follow the id of an answer. Throws only `Garbled`. */
-export function readAnswer<A extends Api>(api: A, version: number, bytes: Buffer): Answers[A] {
+/**
+ * Reads the bytes that follow the id of an answer. Throws only `Garbled`. With `onSurplus`, it ignores bytes after the last
+ * field, as Kafka's clients do, and passes their number.
+ */
+export function readAnswer<A extends Api>(
+  api: A,
+  version: number,
+  bytes: Buffer,
+  onSurplus?: (count: number) => void,
+): Answers[A] {
   const reading = readingOf(api, version)
   const read = (from: ByteReader): Struct => {
     // The header of this answer has no tags, so that each client can read it.
     if (api !== "ApiVersions") within("header", () => readStruct(from, {}, reading))
-    return readStruct(from, apis[api].answer, reading)
+    const answer = readStruct(from, apis[api].answer, reading)
+    onSurplus?.(from.bytes(from.left).length)
+    return answer
   }
   const isRefusal = api === "ApiVersions" && bytes.length >= 2 && bytes.readInt16BE() !== 0
   return (isRefusal ? readRefusal(bytes) : readAll(bytes, read)) as Answers[A]

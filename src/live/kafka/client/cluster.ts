@@ -38,9 +38,10 @@ function clientOn(link: Link): Client {
     async send(f, request, age) {
       link.age = age
       link.via = undefined
+      link.surplus = []
       try {
         const answer = (await calls[f as keyof Calls](request as never)) as Fields
-        return { answer, via: link.via }
+        return { answer, via: link.via, surplus: link.surplus }
       } catch (error) {
         throw error instanceof Garbled ? new NoAnswer(`${link.via ?? "the answer"}: ${error.message}`) : error
       }

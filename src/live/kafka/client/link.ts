@@ -34,6 +34,8 @@ export class Link {
   age = 0
   /** The API and the version of the last request. */
   via: string | undefined
+  /** The answers since this was last emptied, each with the number of bytes after its last field. */
+  surplus: [message: string, bytes: number][] = []
   /** Work for the end of the run, such as aborting a transaction. It is done from the last to the first. */
   readonly cleanups: (() => Promise<unknown>)[] = []
   readonly #connections = new Map<string, Connection>()
@@ -81,6 +83,7 @@ export class Link {
     const answer = await connection.call(api, request, {
       version,
       timeout: this.brokers.timeout + (sending.waits ?? 0),
+      onSurplus: (bytes) => this.surplus.push([`${api} v${version}`, bytes]),
     })
     if (typeof answer === "string") throw new NoAnswer(`${api} v${version}: ${connection.trouble?.message ?? answer}`)
     return answer

@@ -3,12 +3,18 @@ import { wrongClassicGroups } from "./classic-groups.ts"
 import { wrongCommittedOffsets } from "./committed-offsets.ts"
 import { wrongConsumerGroups } from "./consumer-groups.ts"
 import { wrongIdempotence } from "./idempotence.ts"
+import { wrongMetadata } from "./metadata.ts"
+import { wrongTopics } from "./topics.ts"
+import { wrongProduce } from "./produce.ts"
+import { wrongFetch } from "./fetch.ts"
+import { wrongOffsets } from "./offsets.ts"
+import { wrongIsolation } from "./isolation.ts"
 import { wrongProtocol } from "./protocol.ts"
 import { wrongTransactions } from "./transactions.ts"
 
 /** At least one for each rule of the Kafka model. */
 export const wrongServers: readonly WrongServer[] = [
-  ...wrongProtocol,
+  ...wrongProtocol, ...wrongMetadata, ...wrongTopics, ...wrongProduce, ...wrongFetch, ...wrongOffsets, ...wrongIsolation,
   ...wrongIdempotence,
   ...wrongTransactions,
   ...wrongCommittedOffsets,

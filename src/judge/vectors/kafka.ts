@@ -1,54 +1,55 @@
+import { invariant } from "../../errors.ts"
+import { kafkaModel } from "../../live/kafka/model/index.ts"
+import { readEnd } from "../../live/kafka/model/logs/ends.ts"
+import { read } from "../../live/kafka/model/logs/reading.ts"
+import { write } from "../../live/kafka/model/logs/writing.ts"
+import type { Produce } from "../../live/kafka/model/operations/logs.ts"
+import { resend } from "../../live/kafka/model/producers/resending.ts"
+import { type Writer, writeNext } from "../../live/kafka/model/producers/sequences.ts"
+import { newRecords, partitionAt } from "../../live/kafka/model/state.ts"
+import type { Steps } from "../../live/model/exchange.ts"
+import { type Imagined, imagine, resultOf } from "../../live/model/imagine.ts"
 import { newRandom } from "./random.ts"
-import type { Vector, VectorOptions } from "./vector.ts"
-
-const partitions = ["vectors-0", "vectors-1"]
-
-/** A record as an idempotent producer has numbered it, and its offset. */
-interface Numbered {
-  readonly partition: string
-  readonly value: string
-  readonly sequence: number
-  readonly offset: number
-}
+import type { RequestVector, Vector, VectorOptions } from "./vector.ts"
 
 /**
- * Requests to two empty partitions, one after another. Records are sent with acks=all, so restarts lose none, and every
- * request has exactly one right answer.
+ * Requests to two empty partitions, one after another, with the answers of the strict model. Records are sent with acks=all, so
+ * restarts lose none, and every request has exactly one right answer.
  */
 export function* kafkaVectors({ seed, steps }: VectorOptions): Iterable<Vector> {
   const random = newRandom(seed)
-  const logs = new Map(partitions.map((partition) => [partition, [] as string[]]))
-  const sequences = new Map<string, number>()
-  let last: Numbered | undefined
+  const state = resultOf(kafkaModel.begin({ brokers: 3, versions: {}, levels: {} }))
+  const producer = { name: "p", producerId: "0", epoch: 0, firstEpoch: 0, written: new Map() }
+  let last: Writer | undefined
   for (let step = 1; step <= steps; step += 1) {
-    const partition = partitions[random.below(partitions.length)] as string
-    const log = logs.get(partition) as string[]
-    const request = { process: 1 + random.below(2), partition }
+    const partition = partitionAt(state, random.below(2))
+    invariant(partition !== undefined, "vectors delete no topic")
+    const process = 1 + random.below(2)
+    const vectorsOf = (request: Steps<unknown>): readonly Vector[] => [...imagine(request)].map((one) => vectorOf(process, one))
+    // A record is named after its step.
+    state.records = step - 1
     const drawn = random.below(20)
     if (drawn === 0) yield { fault: "restart", of: random.below(2) === 0 ? "leader" : "follower" }
-    else if (drawn < 6)
-      yield {
-        ...request,
-        f: "fetch",
-        offset: 0,
-        final: true,
-        allowed: [{ type: "ok", records: log.map((value, offset) => [offset, value]) }],
-      }
-    else if (drawn < 8) yield { ...request, f: "offsets", at: "latest", allowed: [{ type: "ok", offset: log.length }] }
-    else if (drawn < 10 && last !== undefined) {
-      // The record is in the log already, so that a producer that sends it again learns its offset.
-      const { offset, ...again } = last
-      yield { process: 0, f: "produce", acks: "all", producer: 0, ...again, allowed: [{ type: "ok", offset }] }
-    } else {
-      const record = { value: `r${step}`, acks: "all" }
-      const allowed = [{ type: "ok", offset: log.length }] as const
-      if (drawn < 14) {
-        const sequence = sequences.get(partition) ?? 0
-        sequences.set(partition, sequence + 1)
-        last = { partition, value: record.value, sequence, offset: log.length }
-        yield { process: 0, f: "produce", partition, ...record, producer: 0, sequence, allowed }
-      } else yield { ...request, f: "produce", ...record, allowed }
-      log.push(record.value)
-    }
+    else if (drawn < 6) yield* vectorsOf(read(partition, 0))
+    else if (drawn < 8) yield* vectorsOf(readEnd(partition, "read_uncommitted"))
+    else if (drawn < 10 && last !== undefined) yield* vectorsOf(resend(last, 0))
+    else if (drawn < 14) {
+      last = { state, producer, partition }
+      yield* vectorsOf(writeNext(last, 1))
+    } else yield* vectorsOf(write(partition, newRecords(state, 1)))
   }
+}
+
+/** Vectors have only the fields that the usual clients show. The idempotent producer is process 0. */
+function vectorOf(process: number, { exchange: { f, request }, answer }: Imagined): RequestVector {
+  const partition = `vectors-${request.partition}`
+  if (f === "fetch")
+    return { process, partition, f, offset: request.offset, final: true, allowed: [{ type: "ok", records: answer.records }] }
+  const allowed = [{ type: "ok", offset: answer.offset }] as const
+  if (f === "offsets") return { process, partition, f, at: request.at, allowed }
+  const { records, acks, producer } = request as unknown as Produce
+  const value = records[0]?.value
+  return producer === undefined
+    ? { process, partition, f, value, acks, allowed }
+    : { process: 0, f, partition, value, acks, producer: Number(producer.id), sequence: producer.sequence, allowed }
 }

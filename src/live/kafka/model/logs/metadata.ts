@@ -16,7 +16,10 @@ const rules = named({
     "Kafka protocol guide, Partitioning and bootstrapping",
   ),
   "any-broker-lists-all-brokers": convention("Every broker lists all brokers of the cluster", handler),
-  "brokers-name-the-same-leaders": convention("All brokers name the same leader for a partition", handler),
+  "brokers-name-the-same-leaders": convention(
+    "Each answer of each broker names the same leader for a partition",
+    handler,
+  ),
   "leaders-are-in-sync-replicas": convention(
     "The leader of a partition is in its ISR, and the ISR is among its replicas",
     "Kafka's documentation, Design, Replication",
@@ -26,7 +29,7 @@ const rules = named({
     "Kafka's KafkaApis.getTopicMetadata",
   ),
   "api-versions-agree": convention("Each version of ApiVersions lists the same versions of each API", guide),
-  "newer-clients-are-told-to-go-back": guarantee(
+  "unknown-versions-are-unsupported": convention(
     "A version of ApiVersions that a broker does not have gets UNSUPPORTED_VERSION, so that the client can try an older one",
     guide,
   ),
@@ -53,7 +56,7 @@ export function* describeMissing(
 const isOrderly = ({ leader, isr, replicas }: Placement): boolean =>
   isr.includes(leader) && isr.every((broker) => replicas.includes(broker))
 
-/** Returns the leaders that a broker names. `known` are those that another one has named. */
+/** Returns the leaders that a broker names. `known` are those of an earlier answer. */
 function* describe(
   partitions: number,
   broker: number,
@@ -93,7 +96,7 @@ export const metadataFeature: Feature<State, Offer> = {
     metadata: command(3, { broker }, function* ({ partitions, offer }: State, { broker }) {
       if (partitions === undefined) return
       const leaders = yield* describe(partitions.length, broker % offer.brokers)
-      if (offer.brokers > 1) yield* describe(partitions.length, (broker + 1) % offer.brokers, leaders)
+      yield* describe(partitions.length, (broker + 1) % offer.brokers, leaders)
     }),
 
     // The second request shows whether the first has created the topic.
@@ -114,7 +117,7 @@ export const metadataFeature: Feature<State, Offer> = {
         { broker: 0, isTooNew: true },
         {
           says: "send ApiVersions in a version that no broker has",
-          expect: [[rules["newer-clients-are-told-to-go-back"], { error: "UNSUPPORTED_VERSION" }]],
+          expect: [[rules["unknown-versions-are-unsupported"], { error: "UNSUPPORTED_VERSION" }]],
         },
       )
     }),

@@ -9,7 +9,7 @@ import { hasTransactions, hidden, isolationRules, stableOffset, visibleFrom } fr
 import { readRules as rules } from "./read-rules.ts"
 
 /** Milliseconds that a broker may wait. It has no reason to if records are due. */
-export const waits = { forRecords: 1000, forNothing: 10 } as const
+export const waits = { forRecords: 500, forNothing: 10 } as const
 
 export const readOf = (entries: readonly Entry[]): Read => entries.map(({ offset, value }) => [offset, value])
 
@@ -72,12 +72,14 @@ function recordsOf(partition: Partition, request: Fetch, due: readonly Entry[]):
 
 /** Keys, headers and times, each where some record has one. Records with a wrong offset or value are left to other rules. */
 function partsOf(due: readonly Entry[], example: readonly Entry[]): readonly Expectation<Fetched>[] {
+  const entries = new Map(due.map((entry) => [entry.offset, entry]))
   const entryOf = (answer: Fields, index: number): Entry | undefined => {
-    const [at, text] = (answer.records as Read)[index] ?? []
-    return due.find(({ offset, value }) => offset === at && value === text)
+    const [offset = -1, value] = (answer.records as Read)[index] ?? []
+    const entry = entries.get(offset)
+    return entry?.value === value ? entry : undefined
   }
   const written = <Part extends "key" | "headers" | "time">(part: Part): Such<readonly Entry[Part][]> => {
-    const listOf = (entries: readonly Entry[]): readonly Entry[Part][] => entries.map((entry) => entry[part])
+    const listOf = (some: readonly Entry[]): readonly Entry[Part][] => some.map((entry) => entry[part])
     return new Such(`as written: ${JSON.stringify(listOf(due))}`, listOf(example), (given, answer) =>
       given.every((item, index) => {
         const entry = entryOf(answer, index)

@@ -1,0 +1,20 @@
+import { errorCode, errorName } from "../../../src/wire/kafka/errors.ts"
+import type { Api } from "../../../src/wire/kafka/messages.ts"
+import { type Answer, editAnswer, type Hook, type Request } from "../wrong-server.ts"
+
+/** The partitions of all topics in a fetch, in ListOffsets, in its answer, and in the answer to Metadata. */
+export const wanted = ({ topics }: Request<"Fetch">) => topics.flatMap((topic) => topic.partitions)
+export const sought = ({ topics }: Request<"ListOffsets">) => topics.flatMap((topic) => topic.partitions)
+export const listed = ({ topics }: Answer<"ListOffsets">) => topics.flatMap((topic) => topic.partitions)
+export const described = ({ topics }: Answer<"Metadata">) => topics.flatMap((topic) => topic.partitions)
+
+/** Puts another error, or with "NONE" a success, in place of an error anywhere in an answer. */
+export function swapError<A extends Api>(from: string, to: string): Hook<A> {
+  const swap = (value: unknown): void => {
+    if (typeof value !== "object" || value === null || Buffer.isBuffer(value)) return
+    if ("errorCode" in value && errorName(Number(value.errorCode)) === from)
+      value.errorCode = to === "NONE" ? 0 : errorCode(to as Parameters<typeof errorCode>[0])
+    for (const inner of Object.values(value)) swap(inner)
+  }
+  return editAnswer<A>(swap)
+}

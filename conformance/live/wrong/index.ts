@@ -2,19 +2,25 @@ import type { WrongServer } from "../wrong-server.ts"
 import { wrongClassicGroups } from "./classic-groups.ts"
 import { wrongCommittedOffsets } from "./committed-offsets.ts"
 import { wrongConsumerGroups } from "./consumer-groups.ts"
-import { wrongIdempotence } from "./idempotence.ts"
-import { wrongMetadata } from "./metadata.ts"
-import { wrongTopics } from "./topics.ts"
-import { wrongProduce } from "./produce.ts"
 import { wrongFetch } from "./fetch.ts"
-import { wrongOffsets } from "./offsets.ts"
+import { wrongIdempotence } from "./idempotence.ts"
 import { wrongIsolation } from "./isolation.ts"
+import { wrongMetadata } from "./metadata.ts"
+import { wrongOffsets } from "./offsets.ts"
+import { wrongProduce } from "./produce.ts"
 import { wrongProtocol } from "./protocol.ts"
+import { wrongTopics } from "./topics.ts"
 import { wrongTransactions } from "./transactions.ts"
 
 /** At least one for each rule of the Kafka model. */
 export const wrongServers: readonly WrongServer[] = [
-  ...wrongProtocol, ...wrongMetadata, ...wrongTopics, ...wrongProduce, ...wrongFetch, ...wrongOffsets, ...wrongIsolation,
+  ...wrongProtocol,
+  ...wrongMetadata,
+  ...wrongTopics,
+  ...wrongProduce,
+  ...wrongFetch,
+  ...wrongOffsets,
+  ...wrongIsolation,
   ...wrongIdempotence,
   ...wrongTransactions,
   ...wrongCommittedOffsets,

@@ -25,7 +25,8 @@ export function* kafkaVectors({ seed, steps }: VectorOptions): Iterable<Vector> 
     const partition = partitionAt(state, random.below(2))
     invariant(partition !== undefined, "vectors delete no topic")
     const process = 1 + random.below(2)
-    const vectorsOf = (request: Steps<unknown>): readonly Vector[] => [...imagine(request)].map((one) => vectorOf(process, one))
+    const vectorsOf = (request: Steps<unknown>): readonly Vector[] =>
+      [...imagine(request)].map((one) => vectorOf(process, one))
     // A record is named after its step.
     state.records = step - 1
     const drawn = random.below(20)
@@ -44,7 +45,14 @@ export function* kafkaVectors({ seed, steps }: VectorOptions): Iterable<Vector> 
 function vectorOf(process: number, { exchange: { f, request }, answer }: Imagined): RequestVector {
   const partition = `vectors-${request.partition}`
   if (f === "fetch")
-    return { process, partition, f, offset: request.offset, final: true, allowed: [{ type: "ok", records: answer.records }] }
+    return {
+      process,
+      partition,
+      f,
+      offset: request.offset,
+      final: true,
+      allowed: [{ type: "ok", records: answer.records }],
+    }
   const allowed = [{ type: "ok", offset: answer.offset }] as const
   if (f === "offsets") return { process, partition, f, at: request.at, allowed }
   const { records, acks, producer } = request as unknown as Produce

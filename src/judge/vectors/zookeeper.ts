@@ -1,6 +1,6 @@
 import { dataText } from "../../engine/data.ts"
 import type { Steps } from "../../live/model/exchange.ts"
-import { type Imagined, imagine } from "../../live/model/imagine.ts"
+import { type Imagined, imagine, resultOf } from "../../live/model/imagine.ts"
 import type { Fields } from "../../live/model/pattern.ts"
 import { zooKeeperModel } from "../../live/zookeeper/model/index.ts"
 import type { Operation } from "../../live/zookeeper/model/operations.ts"
@@ -48,14 +48,6 @@ function* perform(state: State, client: number, operation: Operation): Steps {
       return yield* read(state, session, operation)
     default:
       yield* write(state, session, operation)
-  }
-}
-
-function resultOf<Result>(steps: Steps<Result>): Result {
-  const run = imagine(steps)
-  for (;;) {
-    const next = run.next()
-    if (next.done === true) return next.value
   }
 }
 

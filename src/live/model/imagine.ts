@@ -38,3 +38,12 @@ export function* imagine<Result>(
   }
   return next.value
 }
+
+/** The result of some steps, if each request gets its first right answer. */
+export function resultOf<Result>(steps: Steps<Result>): Result {
+  const run = imagine(steps)
+  for (;;) {
+    const next = run.next()
+    if (next.done === true) return next.value
+  }
+}

@@ -1,14 +1,16 @@
-import type { Answers, Requests } from "../../../../wire/kafka/messages.ts"
+import { type Answers, only, type Requests } from "../../../../wire/kafka/messages.ts"
 import { newBatch } from "../../../../wire/kafka/records/batch.ts"
 import { magicOf, writeBatches } from "../../../../wire/kafka/records.ts"
 import type { Answer } from "../../../model/exchange.ts"
-import { NoAnswer } from "../../../server.ts"
+import { NoAnswer, NotOffered } from "../../../server.ts"
 import type { Batch, Produce } from "../../model/operations/logs.ts"
 import type { Calls } from "../calls.ts"
 import type { Link, Sending } from "../link.ts"
 import { isNotYet, refusal } from "../refusal.ts"
 import { wireRecord } from "./records.ts"
 import { atLeaders, newestFor, partFor, topicIdOf } from "./routing.ts"
+
+type Result = Answer<{ readonly offset: number }>
 
 type How = Omit<Produce, keyof Batch>
 
@@ -57,15 +59,22 @@ function requestFor(link: Link, batches: readonly Batch[], how: How, version: nu
   }
 }
 
-function resultIn({ responses }: Answers["Produce"], { partition }: Batch): Answer<{ readonly offset: number }> {
+function resultIn({ responses }: Answers["Produce"], { partition }: Batch): Result {
   const parts = responses.flatMap(({ partitionResponses }) => partitionResponses)
   const { errorCode, baseOffset } = partFor(partition, parts, ({ index }) => index)
   return refusal(errorCode) ?? { offset: baseOffset }
 }
 
-function send(link: Link, broker: number, batches: readonly Batch[], how: How): Promise<Answers["Produce"]> {
+/** Like Kafka 4, a server may list the versions that carry the old formats, and refuse them. */
+const noOldFormats = ["UNSUPPORTED_VERSION", "UNSUPPORTED_FOR_MESSAGE_FORMAT"]
+
+async function send(link: Link, broker: number, batches: readonly Batch[], how: How): Promise<readonly Result[]> {
   const sending = versionsFor(link, batches, how)
-  return link.call(broker, "Produce", requestFor(link, batches, how, link.version("Produce", sending)), sending)
+  const version = link.version("Produce", sending)
+  const answer = await link.call(broker, "Produce", requestFor(link, batches, how, version), sending)
+  const results = batches.map((batch) => resultIn(answer, batch))
+  if (version < 3 && results.every(({ error = "" }) => noOldFormats.includes(error))) throw new NotOffered("Produce")
+  return results
 }
 
 /** Sends a write on a connection of its own, and reads no answer. Returns whether one came, unless the connection is cut. */
@@ -92,15 +101,14 @@ export const produceCalls = (link: Link): Calls<"produce" | "produceToSeveral"> 
     const leader = link.leader(write.partition)
     const broker = write.avoidsLeader === true ? (link.brokers.ids.find((id) => id !== leader) ?? leader) : leader
     if (write.acks === "0" || write.isCut === true) return sendOnly(link, broker, write)
-    const ask = async (): Promise<Answer<{ readonly offset: number }>> =>
-      resultIn(await send(link, broker, [write], write), write)
+    const ask = async (): Promise<Result> => only(await send(link, broker, [write], write))
     return link.until(ask, (answer) => !isNotYet(answer))
   },
 
   produceToSeveral: async ({ batches }) => ({
     results: await atLeaders(link, batches, async (leader, own) => {
-      const answer = await send(link, leader, own, { acks: "all" })
-      return own.map((batch) => resultIn(answer, batch)).map((result) => result.error ?? result.offset ?? -1)
+      const results = await send(link, leader, own, { acks: "all" })
+      return results.map((result) => result.error ?? result.offset ?? -1)
     }),
   }),
 })

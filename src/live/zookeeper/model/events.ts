@@ -23,7 +23,7 @@ export function* checkEvents(state: State, session: Session): Steps {
   const isCurrent = seen === now(state)
   const required = due.filter(({ rule, moment }) => rule !== undefined && moment <= seen)
   const hasNews = required.length > 0 || (isCurrent && checked !== seen)
-  if (checked === undefined || !hasNews) return
+  if (checked === undefined || !hasNews || state.isLost) return
 
   const awaited = textsOf(required)
   const happened = state.log.slice(checked + 1).flatMap(({ changes }) => changes.map(eventText))

@@ -75,6 +75,7 @@ function detailsOf(state: State, { f, path }: Read): readonly Expected[] {
 
 /** The answer shows one of the moments since the last one that the session has seen. */
 function* readLagging(state: State, session: Session, operation: Read): Steps {
+  if (state.isLost) return
   const allowed = state.log.slice(session.seen).map(({ tree }): Pattern<Said> => {
     const node = operation.f === "children" ? undefined : tree.nodes[operation.path]
     return { ...shownIn(tree, operation), ...(node && { version: node.version }) }

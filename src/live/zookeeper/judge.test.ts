@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { imaginedHistory } from "../../../test/generated/imagined-zookeeper.ts"
-import { runs } from "../../../test/thorough.ts"
+import { isThorough } from "../../../test/thorough.ts"
 import { historyOf, judgeHistory } from "../../index.ts"
 import { commandsOf } from "../model/feature.ts"
 import type { Fields } from "../model/pattern.ts"
@@ -23,7 +23,7 @@ const verdictOf = (lines: readonly Fields[]): string =>
   judgeHistory(historyOf(JSON.parse(JSON.stringify(lines)))).verdict
 
 test.each(suites)("$name: the judge allows all that the strict model allows", ({ commands }) => {
-  for (let seed = 1; seed <= runs(16); seed += 1)
+  for (let seed = 1; seed <= (isThorough ? 30 : 1); seed += 1)
     expect(verdictOf(imaginedHistory(commands, seed)), `seed ${seed}`).toBe("allowed")
 })
 
@@ -32,7 +32,8 @@ test.each<[string, (line: Fields) => Fields | false]>([
   ["version", (line) => line.stat !== undefined && { ...line, stat: { version: 99 } }],
   ["event", (line) => line.f === "watch" && { ...line, path: "/never-watched" }],
 ])("the judge refuses such a history with one wrong %s", (_, alter) => {
-  const lines = imaginedHistory(new Map(known), 1)
+  let lines: readonly Fields[] = []
+  for (let seed = 1; seed <= 50 && !lines.some(alter); seed += 1) lines = imaginedHistory(new Map(known), seed)
   const at = lines.findIndex(alter)
   expect(at).toBeGreaterThan(0)
   expect(verdictOf(lines.with(at, alter(lines[at] as Fields) as Fields))).toBe("violated")

@@ -42,6 +42,11 @@ export const wrongClassicGroups: readonly WrongServer[] = [
   },
   { rule: "generations-rise", wrong: "stays in generation 1", hooks: joining(() => ({ generationId: 1 })) },
   {
+    rule: "rebalances-take-one-round",
+    wrong: "counts a generation for each member that joins",
+    hooks: joining(({ generationId, members }) => ({ generationId: generationId + Math.max(0, members.length - 1) })),
+  },
+  {
     rule: "generations-have-one-leader",
     wrong: "makes every member a leader",
     hooks: joining(({ memberId }) => ({ leader: memberId })),

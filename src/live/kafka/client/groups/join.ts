@@ -56,12 +56,14 @@ async function roundOf(group: Group, joins: readonly Promise<Answer<Joined>>[]):
   const distinct = <Value>(of: (answer: Answers["JoinGroup"]) => Value): Value[] => [
     ...new Set(joined.map(({ answer }) => of(answer))),
   ]
+  const generations = distinct(({ generationId }) => generationId)
+  if (generations.length > 1) return { generations }
   const leaders = distinct(({ leader }) => group.nameOf(leader))
   const leading = joined.find(({ name }) => leaders.length === 1 && leaders[0] === name)
   const entries = leading?.answer.members.map(({ memberId, metadata }) => [group.nameOf(memberId), labelOf(metadata)])
   const idRequired = joined[0]?.idRequired
   return {
-    generations: distinct(({ generationId }) => generationId),
+    generations,
     leaders,
     ...(entries && {
       protocols: distinct(({ protocolName }) => protocolName ?? ""),

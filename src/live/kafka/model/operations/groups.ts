@@ -19,6 +19,7 @@ export const metadataOf = ({ note }: Joiner, protocol: string): string => `${pro
 /** The answers to the members that joined together. Each list holds the different values among them. */
 export interface Round {
   readonly generations?: readonly number[]
+  /** Absent unless the members are in one generation. */
   readonly leaders?: readonly string[]
   /** This and `metadata` are absent unless the members agree on one of them as the leader. */
   readonly protocols?: readonly string[]

@@ -1,5 +1,5 @@
 import type { Answer, Expectation, Steps } from "../../../../model/exchange.ts"
-import { anyError, Such } from "../../../../model/pattern.ts"
+import { anyError, type Pattern, Such } from "../../../../model/pattern.ts"
 import { founder, type Joiner, metadataOf, type Round } from "../../operations/groups.ts"
 import { ask } from "../../operations/index.ts"
 import type { Sender } from "../../operations/offsets.ts"
@@ -24,11 +24,9 @@ export const commonProtocols = (members: readonly Joiner[]): readonly string[] =
 
 /** What must hold when these members have joined together. */
 function roundRules(members: readonly Joiner[], lastGeneration: number): readonly Expectation<Round>[] {
-  const risen = new Such<readonly number[]>(
-    `[one generation above ${lastGeneration}]`,
-    [Math.max(lastGeneration, 0) + 1],
-    ([generation = -1, ...more]) => generation > lastGeneration && more.length === 0,
-  )
+  const generations = (says: string, test: (all: readonly number[]) => boolean): Pattern<Round> => ({
+    generations: new Such<readonly number[]>(says, [Math.max(lastGeneration, 0) + 1], test),
+  })
   const common = commonProtocols(members)
   const withMetadata = common.map((protocol) => ({
     protocols: [protocol],
@@ -36,7 +34,11 @@ function roundRules(members: readonly Joiner[], lastGeneration: number): readonl
   }))
   return [
     [rules["members-can-join"], {}],
-    [rules["generations-rise"], { generations: risen }],
+    [
+      rules["generations-rise"],
+      generations(`above ${lastGeneration}`, (all) => all.every((one) => one > lastGeneration)),
+    ],
+    [rules["rebalances-take-one-round"], generations("that are all the same", (all) => all.length === 1)],
     [rules["generations-have-one-leader"], ...members.map(({ name }) => ({ leaders: [name] }))],
     [rules["generations-have-a-common-protocol"], ...common.map((protocol) => ({ protocols: [protocol] }))],
     [rules["leaders-get-all-metadata"], ...withMetadata],
@@ -104,12 +106,19 @@ export function* sync({ groups }: State, group: ClassicGroup, isLeaderFirst: boo
   const leading = senders.filter(({ name }) => name === leader).map((sender) => ({ ...sender, assigns: assignments }))
   const following = senders.filter(({ name }) => name !== leader)
   const members = isLeaderFirst ? [...leading, ...following] : [...following, ...leading]
+  const own = rules["members-get-their-own-assignment"]
   const { error } = yield* ask(
     "syncGroup",
     { group: name, protocol, members },
     {
       says: `${namesOf(members).join(", then ")} syncs group ${name} in generation ${generation}, and ${leader} assigns`,
-      expect: [[rules["members-get-their-own-assignment"], { assignments }]],
+      expect:
+        members.length === 1
+          ? [[own, { assignments }]]
+          : [
+              [own, { assignments }, { error: "REBALANCE_IN_PROGRESS" }],
+              [rules["rebalances-take-one-round"], { assignments }],
+            ],
       writes: true,
     },
   )

@@ -14,8 +14,12 @@ export const classicRules = named({
     "Kafka's GroupCoordinator.handleHeartbeat, maybePrepareRebalance",
   ),
   "generations-rise": guarantee(
-    "After a rebalance all members have the same generation, and it is higher than the last one",
+    "A rebalance gives each member a generation that is higher than the last one",
     "Kafka's GroupCoordinator.onCompleteJoin",
+  ),
+  "rebalances-take-one-round": convention(
+    "A rebalance waits for all members. So they get the same generation, and none has to join again before its sync succeeds",
+    "Kafka's GroupCoordinator.tryCompleteJoin",
   ),
   "generations-have-one-leader": guarantee(
     "All members of a generation learn the same leader, which is one of them",

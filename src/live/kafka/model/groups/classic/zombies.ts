@@ -37,10 +37,10 @@ function* haunt(
   const { name, protocol } = group
   const inGeneration = ` in generation ${member.epoch}`
   if (request === "heartbeat")
-    yield* ask("heartbeat", { group: name, member }, { says: heartbeatText(group, member), expect })
+    yield* ask("heartbeat", { group: name, member }, { says: heartbeatText(group, member), expect, writes: true })
   else if (request === "sync") {
     const says = `${memberText(member)} syncs group ${name}${inGeneration}`
-    yield* ask("syncGroup", { group: name, protocol, members: [member] }, { says, expect })
+    yield* ask("syncGroup", { group: name, protocol, members: [member] }, { says, expect, writes: true })
   } else if (state.partitions !== undefined)
     yield* refusedCommit(state, { group: name, offsets: [nextOffset(state, name, 0)], member }, expect, inGeneration)
 }
@@ -95,6 +95,7 @@ function* replace(state: State, group: ClassicGroup, old: Joiner): Steps {
     {
       says: `${memberText(member)} syncs group ${name} in generation ${generation}`,
       expect: [[rules["members-get-their-own-assignment"], { assignments: { [member.name]: share } }]],
+      writes: true,
     },
   )
 }

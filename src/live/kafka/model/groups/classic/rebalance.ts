@@ -57,6 +57,7 @@ function generationOf(
   const [generation, leader, protocol] = [single(round.generations), single(round.leaders), single(round.protocols)]
   if (generation === undefined || leader === undefined || protocol === undefined || round.othersAlerted === false)
     return undefined
+  if (!commonProtocols(members).includes(protocol)) return undefined
   return { phase: "joined", generation, leader, protocol, members }
 }
 

@@ -13,6 +13,7 @@ import {
   type WrongServer,
   written,
 } from "../wrong-server.ts"
+import { concurrentTransactions } from "./concurrent-transactions.ts"
 
 /** A wrong server for the second phase. One that `restarts` is tested with a fault, which sets `hasRestarted`. */
 export interface ConcurrentWrongServer extends Pick<WrongServer, "rule" | "wrong"> {
@@ -182,72 +183,4 @@ const logs: readonly ConcurrentWrongServer[] = [
   },
 ]
 
-const transactions: readonly ConcurrentWrongServer[] = [
-  {
-    rule: "only-committed-is-visible",
-    wrong: "lists no aborted transactions",
-    hooks: () => ({
-      Fetch: editAnswer((answer) => {
-        for (const partition of fetched(answer)) partition.abortedTransactions = []
-      }),
-    }),
-  },
-  {
-    rule: "one-outcome",
-    wrong: "writes an abort marker for each transaction into one partition",
-    hooks: () => ({
-      Fetch: editAnswer((answer, { request }) => {
-        const partitions = fetched(answer).filter(
-          ({ partitionIndex }) => request.isolationLevel === 1 && partitionIndex === 2,
-        )
-        editBatches(partitions, (batch) => (batch.kind === "transactional" ? [] : batch))
-      }),
-    }),
-  },
-  {
-    rule: "transactions-end",
-    wrong: "never moves the last stable offset beyond a transaction",
-    hooks: () => ({
-      Fetch: editAnswer((answer, { request }) => {
-        const partitions = fetched(answer).filter(
-          ({ partitionIndex }) => request.isolationLevel === 1 && partitionIndex === 2,
-        )
-        editBatches(partitions, (batch) => (batch.firstOffset < 5 ? batch : []))
-      }),
-    }),
-  },
-  {
-    rule: "successors-fence",
-    wrong: "acknowledges the commit of a fenced producer",
-    hooks: () => ({
-      EndTxn: editAnswer((answer) => {
-        if (answer.errorCode === errorCode("PRODUCER_FENCED")) answer.errorCode = 0
-      }),
-    }),
-  },
-  {
-    rule: "processed-once",
-    wrong: "stores too high an offset for a transaction",
-    hooks: () => ({
-      TxnOffsetCommit: editRequest(({ topics }) => {
-        for (const partition of topics.flatMap(({ partitions }) => partitions)) partition.committedOffset += 1000
-      }),
-    }),
-  },
-  {
-    rule: "committed-offsets-were-sent",
-    wrong: "adds one to each committed offset",
-    hooks: () => ({
-      OffsetCommit: editRequest(({ topics }) => {
-        for (const partition of topics.flatMap(({ partitions }) => partitions)) partition.committedOffset += 1
-      }),
-    }),
-  },
-  {
-    rule: "acknowledged-offsets-survive",
-    wrong: "acknowledges offsets, and stores none",
-    hooks: () => ({ OffsetCommit: ({ request }) => ({ topics: request.topics }) }),
-  },
-]
-
-export const concurrentWrongServers: readonly ConcurrentWrongServer[] = [...logs, ...transactions]
+export const concurrentWrongServers: readonly ConcurrentWrongServer[] = [...logs, ...concurrentTransactions]

@@ -15,6 +15,8 @@ export function metadata(topics: readonly string[], allowAutoTopicCreation = fal
     f: "metadata",
     seen: { topics },
     api: "Metadata",
+    // The first phase tests each version. librdkafka's mock cluster garbles the newest, which adds nothing that we need.
+    maxVersion: 12,
     request: { topics: topics.map((name) => ({ name })), allowAutoTopicCreation },
     read: (answer) => ({
       errorCode: 0,

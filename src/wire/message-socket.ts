@@ -4,7 +4,7 @@ import { type Address, type DialOptions, dial, tlsTrouble } from "./dial.ts"
 import { Trouble } from "./trouble.ts"
 
 /** A longer message is refused when its length arrives. */
-export const maxMessageBytes = 32 * 2 ** 20
+const maxMessageBytes = 32 * 2 ** 20
 
 interface Listener {
   /** If it throws, the connection closes: with that `Trouble`, or else as `garbled`. */

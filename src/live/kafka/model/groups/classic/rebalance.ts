@@ -100,7 +100,7 @@ export function* rebalance({ groups }: State, group: ClassicGroup, joiner: Joine
 }
 
 /** The leader hands out new assignments. Followers that come first must wait for it. */
-export function* sync({ groups }: State, group: ClassicGroup, isLeaderFirst: boolean): Reached {
+function* sync({ groups }: State, group: ClassicGroup, isLeaderFirst: boolean): Reached {
   const { name, leader, protocol, generation } = group
   const assignments = Object.fromEntries(group.members.map(({ name }) => [name, `share of ${name} in ${generation}`]))
   const senders = group.members.map((member) => senderOf(group, member))

@@ -28,7 +28,12 @@ async function heartbeat(link: Link, group: Group, consumer: Consumer): Promise<
     ...group.identify({ name }),
     memberEpoch: epoch,
     topicPartitions: epoch < 0 ? null : owned,
-    ...(isNew && { rebalanceTimeoutMs: sessionTimeoutMs, subscribedTopicNames: [link.topic] }),
+    // librdkafka sends the empty pattern too, and its mock cluster dies without it.
+    ...(isNew && {
+      rebalanceTimeoutMs: sessionTimeoutMs,
+      subscribedTopicNames: [link.topic],
+      subscribedTopicRegex: "",
+    }),
   }
   return group.ask(link, async (broker) => {
     const { errorCode, memberId, memberEpoch, assignment } = await link.call(broker, "ConsumerGroupHeartbeat", request)

@@ -8,8 +8,6 @@ export interface Greeting {
   readonly address: Address
   readonly connection: Connection
   readonly metadata: Answers["Metadata"]
-  /** Set if the server garbles newer versions of Metadata. */
-  readonly maxVersion: number | undefined
 }
 
 interface BootstrapOptions extends OpenOptions {
@@ -23,7 +21,7 @@ export async function bootstrap(address: Address, options: BootstrapOptions, max
   // It names no topic, so it creates none. In version 0, an empty list means all topics.
   const topics = options.listsTopics && connection.versionOf("Metadata") !== 0 ? null : []
   const metadata = await connection.call("Metadata", { topics }, { maxVersion })
-  if (typeof metadata !== "string" && metadata.brokers.length > 0) return { address, connection, metadata, maxVersion }
+  if (typeof metadata !== "string" && metadata.brokers.length > 0) return { address, connection, metadata }
   const { trouble } = connection
   connection.close()
   if (typeof metadata !== "string") throw new Trouble("unreachable", "the server knows no broker yet")

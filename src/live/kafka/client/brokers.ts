@@ -21,8 +21,6 @@ export class Brokers {
   /** In milliseconds. */
   readonly timeout: number
   readonly prefix: string
-  /** Requests that only prepare others use no newer versions than these, because the server garbles them. */
-  readonly soundVersions: { readonly [api in Api]?: number | undefined }
   /** The names that are still to be removed. A name is added before the request that creates it. */
   readonly created = { topics: new Set<string>(), groups: new Set<string>() }
   /** A request to remove something got no answer. Then runs leave that to the end of the test. */
@@ -33,13 +31,12 @@ export class Brokers {
   readonly #used = new Map<Api, Set<number>>()
   #links = 0
 
-  constructor({ addresses, offered, soundMetadata }: Contact, reach: Reach) {
+  constructor({ addresses, offered }: Contact, reach: Reach) {
     this.addresses = addresses
     this.ids = [...addresses.keys()]
     this.first = this.ids[0] ?? 0
     this.timeout = reach.timeout
     this.prefix = reach.prefix
-    this.soundVersions = { Metadata: soundMetadata }
     this.#reach = reach
     this.#offered = offered
     this.offer = {

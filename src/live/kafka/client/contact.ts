@@ -15,15 +15,13 @@ export interface Contact {
   /** By the id of the broker. */
   readonly addresses: ReadonlyMap<number, Address>
   readonly offered: Offered
-  /** Set if the server garbles newer versions of Metadata. */
-  readonly soundMetadata: number | undefined
 }
 
 /** Meets the servers at the given addresses with requests that change nothing, and refuses a cluster that is not safe to test. */
 export async function contact(given: readonly Address[], reach: Reach): Promise<Contact> {
   const greetings = await Promise.all(given.map((address) => greet(address, reach)))
   refuseStrangers(greetings)
-  const [{ connection, metadata, maxVersion }] = greetings as [Greeting]
+  const [{ connection, metadata }] = greetings as [Greeting]
   if (!reach.allowShared) refuseShared(metadata)
 
   const { addresses, missing } = addressesOf(metadata.brokers, given, reach.allowAdvertised)
@@ -35,7 +33,7 @@ export async function contact(given: readonly Address[], reach: Reach): Promise<
     )
   const advertised = [...addresses.values()].filter((address) => !given.includes(address))
   await Promise.all(advertised.map((address) => greet(address, reach)))
-  return { addresses, offered: connection.offered, soundMetadata: maxVersion }
+  return { addresses, offered: connection.offered }
 }
 
 async function greet(address: Address, reach: Reach): Promise<Greeting> {

@@ -68,7 +68,7 @@ export class Link {
   /** The version that a request of the current call gets. */
   version(api: Api, { minVersion = 0, maxVersion = Number.POSITIVE_INFINITY, isAside }: Sending = {}): number {
     const [first, last] = this.brokers.offer.versions[api] ?? [0, -1]
-    const newest = Math.min(last, maxVersion, (isAside === true ? this.brokers.soundVersions[api] : undefined) ?? last)
+    const newest = Math.min(last, maxVersion)
     const count = newest - Math.max(first, minVersion) + 1
     if (count < 1) throw new NotOffered(api)
     return newest - ((isAside === true ? 0 : this.age) % count)

@@ -79,7 +79,9 @@ async function send(link: Link, broker: number, batches: readonly Batch[], how: 
 
 /** Sends a write on a connection of its own, and reads no answer. Returns whether one came, unless the connection is cut. */
 async function sendOnly(link: Link, broker: number, write: Produce): Promise<{ readonly answered?: boolean }> {
-  const version = link.version("Produce", versionsFor(link, [write], write))
+  // Without an answer, a refusal of the old formats would look like a lost record.
+  const minVersion = Math.max(3, write.minVersion ?? 0)
+  const version = link.version("Produce", versionsFor(link, [write], { ...write, minVersion }))
   const request = requestFor(link, [write], write, version)
   const connection = await link.connection(broker, "unanswered")
   link.note("Produce", version)

@@ -168,6 +168,21 @@ const ofKip890: readonly WrongServer[] = [
     hooks: () => overlooking("INVALID_PRODUCER_EPOCH"),
   },
   {
+    rule: "fenced-requests-begin-nothing",
+    wrong: "adds the partition of a write before it checks the epoch",
+    hooks: () =>
+      afterWrite(
+        ({ passing: { request, ask }, batch: { producer }, topic, answer }) =>
+          answer.errorCode === errorCode("INVALID_PRODUCER_EPOCH") &&
+          ask("AddPartitionsToTxn", {
+            transactionalId: request.transactionalId ?? "",
+            producerId: producer.id,
+            producerEpoch: producer.epoch + 1,
+            topics: [{ name: topic, partitions: [0] }],
+          }),
+      ),
+  },
+  {
     rule: "late-ends-are-fenced",
     wrong: "applies an end with the previous epoch to the open transaction",
     hooks: () => ({

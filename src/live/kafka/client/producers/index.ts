@@ -32,12 +32,13 @@ export function producerCalls(link: Link): ProducerCalls {
     unfinished.delete(name)
     const by = { ...open.by, ...newest.get(name) }
     if (open.partition !== undefined) await requests.addToTransaction({ by, partitions: [open.partition] })
-    await requests.endTransaction({ by, end: "abort" })
+    if (link.brokers.offer.versions.EndTxn !== undefined) await requests.endTransaction({ by, end: "abort" })
     // The coordinator answers this only once all markers are written.
     await requests.initProducer({ name })
   }
 
   return {
+    ...requests,
     produceInTransaction: opening(requests.produceInTransaction),
     addToTransaction: opening(requests.addToTransaction),
     addGroup: opening(requests.addGroup),

@@ -83,6 +83,8 @@ export function producerRequests(link: Link): ProducerCalls {
       })
     },
 
+    findEndTxn: async () => ({ listed: link.brokers.offer.versions.EndTxn !== undefined }),
+
     endTransaction: ({ by, end }) =>
       atCoordinator<Partial<Identity>>(by.name, async (broker) => {
         const request = { ...sender(by), committed: end === "commit" }

@@ -51,6 +51,11 @@ function* cut(partition: Partition, offset: number, given = offset): Steps {
   yield* deleteBefore(partition, given, expect, true)
 }
 
+export function* deleteAll(partition: Partition): Steps {
+  yield* settle(partition)
+  yield* cut(partition, partition.end, -1)
+}
+
 export const deleteRecordsFeature: Feature<State, Offer> = {
   name: "delete-records",
   rules,
@@ -60,10 +65,7 @@ export const deleteRecordsFeature: Feature<State, Offer> = {
       yield* cut(partition, partition.end - back)
     }),
 
-    "delete-all-records": onPartition(1, {}, function* (partition) {
-      yield* settle(partition)
-      yield* cut(partition, partition.end, -1)
-    }),
+    "delete-all-records": onPartition(1, {}, deleteAll),
 
     "delete-records-again": onPartition(2, { back: fc.nat(2) }, function* (partition, { back }) {
       const { start } = partition

@@ -47,6 +47,8 @@ export interface ProducerOperations {
     }
     readonly answer: object
   }
+  /** Whether ApiVersions lists EndTxn. */
+  readonly findEndTxn: { readonly request: object; readonly answer: { readonly listed: boolean } }
   /** Only with KIP-890 does the answer have an identity. */
   readonly endTransaction: {
     readonly request: { readonly by: Instance; readonly end: End }

@@ -9,7 +9,7 @@ import { awaitOffset } from "./offsets.ts"
 import { refusal } from "./refusal.ts"
 import type { Session, TransactionalProducer } from "./state.ts"
 import { kip890Rules, transactionRules as rules } from "./transaction-rules.ts"
-import { awaitMarkers, hasKip890, type Transactor } from "./writing.ts"
+import { awaitMarkers, hasKip890, produce, type Transactor } from "./writing.ts"
 
 const invalidState = (rule: Rule): readonly Expectation<object>[] =>
   refusal(rule, rules["misplaced-requests-have-an-invalid-state"], "INVALID_TXN_STATE")
@@ -47,10 +47,10 @@ function* close(state: State, producer: TransactionalProducer, end: End): Steps 
 }
 
 function* finish({ state, producer }: Transactor, end: End, rule: Rule): Steps {
-  const { session, open } = producer
+  const { session } = producer
   const raised: Expectation<Identity> = [kip890Rules["ends-raise-the-epoch"], ...successors(state, session)]
   become(state, producer, yield* sendEnd(session, end, hasKip890(producer) ? [[rule, {}], raised] : [[rule, {}]]))
-  producer.ended = { session, end, partitions: [...(open?.partitions ?? [])] }
+  producer.ended = { session, end }
   yield* close(state, producer, end)
 }
 
@@ -58,29 +58,38 @@ export function* endOpen(at: Transactor, end: End): Steps {
   if (at.producer.open !== undefined) yield* finish(at, end, rules["transactions-can-end"])
 }
 
+/** Writes and ends a transaction, and returns the session that it had. */
+export function* transact(at: Transactor, end: End): Steps<Session> {
+  yield* produce(at, 1)
+  const { session } = at.producer
+  yield* endOpen(at, end)
+  return session
+}
+
 /** A client sends the same end again if the answer was lost. */
-export function* repeatEnd({ producer }: Transactor): Steps {
-  const { open, ended, session } = producer
-  if (open !== undefined || ended === undefined) return
-  const { producerId, epoch } = session.by
+export function* repeatEnd(at: Transactor, end: End): Steps {
+  const { producer } = at
+  const ended = yield* transact(at, end)
+  const { producerId, epoch } = producer.session.by
   const same: Expectation<Identity> = hasKip890(producer)
     ? [kip890Rules["repeated-ends-give-the-same-epoch"], { producerId, epoch }]
     : [rules["ends-can-be-repeated"], {}]
-  yield* sendEnd(ended.session, ended.end, [same])
-  yield* awaitMarkers(ended.partitions, 0)
+  yield* sendEnd(ended, end, [same])
+  yield* awaitMarkers([at.partition], 0)
 }
 
-export function* reverseEnd({ producer: { open, ended, session } }: Transactor): Steps {
-  if (open !== undefined || ended === undefined) return
+export function* reverseEnd(at: Transactor, end: End): Steps {
+  const ended = yield* transact(at, end)
   // If an end has not raised the epoch, KIP-890 takes this for the end of a further transaction.
-  if (session.by.protocol === "kip-890" && ended.session === session) return
-  yield* sendEnd(ended.session, ended.end === "commit" ? "abort" : "commit", invalidState(rules["outcomes-are-final"]))
+  if (hasKip890(at.producer) && ended === at.producer.session) return
+  yield* sendEnd(ended, end === "commit" ? "abort" : "commit", invalidState(rules["outcomes-are-final"]))
 }
 
 export function* endNothing(at: Transactor, end: End): Steps {
   const { producer } = at
-  // In the first protocol, an end after another one is a copy of it, or its opposite.
-  if (producer.open !== undefined || (producer.ended !== undefined && !hasKip890(producer))) return
+  yield* endOpen(at, "commit")
+  // In the first protocol, an end after another one would be a copy of it, or its opposite.
+  if (producer.ended !== undefined && !hasKip890(producer)) yield* replace(at)
   if (hasKip890(producer) && end === "abort") yield* finish(at, end, kip890Rules["aborts-need-no-transaction"])
   else yield* sendEnd(producer.session, end, invalidState(rules["ends-need-a-transaction"]))
 }

@@ -1,10 +1,11 @@
 import type { Expectation, Steps } from "../../../model/exchange.ts"
+import { anyError } from "../../../model/pattern.ts"
 import type { Rule } from "../../../model/rule.ts"
 import type { End } from "../operations/producers.ts"
-import { endOpen, replace, sendEnd } from "./ending.ts"
+import { replace, sendEnd, transact } from "./ending.ts"
 import { groupOf, sendAddGroup, sendOffset } from "./offsets.ts"
 import { type Errors, refusal } from "./refusal.ts"
-import type { Session } from "./state.ts"
+import type { Session, TransactionalProducer } from "./state.ts"
 import { kip890Rules, transactionRules as rules } from "./transaction-rules.ts"
 import { hasKip890, produce, sendAdd, sendBatch, type Transactor } from "./writing.ts"
 
@@ -34,6 +35,14 @@ function* sendStale(at: Transactor, old: Session, rule: Rule, stale: Stale): Ste
   if (session === old) return
   const others = session.by.producerId === old.by.producerId ? [] : ["INVALID_PRODUCER_ID_MAPPING"]
   yield* stale(at, old, (...errors) => refusal(rule, rules["fenced-requests-name-the-epoch"], ...errors, ...others))
+  if (hasKip890(at.producer) && at.producer.open === undefined) yield* findNoTransaction(at.producer)
+}
+
+/** Without an open transaction, the last end can still be sent again. If there is none, a commit fails. */
+function* findNoTransaction({ session, ended }: TransactionalProducer): Steps {
+  const rule = kip890Rules["fenced-requests-begin-nothing"]
+  if (ended === undefined) yield* sendEnd(session, "commit", [[rule, anyError("INVALID_TXN_STATE")]])
+  else yield* sendEnd(ended.session, ended.end, [[rule, {}]])
 }
 
 /**
@@ -47,14 +56,6 @@ export function* zombie(at: Transactor, stale: Stale, hasSuccessorBegun: boolean
   yield* replace(at)
   if (hasSuccessorBegun) yield* produce(at, 1)
   yield* sendStale(at, old, rules["old-instances-are-fenced"], stale)
-}
-
-/** Writes and ends a transaction, and returns the session that it had. */
-export function* transact(at: Transactor, end: End): Steps<Session> {
-  yield* produce(at, 1)
-  const { session } = at.producer
-  yield* endOpen(at, end)
-  return session
 }
 
 export function* lateWrite(at: Transactor, end: End, hasNextBegun: boolean): Steps {

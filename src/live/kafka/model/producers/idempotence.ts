@@ -3,7 +3,9 @@ import type { Steps } from "../../../model/exchange.ts"
 import { type Command, type Feature, oneOf } from "../../../model/feature.ts"
 import { atLeast, errors } from "../../../model/pattern.ts"
 import { onPartition } from "../logs/arguments.ts"
-import { needs, type Offer, recordsEnd, type State } from "../state.ts"
+import { deleteAll } from "../logs/delete-records.ts"
+import { createTopic, deleteTopic } from "../logs/topic-life.ts"
+import { needs, type Offer, partitionAt, recordsEnd, type State } from "../state.ts"
 import { idempotenceRules as rules } from "./idempotence-rules.ts"
 import { newIdentity } from "./identity.ts"
 import { refusal } from "./refusal.ts"
@@ -29,8 +31,10 @@ export const idempotence: Feature<State, Offer> = {
     "raise-epoch-and-skip": ofWriter(1, raiseEpochAndSkip),
     "produce-in-an-old-epoch": ofWriter(1, produceInOldEpoch),
     "raise-epoch-elsewhere": ofWriter(1, raiseEpochElsewhere),
+    "produce-after-deleted-records": ofWriter(1, produceAfterDeletedRecords),
+    "produce-in-a-new-topic": ofWriter(1, produceInNewTopic),
   },
-  uses: ["fetch", "delete-records", "delete-all-records", "recreate-topic"],
+  uses: ["fetch", "delete-records"],
   lacks: needs("Produce", "InitProducerId"),
 }
 
@@ -98,4 +102,19 @@ function* raiseEpochElsewhere(writer: Writer, count: number): Steps {
   const numbers = nextNumbers(writer)
   yield* raiseEpoch({ ...writer, partition: other }, 1)
   yield* write(writer, numbers, count, rules["epochs-count-by-partition"])
+}
+
+function* produceAfterDeletedRecords(writer: Writer, count: number): Steps {
+  yield* fill(writer, 1)
+  yield* deleteAll(writer.partition)
+  yield* writeNext(writer, count)
+}
+
+function* produceInNewTopic(writer: Writer, count: number): Steps {
+  const { state } = writer
+  yield* fill(writer, 1)
+  if (!(yield* deleteTopic(state))) return
+  yield* createTopic(state, 2)
+  const partition = partitionAt(state, writer.partition.index)
+  if (partition !== undefined) yield* writeNext({ ...writer, partition }, count)
 }

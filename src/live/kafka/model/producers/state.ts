@@ -41,7 +41,7 @@ export interface TransactionalProducer {
   session: Session
   open?: OpenTransaction | undefined
   /** The last transaction that this instance has ended. */
-  ended?: { readonly session: Session; readonly end: End; readonly partitions: readonly Partition[] } | undefined
+  ended?: { readonly session: Session; readonly end: End } | undefined
 }
 
 /** A topic that is made again has new `Partition` objects, so the maps by partition forget the old topic. */

@@ -85,6 +85,10 @@ export const kip890Rules = named({
     "A write with the epoch of a transaction that has ended is refused",
     "Kafka's ProducerAppendInfo.checkProducerEpoch",
   ),
+  "fenced-requests-begin-nothing": convention(
+    "A request that is refused for its old epoch begins no transaction",
+    adding,
+  ),
   "late-ends-are-fenced": guarantee(
     "A copy of the last end that arrives during the next transaction is refused",
     ending,

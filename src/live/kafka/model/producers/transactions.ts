@@ -7,8 +7,8 @@ import { read } from "../logs/reading.ts"
 import { ask } from "../operations/index.ts"
 import type { End, Protocol } from "../operations/producers.ts"
 import { needs, type Offer, type State } from "../state.ts"
-import { endNothing, endOpen, repeatEnd, replace, reverseEnd } from "./ending.ts"
-import { lateEnd, lateWrite, staleAdd, staleEnd, staleOffset, staleWrite, transact, zombie } from "./fencing.ts"
+import { endNothing, endOpen, repeatEnd, replace, reverseEnd, transact } from "./ending.ts"
+import { lateEnd, lateWrite, staleAdd, staleEnd, staleOffset, staleWrite, zombie } from "./fencing.ts"
 import { newIdentity } from "./identity.ts"
 import { advanceOffset } from "./offsets.ts"
 import type { TransactionalProducer } from "./state.ts"
@@ -26,12 +26,16 @@ const hasBegun = fc.boolean()
 type Commands = Readonly<Record<string, (protocol: Protocol) => Command<State>>>
 
 const inBothProtocols: Commands = {
-  "produce-in-a-transaction": ofTransactor(12, { count }, (at, given) => produce(at, given.count)),
-  "send-offset": ofTransactor(3, { count }, (at, given) => advanceOffset(at, given.count)),
-  "end-transaction": ofTransactor(9, { end }, (at, given) => endOpen(at, given.end)),
+  "produce-in-a-transaction": ofTransactor(10, { count }, (at, given) => produce(at, given.count)),
+  "send-offset": ofTransactor(1, { count }, (at, given) => advanceOffset(at, given.count)),
+  "send-offset-and-end": ofTransactor(2, { end }, function* (at, given) {
+    yield* advanceOffset(at, 1)
+    yield* endOpen(at, given.end)
+  }),
+  "end-transaction": ofTransactor(5, { end }, (at, given) => endOpen(at, given.end)),
   "end-and-read": ofTransactor(2, { end, limit: oneOf(0, 1) }, (at, given) => endAndRead(at, given.end, given.limit)),
-  "repeat-end": ofTransactor(3, {}, repeatEnd),
-  "reverse-end": ofTransactor(3, {}, reverseEnd),
+  "repeat-end": ofTransactor(1, { end }, (at, given) => repeatEnd(at, given.end)),
+  "reverse-end": ofTransactor(1, { end }, (at, given) => reverseEnd(at, given.end)),
   "end-nothing": ofTransactor(2, { end }, (at, given) => endNothing(at, given.end)),
   "new-instance": ofTransactor(1, {}, replace),
   "zombie-produce": ofTransactor(1, { hasBegun }, (at, given) => zombie(at, staleWrite, given.hasBegun)),
@@ -62,9 +66,10 @@ export const transactions: Feature<State, Offer> = {
   commands: {
     ...commandsIn("first", { ...inBothProtocols, ...inFirstProtocol }),
     "ask-for-a-long-timeout": command(1, {}, askForLongTimeout),
+    "look-for-end-txn": command(1, {}, lookForEndTxn),
   },
   uses,
-  lacks: needs("Produce", "ListOffsets", "FindCoordinator", "InitProducerId", "AddPartitionsToTxn", "EndTxn"),
+  lacks: needs("Produce", "ListOffsets", "FindCoordinator", "InitProducerId", "AddPartitionsToTxn"),
 }
 
 /** Its runs also check the rules that both protocols share. Those count in the row of `transactions`. */
@@ -131,4 +136,17 @@ function* askForLongTimeout(): Steps {
     says: `init the transactional producer t0 with a timeout of ${request.timeout} ms`,
     expect: [[transactionRules["timeouts-have-a-maximum"], { error: "INVALID_TRANSACTION_TIMEOUT" }]],
   })
+}
+
+/** A server that begins transactions must let them end. Without EndTxn, the runs can still abort them with InitProducerId. */
+function* lookForEndTxn({ offer }: State): Steps {
+  if (offer.versions.EndTxn !== undefined) return
+  yield* ask(
+    "findEndTxn",
+    {},
+    {
+      says: "look for EndTxn in ApiVersions, which lists AddPartitionsToTxn",
+      expect: [[transactionRules["transactions-can-end"], { listed: true }]],
+    },
+  )
 }

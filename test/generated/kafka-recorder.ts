@@ -31,7 +31,8 @@ export class KafkaRecorder {
   readonly #open = new Map<string, number>()
 
   add({ exchange: { f, request }, answer }: Imagined): void {
-    this.#translations[f as keyof Operations]?.(request as never, answer as never)
+    const translations: Readonly<Record<string, (request: never, answer: never) => void>> = this.#translations
+    translations[f]?.(request as never, answer as never)
   }
 
   readonly #translations: Translations = {

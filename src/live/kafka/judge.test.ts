@@ -60,12 +60,15 @@ const seeds = (count: number): readonly number[] => Array.from({ length: count }
 test.each([...suites, { name: "all features", commands: all }])(
   "$name: the judge allows all that the strict model allows",
   ({ commands }) => {
-    for (const seed of seeds(runs(48))) expect(outcomeOf(imagined(commands, seed).lines), `seed ${seed}`).toBe("allowed")
+    for (const seed of seeds(runs(48)))
+      expect(outcomeOf(imagined(commands, seed).lines), `seed ${seed}`).toBe("allowed")
   },
 )
 
 test("20 runs of each feature check every rule", () => {
-  const checked = new Set(suites.flatMap(({ commands }) => seeds(20).flatMap((seed) => imagined(commands, seed).checked)))
+  const checked = new Set(
+    suites.flatMap(({ commands }) => seeds(20).flatMap((seed) => imagined(commands, seed).checked)),
+  )
   expect(suites.flatMap(({ rules }) => rules).filter((rule) => !checked.has(rule))).toEqual([])
 })
 

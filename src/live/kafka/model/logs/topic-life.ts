@@ -42,7 +42,10 @@ export function grow(state: State, { partitions = 0 }: Answer<Served>): void {
 
 export function* createTopic(state: State, partitions: number): Steps {
   const { oldTopicId, offer } = state
-  const expect: Expectation<Served>[] = [[rules["topics-can-be-created"], { partitions: somePartitions(partitions) }]]
+  const served = { partitions: somePartitions(partitions) }
+  // Old servers give a topic no id.
+  const withId = { ...served, topicId: new Such("of any kind", "first", () => true) }
+  const expect: Expectation<Served>[] = [[rules["topics-can-be-created"], served, withId]]
   if (offer.versions.CreateTopics !== undefined) expect.push([rules["topics-have-their-partitions"], { partitions }])
   if (oldTopicId !== undefined) {
     const topicId = new Such(`other than ${oldTopicId}`, `${oldTopicId}+`, (id) => id !== oldTopicId)

@@ -45,15 +45,20 @@ function* findNoTransaction({ session, ended }: TransactionalProducer): Steps {
   else yield* sendEnd(ended.session, ended.end, [[rule, {}]])
 }
 
+/** Replaces an instance in the middle of a transaction, and returns the session that it had. */
+export function* interrupt(at: Transactor): Steps<Session> {
+  yield* produce(at, 1)
+  const { session } = at.producer
+  yield* replace(at)
+  return session
+}
+
 /**
- * An instance is replaced in the middle of a transaction, and goes on. It has written to this partition, so even a server that
+ * An instance is replaced, and goes on. It has written to this partition, so even a server that
  * does not ask the coordinator knows of the new epoch from the marker.
  */
 export function* zombie(at: Transactor, stale: Stale, hasSuccessorBegun: boolean): Steps {
-  const { producer, partition } = at
-  if (producer.open?.partitions.has(partition) !== true) yield* produce(at, 1)
-  const old = producer.session
-  yield* replace(at)
+  const old = yield* interrupt(at)
   if (hasSuccessorBegun) yield* produce(at, 1)
   yield* sendStale(at, old, rules["old-instances-are-fenced"], stale)
 }

@@ -5,10 +5,10 @@ import { recordCount as count, onPartition } from "../logs/arguments.ts"
 import { isolationRules } from "../logs/isolation.ts"
 import { read } from "../logs/reading.ts"
 import { ask } from "../operations/index.ts"
-import type { End, Protocol } from "../operations/producers.ts"
+import type { Protocol } from "../operations/producers.ts"
 import { needs, type Offer, type State } from "../state.ts"
 import { endNothing, endOpen, repeatEnd, replace, reverseEnd, transact } from "./ending.ts"
-import { lateEnd, lateWrite, staleAdd, staleEnd, staleOffset, staleWrite, zombie } from "./fencing.ts"
+import { interrupt, lateEnd, lateWrite, staleAdd, staleEnd, staleOffset, staleWrite, zombie } from "./fencing.ts"
 import { newIdentity } from "./identity.ts"
 import { advanceOffset } from "./offsets.ts"
 import type { TransactionalProducer } from "./state.ts"
@@ -23,6 +23,9 @@ const end = oneOf("commit", "abort")
 /** The next transaction has begun when a request with an old epoch arrives. */
 const hasBegun = fc.boolean()
 
+/** One byte ends the answer to a fetch before the marker. 0 is no limit. */
+const limit = oneOf(0, 1)
+
 type Commands = Readonly<Record<string, (protocol: Protocol) => Command<State>>>
 
 const inBothProtocols: Commands = {
@@ -33,7 +36,8 @@ const inBothProtocols: Commands = {
     yield* endOpen(at, given.end)
   }),
   "end-transaction": ofTransactor(5, { end }, (at, given) => endOpen(at, given.end)),
-  "end-and-read": ofTransactor(2, { end, limit: oneOf(0, 1) }, (at, given) => endAndRead(at, given.end, given.limit)),
+  "end-and-read": ofTransactor(2, { end, limit }, (at, given) => readAfter(at, transact(at, given.end), given.limit)),
+  "replace-and-read": ofTransactor(1, { limit }, (at, given) => readAfter(at, interrupt(at), given.limit)),
   "repeat-end": ofTransactor(1, { end }, (at, given) => repeatEnd(at, given.end)),
   "reverse-end": ofTransactor(1, { end }, (at, given) => reverseEnd(at, given.end)),
   "end-nothing": ofTransactor(2, { end }, (at, given) => endNothing(at, given.end)),
@@ -117,11 +121,11 @@ function* started(state: State, name: string, protocol: Protocol): Steps<Transac
   return transactional.get(name)
 }
 
-/** A `limit` of one byte ends the answer before the marker. 0 is no limit. */
-function* endAndRead(at: Transactor, how: End, limit: number): Steps {
-  const from = at.partition.end
-  yield* transact(at, how)
-  yield* read(at.partition, from, "read_committed", limit || undefined)
+/** Reads what a transaction has left. */
+function* readAfter({ partition }: Transactor, transaction: Steps<unknown>, maxBytes: number): Steps {
+  const from = partition.end
+  yield* transaction
+  yield* read(partition, from, "read_committed", maxBytes || undefined)
 }
 
 /** A partition gets a marker even if it gets no record. */

@@ -7,7 +7,7 @@ import { connectToKafka } from "./kafka/client/cluster.ts"
 import type { StrictModel } from "./model/feature.ts"
 import { defaults, ownPrefix, type Progress, type TestOptions } from "./options.ts"
 import type { TestReport } from "./report.ts"
-import { resultsOf, verdictOf } from "./run/results.ts"
+import { notesOn, resultsOf, verdictOf } from "./run/results.ts"
 import { Search } from "./run/search.ts"
 import type { Address, Reach, Server } from "./server.ts"
 import { type Findings, Together } from "./together/index.ts"
@@ -92,11 +92,7 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
     versions: server.versions(),
     notSeen: (replay?.map(({ id }) => id) ?? known).filter((id) => !results.divergences.some((one) => one.id === id)),
     leftovers,
-    notes: [
-      ...notes,
-      ...tally.spoilers.map((name) => `Later runs left out the command ${name}, because it ended most runs.`),
-      ...together.notes,
-    ],
+    notes: [...notes, ...notesOn(search, replay === undefined), ...together.notes],
   }
 }
 

@@ -41,9 +41,11 @@ export async function examine(target: Target, found: Finding, limits: Limits): P
   }
   await shrink(found.calls, commandsOf(target.model.features), attempt, () => isOver() || performance.now() > end)
 
-  // These wait in full, and at the same time.
-  const again = await Promise.all(Array.from({ length: repeats }, () => showAgain(smallest.calls, patience)))
-  const shown = again.filter((one) => one !== undefined)
-  if (shown.length === 0 && smallest.mayLag) return found
-  return isOver() ? smallest : { ...smallest, repeats: { tries: repeats, shown: shown.length } }
+  // Repeats wait in full until one has shown it. If the answer was merely late, shrinking has gone astray.
+  let shown = 0
+  for (let tries = 0; tries < repeats && !isOver(); tries += 1) {
+    if ((await showAgain(smallest.calls, shown === 0 ? patience : briefly)) !== undefined) shown += 1
+  }
+  if (shown === 0 && smallest.mayLag) return found
+  return isOver() ? smallest : { ...smallest, repeats: { tries: repeats, shown } }
 }

@@ -20,6 +20,8 @@ export interface Finding {
   readonly calls: readonly Call[]
   /** The model said that the answer may lag, so it is wrong only if it stayed so for long enough. */
   readonly mayLag: boolean
+  /** For a request without an answer: the rule that the answer would have been compared with first. */
+  readonly unchecked?: Rule | undefined
 }
 
 export interface Watcher {
@@ -106,7 +108,11 @@ class Run {
         const [rule] = check.expectation
         this.#watcher.onCheck?.(rule, check.isKept)
         if (!check.isKept)
-          this.#find(rule.name, rule, lineAbout(check), allowedText(check.expectation), mayLagIn(exchange, rule))
+          this.#find(lineAbout(check), {
+            rule,
+            expected: allowedText(check.expectation),
+            mayLag: mayLagIn(exchange, rule),
+          })
       }
       this.#lines.push(lineAbout())
       this.#isSpoiled = exchange.writes === true && checks[0]?.isKept === false
@@ -138,19 +144,21 @@ class Run {
   #checkEnd({ request }: Line, via: string, bytes: number): void {
     const rule = surplusRules["answers-end-with-their-last-field"]
     this.#watcher.onCheck?.(rule, bytes === 0)
-    if (bytes > 0) this.#find(rule.name, rule, { request, via, answer: `bytes after the last field: ${bytes}` }, "none")
+    if (bytes > 0)
+      this.#find({ request, via, answer: `bytes after the last field: ${bytes}` }, { rule, expected: "none" })
   }
 
   #unanswered({ f, says, expect: [first] }: Exchange, { message }: NoAnswer): void {
     const line = { request: printable(says), answer: printable(message) }
+    const expected = first === undefined ? "an answer" : allowedText(first)
     this.#watcher.onCheck?.(answered, false)
-    this.#find(`${answered.name}/${f}`, answered, line, first === undefined ? "an answer" : allowedText(first))
+    this.#find(line, { id: `${answered.name}/${f}`, rule: answered, expected, unchecked: first?.[0] })
     this.#lines.push(line)
     this.#isSpoiled = true
   }
 
-  #find(id: string, rule: Rule, last: Line, expected: string, mayLag = false): void {
-    if (this.#findings.some((one) => one.id === id)) return
-    this.#findings.push({ id, rule, lines: [...this.#lines, last], expected, calls: [...this.#calls], mayLag })
+  #find(last: Line, what: Pick<Finding, "rule" | "expected"> & Partial<Finding>): void {
+    const found = { id: what.rule.name, mayLag: false, ...what, lines: [...this.#lines, last], calls: [...this.#calls] }
+    if (!this.#findings.some(({ id }) => id === found.id)) this.#findings.push(found)
   }
 }

@@ -15,16 +15,36 @@ export function resultsOf(
     [...findings.values()]
       .filter(({ rule }) => rule.name in rules)
       .toSorted((a, b) => a.id.localeCompare(b.id, "en"))
-      .map(({ mayLag: _, ...finding }): Divergence => ({ ...finding, feature, isKnown: known.includes(finding.id) })),
+      .map(
+        ({ mayLag: _, unchecked: __, ...finding }): Divergence => ({
+          ...finding,
+          feature,
+          isKnown: known.includes(finding.id),
+        }),
+      ),
   )
   const features = rows.map(({ name, rules: all, lacks }): FeatureResult => {
     const rules = Object.values(all).map((rule) => tally.resultOf(rule))
     const reason = lacks?.(offer)
     if (divergences.some(({ feature }) => feature === name)) return { name, status: "diverges", rules }
+    if ([...findings.values()].some(({ unchecked }) => unchecked !== undefined && unchecked.name in all))
+      return { name, status: "diverges", reason: "a request got no answer", rules }
     if (reason !== undefined) return { name, status: "not offered", reason, rules }
     return { name, status: rules.some(({ checks }) => checks > 0) ? "passed" : "not checked", rules }
   })
   return { features, divergences }
+}
+
+/** What a reader must know about the runs. `isShrunk` is false for saved cases, which run as they are. */
+export function notesOn({ tally, findings, suspects }: Search, isShrunk: boolean): readonly string[] {
+  const long = [...findings.values()].filter(({ repeats }) => isShrunk && repeats === undefined).map(({ id }) => id)
+  const open = [...new Set(suspects)].map((request) => `"${request}"`)
+  return [
+    tally.spoilers.length > 0 && `Later runs left out commands that ended most runs: ${tally.spoilers.join(", ")}`,
+    long.length > 0 && `Not shrunk to the end, so fewer requests may show them: ${long.join(", ")}`,
+    suspects.length > 1 &&
+      `Any of these requests may have stopped the server, and --parallel 1 shows which: ${open.join(", ")}`,
+  ].filter((note) => note !== false)
 }
 
 export function verdictOf(

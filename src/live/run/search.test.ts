@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { counterServer, counters } from "../../../test/toy-counters.ts"
-import { resultsOf, verdictOf } from "./results.ts"
+import { notesOn, resultsOf, verdictOf } from "./results.ts"
 import { Search } from "./search.ts"
 
 async function explore(server = counterServer(), plan = {}) {
@@ -79,6 +79,10 @@ test("a server that dies is one finding, and ends the test", async () => {
   const search = await explore(counterServer((_, value) => (value > 9 ? undefined : value)))
   expect([search.findings.size, search.stoppedBy]).toEqual([1, "server"])
   expect(search.tally.runs).toBeLessThan(40)
+  expect(notesOn(search, true).join()).toMatch(
+    /Not shrunk.*requests-are-answered.*may have stopped the server.*"add \d to/,
+  )
+  expect(resultsOf(counters.features, undefined, search, []).features[0]?.status).toBe("diverges")
 })
 
 test("an interrupt leaves the verdict open, and nothing behind", async () => {

@@ -1,10 +1,11 @@
 import { drawCalls } from "../model/cases.ts"
-import { type Call, type Command, commandsOf, type Feature } from "../model/feature.ts"
+import type { Call, Feature } from "../model/feature.ts"
 import { protocolRules } from "../model/protocol.ts"
 import type { SavedCase } from "../options.ts"
 import type { TestReport } from "../report.ts"
-import { briefly, type Examined, examine, type Limits } from "./examine.ts"
+import { briefly, type Examined, examine } from "./examine.ts"
 import { type Finding, play, type Target } from "./play.ts"
+import { suitesOf } from "./suites.ts"
 import { Tally } from "./tally.ts"
 
 export interface Plan {
@@ -22,14 +23,18 @@ export interface Plan {
 /** Milliseconds after the budget for which findings are still shrunk. */
 const grace = 12_000
 
-/** Runs random calls against a server, a few runs at once, and shrinks the first finding of each id. */
+/** Runs random calls against a server, a few runs at once, and shrinks one finding of each id. */
 export class Search {
   readonly tally = new Tally()
   readonly findings = new Map<string, Examined>()
+  /** The requests that were open when the server stopped answering. */
+  readonly suspects: string[] = []
   stoppedBy: TestReport["stoppedBy"]
   readonly #target: Target
   readonly #plan: Plan
   readonly #start = performance.now()
+  /** The ids of the findings that wait to be shrunk. */
+  readonly #waiting: string[] = []
   /** Bugs of ours. The first one is thrown once all runs have cleaned up. */
   readonly #errors: unknown[] = []
 
@@ -38,56 +43,46 @@ export class Search {
     this.#plan = plan
   }
 
-  /** Each feature has runs of its own, so that one divergence does not hide the others. Further runs mix all features. */
   async explore(): Promise<void> {
     const { features, seed, runs, parallel } = this.#plan
-    const suites = this.#suites(features)
-    const examining: Promise<void>[] = []
+    const suites = suitesOf(this.#target, features)
+    const shrinking = new Set<Promise<void>>()
     let begun = 0
-    const work = async (): Promise<void> => {
-      while (begun < runs && suites.length > 0 && !this.#isOver(0)) {
-        const run = begun++
-        const calls = drawCalls(suites[run % suites.length] ?? new Map(), Math.imul(seed, 1_000_003) + run)
+    await this.#onWorkers(async () => {
+      while (begun < runs && !this.#isOver(0)) {
+        const suite = suites[begun % suites.length]
+        if (suite === undefined) return
         const { spoilers } = this.tally
-        const found = await this.#run(calls.filter(({ command }) => !spoilers.includes(command)))
-        examining.push(...found.map((finding) => this.#examine(finding)))
-        // Shrinking goes on beside the runs, but does not crowd them out.
-        if (examining.length > parallel) await examining.shift()
+        const calls = drawCalls(suite, Math.imul(seed, 1_000_003) + begun++)
+        await this.#run(calls.filter(({ command }) => !spoilers.includes(command)))
+        // Shrinking goes on beside the runs, so that neither waits for the other.
+        if (shrinking.size >= parallel) continue
+        const work = this.#shrinkWaiting().finally(() => shrinking.delete(work))
+        shrinking.add(work)
       }
-    }
-    await this.#all(Array.from({ length: parallel }, work), examining)
+      await this.#shrinkWaiting()
+    }, shrinking)
     if (begun < runs && suites.length > 0) this.stoppedBy ??= "budget"
   }
 
   /** Runs saved cases as they are. */
   async replay(cases: readonly SavedCase[]): Promise<void> {
     const left = [...cases]
-    const work = async (): Promise<void> => {
+    await this.#onWorkers(async () => {
       for (let next = left.shift(); next !== undefined && !this.#isOver(0); next = left.shift())
         await this.#run(next.calls)
-    }
-    await this.#all(Array.from({ length: this.#plan.parallel }, work), [])
+    })
   }
 
   /** Waits for all work, so that each run removes what it has created even if another one throws. */
-  async #all(working: readonly Promise<void>[], examining: readonly Promise<void>[]): Promise<void> {
-    await Promise.all(working.map((work) => work.catch((error: unknown) => this.#errors.push(error))))
-    await Promise.all(examining)
+  async #onWorkers(work: () => Promise<void>, more: Iterable<Promise<void>> = []): Promise<void> {
+    const guarded = (): Promise<unknown> => work().catch((error: unknown) => this.#errors.push(error))
+    await Promise.all(Array.from({ length: this.#plan.parallel }, guarded))
+    await Promise.all(more)
     if (this.#errors.length > 0) throw this.#errors[0]
   }
 
-  #suites(features: Plan["features"]): readonly ReadonlyMap<string, Command<unknown>>[] {
-    const { model, server } = this.#target
-    const offered = commandsOf(model.features.filter(({ lacks }) => lacks?.(server.offer) === undefined))
-    const own = features.map(({ commands, uses = [] }) =>
-      [...offered].filter(([name]) => name in commands || uses.includes(name)),
-    )
-    const mixed = features.length > 1 ? [own.flat(), own.flat()] : []
-    return [...own, ...mixed].filter((commands) => commands.length > 0).map((commands) => new Map(commands))
-  }
-
-  /** Returns the findings that are new. */
-  async #run(calls: readonly Call[]): Promise<readonly Finding[]> {
+  async #run(calls: readonly Call[]): Promise<void> {
     const { tally } = this
     const findings = await play(this.#target, calls, {
       patience: (rule) => (this.findings.has(rule) ? briefly : this.#plan.patience),
@@ -99,24 +94,30 @@ export class Search {
       onCall: (call, endedRun) => tally.call(call, endedRun),
     })
     tally.runs += 1
-    const wasUnanswered = findings.some(({ rule }) => rule.name in protocolRules)
-    const isDown = wasUnanswered && !(await this.#target.server.isAlive())
+    const unanswered = findings.find(({ rule }) => rule.name in protocolRules)
+    if (unanswered !== undefined && !(await this.#target.server.isAlive())) {
+      this.stoppedBy = "server"
+      this.suspects.push(...unanswered.lines.slice(-1).map(({ request }) => request))
+    }
     // A server that has died leaves all runs without an answer, and that is one finding.
-    if (this.stoppedBy === "server") return []
-    if (isDown) this.stoppedBy = "server"
-    const fresh = findings.filter(({ id }) => !this.findings.has(id))
-    for (const finding of fresh) this.findings.set(finding.id, finding)
-    return isDown ? [] : fresh
+    for (const finding of findings) if (finding !== unanswered || this.suspects.length < 2) this.#keep(finding)
   }
 
-  async #examine(finding: Finding): Promise<void> {
-    const limits: Limits = {
-      patience: this.#plan.patience,
-      isBroken: (rule) => this.findings.has(rule),
-      isOver: () => this.#isOver(grace),
-    }
+  /** While a finding waits, a shorter one takes its place. One that had little time to lag does not. */
+  #keep(finding: Finding): void {
+    const { id, calls, mayLag } = finding
+    const known = this.findings.get(id)
+    if (known === undefined) this.#waiting.push(id)
+    else if (!this.#waiting.includes(id) || mayLag || known.calls.length <= calls.length) return
+    this.findings.set(id, finding)
+  }
+
+  async #shrinkWaiting(): Promise<void> {
+    const isOver = (): boolean => this.#isOver(grace)
+    const limits = { patience: this.#plan.patience, isBroken: (rule: string) => this.findings.has(rule), isOver }
     try {
-      this.findings.set(finding.id, await examine(this.#target, finding, limits))
+      for (let id = this.#waiting.shift(); id !== undefined && !isOver(); id = this.#waiting.shift())
+        this.findings.set(id, await examine(this.#target, this.findings.get(id) as Finding, limits))
     } catch (error) {
       this.#errors.push(error)
     }

@@ -1,3 +1,6 @@
+import { pageText } from "../src/cli/print/page-text.ts"
+import { junitText } from "../src/cli/test/junit.ts"
+import { testPage } from "../src/cli/test/page.ts"
 import type { Rule } from "../src/live/model/rule.ts"
 import type { Divergence, TestReport } from "../src/live/report.ts"
 
@@ -71,6 +74,10 @@ export const someReport: TestReport = {
   leftovers: [],
   notes: [],
 }
+
+export const htmlOf = (report: TestReport): string => pageText(testPage({ report }))
+
+export const xmlOf = (changes: Partial<TestReport>): string => junitText({ report: { ...someReport, ...changes } })
 
 /** What a server may send to break out of XML, HTML, YAML or a terminal. */
 export const nastyText = '</failure>]]><script>alert("&")</script>\n- id: x\r\u001b[2J\u0000\u0085\ud800\uffff\u202e'

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { dirname, join } from "node:path"
 import type { Demonstration } from "../src/cli/context.ts"
-import type { Io } from "../src/cli/io.ts"
+import { type Io, paintFor } from "../src/cli/io.ts"
 import { main } from "../src/cli/main.ts"
 import type { System } from "../src/spec/system.ts"
 import { toySystems } from "./toy-systems.ts"
@@ -13,6 +13,8 @@ export interface Result {
   readonly out: string
   readonly err: string
 }
+
+export const colours = paintFor({ hasColour: true })
 
 /** A folder with a scenario for each toy, as a package has them. */
 export function toyRoot(): string {

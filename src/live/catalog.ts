@@ -27,7 +27,7 @@ export function strictRowsOf(system: LiveSystem): readonly Row[] {
 }
 
 /** The rows of a report. They hold all rules that a test of this system can check. */
-export function rowsOf(system: LiveSystem): readonly Row[] {
+function rowsOf(system: LiveSystem): readonly Row[] {
   return [...strictRowsOf(system), { name: concurrency, rules: rulesIn(promises[system]) }]
 }
 

@@ -1,16 +1,13 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
-import { brokenGuarantee, difference, nastyReport, someReport } from "../../test/test-reports.ts"
+import { brokenGuarantee, difference, htmlOf, nastyReport, someReport, xmlOf } from "../../test/test-reports.ts"
 import { fileIn } from "../../test/toy-io.ts"
-import { pageText } from "../cli/print/page-text.ts"
-import { junitText } from "../cli/test/junit.ts"
-import { testPage } from "../cli/test/page.ts"
 import type { TestReport } from "../live/report.ts"
 import { readerOf, textOf } from "./reading.ts"
 
 const { folder, reading } = readerOf("quorate-live-")
 
-const pageOf = (report: TestReport): string => fileIn(folder, "test.html", pageText(testPage({ report })))
+const pageOf = (report: TestReport): string => fileIn(folder, "test.html", htmlOf(report))
 
 test("the page shows new divergences, folds known ones, and counts each rule", async () => {
   const file = pageOf({ ...someReport, divergences: [{ ...difference, isKnown: true }, brokenGuarantee] })
@@ -29,7 +26,7 @@ test("the text of a server stays text, in the page and in JUnit XML", async () =
     expect(await textOf(page, ".card dd")).toContain('<script>alert("&")</script>')
     const failure = await page.evaluate(
       (xml) => new DOMParser().parseFromString(xml, "text/xml").querySelector("parsererror, failure")?.textContent,
-      junitText({ report: nastyReport }),
+      xmlOf(nastyReport),
     )
     expect(failure).toMatch(/^✗ aborted-stay-hidden.*<\/failure>]]><script>/s)
   })

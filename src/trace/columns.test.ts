@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
-import { paintFor } from "../cli/io.ts"
+import { colours } from "../../test/toy-io.ts"
 import { beside, columns } from "./columns.ts"
 
 test("cells stand below each other, with or without colours, and no line ends in a space", () => {
-  const stop = paintFor({ hasColour: true }).bad("STOP")
+  const stop = colours.bad("STOP")
   expect(
     columns(
       [

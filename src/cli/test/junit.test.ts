@@ -1,9 +1,5 @@
 import { expect, test } from "vitest"
-import { brokenGuarantee, nastyReport, someReport } from "../../../test/test-reports.ts"
-import type { TestReport } from "../../live/report.ts"
-import { junitText } from "./junit.ts"
-
-const xmlOf = (changes: Partial<TestReport>): string => junitText({ report: { ...someReport, ...changes } })
+import { brokenGuarantee, nastyReport, xmlOf } from "../../../test/test-reports.ts"
 
 /** The name of each case, and the tag within it. */
 const outcomes = (xml: string): Record<string, string | undefined> =>

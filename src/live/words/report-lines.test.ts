@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from "node:util"
 import { expect, test } from "vitest"
 import { brokenGuarantee, difference, nastyReport, someReport } from "../../../test/test-reports.ts"
-import { paintFor } from "../../cli/io.ts"
+import { colours } from "../../../test/toy-io.ts"
 import type { TestReport } from "../report.ts"
 import { type Look, plainLook } from "./look.ts"
 import { reportLines } from "./report-lines.ts"
@@ -47,7 +47,7 @@ test("a report has the verdict, the features, what was not checked, and broken g
 test.each([50, 80, 120])("lines fit %i columns, and colours change no text", (width) => {
   const text = printed({}, { width, isVerbose: true })
   expect(text.split("\n").filter((line) => line.length > width)).toEqual([])
-  const coloured = printed({}, { width, isVerbose: true, paint: paintFor({ hasColour: true }) })
+  const coloured = printed({}, { width, isVerbose: true, paint: colours })
   expect(coloured).not.toBe(text)
   expect(stripVTControlCharacters(coloured)).toBe(text)
 })

@@ -23,6 +23,15 @@ export const wrongConsumerGroups: readonly WrongServer[] = [
     }),
   },
   {
+    rule: "consumers-get-an-epoch-at-once",
+    wrong: "answers a join with the epoch of the request",
+    hooks: () => ({
+      ConsumerGroupHeartbeat: editAnswer(
+        (answer, { request }) => request.memberEpoch === 0 && Object.assign(answer, { memberEpoch: 0 }),
+      ),
+    }),
+  },
+  {
     rule: "partitions-have-one-owner",
     wrong: "hands a partition on before its owner has revoked it",
     hooks: () => ({

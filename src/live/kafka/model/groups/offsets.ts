@@ -31,18 +31,15 @@ const commitAllPartitions = command(2, { group, offset }, function* (state: Stat
 
 const fetchOffsets = command(4, { group }, (state: State, { group }) => readOffsets(state, { group }))
 
-const commitLeaderEpoch = command(
-  2,
-  { group, leaderEpoch: fc.nat(3) },
-  function* (state: State, { group, leaderEpoch }) {
-    if (state.partitions === undefined) return
-    yield* commit(state, { group, offsets: [{ ...nextOffset(state, group, 0), leaderEpoch }] }, accepted)
-    yield* readOffsets(state, { group })
-    const says = `fetch the offset of group ${group} for partition 0`
-    const expect = [[rules["commit-leader-epochs-are-kept"], { leaderEpochs: [leaderEpoch] }]] as const
-    yield* ask("fetchOffsets", { group, partitions: [0] }, { says, expect })
-  },
-)
+/** The leader epoch is that of a new topic, because a server may refuse one that the partition never had. */
+const commitLeaderEpoch = command(2, { group }, function* (state: State, { group }) {
+  if (state.partitions === undefined) return
+  const rule = rules["commit-leader-epochs-are-kept"]
+  yield* commit(state, { group, offsets: [{ ...nextOffset(state, group, 0), leaderEpoch: 0 }] }, [[rule, {}]])
+  yield* readOffsets(state, { group })
+  const says = `fetch the offset of group ${group} for partition 0`
+  yield* ask("fetchOffsets", { group, partitions: [0] }, { says, expect: [[rule, { leaderEpochs: [0] }]] })
+})
 
 const fetchAllOffsets = command(2, { group }, function* (state: State, { group }) {
   yield* readOffsets(state, { group })

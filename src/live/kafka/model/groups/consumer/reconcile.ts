@@ -61,12 +61,19 @@ export function* heartbeats(state: State, group: ConsumerGroup, senders: Consume
   ): Expectation<{ consumers: Consumers }> => [rule, { consumers: new Such<Consumers>(says, example, test) }]
   const expect = [
     such(rules["consumer-heartbeats-are-accepted"], "with their epochs and partitions", () => true),
-    such(rules["member-epochs-never-fall"], "with epochs above 0 that did not fall", (answers) =>
-      answers.every(({ epoch }, index) => epoch >= Math.max(1, senders[index]?.epoch ?? 0)),
+    such(rules["member-epochs-never-fall"], "with epochs that did not fall", (answers) =>
+      answers.every(({ epoch }, index) => epoch >= (senders[index]?.epoch ?? 0)),
     ),
     such(rules["partitions-have-one-owner"], "with partitions that no other member holds", (answers) =>
       hasOneOwnerEach(state, group, senders, answers),
     ),
+    ...(senders.some(({ epoch }) => epoch === 0)
+      ? [
+          such(rules["consumers-get-an-epoch-at-once"], "with an epoch above 0", (answers) =>
+            answers.every(({ epoch }) => epoch > 0),
+          ),
+        ]
+      : []),
     ...(goal === undefined ? [] : [such(goal.rule, goal.says, goal.isMetBy)]),
   ]
   const { consumers } = yield* ask(

@@ -5,9 +5,10 @@ export const consumerRules = named({
     "A consumer can join, send heartbeats in its current epoch, and leave",
     "Kafka's GroupMetadataManager.consumerGroupHeartbeat, consumerGroupLeave",
   ),
-  "member-epochs-never-fall": guarantee(
-    "The epoch of a member is above 0, and never falls",
-    "Kafka's CurrentAssignmentBuilder.build",
+  "member-epochs-never-fall": guarantee("The epoch of a member never falls", "Kafka's CurrentAssignmentBuilder.build"),
+  "consumers-get-an-epoch-at-once": convention(
+    "The answer to a join gives the member an epoch above 0, even if it has no partitions yet",
+    "Kafka's CurrentAssignmentBuilder.computeNextAssignment",
   ),
   "partitions-have-one-owner": guarantee(
     "A member gets only partitions that exist, and only after their last owner has reported that it revoked them, or has left",

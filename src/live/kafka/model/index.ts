@@ -13,7 +13,7 @@ import { topicsFeature } from "./logs/topics.ts"
 import { idempotence } from "./producers/idempotence.ts"
 import { newProducers } from "./producers/state.ts"
 import { kip890Transactions, transactions } from "./producers/transactions.ts"
-import { type Offer, type State } from "./state.ts"
+import type { Offer, State } from "./state.ts"
 
 /** A healthy Kafka cluster, as one client sees it. Each run has one topic, which begins with two partitions. */
 export const kafkaModel: StrictModel<State, Offer> = {

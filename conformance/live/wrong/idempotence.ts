@@ -15,10 +15,10 @@ function afterAccepted(edit: (write: NumberedWrite, before: readonly NumberedWri
   })
 }
 
-const valueOf = ({ batch }: NumberedWrite): string => `${batch.records[0]?.value}`
+const firstValue = ({ batch }: NumberedWrite): string => `${batch.records[0]?.value}`
 
 const afterResent = (edit: (write: NumberedWrite) => unknown): Hooks =>
-  afterAccepted((write, before) => before.map(valueOf).includes(valueOf(write)) && edit(write))
+  afterAccepted((write, before) => before.map(firstValue).includes(firstValue(write)) && edit(write))
 
 export const wrongIdempotence: readonly WrongServer[] = [
   {
@@ -38,7 +38,10 @@ export const wrongIdempotence: readonly WrongServer[] = [
     rule: "next-sequence-is-written",
     wrong: "counts batches in place of records",
     hooks: () =>
-      afterAccepted((write, before) => write.batch.producer.sequence > before.length && refuse(write, outOfOrder)),
+      afterAccepted((write, before) => {
+        const beganAtZero = before[0]?.batch.producer.sequence === 0
+        if (beganAtZero && write.batch.producer.sequence > before.length) refuse(write, outOfOrder)
+      }),
   },
   {
     rule: "resent-batches-are-written-once",
@@ -48,14 +51,12 @@ export const wrongIdempotence: readonly WrongServer[] = [
   {
     rule: "resent-batches-are-written-once",
     wrong: "knows a duplicate only on the connection that has sent the batch",
-    shows: /records/,
     hooks() {
       const sockets = new Map<string, unknown>()
       return afterWrite((write) => {
-        const batch = `${write.key} ${valueOf(write)}`
+        const batch = `${write.key} ${firstValue(write)}`
         const first = sockets.get(batch) ?? write.passing.socket
-        // A later copy of a batch whose connection was cut would show this too, but without a read.
-        sockets.set(batch, write.passing.socket)
+        sockets.set(batch, first)
         return first !== write.passing.socket && writeAnyway(write)
       })
     },
@@ -131,7 +132,7 @@ export const wrongIdempotence: readonly WrongServer[] = [
       afterAccepted((write, before) => {
         const { epoch, sequence } = write.batch.producer
         const others = before.filter((one) => one.batch.producer.epoch === epoch)
-        if (sequence === 0 && others.length > 0 && !others.map(valueOf).includes(valueOf(write)))
+        if (sequence === 0 && others.length > 0 && !others.map(firstValue).includes(firstValue(write)))
           refuse(write, outOfOrder)
       }),
   },

@@ -4,7 +4,15 @@ import type { VersionUse } from "./report.ts"
 import type { Assignment, Workload } from "./together/workload.ts"
 
 /** The server hung, closed the connection, or sent something that is no answer. The message says which. */
-export class NoAnswer extends Error {}
+export class NoAnswer extends Error {
+  /** The request of the protocol, if several requests of the model share it. */
+  readonly api: string | undefined
+
+  constructor(message: string, api?: string) {
+    super(message)
+    this.api = api
+  }
+}
 
 /** The server has no version of an API that can carry this request. The rest of the command is left out. */
 export class NotOffered extends Error {}

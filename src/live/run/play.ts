@@ -148,11 +148,11 @@ class Run {
       this.#find({ request, via, answer: `bytes after the last field: ${bytes}` }, { rule, expected: "none" })
   }
 
-  #unanswered({ f, says, expect: [first] }: Exchange, { message }: NoAnswer): void {
+  #unanswered({ f, says, expect: [first] }: Exchange, { message, api = f }: NoAnswer): void {
     const line = { request: printable(says), answer: printable(message) }
     const expected = first === undefined ? "an answer" : allowedText(first)
     this.#watcher.onCheck?.(answered, false)
-    this.#find(line, { id: `${answered.name}/${f}`, rule: answered, expected, unchecked: first?.[0] })
+    this.#find(line, { id: `${answered.name}/${api}`, rule: answered, expected, unchecked: first?.[0] })
     this.#lines.push(line)
     this.#isSpoiled = true
   }

@@ -30,7 +30,7 @@ export async function bootstrap(address: Address, options: BootstrapOptions, max
       "denied",
       "the server offers no Metadata. If this is the port of a controller, use that of a broker",
     )
-  // Some servers write the newest versions wrongly, as librdkafka's mock does. Version 8 is the last without tagged fields.
+  // Some servers write the newest versions wrongly. Version 8 is the last without tagged fields.
   if (trouble.kind === "garbled" && maxVersion === undefined && connection.versionOf("Metadata", 8) !== undefined)
     return bootstrap(address, options, 8)
   const mayNeedSasl = trouble.kind === "closedByServer" && options.access?.sasl === undefined

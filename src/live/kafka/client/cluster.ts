@@ -38,12 +38,14 @@ function clientOn(link: Link): Client {
     async send(f, request, age) {
       link.age = age
       link.via = undefined
+      link.lastApi = undefined
       link.surplus = []
       try {
         const answer = (await calls[f as keyof Calls](request as never)) as Fields
         return { answer, via: link.via, surplus: link.surplus }
       } catch (error) {
-        throw error instanceof Garbled ? new NoAnswer(`${link.via ?? "the answer"}: ${error.message}`) : error
+        if (error instanceof Garbled) throw new NoAnswer(`${link.via ?? link.lastApi}: ${error.message}`, link.lastApi)
+        throw error instanceof NoAnswer ? new NoAnswer(error.message, link.lastApi) : error
       }
     },
     close: () => link.close(),

@@ -34,6 +34,8 @@ export class Link {
   age = 0
   /** The API and the version of the last request. */
   via: string | undefined
+  /** The API of the last request, also if that only prepared another one. */
+  lastApi: Api | undefined
   /** The answers since this was last emptied, each with the number of bytes after its last field. */
   surplus: [message: string, bytes: number][] = []
   /** Work for the end of the run, such as aborting a transaction. It is done from the last to the first. */
@@ -92,6 +94,7 @@ export class Link {
   /** Counts a version as used. `call` does so by itself. */
   note(api: Api, version: number, { isAside }: Sending = {}): void {
     this.brokers.noteUse(api, version)
+    this.lastApi = api
     if (isAside !== true) this.via = `${api} v${version}`
   }
 

@@ -61,11 +61,22 @@ export class Openings {
     const link = this.#brokers.newLink(() => this.#isOver)
     const group = new Group(link.group("g"))
     link.cleanups.push(() => group.empty(link))
-    const round = joinRound(link, group, { member: founder, others: [], generation: -1 })
+    const round = found(link, group)
     // The run that takes it receives the error.
     round.catch(() => {})
     return { link, group, round, start: performance.now() }
   }
+}
+
+/**
+ * Whenever any topic is deleted, Kafka 3.9 drops all groups without members and offsets (GroupMetadataManager.cleanupGroupMetadata).
+ * That can hit a group between the two requests of its first join. A client then begins again without an id.
+ */
+async function found(link: Link, group: Group, tries = 5): Promise<Answer<Round>> {
+  const round = await joinRound(link, group, { member: founder, others: [], generation: -1 })
+  if (round.error !== "UNKNOWN_MEMBER_ID" || tries === 1) return round
+  group.memberIds.clear()
+  return found(link, group, tries - 1)
 }
 
 /** A group cannot be deleted before its first join has ended. */

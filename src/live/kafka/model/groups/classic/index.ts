@@ -110,7 +110,7 @@ const emptyGroup = command(1, {}, function* (state: State) {
   if (group === undefined) return
   for (const leaver of group.members) yield* leave(group, leaver)
   state.groups.classic = undefined
-  yield* describe(group)
+  yield* describe(state, group)
   yield* readOffsets(state, { group: group.name })
 })
 

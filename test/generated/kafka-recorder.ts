@@ -27,8 +27,8 @@ export class KafkaRecorder {
   #topics = 0
   /** The process of each epoch of a transactional producer. */
   readonly #processes = new Map<string, string>()
-  /** The epoch of the open transaction of each process. */
-  readonly #open = new Map<string, number>()
+  /** The id and the epoch of the open transaction of each process. */
+  readonly #open = new Map<string, string>()
 
   add({ exchange: { f, request }, answer }: Imagined): void {
     const translations: Readonly<Record<string, (request: never, answer: never) => void>> = this.#translations
@@ -66,6 +66,10 @@ export class KafkaRecorder {
       this.#processes.set(process, process)
       this.#record(process, "init-producer", { transactionalId: name }, { error: answer.error })
     },
+    addToTransaction: ({ partitions }) => {
+      // One of them may get a marker and no record. A history cannot show that, so it needs the setting.
+      if (partitions.length > 1) this.lines[0] = { ...this.lines[0], config: { gaps: true, compaction: false } }
+    },
     produceInTransaction: ({ by, sequence, ...batch }, answer) => {
       const producer = { id: by.producerId, epoch: by.epoch, sequence }
       this.#produce(this.#inTransaction(by, answer), { ...batch, producer }, answer)
@@ -78,7 +82,7 @@ export class KafkaRecorder {
       const process = this.#processOf(by)
       if (answer.epoch !== undefined) this.#processes.set(keyOf(by.name, answer), process)
       // A history has the calls of an application, and so no late copy of a request.
-      if (this.#open.get(process) !== by.epoch) return
+      if (this.#open.get(process) !== keyOf(by.name, by)) return
       this.#open.delete(process)
       this.#record(process, end, {}, { error: answer.error })
     },
@@ -95,7 +99,7 @@ export class KafkaRecorder {
   #inTransaction(by: Instance, { error }: Outcome): string {
     const process = this.#processOf(by)
     if (error !== undefined || this.#open.has(process)) return process
-    this.#open.set(process, by.epoch)
+    this.#open.set(process, keyOf(by.name, by))
     this.lines.push({ process, type: "ok", f: "begin" })
     return process
   }

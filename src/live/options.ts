@@ -4,6 +4,8 @@ import type { Call } from "./model/feature.ts"
 export interface SavedCase {
   readonly id: string
   readonly calls: readonly Call[]
+  /** API versions that its requests avoid, such as "JoinGroup v6". */
+  readonly without?: readonly string[] | undefined
 }
 
 /** How far a test has come. */
@@ -68,7 +70,7 @@ export interface TestOptions {
   readonly onProgress?: ((progress: Progress) => void) | undefined
 }
 
-export const defaults = { seed: 1, runs: 400, budget: 30, timeout: 10, parallel: 4, faults: 3 } as const
+export const defaults = { seed: 1, runs: 400, budget: 30, timeout: 10, parallel: 8, faults: 3 } as const
 
 /** The largest values that make sense. */
 export const most = { timeout: 3600, parallel: 64 } as const

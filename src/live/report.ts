@@ -35,6 +35,8 @@ export interface Divergence {
   readonly expected: string
   /** The commands that show it again. A divergence of concurrent clients has none. */
   readonly calls?: readonly Call[]
+  /** API versions that these commands avoid, because the server never answers them. */
+  readonly without?: readonly string[] | undefined
   /** How often these commands were run again, and how often they showed it. */
   readonly repeats?: { readonly tries: number; readonly shown: number }
   readonly isKnown: boolean

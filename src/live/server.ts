@@ -5,12 +5,12 @@ import type { Assignment, Workload } from "./together/workload.ts"
 
 /** The server hung, closed the connection, or sent something that is no answer. The message says which. */
 export class NoAnswer extends Error {
-  /** The request of the protocol, if several requests of the model share it. */
-  readonly api: string | undefined
+  /** The API and the version of the request, where these can differ. */
+  readonly via: string | undefined
 
-  constructor(message: string, api?: string) {
+  constructor(message: string, via?: string) {
     super(message)
-    this.api = api
+    this.via = via
   }
 }
 
@@ -42,8 +42,8 @@ export interface Server<Offer = unknown> {
   /** "3 brokers" */
   readonly about: string
   readonly offer: Offer
-  /** Once `isOver`, a client that waits for the server may throw `Stopped`. */
-  newClient(isOver: () => boolean): Client
+  /** Once `isOver`, a client that waits for the server may throw `Stopped`. It avoids the API versions in `without`. */
+  newClient(isOver: () => boolean, without: readonly string[]): Client
   /** The clients of the second phase. */
   together(assignment: Assignment): Workload
   isAlive(): Promise<boolean>

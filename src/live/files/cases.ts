@@ -30,13 +30,17 @@ export function casesText(report: TestReport): string {
   ].join("\n")
 }
 
-function caseLines({ id, rule, lines, expected, calls }: Divergence, { system }: TestReport): readonly string[] {
+function caseLines(
+  { id, rule, lines, expected, calls, without }: Divergence,
+  { system }: TestReport,
+): readonly string[] {
   const story = lines.map(({ request, answer }) => `  ${request} → ${answer}`)
   const inFlow = (value: unknown): string =>
     stringify(value, { collectionStyle: "flow", lineWidth: 0, compat: "yaml-1.1" }).trim()
   return [
     ...[`${rule.says}.`, ...story, `  ${titles[system]}: ${expected}`].map((line) => `# ${comment(line)}`),
     `- id: ${id}`,
+    ...(without === undefined ? [] : [`  without: ${inFlow(without)}`]),
     ...(calls === undefined ? [] : [calls.length === 0 ? "  calls: []" : "  calls:"]),
     ...(calls ?? []).map((call) => `    - ${inFlow(call)}`),
   ]

@@ -39,7 +39,8 @@ export function caseSchema(system: LiveSystem): z.ZodType<SavedCase> {
       for (const [key, message] of mistakesInCall(given, commands))
         context.addIssue({ code: "custom", path: [key], message })
     })
-  return z.object({ id: idSchema(system), calls: z.array(call).max(mostCalls) })
+  const without = z.array(z.string().regex(/^\w+ v\d+$/, 'an API and its version, such as "JoinGroup v6"')).optional()
+  return z.object({ id: idSchema(system), calls: z.array(call).max(mostCalls), without })
 }
 
 const drawAgain = "if another version of Quorate saved this case, find it again with this one"

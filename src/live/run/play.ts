@@ -5,6 +5,7 @@ import type { Fields } from "../model/pattern.ts"
 import { protocolRules, surplusRules } from "../model/protocol.ts"
 import type { Rule } from "../model/rule.ts"
 import { allowedText, answerText, printable } from "../model/text.ts"
+import type { SavedCase } from "../options.ts"
 import type { Line } from "../report.ts"
 import { type Client, NoAnswer, NotOffered, type Reply, type Server, Stopped } from "../server.ts"
 
@@ -20,6 +21,7 @@ export interface Finding {
   readonly calls: readonly Call[]
   /** The model said that the answer may lag, so it is wrong only if it stayed so for long enough. */
   readonly mayLag: boolean
+  readonly without?: readonly string[] | undefined
   /** For a request without an answer: the rule that the answer would have been compared with first. */
   readonly unchecked?: Rule | undefined
 }
@@ -30,9 +32,13 @@ export interface Watcher {
   isOver(findings: readonly Finding[]): boolean
   onRequest?(): void
   onCheck?(rule: Rule, isKept: boolean): void
+  /** `via` is an API with its version. */
+  onMessage?(via: string, isAnswered: boolean): void
   /** A call has sent requests. */
   onCall?(call: Call, endedRun: boolean): void
 }
+
+export type Case = Omit<SavedCase, "id">
 
 export interface Target {
   readonly model: StrictModel
@@ -40,10 +46,15 @@ export interface Target {
 }
 
 /** Runs some calls against a server, on topics or nodes of their own, and returns the first finding of each id. */
-export async function play({ model, server }: Target, calls: readonly Call[], watcher: Watcher): Promise<Finding[]> {
-  const client = server.newClient(() => watcher.isOver([]))
+export async function play(
+  { model, server }: Target,
+  { calls, without = [] }: Case,
+  watcher: Watcher,
+): Promise<Finding[]> {
+  const client = server.newClient(() => watcher.isOver([]), without)
   try {
-    return await new Run(client, watcher).all(model, server.offer, calls)
+    const findings = await new Run(client, watcher).all(model, server.offer, calls)
+    return without.length === 0 ? findings : findings.map((finding) => ({ ...finding, without }))
   } finally {
     await client.close()
   }
@@ -143,16 +154,23 @@ class Run {
 
   #checkEnd({ request }: Line, via: string, bytes: number): void {
     const rule = surplusRules["answers-end-with-their-last-field"]
+    this.#watcher.onMessage?.(via, true)
     this.#watcher.onCheck?.(rule, bytes === 0)
     if (bytes > 0)
       this.#find({ request, via, answer: `bytes after the last field: ${bytes}` }, { rule, expected: "none" })
   }
 
-  #unanswered({ f, says, expect: [first] }: Exchange, { message, api = f }: NoAnswer): void {
+  #unanswered({ f, says, expect: [first] }: Exchange, { message, via }: NoAnswer): void {
     const line = { request: printable(says), answer: printable(message) }
     const expected = first === undefined ? "an answer" : allowedText(first)
     this.#watcher.onCheck?.(answered, false)
-    this.#find(line, { id: `${answered.name}/${api}`, rule: answered, expected, unchecked: first?.[0] })
+    if (via !== undefined) this.#watcher.onMessage?.(via, false)
+    this.#find(line, {
+      id: `${answered.name}/${via?.split(" ")[0] ?? f}`,
+      rule: answered,
+      expected,
+      unchecked: first?.[0],
+    })
     this.#lines.push(line)
     this.#isSpoiled = true
   }

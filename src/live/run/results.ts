@@ -40,6 +40,7 @@ export function notesOn({ tally, findings, suspects }: Search, isShrunk: boolean
   const long = [...findings.values()].filter(({ repeats }) => isShrunk && repeats === undefined).map(({ id }) => id)
   const open = [...new Set(suspects)].map((request) => `"${request}"`)
   return [
+    tally.deadVersions.length > 0 && `Later runs avoided versions that got no answer: ${tally.deadVersions.join(", ")}`,
     tally.spoilers.length > 0 && `Later runs left out commands that ended most runs: ${tally.spoilers.join(", ")}`,
     long.length > 0 && `Not shrunk to the end, so fewer requests may show them: ${long.join(", ")}`,
     suspects.length > 1 &&

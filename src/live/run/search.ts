@@ -1,10 +1,10 @@
 import { drawCalls } from "../model/cases.ts"
-import type { Call, Feature } from "../model/feature.ts"
+import type { Feature } from "../model/feature.ts"
 import { protocolRules } from "../model/protocol.ts"
 import type { SavedCase } from "../options.ts"
 import type { TestReport } from "../report.ts"
 import { briefly, type Examined, examine } from "./examine.ts"
-import { type Finding, play, type Target } from "./play.ts"
+import { type Case, type Finding, play, type Target } from "./play.ts"
 import { suitesOf } from "./suites.ts"
 import { Tally } from "./tally.ts"
 
@@ -52,9 +52,9 @@ export class Search {
       while (begun < runs && !this.#isOver(0)) {
         const suite = suites[begun % suites.length]
         if (suite === undefined) return
-        const { spoilers } = this.tally
+        const { spoilers, deadVersions: without } = this.tally
         const calls = drawCalls(suite, Math.imul(seed, 1_000_003) + begun++)
-        await this.#run(calls.filter(({ command }) => !spoilers.includes(command)))
+        await this.#run({ calls: calls.filter(({ command }) => !spoilers.includes(command)), without })
         // Shrinking goes on beside the runs, so that neither waits for the other.
         if (shrinking.size >= parallel) continue
         const work = this.#shrinkWaiting().finally(() => shrinking.delete(work))
@@ -69,8 +69,7 @@ export class Search {
   async replay(cases: readonly SavedCase[]): Promise<void> {
     const left = [...cases]
     await this.#onWorkers(async () => {
-      for (let next = left.shift(); next !== undefined && !this.#isOver(0); next = left.shift())
-        await this.#run(next.calls)
+      for (let next = left.shift(); next !== undefined && !this.#isOver(0); next = left.shift()) await this.#run(next)
     })
   }
 
@@ -82,15 +81,16 @@ export class Search {
     if (this.#errors.length > 0) throw this.#errors[0]
   }
 
-  async #run(calls: readonly Call[]): Promise<void> {
+  async #run(next: Case): Promise<void> {
     const { tally } = this
-    const findings = await play(this.#target, calls, {
+    const findings = await play(this.#target, next, {
       patience: (rule) => (this.findings.has(rule) ? briefly : this.#plan.patience),
       isOver: () => this.#isOver(grace),
       onRequest: () => {
         tally.requests += 1
       },
       onCheck: (rule, isKept) => tally.check(rule, isKept),
+      onMessage: (via, isAnswered) => tally.message(via, isAnswered),
       onCall: (call, endedRun) => tally.call(call, endedRun),
     })
     tally.runs += 1

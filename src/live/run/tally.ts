@@ -17,7 +17,12 @@ export class Tally {
   runs = 0
   requests = 0
   readonly #rules = new Map<string, Count>()
+  readonly #messages = new Map<string, Count>()
   readonly #commands = new Map<string, Count>()
+
+  message(via: string, isAnswered: boolean): void {
+    count(this.#messages, via, !isAnswered)
+  }
 
   check({ name }: Rule, isKept: boolean): void {
     count(this.#rules, name, !isKept)
@@ -30,6 +35,11 @@ export class Tally {
   resultOf(rule: Rule): RuleResult {
     const { all = 0, bad = 0 } = this.#rules.get(rule.name) ?? {}
     return { ...rule, checks: all, failures: bad }
+  }
+
+  /** The API versions that were tried a few times, and never answered. */
+  get deadVersions(): readonly string[] {
+    return [...this.#messages].filter(([, { all, bad }]) => bad >= 3 && bad === all).map(([via]) => via)
   }
 
   /** The commands that end most runs in which they stand. They would hide all that comes after them. */

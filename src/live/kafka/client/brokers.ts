@@ -47,9 +47,9 @@ export class Brokers {
   }
 
   /** No name of one link begins with the topic of another one. `isOver` ends its waiting. */
-  newLink(isOver: () => boolean = () => false): Link {
+  newLink(isOver: () => boolean = () => false, without: readonly string[] = []): Link {
     this.#links += 1
-    return new Link(this, `${this.prefix}-${this.#links}t`, isOver)
+    return new Link(this, `${this.prefix}-${this.#links}t`, isOver, without)
   }
 
   async connect(broker: number): Promise<Connection> {

@@ -17,7 +17,7 @@ export async function connectToKafka(addresses: readonly Address[], reach: Reach
   return {
     about: ids.length === 1 ? "1 broker" : `${ids.length} brokers`,
     offer: brokers.offer,
-    newClient: (isOver) => clientOn(brokers.newLink(isOver)),
+    newClient: (isOver, without) => clientOn(brokers.newLink(isOver, without)),
     together: (assignment) => new KafkaWorkload(brokers, assignment),
     async isAlive() {
       const tries = await Promise.allSettled(ids.map(async (broker) => (await brokers.connect(broker)).close()))
@@ -38,14 +38,15 @@ function clientOn(link: Link): Client {
     async send(f, request, age) {
       link.age = age
       link.via = undefined
-      link.lastApi = undefined
+      link.lastSent = undefined
       link.surplus = []
       try {
         const answer = (await calls[f as keyof Calls](request as never)) as Fields
         return { answer, via: link.via, surplus: link.surplus }
       } catch (error) {
-        if (error instanceof Garbled) throw new NoAnswer(`${link.via ?? link.lastApi}: ${error.message}`, link.lastApi)
-        throw error instanceof NoAnswer ? new NoAnswer(error.message, link.lastApi) : error
+        if (error instanceof Garbled)
+          throw new NoAnswer(`${link.via ?? link.lastSent}: ${error.message}`, link.lastSent)
+        throw error instanceof NoAnswer ? new NoAnswer(error.message, link.lastSent) : error
       }
     },
     close: () => link.close(),

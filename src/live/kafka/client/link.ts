@@ -24,6 +24,8 @@ const keyTypes = { group: 0, transaction: 1 } as const
 export class Link {
   readonly brokers: Brokers
   readonly topic: string
+  /** API versions that requests avoid, such as "JoinGroup v6". */
+  readonly without: readonly string[]
   /** The id of the topic, and the leader of each partition, when the topic was last seen. */
   seen: { readonly topicId: string; readonly leaders: readonly number[] } | undefined
   /** The times of records count from this moment. It lies so far back that none is in the future. */
@@ -34,8 +36,8 @@ export class Link {
   age = 0
   /** The API and the version of the last request. */
   via: string | undefined
-  /** The API of the last request, also if that only prepared another one. */
-  lastApi: Api | undefined
+  /** The same, also if that request only prepared another one. */
+  lastSent: string | undefined
   /** The answers since this was last emptied, each with the number of bytes after its last field. */
   surplus: [message: string, bytes: number][] = []
   /** Work for the end of the run, such as aborting a transaction. It is done from the last to the first. */
@@ -45,7 +47,8 @@ export class Link {
 
   #isOver: () => boolean
 
-  constructor(brokers: Brokers, topic: string, isOver: () => boolean) {
+  constructor(brokers: Brokers, topic: string, isOver: () => boolean, without: readonly string[]) {
+    this.without = without
     this.#isOver = isOver
     this.brokers = brokers
     this.topic = topic
@@ -72,8 +75,11 @@ export class Link {
     const [first, last] = this.brokers.offer.versions[api] ?? [0, -1]
     const newest = Math.min(last, maxVersion)
     const count = newest - Math.max(first, minVersion) + 1
-    if (count < 1) throw new NotOffered(api)
-    return newest - ((isAside === true ? 0 : this.age) % count)
+    for (let more = 0; more < count; more += 1) {
+      const version = newest - (((isAside === true ? 0 : this.age) + more) % count)
+      if (!this.without.includes(`${api} v${version}`)) return version
+    }
+    throw new NotOffered(api)
   }
 
   /** Sends a request once. Throws `NoAnswer`, `NotOffered` or `Stopped`. */
@@ -94,8 +100,8 @@ export class Link {
   /** Counts a version as used. `call` does so by itself. */
   note(api: Api, version: number, { isAside }: Sending = {}): void {
     this.brokers.noteUse(api, version)
-    this.lastApi = api
-    if (isAside !== true) this.via = `${api} v${version}`
+    this.lastSent = `${api} v${version}`
+    if (isAside !== true) this.via = this.lastSent
   }
 
   async connection(broker: number, channel = ""): Promise<Connection> {

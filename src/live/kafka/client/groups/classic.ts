@@ -34,7 +34,7 @@ async function list(link: Link, { id }: Group): Promise<Answer<ClassicOperations
 export function classicCalls(link: Link, roster: Roster): Calls<keyof ClassicOperations> {
   return {
     async openGroup({ group }) {
-      const opening = link.brokers.openings.take()
+      const opening = link.brokers.openings.take(link.without)
       link.cleanups.push(() => closeOpening(opening))
       roster.add(group, opening.group)
       link.note("JoinGroup", opening.link.version("JoinGroup"))

@@ -33,16 +33,16 @@ export class Openings {
     this.#brokers = brokers
   }
 
-  take(): Opening {
+  take(without: readonly string[]): Opening {
     const isOld = ({ start }: Opening): boolean => performance.now() - start > sessionTimeoutMs / 3
     this.#expired.push(...this.#spare.splice(0, this.#spare.filter(isOld).length))
     const spare = this.#spare.shift()
     if (spare !== undefined) {
-      this.#refill()
+      this.#refill(without)
       return spare
     }
-    const opening = this.#open()
-    const timer = setTimeout(() => this.#refill(), slow)
+    const opening = this.#open(without)
+    const timer = setTimeout(() => this.#refill(without), slow)
     void Promise.allSettled([opening.round]).then(() => clearTimeout(timer))
     return opening
   }
@@ -53,12 +53,12 @@ export class Openings {
     await Promise.all([...this.#spare, ...this.#expired].map(closeOpening))
   }
 
-  #refill(): void {
-    while (!this.#isOver && this.#spare.length < ahead) this.#spare.push(this.#open())
+  #refill(without: readonly string[]): void {
+    while (!this.#isOver && this.#spare.length < ahead) this.#spare.push(this.#open(without))
   }
 
-  #open(): Opening {
-    const link = this.#brokers.newLink(() => this.#isOver)
+  #open(without: readonly string[]): Opening {
+    const link = this.#brokers.newLink(() => this.#isOver, without)
     const group = new Group(link.group("g"))
     link.cleanups.push(() => group.empty(link))
     const round = found(link, group)

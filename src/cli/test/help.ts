@@ -10,7 +10,7 @@ What to test
   --runs N                number of runs; 400 by default, for at most 30 seconds
   --budget 60s            begin no run after this time. Without --runs, use all of it
   --seed N                the same seed draws the same runs
-  --parallel N            runs at the same time; 4 by default
+  --parallel N            runs at the same time; 8 by default
   --timeout 10s           how long an answer may take
   --known FILE            accept the divergences that FILE names, one on each line; also reads the file of --save
   --replay FILE           run the cases that --save or --json wrote, in place of random ones

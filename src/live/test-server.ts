@@ -92,7 +92,7 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
     versions: server.versions(),
     notSeen: (replay?.map(({ id }) => id) ?? known).filter((id) => !results.divergences.some((one) => one.id === id)),
     leftovers,
-    notes: [...notes, ...notesOn(search, replay === undefined), ...together.notes],
+    notes: [...notes, ...notesOn(search, replay !== undefined), ...together.notes],
   }
 }
 

@@ -18,7 +18,7 @@ export interface Limits {
   readonly isOver: () => boolean
 }
 
-export type Examined = Finding & Pick<Divergence, "repeats">
+export type Examined = Finding & Pick<Divergence, "repeats"> & { readonly isShrunk?: boolean }
 
 /** Shrinks a finding against the server, and runs the result again to see how often it shows. */
 export async function examine(target: Target, found: Finding, limits: Limits): Promise<Examined> {
@@ -40,6 +40,7 @@ export async function examine(target: Target, found: Finding, limits: Limits): P
     return shown?.calls
   }
   await shrink(found.calls, commandsOf(target.model.features), attempt, () => isOver() || performance.now() > end)
+  const isShrunk = !isOver() && performance.now() < end
   // Most findings have nothing to do with the versions that the run avoided.
   if (found.without !== undefined) smallest = (await showAgain({ calls: smallest.calls }, briefly)) ?? smallest
 
@@ -49,5 +50,5 @@ export async function examine(target: Target, found: Finding, limits: Limits): P
     if ((await showAgain(smallest, shown === 0 ? patience : briefly)) !== undefined) shown += 1
   }
   if (shown === 0 && smallest.mayLag) return found
-  return isOver() ? smallest : { ...smallest, repeats: { tries: repeats, shown } }
+  return { ...smallest, isShrunk, ...(!isOver() && { repeats: { tries: repeats, shown } }) }
 }

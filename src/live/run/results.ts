@@ -16,7 +16,7 @@ export function resultsOf(
       .filter(({ rule }) => rule.name in rules)
       .toSorted((a, b) => a.id.localeCompare(b.id, "en"))
       .map(
-        ({ mayLag: _, unchecked: __, ...finding }): Divergence => ({
+        ({ mayLag: _, unchecked: __, isShrunk: ___, ...finding }): Divergence => ({
           ...finding,
           feature,
           isKnown: known.includes(finding.id),
@@ -35,9 +35,9 @@ export function resultsOf(
   return { features, divergences }
 }
 
-/** What a reader must know about the runs. `isShrunk` is false for saved cases, which run as they are. */
-export function notesOn({ tally, findings, suspects }: Search, isShrunk: boolean): readonly string[] {
-  const long = [...findings.values()].filter(({ repeats }) => isShrunk && repeats === undefined).map(({ id }) => id)
+/** What a reader must know about the runs. Saved cases run as they are, so a replay shrinks nothing. */
+export function notesOn({ tally, findings, suspects }: Search, isReplay: boolean): readonly string[] {
+  const long = [...findings.values()].filter(({ isShrunk }) => !isReplay && isShrunk !== true).map(({ id }) => id)
   const open = [...new Set(suspects)].map((request) => `"${request}"`)
   return [
     tally.deadVersions.length > 0 && `Later runs avoided versions that got no answer: ${tally.deadVersions.join(", ")}`,

@@ -79,7 +79,7 @@ test("a server that dies is one finding, and ends the test", async () => {
   const search = await explore(counterServer((_, value) => (value > 9 ? undefined : value)))
   expect([search.findings.size, search.stoppedBy]).toEqual([1, "server"])
   expect(search.tally.runs).toBeLessThan(40)
-  expect(notesOn(search, true).join()).toMatch(
+  expect(notesOn(search, false).join()).toMatch(
     /Not shrunk.*requests-are-answered.*may have stopped the server.*"add \d to/,
   )
   expect(resultsOf(counters.features, undefined, search, []).features[0]?.status).toBe("diverges")

@@ -34,9 +34,14 @@ const commitAsConsumer = ofMember(3, function* (state, { name: group }, { name, 
   yield* readOffsets(state, { group })
 })
 
-const describeConsumers = ofMember(2, function* (_, { name: group, members }) {
+/** Kafka 4.4 also lists the partitions that a member has yet to revoke. */
+const describeConsumers = ofMember(2, function* (_, { name: group, members, held }) {
   const consumers = members.toSorted((a, b) => a.name.localeCompare(b.name, "en"))
-  const expect = [[rules["consumers-are-described"], { consumers }]] as const
+  const withHeld = consumers.map((member) => ({
+    ...member,
+    partitions: [...new Set([...member.partitions, ...(held.get(member.name) ?? [])])].sort((a, b) => a - b),
+  }))
+  const expect = [[rules["consumers-are-described"], { consumers }, { consumers: withHeld }]] as const
   yield* ask("describeConsumers", { group }, { says: `describe the consumers of group ${group}`, expect, mayLag: true })
 })
 

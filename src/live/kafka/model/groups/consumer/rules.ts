@@ -43,7 +43,7 @@ export const consumerRules = named({
     "Kafka's ConsumerGroup.getOrMaybeCreateMember",
   ),
   "consumers-are-described": convention(
-    "ConsumerGroupDescribe returns each member with the epoch and the partitions of its last heartbeat",
+    "ConsumerGroupDescribe returns each member with the epoch and the partitions of its last heartbeat, and may add those that it has yet to revoke",
     "Kafka's GroupMetadataManager.consumerGroupDescribe",
   ),
 })

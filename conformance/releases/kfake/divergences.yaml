@@ -17,32 +17,6 @@ divergences:
     calls:
       - { command: end-and-read, age: 0, partition: 0, producer: t1, end: abort, limit: 1 }
 
-  # The last stable offset is where the oldest open transaction begins, or else the end of the log.
-  #   init the transactional producer t1 → producer id 6816355269921592151, epoch 0
-  #   t1 adds partition 0 to its transaction with epoch 0 → ok
-  #   t1 produces r1 to partition 0 with epoch 0, sequence 0 → ok
-  #   init the transactional producer t1 again → producer id 6816355269921592151, epoch 1
-  #   list the latest offset of partition 0 → offset 2
-  #   list the latest offset of partition 0, read_committed → offset 2
-  #   t1 adds partition 0 to its transaction with epoch 1 → ok
-  #   t1 produces r2 to partition 0 with epoch 1, sequence 0 → ok
-  #   t1 adds partition 0 to its transaction with epoch 0 → PRODUCER_FENCED
-  #   init the idempotent producer p1 → producer id 3329528553696991451, epoch 0
-  #   p1 produces r3 to partition 0 with epoch 0, sequence 0 → ok
-  #   delete the records of partition 0 before offset -1 → log start 4
-  #   p1 produces r4 to partition 0 with epoch 0, sequence 1 → ok
-  #   init the transactional producer t3 → producer id 6816355269921592149, epoch 0
-  #   t3 produces r5 to partition 0 with epoch 0, sequence 0 → ok
-  #   t3 commits with epoch 0 → ok
-  #   list the latest offset of partition 0 → offset 7
-  #   list the latest offset of partition 0, read_committed → offset 2
-  #   Kafka: offset 4
-  - id: last-stable-offset-stops-at-open-transactions
-    calls:
-      - { command: zombie-add, age: 0, partition: 0, producer: t1, hasBegun: true }
-      - { command: produce-after-deleted-records, age: 0, partition: 0, producer: p1, count: 1 }
-      - { command: end-and-read-kip-890, age: 0, partition: 0, producer: t3, end: commit, limit: 0 }
-
   # After InitProducerId, the earlier instance of a transactional id cannot write, add or end.
   #   init the transactional producer t3 → producer id 8460838897390848219, epoch 0
   #   t3 produces r1 to partition 0 with epoch 0, sequence 0 → ok

@@ -52,10 +52,14 @@ export function hidden(partition: Partition, from: number, right: Read): readonl
   ]
 }
 
-/** Any offset that has the same records below it as Kafka's last stable offset. So a server may have markers of its own. */
+/**
+ * Any offset that has the same records below it as Kafka's last stable offset. So a server may have markers of its own. If
+ * DeleteRecords has cut into an open transaction, the offset may lie among its deleted records: Kafka 4.4 names the start of the batch.
+ */
 export function stableOffset(partition: Partition): Such<number> {
   const stable = lastStableOffset(partition)
+  const begin = partition.log.find(({ transaction }) => transaction?.outcome === "open")?.offset ?? stable
   const isAmong = (given: number): boolean =>
-    given >= 0 && partition.log.every(({ offset }) => offset < stable === offset < given)
+    given >= 0 && partition.log.every(({ offset }) => (offset < given ? offset < stable : offset >= begin))
   return new Such(String(stable), stable, isAmong)
 }

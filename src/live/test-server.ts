@@ -90,7 +90,9 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
     seconds: seconds(),
     ...results,
     versions: server.versions(),
-    notSeen: (replay?.map(({ id }) => id) ?? known).filter((id) => !results.divergences.some((one) => one.id === id)),
+    notSeen: (replay?.map(({ id }) => id) ?? known).filter(
+      (id) => !search.skipped.includes(id) && !results.divergences.some((one) => one.id === id),
+    ),
     leftovers,
     notes: [...notes, ...notesOn(search, replay !== undefined), ...together.notes],
   }

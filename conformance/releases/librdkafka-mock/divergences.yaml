@@ -33,6 +33,7 @@ divergences:
   #   m1 leaves group g3 → LeaveGroup v4: the server sent a message that cannot be read: members: it is null, which the protocol does not allow
   #   Kafka: ok
   - id: requests-are-answered/LeaveGroup
+    without: [ JoinGroup v6, SyncGroup v4 ]
     calls:
       - { command: commit-as-member, age: 0, member: 0 }
       - { command: remove-all-members, age: 0 }
@@ -294,6 +295,7 @@ divergences:
   #   m1 joins the new group g3 → id required false
   #   Kafka: id required true
   - id: new-members-get-an-id-first
+    without: [ JoinGroup v6, SyncGroup v4 ]
     calls:
       - { command: miss-rebalance, age: 0 }
 

@@ -36,10 +36,11 @@ export function resultsOf(
 }
 
 /** What a reader must know about the runs. Saved cases run as they are, so a replay shrinks nothing. */
-export function notesOn({ tally, findings, suspects }: Search, isReplay: boolean): readonly string[] {
+export function notesOn({ tally, findings, suspects, skipped }: Search, isReplay: boolean): readonly string[] {
   const long = [...findings.values()].filter(({ isShrunk }) => !isReplay && isShrunk !== true).map(({ id }) => id)
   const open = [...new Set(suspects)].map((request) => `"${request}"`)
   return [
+    skipped.length > 0 && `Not run, because the server does not offer a feature that they need: ${skipped.join(", ")}`,
     tally.deadVersions.length > 0 && `Later runs avoided versions that got no answer: ${tally.deadVersions.join(", ")}`,
     tally.spoilers.length > 0 && `Later runs left out commands that ended most runs: ${tally.spoilers.join(", ")}`,
     long.length > 0 && `Not shrunk to the end, so fewer requests may show them: ${long.join(", ")}`,

@@ -75,6 +75,16 @@ test("a read that lags for ever is a finding", async () => {
   expect(requestsOf(search, "peeks")).toEqual(["peek 0"])
 })
 
+test("a saved case of a feature that the server lacks is named, and not sent", async () => {
+  const features = counters.features.map((feature) => ({ ...feature, lacks: () => "no counters" }))
+  const search = new Search(
+    { model: { ...counters, features }, server: counterServer(() => -1) },
+    { features: [], seed: 1, runs: 0, budget: Infinity, patience: 20, parallel: 1, shouldStop: () => false },
+  )
+  await search.replay([{ id: "peeks", calls: [{ command: "peek", age: 0, counter: 0 }] }])
+  expect([search.tally.requests, notesOn(search, true)]).toEqual([0, [expect.stringMatching(/^Not run.*: peeks$/)]])
+})
+
 test("a server that dies is one finding, and ends the test", async () => {
   const search = await explore(counterServer((_, value) => (value > 9 ? undefined : value)))
   expect([search.findings.size, search.stoppedBy]).toEqual([1, "server"])

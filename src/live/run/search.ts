@@ -5,7 +5,7 @@ import type { SavedCase } from "../options.ts"
 import type { TestReport } from "../report.ts"
 import { briefly, type Examined, examine } from "./examine.ts"
 import { type Case, type Finding, play, type Target } from "./play.ts"
-import { suitesOf } from "./suites.ts"
+import { offeredCommands, suitesOf } from "./suites.ts"
 import { Tally } from "./tally.ts"
 
 export interface Plan {
@@ -29,6 +29,8 @@ export class Search {
   readonly findings = new Map<string, Examined>()
   /** The requests that were open when the server stopped answering. */
   readonly suspects: string[] = []
+  /** The ids of saved cases that need a feature which the server does not offer. */
+  readonly skipped: string[] = []
   stoppedBy: TestReport["stoppedBy"]
   readonly #target: Target
   readonly #plan: Plan
@@ -67,7 +69,9 @@ export class Search {
 
   /** Runs saved cases as they are. */
   async replay(cases: readonly SavedCase[]): Promise<void> {
-    const left = [...cases]
+    const offered = offeredCommands(this.#target)
+    const left = cases.filter(({ calls }) => calls.every(({ command }) => offered.has(command)))
+    this.skipped.push(...cases.filter((one) => !left.includes(one)).map(({ id }) => id))
     await this.#onWorkers(async () => {
       for (let next = left.shift(); next !== undefined && !this.#isOver(0); next = left.shift()) await this.#run(next)
     })

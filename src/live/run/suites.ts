@@ -1,15 +1,19 @@
 import { type Command, commandsOf, type Feature } from "../model/feature.ts"
 import type { Target } from "./play.ts"
 
+/** The commands of the features that the server offers. */
+export const offeredCommands = ({ model, server }: Target): ReadonlyMap<string, Command<unknown>> =>
+  commandsOf(model.features.filter(({ lacks }) => lacks?.(server.offer) === undefined))
+
 /**
  * The commands that runs draw from, in turn. Each feature has runs of its own, so that one divergence does not hide the others.
  * Further runs mix all features.
  */
 export function suitesOf(
-  { model, server }: Target,
+  target: Target,
   features: readonly Feature<unknown, unknown>[],
 ): readonly ReadonlyMap<string, Command<unknown>>[] {
-  const offered = commandsOf(model.features.filter(({ lacks }) => lacks?.(server.offer) === undefined))
+  const offered = offeredCommands(target)
   const own = features.map(({ commands, uses = [] }) =>
     [...offered].filter(([name]) => name in commands || uses.includes(name)),
   )

@@ -3,8 +3,8 @@ import type { FaultRound } from "../src/live/options.ts"
 import type { History } from "../src/live/together/history.ts"
 import { Phase } from "../src/live/together/phase.ts"
 import type { Assignment, Workload } from "../src/live/together/workload.ts"
-import type { ServerProcesses } from "./servers/server-processes.ts"
-import { waitFor } from "./waiting.ts"
+import type { ServerProcesses } from "../src/servers/server-processes.ts"
+import { waitFor } from "../src/servers/waiting.ts"
 
 /** `kill` ends a server at once, `stop` in order, and `pause` lets it sleep. */
 const kinds = ["kill", "stop", "pause"] as const

@@ -1,10 +1,10 @@
 import type { History } from "../src/live/together/history.ts"
+import type { Release } from "../src/servers/jars.ts"
+import { KafkaCluster } from "../src/servers/kafka-cluster.ts"
+import { quick } from "../src/servers/kafka-settings.ts"
+import { ZooKeeperEnsemble } from "../src/servers/zookeeper-ensemble.ts"
 import type { Recording } from "./faults.ts"
 import { recordKafka } from "./kafka/record.ts"
-import type { Release } from "./servers/jars.ts"
-import { KafkaCluster } from "./servers/kafka-cluster.ts"
-import { quick } from "./servers/kafka-settings.ts"
-import { ZooKeeperEnsemble } from "./servers/zookeeper-ensemble.ts"
 import { recordZooKeeper } from "./zookeeper/record.ts"
 
 export interface Recorder {

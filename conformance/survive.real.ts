@@ -3,13 +3,13 @@ import { History } from "../src/live/together/history.ts"
 import type { Partition } from "../src/live/together/kafka/calls/call.ts"
 import { fetchFrom, produce } from "../src/live/together/kafka/calls/logs.ts"
 import { KafkaClient } from "../src/live/together/kafka/client.ts"
+import { KafkaCluster } from "../src/servers/kafka-cluster.ts"
+import { quick } from "../src/servers/kafka-settings.ts"
+import { waitFor } from "../src/servers/waiting.ts"
+import { ZooKeeperEnsemble } from "../src/servers/zookeeper-ensemble.ts"
 import { surviveLive } from "../src/survive/survive-live.ts"
 import { inSync } from "./kafka/roles.ts"
-import { KafkaCluster } from "./servers/kafka-cluster.ts"
-import { quick } from "./servers/kafka-settings.ts"
-import { ZooKeeperEnsemble } from "./servers/zookeeper-ensemble.ts"
 import { expectSameLive, predicted } from "./survive/predictions.ts"
-import { waitFor } from "./waiting.ts"
 
 let ensemble: ZooKeeperEnsemble
 let cluster: KafkaCluster

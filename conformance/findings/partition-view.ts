@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from "node:fs"
 import { join } from "node:path"
+import type { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
+import { usesZooKeeper } from "../../src/servers/kafka-settings.ts"
+import { untilStarted, waitFor } from "../../src/servers/waiting.ts"
 import type { PartitionMetadata } from "../../src/wire/kafka/messages.ts"
 import { readRecords } from "../../src/wire/kafka/records.ts"
-import type { KafkaCluster } from "../servers/kafka-cluster.ts"
-import { usesZooKeeper } from "../servers/kafka-settings.ts"
-import { untilStarted, waitFor } from "../waiting.ts"
 
 const brokers = [1, 2, 3]
 

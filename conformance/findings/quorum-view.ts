@@ -1,5 +1,5 @@
+import type { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
 import type { QuorumMetadata } from "../../src/wire/kafka/messages.ts"
-import type { KafkaCluster } from "../servers/kafka-cluster.ts"
 
 const metadataLog = { topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] }
 

@@ -1,6 +1,6 @@
 import { fetchFrom } from "../../src/live/together/kafka/calls/logs.ts"
+import { waitFor } from "../../src/servers/waiting.ts"
 import type { PartitionMetadata } from "../../src/wire/kafka/messages.ts"
-import { waitFor } from "../waiting.ts"
 import { type Attempt, type Finding, judged, type RecordedOutcome } from "./finding.ts"
 import { Stage } from "./stage.ts"
 

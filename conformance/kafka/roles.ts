@@ -1,6 +1,6 @@
+import type { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
+import { waitFor } from "../../src/servers/waiting.ts"
 import type { Target } from "../faults.ts"
-import type { KafkaCluster } from "../servers/kafka-cluster.ts"
-import { waitFor } from "../waiting.ts"
 
 /** The leader of each partition, once every broker knows that all replicas are in sync. */
 export async function inSync(cluster: KafkaCluster, topic: string, partitions: number): Promise<readonly number[]> {

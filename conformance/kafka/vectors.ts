@@ -5,10 +5,10 @@ import { fetchFrom, offsets, produce } from "../../src/live/together/kafka/calls
 import { createTopic } from "../../src/live/together/kafka/calls/topics.ts"
 import { initProducer } from "../../src/live/together/kafka/calls/transactions.ts"
 import { KafkaClient } from "../../src/live/together/kafka/client.ts"
-import { KafkaCluster } from "../servers/kafka-cluster.ts"
-import { quick } from "../servers/kafka-settings.ts"
+import { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
+import { quick } from "../../src/servers/kafka-settings.ts"
+import { waitFor } from "../../src/servers/waiting.ts"
 import type { VectorTarget } from "../vector-target.ts"
-import { waitFor } from "../waiting.ts"
 import { inSync, targetIn } from "./roles.ts"
 
 const topic = "vectors"

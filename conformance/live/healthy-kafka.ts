@@ -1,6 +1,6 @@
-import { KafkaCluster } from "../servers/kafka-cluster.ts"
-import type { KafkaRelease } from "../servers/kafka-settings.ts"
-import type { Settings } from "../servers/server-processes.ts"
+import { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
+import type { KafkaRelease } from "../../src/servers/kafka-settings.ts"
+import type { Settings } from "../../src/servers/server-processes.ts"
 
 /** Real Kafka with its usual time limits, to pass `quorate test`. 3.9.1 runs with ZooKeeper. */
 export function startHealthyKafka(release: KafkaRelease, size: 1 | 3, settings: Settings = {}): Promise<KafkaCluster> {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { testServer } from "../../src/live/test-server.ts"
 import { zooKeeperModel } from "../../src/live/zookeeper/model/index.ts"
-import { ZooKeeperEnsemble } from "../servers/zookeeper-ensemble.ts"
+import { ZooKeeperEnsemble } from "../../src/servers/zookeeper-ensemble.ts"
 
 const features = zooKeeperModel.features.map(({ name }) => name)
 

@@ -6,9 +6,9 @@ import { delimiter, join } from "node:path"
 import { afterAll, expect, onTestFinished, test } from "vitest"
 import { parseAllDocuments } from "yaml"
 import { bundledCommand } from "../../scripts/bundled-command.ts"
+import { freePorts } from "../../src/servers/ports.ts"
+import { waitFor } from "../../src/servers/waiting.ts"
 import { packageRoot } from "../../src/spec/package-root.ts"
-import { freePorts } from "../servers/ports.ts"
-import { waitFor } from "../waiting.ts"
 
 const examples = join(packageRoot, "examples/shards")
 const bin = bundledCommand()

@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { keyTypes } from "../../src/live/together/kafka/calls/groups.ts"
+import type { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
 import { firstProtocol } from "../../src/wire/kafka/apis/transactions.ts"
 import { errorName } from "../../src/wire/kafka/errors.ts"
 import { type Answers, type Api, only, type Requests } from "../../src/wire/kafka/messages.ts"
 import { readRecords, type Sequence, writeBatch } from "../../src/wire/kafka/records.ts"
-import type { KafkaCluster } from "../servers/kafka-cluster.ts"
 
 /** The topic of the application. It has as many partitions as each internal topic. */
 export const topic = "orders"

@@ -1,6 +1,6 @@
+import type { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
+import { untilStarted, waitFor } from "../../src/servers/waiting.ts"
 import type { Answers } from "../../src/wire/kafka/messages.ts"
-import type { KafkaCluster } from "../servers/kafka-cluster.ts"
-import { untilStarted, waitFor } from "../waiting.ts"
 import { Failed } from "./application.ts"
 
 const patience = { seconds: 90, pause: 200 }

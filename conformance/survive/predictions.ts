@@ -1,7 +1,7 @@
 import { expect, vi } from "vitest"
+import type { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
 import { surviveLive } from "../../src/survive/survive-live.ts"
 import { quorate } from "../../test/toy-io.ts"
-import type { KafkaCluster } from "../servers/kafka-cluster.ts"
 
 /** The columns of a row in the table of `quorate survive`. */
 export interface Columns {

@@ -1,12 +1,12 @@
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { afterAll, beforeAll, expect, test } from "vitest"
+import { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
+import { freePorts } from "../../src/servers/ports.ts"
 import { storeReaders } from "../../src/wire/client-properties/key-store.ts"
 import { readAccess } from "../../src/wire/client-properties/read-access.ts"
 import { bootstrap } from "../../src/wire/kafka/bootstrap.ts"
 import { fileIn, quorateLive, toyRoot } from "../../test/toy-io.ts"
-import { KafkaCluster } from "../servers/kafka-cluster.ts"
-import { freePorts } from "../servers/ports.ts"
 import { keyPassword, makeStores, storePassword } from "./certificates.ts"
 
 const folder = toyRoot()

@@ -1,11 +1,11 @@
 import { once } from "node:events"
 import { type AddressInfo, createServer } from "node:net"
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
+import { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
+import { waitFor } from "../../src/servers/waiting.ts"
 import { Connection } from "../../src/wire/kafka/connection.ts"
 import { only } from "../../src/wire/kafka/messages.ts"
 import { readRecords, writeBatch } from "../../src/wire/kafka/records.ts"
-import { KafkaCluster } from "../servers/kafka-cluster.ts"
-import { waitFor } from "../waiting.ts"
 
 describe("a real broker", () => {
   let cluster: KafkaCluster

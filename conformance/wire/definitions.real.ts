@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
+import { jarsOf } from "../../src/servers/jars.ts"
 import type { Field, Fields } from "../../src/wire/kafka/fields.ts"
 import { apis } from "../../src/wire/kafka/messages.ts"
-import { jarsOf } from "../servers/jars.ts"
 
 /** A message as Kafka describes it, in the jar of its clients. */
 interface Schema {

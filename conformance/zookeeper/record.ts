@@ -1,8 +1,8 @@
 import { History } from "../../src/live/together/history.ts"
 import { ZooKeeperWorkload } from "../../src/live/together/zookeeper/index.ts"
+import type { ZooKeeperEnsemble } from "../../src/servers/zookeeper-ensemble.ts"
+import { addressOf } from "../../src/servers/zookeeper-server.ts"
 import { type Recording, recordPhase } from "../faults.ts"
-import type { ZooKeeperEnsemble } from "../servers/zookeeper-ensemble.ts"
-import { addressOf } from "../servers/zookeeper-server.ts"
 
 /** Clients work below a new node while servers fail. Once all of them are back, everything is read at each server. */
 export async function recordZooKeeper(ensemble: ZooKeeperEnsemble, recording: Recording): Promise<History> {

@@ -1,8 +1,8 @@
 import { execFileSync } from "node:child_process"
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs"
 import { delimiter, join } from "node:path"
-import { QuorateError } from "../../src/errors.ts"
-import { packageRoot } from "../../src/spec/package-root.ts"
+import { QuorateError } from "../errors.ts"
+import { packageRoot } from "../spec/package-root.ts"
 
 export const releases = ["zookeeper-3.9.4", "kafka-3.9.1", "kafka-4.4.0"] as const
 
@@ -12,7 +12,7 @@ export function isRelease(text: string): text is Release {
   return releases.some((release) => release === text)
 }
 
-const conformance = join(packageRoot, "conformance")
+const recipes = join(packageRoot, "spec/releases")
 const cache = join(packageRoot, "node_modules/.cache/quorate")
 
 const needed =
@@ -46,7 +46,7 @@ export function jarsOf(release: Release): Jars {
   checkJava()
   const folder = join(cache, release)
   if (!existsSync(folder)) download(release, folder)
-  return { folder, classpath: [join(conformance, "releases", release), join(folder, "*")].join(delimiter) }
+  return { folder, classpath: [join(recipes, release), join(folder, "*")].join(delimiter) }
 }
 
 function download(release: Release, folder: string): void {
@@ -54,7 +54,7 @@ function download(release: Release, folder: string): void {
   const unfinished = mkdtempSync(join(cache, "download-"))
   // Maven writes beside the pom.
   const pom = join(unfinished, "pom.xml")
-  copyFileSync(join(conformance, "releases", release, "pom.xml"), pom)
+  copyFileSync(join(recipes, release, "pom.xml"), pom)
   const maven = (...args: readonly string[]) =>
     run("mvn", ["-q", "-B", "-f", pom, `-DoutputDirectory=${unfinished}`, ...args])
   try {

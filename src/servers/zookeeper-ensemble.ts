@@ -1,12 +1,11 @@
-import type { Role, Target } from "../faults.ts"
-import { waitFor } from "../waiting.ts"
 import { jarsOf } from "./jars.ts"
 import { freePorts } from "./ports.ts"
 import { ServerProcesses } from "./server-processes.ts"
+import { waitFor } from "./waiting.ts"
 import { modeOf, startZooKeeper, type ZooKeeperServer, zookeeperName } from "./zookeeper-server.ts"
 
 /** Real ZooKeeper servers on this machine, with ids from 1 on. */
-export class ZooKeeperEnsemble implements Target {
+export class ZooKeeperEnsemble {
   readonly servers: readonly ZooKeeperServer[]
   readonly processes = new ServerProcesses()
   readonly #classpath: string
@@ -41,7 +40,7 @@ export class ZooKeeperEnsemble implements Target {
     if (server !== undefined) startZooKeeper(this.processes, this.#classpath, server, this.servers)
   }
 
-  async serverWith(role: Role): Promise<string | undefined> {
+  async serverWith(role: string): Promise<string | undefined> {
     const modes = await Promise.all(this.servers.map(modeOf))
     const server = this.servers.find((_, index) => modes[index] === role)
     return server && zookeeperName(server)

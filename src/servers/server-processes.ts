@@ -18,7 +18,7 @@ export type Settings = { readonly [key: string]: string | number | boolean }
 
 /** Servers in a temporary folder, each with a name. None of them outlives Node. */
 export class ServerProcesses {
-  readonly folder = mkdtempSync(join(tmpdir(), "conformance-"))
+  readonly folder = mkdtempSync(join(tmpdir(), "quorate-servers-"))
   readonly #cleaner = spawn("sh", ["-c", cleaner, this.folder], { detached: true, stdio: ["pipe", "ignore", "ignore"] })
   readonly #running = new Map<string, ChildProcess>()
   readonly #paused = new Set<string>()

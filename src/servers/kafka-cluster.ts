@@ -1,13 +1,13 @@
 import { delimiter, join } from "node:path"
-import { type CallOptions, Connection } from "../../src/wire/kafka/connection.ts"
-import { type Answers, type Api, namedVersions, type Requests } from "../../src/wire/kafka/messages.ts"
-import { Session } from "../../src/wire/zookeeper/session.ts"
-import { untilStarted, waitFor } from "../waiting.ts"
+import { type CallOptions, Connection } from "../wire/kafka/connection.ts"
+import { type Answers, type Api, namedVersions, type Requests } from "../wire/kafka/messages.ts"
+import { Session } from "../wire/zookeeper/session.ts"
 import { type Jars, jarsOf } from "./jars.ts"
 import { format } from "./kafka-format.ts"
 import { type ClusterPlan, ClusterPorts, settingsOf, usesZooKeeper } from "./kafka-settings.ts"
 import { freePorts } from "./ports.ts"
 import { ServerProcesses } from "./server-processes.ts"
+import { untilStarted, waitFor } from "./waiting.ts"
 import { modeOf, startZooKeeper, type ZooKeeperServer } from "./zookeeper-server.ts"
 
 const javaOptions = ["-Xms64m", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"]

@@ -1,0 +1,26 @@
+import type { BrokerId } from "./ids.ts"
+
+/** The settings of a topic that the model knows. */
+export interface TopicSettings {
+  readonly minInsyncReplicas: number
+  readonly uncleanElection: boolean
+}
+
+/** What an admin client asks of one topic. A request for a partition that names none means partition 0. */
+export type AdminRequest =
+  | { readonly is: "reassign"; readonly partition?: number; readonly replicas: readonly BrokerId[] }
+  | { readonly is: "cancel" | "elect-preferred" | "elect-unclean"; readonly partition?: number }
+  | ({ readonly is: "configure" } & Partial<TopicSettings>)
+  /** Without `replicas`, Kafka places the new partition. */
+  | { readonly is: "add-partition"; readonly replicas?: readonly BrokerId[] }
+  /** `assignment` has the replicas of each partition. */
+  | ({ readonly is: "create"; readonly assignment: readonly (readonly BrokerId[])[] } & TopicSettings)
+  | { readonly is: "delete" }
+
+/** What the controller makes of a request. */
+export interface Answered<State> {
+  /** The state right after the controller has decided. Brokers have yet to learn of it. */
+  readonly state: State
+  /** The name of Kafka's error, or `NONE`. */
+  readonly answer: string
+}

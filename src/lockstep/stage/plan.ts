@@ -1,0 +1,38 @@
+import type { ClusterShape, Move, Round } from "../tape/tape.ts"
+
+/** One move on real servers, and the cluster that the model expects after it. */
+export interface Cue {
+  /** The step of the trace that the move stands for, counted from 1. Null for a move before or after its steps. */
+  readonly step: number | null
+  readonly move: Move
+  /** Absent where the model has no such state, as while the start state is being built. */
+  readonly expected?: Round
+}
+
+/** Describes the violation that some rounds show at their end, such as a lost record. Null if they show none. */
+export type Symptom = (rounds: readonly Round[]) => string | null
+
+/** All that real servers have to do to show the violation of a trace. */
+export interface Plan {
+  readonly cluster: ClusterShape
+  readonly cues: readonly Cue[]
+  readonly symptom: Symptom
+  /** Where the plan departs from the trace: rules, settings and steps. */
+  readonly notes: readonly string[]
+}
+
+/** Why real servers cannot show a trace. */
+export interface Obstacle {
+  readonly answer: "cannot-be-staged"
+  /** Null if the reason concerns the whole trace. */
+  readonly step: number | null
+  readonly reason: string
+}
+
+export const obstacle = (step: number | null, reason: string): Obstacle => ({
+  answer: "cannot-be-staged",
+  step,
+  reason,
+})
+
+export const isObstacle = (found: object): found is Obstacle => "reason" in found

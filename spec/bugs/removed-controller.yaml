@@ -61,3 +61,4 @@ sure: high
 because: >-
   Seen with two controllers of Kafka 4.4.0 (docs/removed-controller.md). The removed controller refuses its vote each
   time that the other one stands for election.
+real: { is: reproduced, release: kafka-4.4.0, by: npm run removed-controller }

@@ -7,6 +7,7 @@ import { affectedSchema } from "./affected.ts"
 import { checkDocument, partAt } from "./check.ts"
 import { readDocument, type SpecDocument } from "./document.ts"
 import { nearest } from "./nearest.ts"
+import { onRealServersSchema } from "./on-real-servers.ts"
 import { refusal } from "./problem.ts"
 import { sourceSchema } from "./rules.ts"
 
@@ -74,6 +75,7 @@ export const bugSchema = z.strictObject({
   source: sourceSchema.meta({ description: "Where it was read: the change that fixed it, or the document." }),
   sure: z.enum(["high", "medium", "low"]).meta({ description: "How sure we are that this is the bug as it was." }),
   because: z.string().min(1).optional().meta({ description: "What keeps us from being surer." }),
+  real: onRealServersSchema.optional(),
 })
 
 /** A published bug that these models cannot show, or a report that turned out not to be a bug, with the reason. */

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest"
+import { parse } from "yaml"
 import { entry, figures, outside, rootWith, run } from "../../../test/toy-bugs.ts"
 import { fileIn, quorate } from "../../../test/toy-io.ts"
 
@@ -34,6 +35,18 @@ describe("bugs", () => {
     }
     expect(quorate(root, ["bugs", "dark-lamb"]).err).toContain("did you mean dark-lamp?")
     expect(quorate(root, ["bugs", "something-else"]).err).toContain("it has no entry")
+  })
+
+  test.each([
+    ["{ is: reproduced, release: lamp-2.0.0, by: switch }", "Reproduced on real servers of lamp-2.0.0, by `switch`."],
+    ["{ is: refused, release: lamp-2.0.0, because: It shone. }", "lamp-2.0.0 refused its trace. It shone."],
+    ["{ is: cannot be staged, because: No hammer. }", "cannot be staged on real servers. No hammer."],
+  ])("says what real servers did: %s", (real, text) => {
+    const root = rootWith({ "LAMP-1": entry("LAMP-1", `real: ${real}\n`) })
+    for (const args of [["bugs"], ["bugs", "LAMP-1"]]) {
+      expect(quorate(root, args).out).toContain(text)
+      expect(JSON.parse(quorate(root, [...args, "--json"]).out).bugs).toMatchObject([{ real: parse(real) }])
+    }
   })
 
   test("knows what is of no use to it", () => {

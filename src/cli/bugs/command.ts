@@ -3,6 +3,7 @@ import { type Examined, examine, type Figures, isAsExpected } from "../../corpus
 import { recordedFigures } from "../../corpus/recorded.ts"
 import { QuorateError } from "../../errors.ts"
 import { type Bug, entryOf, idJson, type OutOfScope, readCorpus } from "../../spec/bugs.ts"
+import { realServersText } from "../../spec/on-real-servers.ts"
 import { overridesOf } from "../../spec/overrides.ts"
 import { columns, widest } from "../../trace/columns.ts"
 import { counted, wrapped } from "../../trace/text.ts"
@@ -33,7 +34,7 @@ export function bugs(args: readonly string[], context: Context): number {
   if (odd !== undefined) throw new QuorateError("USAGE", `bugs: --${odd} is for --matrix`)
   if (positionals.length === 0) {
     const figures = recordedFigures(root, all)
-    const listed = all.map((bug, index) => ({ ...figures[index], ...idJson(bug) }))
+    const listed = all.map((bug, index) => ({ ...figures[index], ...idJson(bug), real: bug.real }))
     if (values.json === true) io.out(JSON.stringify({ bugs: listed, outOfScope }, null, 2))
     else for (const line of [...table(all, figures, io), ...outsideLines(outOfScope, io)]) io.out(line)
     return 0
@@ -47,7 +48,7 @@ export function bugs(args: readonly string[], context: Context): number {
     examined.push(one)
     if (values.json !== true) for (const line of examinedLines(one, io)) io.out(line)
   }
-  const figures = examined.map((one) => ({ ...one.figures, ...idJson(one.bug) }))
+  const figures = examined.map((one) => ({ ...one.figures, ...idJson(one.bug), real: one.bug.real }))
   if (values.json === true) io.out(JSON.stringify({ bugs: figures, outOfScope: outside }, null, 2))
   else for (const line of outsideLines(outside, io)) io.out(line)
   if (io.isInterrupted()) return exitInterrupted
@@ -83,12 +84,16 @@ function table(all: readonly Bug[], figures: readonly Figures[], io: Io): readon
         ...columns([[strong(id), `${counted(before.length ?? 0, "step")}, ${runs}`]], { widths }),
         ...wrapped(says, io.width, "  "),
         ...wrapped(`Breaks ${property}. Fixed: ${fixed}. It ${gone}.`, io.width, "  ").map(faint),
+        ...realLines(bug, io).map(faint),
       ]
     }),
     "",
     `${counted(all.length, "bug")}. To reproduce one now: ${io.program} bugs ID`,
   ]
 }
+
+const realLines = ({ real }: Bug, io: Io): readonly string[] =>
+  real === undefined ? [] : wrapped(realServersText(real), io.width, "  ")
 
 /** The median over ten seeds. */
 const runsText = (median: number): string => counted(Math.ceil(median), "random run")
@@ -122,6 +127,7 @@ function examinedLines({ bug, figures, found, pair }: Examined, io: Io): readonl
       ? "  Random runs do not find it with most seeds"
       : `  Found in ${runsText(random.medianRuns)} (median of ten seeds)`,
     ...line(`Affected: ${bug.affected}. Fixed: ${bug.fixed}. ${bug.fix}`),
+    ...realLines(bug, io),
     "",
   ]
 }

@@ -25,6 +25,10 @@ test.each([
   expect(explain(word).out.slice(0, start.length)).toBe(start)
 })
 
+test("a defect of a current release says what real servers did", () => {
+  expect(JSON.parse(explain("early-answer", "--json").out).says).toContain("Reproduced on real servers of kafka-4.4.0")
+})
+
 test("no two entries share a word", () => {
   const { terms }: { terms: readonly Word[] } = JSON.parse(explain("--json").out)
   const words = terms.flatMap(({ term, also }) => [term, ...also]).map((word) => word.toLowerCase())

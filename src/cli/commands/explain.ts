@@ -6,6 +6,7 @@ import { kindText, titles } from "../../live/words/sentences.ts"
 import { findEntry, readBugs } from "../../spec/bugs.ts"
 import { glossary, type Word } from "../../spec/glossary.ts"
 import { suggestion } from "../../spec/nearest.ts"
+import { realServersText } from "../../spec/on-real-servers.ts"
 import { readRules } from "../../spec/rules.ts"
 import { propertiesByName } from "../../spec/system.ts"
 import { readTerms, type Term } from "../../spec/terms.ts"
@@ -68,7 +69,8 @@ const termCalled = <T extends Word>(given: string, terms: readonly T[]): T | und
 function bugCalled(given: string, { io, root }: Context): Word | undefined {
   const bug = findEntry(given, readBugs(join(root, "spec/bugs")))
   if (bug === undefined) return undefined
-  const says = `${bug.says} To see it happen: ${io.program} bugs ${bug.id}`
+  const real = bug.real === undefined ? "" : ` ${realServersText(bug.real)}`
+  const says = `${bug.says}${real} To see it happen: ${io.program} bugs ${bug.id}`
   return { term: bug.id, also: bug.number === undefined ? [] : [bug.number], says }
 }
 

@@ -23,4 +23,9 @@ export interface Answered<State> {
   readonly state: State
   /** The name of Kafka's error, or `NONE`. */
   readonly answer: string
+  /**
+   * With ZooKeeper, the answer to some accepted requests waits for their effect. If this holds for the cluster at rest, the client
+   * gets `REQUEST_TIMED_OUT` instead.
+   */
+  readonly timesOut?: (atRest: State) => boolean
 }

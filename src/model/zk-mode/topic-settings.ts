@@ -1,9 +1,10 @@
 /** The data of a topic's node under /config/topics. */
-export interface TopicSettings {
+export interface StoredSettings {
   readonly minInsyncReplicas: number
-  readonly uncleanElection?: true
+  /** Absent if the topic has the default of the brokers. */
+  readonly uncleanElection?: boolean
 }
 
-/** Whether such a node exists and sets unclean.leader.election.enable. */
-export const allowsUncleanElection = (node: { readonly data?: unknown } | undefined): boolean =>
-  (node?.data as TopicSettings | undefined)?.uncleanElection === true
+/** unclean.leader.election.enable in such a node, or the default if the node does not set it. */
+export const allowsUncleanElection = (node: { readonly data?: unknown } | undefined, byDefault = false): boolean =>
+  (node?.data as StoredSettings | undefined)?.uncleanElection ?? byDefault

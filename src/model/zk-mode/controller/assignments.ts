@@ -5,6 +5,10 @@ import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import type { ZkKafka } from "../kafka.ts"
 import type { Controller, KnownTopic, ReassignmentStep, StoredTopic } from "./state.ts"
 
+/** Whether brokers can be the replicas of a partition: at least one, and none twice. */
+export const isReplicaList = (brokers: readonly BrokerId[]): boolean =>
+  brokers.length > 0 && new Set(brokers).size === brokers.length
+
 /** The assignment of one partition of a topic. */
 export function assignmentIn(topic: StoredTopic, index: number): PartitionAssignment {
   const { adding = [], removing = [] } = topic.reassignments?.[index] ?? {}

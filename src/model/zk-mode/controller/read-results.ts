@@ -99,9 +99,12 @@ export function keepDeadMembers(controller: Draft<Controller>, partitions: reado
 }
 
 /** Takes over which topics allow unclean elections, if the event has read their settings. */
-export function updateUncleanTopics({ topics }: ZkKafka, controller: Draft<Controller>, found: ReadResults): void {
-  if (topics.some((topic) => found.has(paths.topicConfig(topic))))
-    controller.uncleanTopics = topics.filter((topic) => allowsUncleanElection(found.get(paths.topicConfig(topic))))
+export function updateUncleanTopics(kafka: ZkKafka, controller: Draft<Controller>, found: ReadResults): void {
+  if (!kafka.topics.some((topic) => found.has(paths.topicConfig(topic)))) return
+  const byDefault = kafka.behaviour.uncleanElection === "on"
+  controller.uncleanTopics = kafka.topics.filter((topic) =>
+    allowsUncleanElection(found.get(paths.topicConfig(topic)), byDefault),
+  )
 }
 
 /** A fix that no release has: partitions are added only if nobody has changed the assignment of the topic. */

@@ -156,7 +156,7 @@ export interface Controller {
   readonly reassignments: Readonly<Record<PartitionName, ReassignmentStep>>
   /** The requests to remove from /admin/reassign_partitions. */
   readonly finished?: Targets
-  /** The topics whose own settings allow unclean elections. */
+  /** The topics that allow unclean elections. Absent if all topics have the default of the brokers. */
   readonly uncleanTopics?: readonly TopicName[]
 }
 

@@ -164,7 +164,8 @@ function handleTopicRemoval(kafka: ZkKafka, draft: Draft<ClusterState>, me: Brok
     markFinished(kafka, controller, partition, target)
     delete controller.reassignments[partition]
   }
-  controller.uncleanTopics &&= controller.uncleanTopics.filter((other) => other !== topic)
+  if (kafka.behaviour.uncleanElection === "off")
+    controller.uncleanTopics &&= controller.uncleanTopics.filter((other) => other !== topic)
   delete controller.topics[topic]
   delete controller.deletions[topic]
   continueWork(kafka, draft, me)

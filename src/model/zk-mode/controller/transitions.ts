@@ -88,8 +88,7 @@ function withoutDeadLeader(
   { leader, isr }: StoredPartition,
   assignment: readonly BrokerId[],
 ): LeaderAndIsr {
-  const isUnclean =
-    kafka.behaviour.uncleanElection === "on" || controller.uncleanTopics?.includes(topicOf(partition)) === true
+  const isUnclean = controller.uncleanTopics?.includes(topicOf(partition)) ?? kafka.behaviour.uncleanElection === "on"
   const elected = offlineElection(assignment, isr, (broker) => isEligible(controller, broker), isUnclean)
   if (elected !== null) return elected
   const staying = isr.filter((broker) => stays(controller, broker))

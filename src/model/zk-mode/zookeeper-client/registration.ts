@@ -11,7 +11,7 @@ import { writesIsrItself } from "../replica/isr-in-zookeeper.ts"
 import { refreshLogSettings } from "../replica/log-settings.ts"
 import type { ClusterState } from "../state.ts"
 import { firstControllerEpoch, topLevelNodes } from "../top-level-nodes.ts"
-import { allowsUncleanElection, type TopicSettings } from "../topic-settings.ts"
+import { allowsUncleanElection, type StoredSettings } from "../topic-settings.ts"
 import type { ZooKeeperPurpose } from "./purpose.ts"
 import {
   adoptsAnyNode,
@@ -172,7 +172,7 @@ export function handleTopicConfigs(
   if (!broker) return
   for (const topic of kafka.topics) {
     const node = results.find((result) => result.ok && result.path === paths.topicConfig(topic))
-    if (node?.ok) broker.minInsyncReplicas[topic] = (node.data as TopicSettings).minInsyncReplicas
+    if (node?.ok) broker.minInsyncReplicas[topic] = (node.data as StoredSettings).minInsyncReplicas
   }
   refreshLogSettings(kafka, draft, id)
   for (const partition of kafka.partitions) advance(kafka, draft, id, partition)

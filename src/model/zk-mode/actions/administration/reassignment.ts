@@ -1,4 +1,5 @@
-import { type Action, action, type Visible } from "../../../../engine/model.ts"
+import type { Draft } from "immer"
+import { type Action, action } from "../../../../engine/model.ts"
 import { type BrokerAndPartition, brokersAndPartitions } from "../../../broker/actions/participants.ts"
 import {
   isBeingReassigned,
@@ -8,12 +9,12 @@ import {
 } from "../../../broker/decisions/reassignment.ts"
 import { topicOf } from "../../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../../broker/state.ts"
-import { assignmentOf } from "../../controller/assignments.ts"
+import { assignmentOf, isReplicaList } from "../../controller/assignments.ts"
 import { recordRequest, startReassignment } from "../../controller/reassignment-start.ts"
 import type { Controller } from "../../controller/state.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import type { ClusterState } from "../../state.ts"
-import { servingController } from "./serving-controller.ts"
+import { idleController } from "./serving-controller.ts"
 
 /**
  * An administrator gives a partition another replica, or the same replicas in another order. This replaces a
@@ -33,18 +34,14 @@ export function reassignmentActions(kafka: ZkKafka): Action<ClusterState>[] {
       cites: ["kafka.reassignment", "kafka.reassignment-replacement", "kafka.cancellation"],
       choices,
       guard(state, choice) {
-        const controller = readyController(state, choice)
-        if (controller && isBlocked(kafka, controller)) return false
-        const target = controller && targetOf(controller, choice)
-        return controller && target ? isAllowed(controller, choice.partition, target) : false
+        const controller = idleController(state, choice.broker)
+        if (!controller?.states[choice.partition]) return false
+        const target = targetOf(controller, choice)
+        return target !== null && refusalOf(kafka, controller, choice.partition, target) === null
       },
       effect(draft, choice) {
-        const { broker, partition } = choice
-        const controller = draft.controllers[broker]
-        const target = controller && targetOf(controller, choice)
-        if (!controller || !target) return
-        recordRequest(draft, controller, partition, target)
-        startReassignment(kafka, draft, broker, partition, target)
+        const controller = draft.controllers[choice.broker]
+        if (controller) reassign(kafka, draft, choice, targetOf(controller, choice))
       },
     })
 
@@ -56,11 +53,52 @@ export function reassignmentActions(kafka: ZkKafka): Action<ClusterState>[] {
       const before = targetReplicas(assignmentOf(controller, partition))
       return before.length > 1 ? before.toReversed() : null
     }),
-    reassignmentAction("CancelReassignment", choices, (controller, { partition }) => {
-      const assignment = assignmentOf(controller, partition)
-      return isBeingReassigned(assignment) ? originReplicas(assignment) : null
-    }),
+    reassignmentAction("CancelReassignment", choices, (controller, { partition }) =>
+      targetOfCancellation(controller, partition),
+    ),
   ]
+}
+
+/** A cancellation is a reassignment to the original replicas. Null if there is nothing to cancel. */
+export function targetOfCancellation(
+  controller: Pick<Controller, "topics">,
+  partition: PartitionName,
+): BrokerId[] | null {
+  const assignment = assignmentOf(controller, partition)
+  return isBeingReassigned(assignment) ? originReplicas(assignment) : null
+}
+
+/** Starts a reassignment unless the controller refuses it. Returns the answer (KafkaController.processApiPartitionReassignment). */
+export function reassign(
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
+  { broker, partition }: BrokerAndPartition,
+  target: readonly BrokerId[] | null,
+): string {
+  const controller = draft.controllers[broker]
+  if (!controller) return "NOT_CONTROLLER"
+  if (target === null) return "NO_REASSIGNMENT_IN_PROGRESS"
+  const refusal = refusalOf(kafka, controller, partition, target)
+  if (refusal !== null) return refusal
+  recordRequest(draft, controller, partition, target)
+  startReassignment(kafka, draft, broker, partition, target)
+  // The controller stores the target, and then fails to raise a leader epoch that does not exist.
+  return controller.states[partition] ? "NONE" : "UNKNOWN_SERVER_ERROR"
+}
+
+/** The error with which the controller refuses a target. Added replicas must be alive (KafkaController.validateReplicas). */
+function refusalOf(
+  kafka: ZkKafka,
+  controller: Controller,
+  partition: PartitionName,
+  target: readonly BrokerId[],
+): string | null {
+  if (isBlocked(kafka, controller)) return "REASSIGNMENT_IN_PROGRESS"
+  const assignment = assignmentOf(controller, partition)
+  const addsLive = reassignTo(assignment, target).adding.every((added) => controller.live[added] !== undefined)
+  if (!addsLive || !isReplicaList(target)) return "INVALID_REPLICA_ASSIGNMENT"
+  const exists = assignment.replicas.length > 0 && controller.deletions[topicOf(partition)] === undefined
+  return exists ? null : "UNKNOWN_TOPIC_OR_PARTITION"
 }
 
 /** One replica moves to another broker. */
@@ -77,22 +115,8 @@ export const replacements = <C>(choices: readonly C[], brokers: readonly BrokerI
   )
 
 /**
- * The controller that serves a request about a partition, if it is idle and does not know of a deletion of the topic.
- */
-function readyController(state: Visible<ClusterState>, { broker, partition }: BrokerAndPartition): Controller | null {
-  if (state.controllers[broker] === null) return null
-  const controller = servingController(state, broker)
-  if (!controller?.states[partition] || controller.task !== null) return null
-  return controller.deletions[topicOf(partition)] === undefined ? controller : null
-}
-
-/**
  * Before KIP-455 a request was a node in ZooKeeper with all its partitions. Nobody could write another one before the controller had
  * removed it.
  */
 const isBlocked = ({ behaviour }: ZkKafka, { reassignments }: Pick<Controller, "reassignments">): boolean =>
   behaviour.runningReassignment === "final" && Object.keys(reassignments).length > 0
-
-/** Whether all added replicas are on live brokers (KafkaController.validateReplicas). */
-const isAllowed = (controller: Controller, partition: PartitionName, target: readonly BrokerId[]): boolean =>
-  reassignTo(assignmentOf(controller, partition), target).adding.every((added) => controller.live[added] !== undefined)

@@ -4,12 +4,20 @@ import { isUp } from "../../../broker/liveness.ts"
 import { brokerProcess } from "../../../broker/names.ts"
 import type { BrokerId } from "../../../broker/state.ts"
 import { canRequest, type Operation, request } from "../../../zookeeper/index.ts"
+import type { Controller } from "../../controller/state.ts"
 import type { ClusterState } from "../../state.ts"
 import type { ZooKeeperPurpose } from "../../zookeeper-client/purpose.ts"
 
 /** The controller of a broker, if that broker believes to be the controller and can send requests to ZooKeeper. */
 export const servingController = (state: Visible<ClusterState>, broker: BrokerId) =>
   isUp(state, broker) && canRequest(state, brokerProcess(broker)) ? state.controllers[broker] : null
+
+/** The same, if it handles no event at the moment. */
+export function idleController(state: Visible<ClusterState>, broker: BrokerId): Controller | null {
+  if (state.controllers[broker] === null) return null
+  const controller = servingController(state, broker)
+  return controller?.task === null ? controller : null
+}
 
 /** Writes an administrator's change to ZooKeeper. Nobody waits for the response. */
 export function writeToZooKeeper(draft: Draft<ClusterState>, broker: BrokerId, operations: readonly Operation[]): void {

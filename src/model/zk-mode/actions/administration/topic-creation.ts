@@ -6,9 +6,11 @@ import { assignmentFunction } from "../../../broker/initial.ts"
 import { asksForMissing, recordReturn } from "../../../broker/missing-topics.ts"
 import type { BrokerId, TopicName } from "../../../broker/state.ts"
 import { liveBrokers } from "../../controller/context.ts"
+import type { Controller, StoredTopic } from "../../controller/state.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import { paths } from "../../paths.ts"
 import type { ClusterState } from "../../state.ts"
+import type { StoredSettings } from "../../topic-settings.ts"
 import { servingController, writeToZooKeeper } from "./serving-controller.ts"
 
 interface NewTopic {
@@ -54,7 +56,7 @@ const newTopics = ({ brokers, topics }: ZkKafka): readonly NewTopic[] =>
 /** Whether a broker believes to be the controller, and can create a topic of that name. */
 function canCreate(kafka: ZkKafka, state: Visible<ClusterState>, { broker, topic, startIndex }: NewTopic): boolean {
   const controller = servingController(state, broker)
-  if (!controller || controller.topics[topic] || controller.deletions[topic] !== undefined) return false
+  if (!controller || isNameTaken(controller, topic)) return false
   const live = liveBrokers(controller)
   return startIndex < live.length && live.length >= topicConfig(kafka, topic).replicationFactor
 }
@@ -62,15 +64,30 @@ function canCreate(kafka: ZkKafka, state: Visible<ClusterState>, { broker, topic
 function create(kafka: ZkKafka, draft: Draft<ClusterState>, { broker, topic, startIndex }: NewTopic): void {
   const controller = draft.controllers[broker]
   if (!controller) return
-  draft.counters.topicIds += 1
   const { partitions: many, replicationFactor, minInsyncReplicas } = topicConfig(kafka, topic)
   const start = { startIndex, shift: startIndex, firstPartition: 0 }
   const assignment = assignmentFunction(kafka)(liveBrokers(controller), many, replicationFactor, start)
+  storeNewTopic(draft, broker, topic, assignment, { minInsyncReplicas })
+}
+
+/** A name is free only when the deletion of its last topic is complete (AdminZkClient.validateTopicCreate). */
+export const isNameTaken = ({ topics, deletions }: Controller, topic: TopicName): boolean =>
+  topics[topic] !== undefined || deletions[topic] !== undefined
+
+/** Writes the nodes of a new topic. The controller learns of it through its watch. */
+export function storeNewTopic(
+  draft: Draft<ClusterState>,
+  broker: BrokerId,
+  topic: TopicName,
+  assignment: StoredTopic["assignment"],
+  settings: StoredSettings,
+): void {
+  draft.counters.topicIds += 1
   writeToZooKeeper(draft, broker, [
     {
       op: "multi",
       operations: [
-        { op: "create", path: paths.topicConfig(topic), data: { minInsyncReplicas } },
+        { op: "create", path: paths.topicConfig(topic), data: { ...settings } },
         { op: "create", path: paths.topic(topic), data: { topicId: draft.counters.topicIds, assignment } },
         { op: "create", path: paths.partitions(topic), data: null },
       ],

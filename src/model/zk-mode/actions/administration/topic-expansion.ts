@@ -1,6 +1,7 @@
 import type { Draft } from "immer"
-import { type Action, action, type Visible } from "../../../../engine/model.ts"
+import { type Action, action } from "../../../../engine/model.ts"
 import { topicConfig } from "../../../broker/config.ts"
+import { targetReplicas } from "../../../broker/decisions/reassignment.ts"
 import { assignmentFunction } from "../../../broker/initial.ts"
 import { brokerProcess } from "../../../broker/names.ts"
 import type { BrokerId, TopicName } from "../../../broker/state.ts"
@@ -9,18 +10,19 @@ import {
   canRequest,
   children,
   type Ensemble,
-  leaderServer,
   type Result,
   request,
   type Tree,
   writeThroughLeader,
 } from "../../../zookeeper/index.ts"
+import { assignmentIn, isReplicaList } from "../../controller/assignments.ts"
 import { liveBrokers } from "../../controller/context.ts"
 import { checksVersionOfTopic } from "../../controller/read-results.ts"
 import type { StoredTopic } from "../../controller/state.ts"
 import type { ZkBehaviour, ZkKafka } from "../../kafka.ts"
 import { paths } from "../../paths.ts"
 import type { ClusterState } from "../../state.ts"
+import { leaderTree } from "../leader-tree.ts"
 import { servingController, writeToZooKeeper } from "./serving-controller.ts"
 
 /**
@@ -73,9 +75,30 @@ export function expandStoredTopic(
   if (!controller || !found?.ok || !canRequest(draft, brokerProcess(broker))) return
   const stored = found.data as StoredTopic
   const live = liveBrokers(controller)
-  if (stored.reassignments !== undefined || !canExpand(kafka, topic, stored, live)) return
-  const data = expandedTopic(kafka, topic, stored, live)
-  writeToZooKeeper(draft, broker, [{ op: "setData", path: paths.topic(topic), data, version: -1 }])
+  if (hasRoom(kafka, topic, stored) && expansionRefusal(stored, live) === null)
+    storeExpansion(draft, broker, topic, expandedTopic(kafka, topic, stored, live))
+}
+
+/** The error with which Kafka refuses more partitions. Without `replicas` it places them itself. */
+export function expansionRefusal(
+  stored: StoredTopic,
+  live: readonly BrokerId[],
+  replicas?: readonly BrokerId[],
+): string | null {
+  if (stored.reassignments !== undefined) return "REASSIGNMENT_IN_PROGRESS"
+  const size = replicationFactorOf(stored)
+  if (replicas === undefined) return live.length < size ? "INVALID_REPLICATION_FACTOR" : null
+  const fits = isReplicaList(replicas) && replicas.length === size && replicas.every((id) => live.includes(id))
+  return fits ? null : "INVALID_REPLICA_ASSIGNMENT"
+}
+
+export function storeExpansion(
+  draft: Draft<ClusterState>,
+  broker: BrokerId,
+  topic: TopicName,
+  data: StoredTopic,
+): void {
+  writeToZooKeeper(draft, broker, [{ op: "setData", path: paths.topic(topic), data: { ...data }, version: -1 }])
 }
 
 const expandByTool = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState> =>
@@ -100,39 +123,45 @@ const expandByTool = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState> 
     },
   })
 
-/** The tree of ZooKeeper's leader, which the tool reads and writes. */
-function leaderTree(state: Visible<ClusterState>): Tree | undefined {
-  const leader = leaderServer(state)
-  return leader === null ? undefined : state.servers[leader]?.tree
-}
-
-const registeredBrokers = (tree: Tree): BrokerId[] =>
+export const registeredBrokers = (tree: Tree): BrokerId[] =>
   children(tree, paths.brokerIds)
     .map(Number)
     .sort((a, b) => a - b)
 
-function canExpand(kafka: ZkKafka, topic: TopicName, { assignment }: StoredTopic, live: readonly BrokerId[]): boolean {
-  const config = topicConfig(kafka, topic)
-  return assignment.length < partitionsAtMost(config) && live.length >= config.replicationFactor
+const hasRoom = (kafka: ZkKafka, topic: TopicName, { assignment }: StoredTopic): boolean =>
+  assignment.length < partitionsAtMost(topicConfig(kafka, topic))
+
+const canExpand = (kafka: ZkKafka, topic: TopicName, stored: StoredTopic, live: readonly BrokerId[]): boolean =>
+  hasRoom(kafka, topic, stored) && live.length >= replicationFactorOf(stored)
+
+/** New partitions get as many replicas as partition 0 has. */
+const replicationFactorOf = (stored: StoredTopic): number => targetReplicas(assignmentIn(stored, 0)).length
+
+/** The topic with all partitions that it can have. */
+function expandedTopic(kafka: ZkKafka, topic: TopicName, stored: StoredTopic, live: readonly BrokerId[]) {
+  const count = partitionsAtMost(topicConfig(kafka, topic)) - stored.assignment.length
+  return withPartitions(stored, placePartitions(kafka, stored, live, count))
 }
 
-/**
- * The topic with all partitions that it can have. The assignment of the new ones starts at the first replica of
- * partition 0.
- */
-function expandedTopic(kafka: ZkKafka, topic: TopicName, stored: StoredTopic, live: readonly BrokerId[]) {
-  const { assignment } = stored
-  const config = topicConfig(kafka, topic)
-  const firstPartition = assignment.length
-  const preferred = assignment[0]?.[0] ?? 0
+export const withPartitions = (stored: StoredTopic, added: StoredTopic["assignment"]) => ({
+  ...stored,
+  assignment: [...stored.assignment, ...added].map((replicas) => [...replicas]),
+})
+
+/** The replicas of new partitions. Their assignment starts at the first replica of partition 0. */
+export function placePartitions(
+  kafka: ZkKafka,
+  stored: StoredTopic,
+  live: readonly BrokerId[],
+  count: number,
+): BrokerId[][] {
+  const preferred = stored.assignment[0]?.[0] ?? 0
   const startIndex = Math.max(
     0,
     live.findIndex((broker) => broker >= preferred),
   )
-  const start = { startIndex, shift: startIndex, firstPartition }
-  const count = partitionsAtMost(config) - firstPartition
-  const added = assignmentFunction(kafka)(live, count, config.replicationFactor, start)
-  return { ...stored, assignment: [...assignment.map((replicas) => [...replicas]), ...added] }
+  const start = { startIndex, shift: startIndex, firstPartition: stored.assignment.length }
+  return assignmentFunction(kafka)(live, count, replicationFactorOf(stored), start)
 }
 
 /** A tool from before 2.8 leaves out the topic id (KAFKA-14190). */

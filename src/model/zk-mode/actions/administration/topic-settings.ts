@@ -4,7 +4,7 @@ import type { BrokerId, TopicName } from "../../../broker/state.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import { paths } from "../../paths.ts"
 import type { ClusterState } from "../../state.ts"
-import { allowsUncleanElection, type TopicSettings } from "../../topic-settings.ts"
+import { allowsUncleanElection, type StoredSettings } from "../../topic-settings.ts"
 import { leaderTree } from "../leader-tree.ts"
 import { servingController, writeToZooKeeper } from "./serving-controller.ts"
 
@@ -13,12 +13,23 @@ export function alterSettings(
   draft: Draft<ClusterState>,
   broker: BrokerId,
   topic: TopicName,
-  settings: TopicSettings,
+  settings: StoredSettings,
 ): void {
   writeToZooKeeper(draft, broker, [
     { op: "setData", path: paths.topicConfig(topic), data: { ...settings }, version: -1 },
     { op: "create", path: paths.configChange, data: topic, sequential: true },
   ])
+}
+
+/** Changes some settings of a topic and keeps the others, as IncrementalAlterConfigs does. */
+export function changeSettings(
+  draft: Draft<ClusterState>,
+  broker: BrokerId,
+  topic: TopicName,
+  changes: Partial<StoredSettings>,
+): void {
+  const before = leaderTree(draft)?.nodes[paths.topicConfig(topic)]?.data as StoredSettings
+  alterSettings(draft, broker, topic, { ...before, ...changes })
 }
 
 /** An administrator sets unclean.leader.election.enable for a topic. */
@@ -33,8 +44,5 @@ export const allowUncleanElection = ({ brokers, topics }: ZkKafka): Action<Clust
       const node = leaderTree(state)?.nodes[paths.topicConfig(topic)]
       return node !== undefined && !allowsUncleanElection(node)
     },
-    effect(draft, { broker, topic }) {
-      const before = leaderTree(draft)?.nodes[paths.topicConfig(topic)]?.data as TopicSettings
-      alterSettings(draft, broker, topic, { ...before, uncleanElection: true })
-    },
+    effect: (draft, { broker, topic }) => changeSettings(draft, broker, topic, { uncleanElection: true }),
   })

@@ -1,3 +1,4 @@
+import type { Draft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
 import { topicConfig } from "../../../broker/config.ts"
 import type { BrokerId, TopicName } from "../../../broker/state.ts"
@@ -23,8 +24,7 @@ export function topicActions(kafka: ZkKafka, ensemble: Ensemble): Action<Cluster
       const controller = servingController(state, broker)
       return controller?.topics[topic] !== undefined && controller.deletions[topic] === undefined
     },
-    effect: (draft, { broker, topic }) =>
-      writeToZooKeeper(draft, broker, [{ op: "create", path: paths.deletion(topic), data: null }]),
+    effect: (draft, { broker, topic }) => markForDeletion(draft, broker, topic),
   })
 
   const alterMinInsyncReplicas = action<
@@ -53,4 +53,9 @@ export function topicActions(kafka: ZkKafka, ensemble: Ensemble): Action<Cluster
   })
 
   return [createTopic(kafka), deleteTopic, expandTopic(kafka, ensemble), alterMinInsyncReplicas]
+}
+
+/** Writes the request to delete a topic. The controller learns of it through its watch. */
+export function markForDeletion(draft: Draft<ClusterState>, broker: BrokerId, topic: TopicName): void {
+  writeToZooKeeper(draft, broker, [{ op: "create", path: paths.deletion(topic), data: null }])
 }

@@ -7,7 +7,7 @@ import { canRequest } from "../../../zookeeper/index.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import { paths } from "../../paths.ts"
 import type { ClusterState } from "../../state.ts"
-import type { TopicSettings } from "../../topic-settings.ts"
+import type { StoredSettings } from "../../topic-settings.ts"
 import { leaderTree } from "../leader-tree.ts"
 
 /** A broker reads the settings for a new log. The log exists only once it has handled the rest of LeaderAndIsr (Partition.createLog). */
@@ -27,7 +27,7 @@ export const beginLogCreation = (kafka: ZkKafka): Action<ClusterState> =>
     },
     effect(draft, { broker: id, partition }) {
       const broker = draft.brokers[id]
-      const read = leaderTree(draft)?.nodes[paths.topicConfig(topicOf(partition))]?.data as TopicSettings | undefined
+      const read = leaderTree(draft)?.nodes[paths.topicConfig(topicOf(partition))]?.data as StoredSettings | undefined
       if (broker && read) broker.logSettings = { ...broker.logSettings, [partition]: read.minInsyncReplicas }
     },
   })

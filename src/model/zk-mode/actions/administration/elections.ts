@@ -1,0 +1,86 @@
+import type { Draft } from "immer"
+import { type Action, action, type Visible } from "../../../../engine/model.ts"
+import { type BrokerAndPartition, brokersAndPartitions } from "../../../broker/actions/participants.ts"
+import { type Elected, offlineElection, preferredElection } from "../../../broker/decisions/leader-election.ts"
+import { topicOf } from "../../../broker/names.ts"
+import type { BrokerId, PartitionName } from "../../../broker/state.ts"
+import { isEligible, knownFor, replicasOf } from "../../controller/context.ts"
+import { startTask } from "../../controller/event-queue.ts"
+import type { Controller, StoredPartition } from "../../controller/state.ts"
+import { stateInNewEpoch } from "../../controller/transitions.ts"
+import type { ZkKafka } from "../../kafka.ts"
+import type { ClusterState } from "../../state.ts"
+import { idleController } from "./serving-controller.ts"
+
+/** `preferred` gives a partition back to its first replica. `unclean` gives one without a leader any live replica (KIP-460). */
+export type ElectionType = "preferred" | "unclean"
+
+/** An administrator requests an election, or the periodic check of the controller starts one. */
+export function electionActions(kafka: ZkKafka): Action<ClusterState>[] {
+  const cites = ["kafka.preferred-election", "kafka.leader-rebalance"]
+  const election = (type: ElectionType) => ({
+    choices: brokersAndPartitions(kafka),
+    guard(state: Visible<ClusterState>, { broker, partition }: BrokerAndPartition): boolean {
+      const controller = idleController(state, broker)
+      return controller !== null && typeof electionOutcome(controller, partition, type) !== "string"
+    },
+    effect: (draft: Draft<ClusterState>, choice: BrokerAndPartition) => void elect(kafka, draft, choice, type),
+  })
+  const preferred = election("preferred")
+  const requested = [
+    action("ElectPreferredLeader", { kind: "workload", spends: "preferredElections", cites, ...preferred }),
+    action("ElectUncleanLeader", {
+      kind: "workload",
+      spends: "uncleanElections",
+      cites: ["kafka.unclean-election"],
+      ...election("unclean"),
+    }),
+  ]
+  const rebalanceLeader = action<ClusterState, BrokerAndPartition>("RebalanceLeader", {
+    kind: "protocol",
+    cites,
+    ...preferred,
+    guard: (state, choice) => preferred.guard(state, choice) && !isPaused(kafka, state, choice),
+  })
+  return kafka.behaviour.autoLeaderRebalance ? [...requested, rebalanceLeader] : requested
+}
+
+/** The new leader and ISR, or the name of the error (KafkaController.processReplicaLeaderElection). */
+function electionOutcome(controller: Controller, partition: PartitionName, type: ElectionType): Elected | string {
+  const replicas = replicasOf(controller, partition)
+  if (replicas.length === 0) return "UNKNOWN_TOPIC_OR_PARTITION"
+  if (controller.deletions[topicOf(partition)] !== undefined) return "INVALID_TOPIC_EXCEPTION"
+  const stored = controller.states[partition]
+  // The controller throws for a partition that never had a leader, and sends no answer.
+  if (!stored) return "REQUEST_TIMED_OUT"
+  const known = knownFor(controller, partition)
+  const isLive = (broker: BrokerId): boolean => isEligible(known, broker)
+  if (type === "preferred") {
+    if (stored.leader === replicas[0]) return "ELECTION_NOT_NEEDED"
+    return preferredElection(replicas, stored.isr, isLive) ?? "PREFERRED_LEADER_NOT_AVAILABLE"
+  }
+  if (stored.leader !== null && known.live[stored.leader] !== undefined) return "ELECTION_NOT_NEEDED"
+  return offlineElection(replicas, stored.isr, isLive, true) ?? "ELIGIBLE_LEADERS_NOT_AVAILABLE"
+}
+
+/** Starts to store the result of an election, if it has one. Returns the controller's answer. */
+export function elect(
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
+  { broker, partition }: BrokerAndPartition,
+  type: ElectionType,
+): string {
+  const controller = draft.controllers[broker]
+  if (!controller) return "NOT_CONTROLLER"
+  const outcome = electionOutcome(controller, partition, type)
+  if (typeof outcome === "string") return outcome
+  const stored = controller.states[partition] as StoredPartition
+  const next = stateInNewEpoch(kafka, controller, stored, outcome)
+  startTask(kafka, draft, broker, { kind: "writing", transitions: [{ partition, next, expected: stored.version }] })
+  return "NONE"
+}
+
+/** Before KAFKA-10149 the periodic check moved no leader while any partition was being reassigned. */
+const isPaused = ({ behaviour }: ZkKafka, state: Visible<ClusterState>, { broker }: BrokerAndPartition): boolean =>
+  Object.keys(state.controllers[broker]?.reassignments ?? {}).length > 0 &&
+  behaviour.rebalanceInReassignment === "pauses"

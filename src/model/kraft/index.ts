@@ -11,4 +11,5 @@ export { type KraftClusterConfig, kraftClusterConfig, noKraftBudgets } from "./c
 export { metadataInLog } from "./metadata-in-log.ts"
 export { committedVersion } from "./metadata-log.ts"
 export { kraftCluster } from "./model.ts"
+export { administer } from "./requests.ts"
 export type { KraftCluster, Metadata } from "./state.ts"

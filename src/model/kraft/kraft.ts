@@ -1,4 +1,6 @@
-import type { Kafka } from "../broker/index.ts"
+import { type Kafka, kafkaFrom, withFixedChoices } from "../broker/index.ts"
+import { isrInMetadataLog } from "./brokers/isr-in-metadata-log.ts"
+import type { KraftClusterConfig } from "./config.ts"
 import type { Rules } from "./controller/elections.ts"
 import type { KraftCluster } from "./state.ts"
 
@@ -8,4 +10,17 @@ export interface Kraft {
   readonly rules: Rules
   /** Whether some controller is active, so that requests have an answer. */
   isActive(state: Pick<KraftCluster, "controller">): boolean
+}
+
+export function kraftFrom(config: KraftClusterConfig): Kraft {
+  const brokerEpochInAlterPartition = config.kraft.isrMemberEpochs === "compared" ? "compared" : "notSent"
+  const behaviour = { ...withFixedChoices(config.kafka), brokerEpochInAlterPartition } as const
+  return {
+    kafka: kafkaFrom(behaviour, isrInMetadataLog, {
+      sendsTopicIds: true,
+      namesFencedFollowers: () => config.kraft.fencedFollower === "named",
+    }),
+    rules: { ...config.kraft, uncleanElection: config.kafka.uncleanElection },
+    isActive: config.kraft.grain === "log" ? () => true : ({ controller }) => controller.isActive === true,
+  }
 }

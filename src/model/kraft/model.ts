@@ -6,13 +6,11 @@ import {
   dataPlaneComponents,
   initialTopics,
   type Kafka,
-  kafkaFrom,
   noKafkaHistory,
   noReplacedProcesses,
   partitionName,
   promptBetweenBrokersAndClients,
   startState,
-  withFixedChoices,
   withShutdownOrder,
 } from "../broker/index.ts"
 import { listed } from "../budgets.ts"
@@ -24,9 +22,9 @@ import { withTiming } from "../network/timing.ts"
 import { inFixedOrder } from "../schedule.ts"
 import { upTo } from "../up-to.ts"
 import { kraftActions } from "./actions/index.ts"
-import { isrInMetadataLog } from "./brokers/isr-in-metadata-log.ts"
 import { startBroker } from "./brokers/processes.ts"
 import type { KraftClusterConfig } from "./config.ts"
+import { kraftFrom } from "./kraft.ts"
 import { controllerProcess } from "./names.ts"
 import { controllerLinks, startedQuorum } from "./quorum/index.ts"
 import { changesStaticVoters, withoutRunningSpares } from "./quorum/static-voters.ts"
@@ -68,27 +66,14 @@ const promptActions: Readonly<Record<KraftClusterConfig["prompt"][number], reado
 
 /** The model `kraft`: brokers, their clients, and the controllers that keep the metadata in a log of their own. */
 export function kraftCluster(config: KraftClusterConfig): Model<KraftCluster> {
-  const brokerEpochInAlterPartition = config.kraft.isrMemberEpochs === "compared" ? "compared" : "notSent"
-  const behaviour = { ...withFixedChoices(config.kafka), brokerEpochInAlterPartition } as const
-  const kafka = kafkaFrom(behaviour, isrInMetadataLog, {
-    sendsTopicIds: true,
-    namesFencedFollowers: () => config.kraft.fencedFollower === "named",
-  })
-  const { grain } = config.kraft
+  const kraft = kraftFrom(config)
+  const { kafka } = kraft
   const voters = controllersOf(config)
   const links = [...linksOf(kafka), ...controllerLinks(voters)].map(ends)
   const channels = ["fetchChannels", "clientChannels", "controllerChannels"] as const
   const network: NetworkFaults<KraftCluster> = { links, channels, inFlight: config.inFlight }
   const single = [
-    ...kraftActions(
-      {
-        kafka,
-        rules: { ...config.kraft, uncleanElection: config.kafka.uncleanElection },
-        isActive: grain === "log" ? () => true : ({ controller }) => controller.isActive === true,
-      },
-      listed(config.budgets),
-      voters,
-    ),
+    ...kraftActions(kraft, listed(config.budgets), voters),
     ...(config.cutLinks === "heal" ? [healLink<KraftCluster>({ links })] : []),
     cutLink<KraftCluster>(network),
   ]

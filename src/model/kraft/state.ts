@@ -16,9 +16,11 @@ export interface BrokerRegistration {
   readonly offline?: Readonly<Record<PartitionName, number>>
 }
 
-interface TopicRegistration {
+export interface TopicRegistration {
   readonly topicId: number
   readonly minInsyncReplicas: number
+  /** Whether it allows unclean elections. Absent if it has the setting of the cluster. */
+  readonly uncleanElection?: boolean
 }
 
 /** What the records of the metadata log come to. */

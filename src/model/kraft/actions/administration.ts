@@ -1,14 +1,15 @@
 import type { Action } from "../../../engine/model.ts"
 import { topicConfig } from "../../broker/config.ts"
-import { assignmentFunction, type PartitionName, type TopicName, topicOf } from "../../broker/index.ts"
+import type { PartitionName, TopicName } from "../../broker/index.ts"
 import { partitionsAtMost } from "../../broker/topics-config.ts"
-import { withChange } from "../controller/elections.ts"
-import { withMinInsyncReplicas, withoutTopic, withPartitions } from "../controller/topics.ts"
+import { withElection } from "../controller/requested-election.ts"
+import { withSettings } from "../controller/topic-settings.ts"
+import { partitionCount, withMorePartitions, withoutTopic } from "../controller/topics.ts"
 import type { Kraft } from "../kraft.ts"
 import type { KraftCluster } from "../state.ts"
 import { reassignmentActions } from "./reassignment.ts"
 import { request } from "./request.ts"
-import { activeBrokers, createTopic } from "./topic-creation.ts"
+import { createTopic } from "./topic-creation.ts"
 
 /** What administrators request. Any broker forwards it to the controller. */
 export function administrationActions(kraft: Kraft): Action<KraftCluster>[] {
@@ -18,7 +19,6 @@ export function administrationActions(kraft: Kraft): Action<KraftCluster>[] {
 function topicActions(kraft: Kraft): Action<KraftCluster>[] {
   const { kafka, rules } = kraft
   const { topics } = kafka
-  const assign = assignmentFunction(kafka)
 
   return [
     createTopic(kraft),
@@ -27,7 +27,7 @@ function topicActions(kraft: Kraft): Action<KraftCluster>[] {
       "topicsDeleted",
       ["kraft.topic-deletion"],
       topics.map((topic) => ({ topic })),
-      (metadata, { topic }) => (metadata.topics[topic] === undefined ? undefined : withoutTopic(metadata, topic)),
+      (metadata, { topic }) => withoutTopic(metadata, topic),
     ),
     request<{ readonly topic: TopicName }>(
       "ExpandTopic",
@@ -35,18 +35,8 @@ function topicActions(kraft: Kraft): Action<KraftCluster>[] {
       ["kraft.topic-creation", "kafka.replica-assignment"],
       topics.map((topic) => ({ topic })),
       (metadata, { topic }) => {
-        const config = topicConfig(kafka, topic)
-        const first = Object.keys(metadata.partitions).filter((partition) => topicOf(partition) === topic).length
-        const many = partitionsAtMost(config) - first
-        const active = activeBrokers(kraft, metadata)
-        if (metadata.topics[topic] === undefined || many < 1 || active.length < config.replicationFactor)
-          return undefined
-        const assignment = assign(active, many, config.replicationFactor, {
-          startIndex: 0,
-          shift: 0,
-          firstPartition: first,
-        })
-        return withPartitions(rules, metadata, topic, first, assignment)
+        const many = partitionsAtMost(topicConfig(kafka, topic)) - partitionCount(metadata, topic)
+        return many < 1 ? undefined : withMorePartitions(kraft, metadata, topic, many)
       },
     ),
     request<{ readonly topic: TopicName; readonly minInsyncReplicas: number }>(
@@ -59,10 +49,7 @@ function topicActions(kraft: Kraft): Action<KraftCluster>[] {
           minInsyncReplicas: index + 1,
         })),
       ),
-      (metadata, { topic, minInsyncReplicas }) =>
-        metadata.topics[topic] === undefined || metadata.topics[topic].minInsyncReplicas === minInsyncReplicas
-          ? undefined
-          : withMinInsyncReplicas(rules, metadata, topic, minInsyncReplicas),
+      (metadata, { topic, minInsyncReplicas }) => withSettings(rules, metadata, topic, { minInsyncReplicas }),
     ),
   ]
 }
@@ -74,12 +61,7 @@ const electPreferredLeader = ({ kafka, rules }: Kraft): Action<KraftCluster> =>
     "preferredElections",
     ["kraft.election", "kraft.last-known-leader", "kraft.isr-shrink-epoch"],
     kafka.partitions.map((partition) => ({ partition })),
-    (metadata, { partition }) => {
-      const { leader, replicas = [] } = metadata.partitions[partition] ?? {}
-      if (leader === undefined || leader === replicas[0]) return undefined
-      const after = withChange(rules, metadata, partition, { election: "preferred" })
-      return after.partitions[partition]?.leader === replicas[0] ? after : undefined
-    },
+    (metadata, { partition }) => withElection(rules, metadata, partition, "preferred"),
   )
 
 /** An administrator makes any active replica the leader of a partition that has none. */
@@ -89,10 +71,5 @@ export const electUncleanLeader = ({ kafka, rules }: Kraft): Action<KraftCluster
     "uncleanElections",
     ["kraft.election"],
     kafka.partitions.map((partition) => ({ partition })),
-    (metadata, { partition }) => {
-      const isWithoutLeader = (given: typeof metadata) => given.partitions[partition]?.leader === null
-      if (!isWithoutLeader(metadata)) return undefined
-      const after = withChange(rules, metadata, partition, { election: "unclean" })
-      return isWithoutLeader(after) ? undefined : after
-    },
+    (metadata, { partition }) => withElection(rules, metadata, partition, "unclean"),
   )

@@ -1,7 +1,6 @@
 import type { Draft } from "immer"
 import type { Action } from "../../../engine/model.ts"
 import { type BrokerId, type PartitionName, targetReplicas, topicOf } from "../../broker/index.ts"
-import { isActive } from "../controller/elections.ts"
 import { withoutReassignment, withReplicas } from "../controller/reassign.ts"
 import type { Kraft } from "../kraft.ts"
 import type { KraftCluster, Metadata } from "../state.ts"
@@ -41,7 +40,7 @@ export function reassignmentActions(kraft: Kraft): Action<KraftCluster>[] {
       cites,
       choices,
       (metadata, { partition }) => withoutReassignment(kraft.rules, metadata, partition),
-      recordRequest,
+      recordTarget,
     ),
   ]
 }
@@ -71,13 +70,10 @@ const reassigning = <C extends OnePartition>(
     cites,
     choices,
     (metadata, choice) => {
-      const before = targetIn(metadata, choice)
-      const target = targetOf(before, choice)
-      if (target === undefined) return undefined
-      const isPossible = target.every((broker) => before.includes(broker) || isActive(metadata, broker))
-      return isPossible ? withReplicas(rules, metadata, choice.partition, target) : undefined
+      const target = targetOf(targetIn(metadata, choice), choice)
+      return target && withReplicas(rules, metadata, choice.partition, target)
     },
-    recordRequest,
+    recordTarget,
   )
 
 /** The replicas of a partition after its reassignment. */
@@ -87,7 +83,12 @@ function targetIn({ partitions }: Metadata, { partition }: OnePartition): readon
 }
 
 /** For the properties: records the requested target. */
-function recordRequest(draft: Draft<KraftCluster>, choice: OnePartition, metadata: Metadata, after: Metadata): void {
+export function recordTarget(
+  draft: Draft<KraftCluster>,
+  choice: OnePartition,
+  metadata: Metadata,
+  after: Metadata,
+): void {
   const { partition } = choice
   const target = targetIn(after, choice)
   const topicId = metadata.topics[topicOf(partition)]?.topicId ?? 0

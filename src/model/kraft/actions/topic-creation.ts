@@ -1,9 +1,9 @@
 import type { Action, Visible } from "../../../engine/model.ts"
 import { type BrokerAndClient, brokersAndClients } from "../../broker/actions/participants.ts"
 import { topicConfig } from "../../broker/config.ts"
-import { assignmentFunction, type BrokerId, type TopicName } from "../../broker/index.ts"
+import type { TopicName } from "../../broker/index.ts"
 import { asksForMissing, recordReturn } from "../../broker/missing-topics.ts"
-import { isActive } from "../controller/elections.ts"
+import { activeBrokers, placed } from "../controller/placement.ts"
 import { withTopic } from "../controller/topics.ts"
 import type { Kraft } from "../kraft.ts"
 import type { KraftCluster, Metadata } from "../state.ts"
@@ -18,9 +18,6 @@ interface NewTopic {
 const newTopics = ({ kafka }: Kraft): readonly NewTopic[] =>
   kafka.topics.flatMap((topic) => kafka.brokers.map((_, startIndex) => ({ topic, startIndex })))
 
-export const activeBrokers = ({ kafka }: Kraft, metadata: Metadata): readonly BrokerId[] =>
-  kafka.brokers.filter((broker) => isActive(metadata, broker))
-
 /** The metadata with a new topic, or undefined if there is one of that name, or not enough brokers. */
 function withNewTopic(
   kraft: Kraft,
@@ -29,20 +26,11 @@ function withNewTopic(
   { counters }: Visible<KraftCluster>,
 ): Metadata | undefined {
   const { kafka, rules } = kraft
-  const { partitions, replicationFactor, minInsyncReplicas } = topicConfig(kafka, topic)
-  const active = activeBrokers(kraft, metadata)
-  if (metadata.topics[topic] !== undefined || startIndex >= active.length) return undefined
-  const fenced = kafka.brokers.filter((broker) => metadata.brokers[broker]?.isFenced === true)
-  const onFenced = fenced.slice(0, Math.max(0, replicationFactor - active.length))
-  if (active.length + onFenced.length < replicationFactor) return undefined
-  const start = { startIndex, shift: startIndex, firstPartition: 0 }
-  const assignment = assignmentFunction(kafka)(active, partitions, replicationFactor - onFenced.length, start)
-  return withTopic(rules, metadata, {
-    topic,
-    topicId: counters.topicIds + 1,
-    minInsyncReplicas,
-    assignment: assignment.map((replicas) => [...replicas, ...onFenced]),
-  })
+  if (metadata.topics[topic] !== undefined || startIndex >= activeBrokers(kafka, metadata).length) return undefined
+  const config = topicConfig(kafka, topic)
+  const assignment = placed(kafka, metadata, config, { startIndex, shift: startIndex, firstPartition: 0 })
+  const settings = { minInsyncReplicas: config.minInsyncReplicas, uncleanElection: rules.uncleanElection === "on" }
+  return assignment && withTopic(rules, metadata, { topic, topicId: counters.topicIds + 1, assignment, ...settings })
 }
 
 /** An administrator creates a topic. */

@@ -1,7 +1,7 @@
-import type { BrokerId, PartitionName } from "../../broker/index.ts"
-import { topicOf } from "../../broker/index.ts"
+import type { BrokerId, PartitionName, TopicName } from "../../broker/index.ts"
+import { partitionName, topicOf } from "../../broker/index.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
-import type { Metadata } from "../state.ts"
+import type { Metadata, TopicRegistration } from "../state.ts"
 import { type Change, changedPartition } from "./change-partition.ts"
 import { completesAfterElection, ignoresUncleanSetting } from "./change-partition.variants.ts"
 import type { PartitionRegistration } from "./partition.ts"
@@ -23,6 +23,14 @@ export function isOffline({ brokers, topics }: Metadata, broker: BrokerId, parti
   return topicId !== undefined && topicId === topics[topicOf(partition)]?.topicId
 }
 
+/** Whether the settings of a topic let any replica lead where no other can. */
+export const allowsUncleanElection = (rules: Rules, topic: TopicRegistration | undefined): boolean =>
+  topic?.uncleanElection ?? rules.uncleanElection === "on"
+
+/** The replicas of a topic's first partition, which the controller takes for the topic's replication factor. */
+export const replicationFactorOf = ({ partitions }: Metadata, topic: TopicName): number =>
+  partitions[partitionName(topic, 0)]?.replicas.length ?? 0
+
 interface Asked extends Change {
   /** A broker that may not lead, whatever the metadata says of it. */
   readonly without?: BrokerId
@@ -33,15 +41,17 @@ export function withChange(rules: Rules, metadata: Metadata, partition: Partitio
   const before = metadata.partitions[partition]
   if (before === undefined) return metadata
   const { without, ...change } = asked
+  const topic = topicOf(partition)
   const circumstances = {
     isAcceptable: (broker: BrokerId) =>
       broker !== without && isActive(metadata, broker) && !isOffline(metadata, broker, partition),
-    minIsr: Math.min(metadata.topics[topicOf(partition)]?.minInsyncReplicas ?? 1, before.replicas.length),
+    minIsr: Math.min(metadata.topics[topic]?.minInsyncReplicas ?? 1, replicationFactorOf(metadata, topic)),
     hasElr: rules.eligibleLeaderReplicas === "on",
     rules,
   }
   const after = changedPartition(before, circumstances, {
-    ...(rules.uncleanElection === "on" && !ignoresUncleanSetting(rules) && { election: "unclean" }),
+    ...(allowsUncleanElection(rules, metadata.topics[topic]) &&
+      !ignoresUncleanSetting(rules) && { election: "unclean" }),
     ...change,
   })
   if (after === null) return metadata

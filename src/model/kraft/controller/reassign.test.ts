@@ -1,12 +1,19 @@
 import { expect, test } from "vitest"
 import { threeReplicas } from "../../../../test/drivers/kraft.ts"
 import { newestVersion } from "../metadata-log.ts"
+import type { Metadata } from "../state.ts"
 import { fenced, unfenced } from "./brokers.ts"
 import type { Rules } from "./elections.ts"
 import { withReplicas } from "./reassign.ts"
 
 const rules = { reassignmentEnds: "isrKept", uncleanElection: "off" } as Rules
-const { metadata } = newestVersion(threeReplicas().initial)
+const { metadata } = newestVersion(threeReplicas({ kafka: { brokers: 4 } }).initial)
+
+function reassigned(now: Rules, before: Metadata, target: readonly number[]): Metadata {
+  const decision = withReplicas(now, before, "orders-0", target)
+  if (typeof decision === "string") throw new Error(decision)
+  return decision
+}
 
 /** With keepsAdding, this is what Kafka's own PartitionChangeBuilder answers: that of 4.2.1, and that of 4.4.0. */
 test.each([
@@ -15,9 +22,9 @@ test.each([
   ["keepsAdding", "isrKept", { replicas: [1, 2, 3, 4], adding: [4], removing: [4] }],
 ] as const)("a reassignment is taken back: %s, %s", (secondReassignment, reassignmentEnds, expected) => {
   const now = { ...rules, secondReassignment, reassignmentEnds }
-  const moving = withReplicas(now, metadata, "orders-0", [1, 2, 4])
+  const moving = reassigned(now, metadata, [1, 2, 4])
   expect(moving.partitions["orders-0"]).toMatchObject({ replicas: [1, 2, 4, 3], adding: [4], removing: [3] })
-  expect(withReplicas(now, moving, "orders-0", [1, 2, 3]).partitions["orders-0"]).toMatchObject(expected)
+  expect(reassigned(now, moving, [1, 2, 3]).partitions["orders-0"]).toMatchObject(expected)
 })
 
 /** With missed, this is what the PartitionChangeBuilder of Kafka 4.4.0 answers. */
@@ -26,7 +33,7 @@ test.each([
   ["noticed", { leader: 1, isr: [1], replicas: [1], removing: [] }],
 ] as const)("an election brings the replica that stays into the ISR: %s", (endAtElection, expected) => {
   const now: Rules = { ...rules, eligibleLeaderReplicas: "on", endAtElection }
-  const two = withReplicas(now, metadata, "orders-0", [1, 2])
-  const waiting = withReplicas(now, fenced(now, fenced(now, two, 2), 1), "orders-0", [1])
+  const two = reassigned(now, metadata, [1, 2])
+  const waiting = reassigned(now, fenced(now, fenced(now, two, 2), 1), [1])
   expect(unfenced(now, waiting, 1).partitions["orders-0"]).toMatchObject(expected)
 })

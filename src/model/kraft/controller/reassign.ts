@@ -1,7 +1,9 @@
-import { type BrokerId, isBeingReassigned, originReplicas, type PartitionName } from "../../broker/index.ts"
+import { type BrokerId, isBeingReassigned, originReplicas, type PartitionName, topicOf } from "../../broker/index.ts"
 import type { Metadata } from "../state.ts"
-import { type Rules, withChange } from "./elections.ts"
+import type { Decision } from "./decision.ts"
+import { allowsUncleanElection, type Rules, withChange } from "./elections.ts"
 import type { PartitionRegistration } from "./partition.ts"
+import { areValidReplicas } from "./placement.ts"
 
 type Noted = Pick<PartitionRegistration, "adding" | "removing">
 
@@ -12,22 +14,25 @@ const sorted = (brokers: readonly BrokerId[]): readonly BrokerId[] => brokers.to
 
 /**
  * Gives a partition other replicas. The old ones stay until the new ones are in sync. If nothing has to be copied, that is at
- * once (PartitionReassignmentReplicas).
+ * once (PartitionReassignmentReplicas). The request never causes an unclean election, whatever the topic allows.
  */
 export function withReplicas(
   rules: Rules,
   metadata: Metadata,
   partition: PartitionName,
   target: readonly BrokerId[],
-): Metadata {
+): Decision {
   const before = metadata.partitions[partition]
-  const replicas = before?.replicas ?? []
+  if (before === undefined) return "UNKNOWN_TOPIC_OR_PARTITION"
+  if (!areValidReplicas(metadata, target)) return "INVALID_REPLICA_ASSIGNMENT"
+  const { replicas } = before
   const removing = sorted(without(replicas, target))
   const adding = sorted(without(target, replicas))
   const change = { replicas: [...target, ...removing], adding, removing }
   return withChange(rules, metadata, partition, {
     ...change,
-    ...(!replacesEarlierLists(rules) && before && stillNoted(before, change)),
+    ...(!replacesEarlierLists(rules) && stillNoted(before, change)),
+    election: "usual",
   })
 }
 
@@ -41,15 +46,19 @@ const stillNoted = (before: Noted, { adding, removing }: Noted): Noted => ({
 })
 
 /**
- * Cancels a reassignment: the added replicas go. Undefined if no member of the ISR would be left, since that could lose records
- * (PartitionReassignmentRevert).
+ * Cancels a reassignment: the added replicas go. If no member of the ISR is left, the first replica becomes the ISR, even if its
+ * broker is dead. That can lose records, so the topic must allow unclean elections (PartitionReassignmentRevert).
  */
-export function withoutReassignment(rules: Rules, metadata: Metadata, partition: PartitionName): Metadata | undefined {
+export function withoutReassignment(rules: Rules, metadata: Metadata, partition: PartitionName): Decision {
   const before = metadata.partitions[partition]
-  if (before === undefined || !isBeingReassigned(before)) return undefined
-  const isr = without(before.isr, before.adding)
-  if (isr.length === 0) return undefined
-  return withChange(rules, metadata, partition, { replicas: originReplicas(before), isr, adding: [], removing: [] })
+  if (before === undefined) return "UNKNOWN_TOPIC_OR_PARTITION"
+  if (!isBeingReassigned(before)) return "NO_REASSIGNMENT_IN_PROGRESS"
+  const replicas = originReplicas(before)
+  const left = without(before.isr, before.adding)
+  const isUncleanAllowed = allowsUncleanElection(rules, metadata.topics[topicOf(partition)])
+  const isr = left.length === 0 && isUncleanAllowed ? replicas.slice(0, 1) : left
+  if (isr.length === 0) return "INVALID_REPLICA_ASSIGNMENT"
+  return withChange(rules, metadata, partition, { replicas, isr, adding: [], removing: [] })
 }
 
 /** A fix that no release has: a reassignment leaves nothing of the one before it. */

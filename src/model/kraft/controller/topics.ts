@@ -1,14 +1,17 @@
 import { type BrokerId, partitionName, type TopicName, topicOf } from "../../broker/index.ts"
+import type { TopicSettings } from "../../broker/requests.ts"
+import type { Kraft } from "../kraft.ts"
 import type { Metadata } from "../state.ts"
-import { isActive, type Rules } from "./elections.ts"
+import type { Decision } from "./decision.ts"
+import { isActive, type Rules, replicationFactorOf } from "./elections.ts"
 import type { PartitionRegistration } from "./partition.ts"
+import { type Assignment, isValidAssignment, placed } from "./placement.ts"
+import { topicRegistration } from "./topic-settings.ts"
 
-export interface NewTopic {
+interface NewTopic extends TopicSettings {
   readonly topic: TopicName
   readonly topicId: number
-  readonly minInsyncReplicas: number
-  /** The replicas of each partition. */
-  readonly assignment: readonly (readonly BrokerId[])[]
+  readonly assignment: Assignment
 }
 
 /** A new partition: the first active replica leads, and all active ones are in the ISR (ReplicationControlManager.buildPartitionRegistration). */
@@ -28,23 +31,45 @@ function newPartition(rules: Rules, metadata: Metadata, replicas: readonly Broke
   }
 }
 
-export function withTopic(
-  rules: Rules,
-  metadata: Metadata,
-  { topic, topicId, minInsyncReplicas, assignment }: NewTopic,
-): Metadata {
-  const topics = { ...metadata.topics, [topic]: { topicId, minInsyncReplicas } }
-  return withPartitions(rules, { ...metadata, topics }, topic, 0, assignment)
+/** Creates a topic whose partitions have been placed. */
+export function withTopic(rules: Rules, metadata: Metadata, created: NewTopic): Metadata {
+  const topics = { ...metadata.topics, [created.topic]: topicRegistration(rules, created.topicId, created) }
+  return withPartitions(rules, { ...metadata, topics }, created.topic, created.assignment)
 }
 
-/** Adds partitions to a topic, with numbers from `first` on. */
-export function withPartitions(
-  rules: Rules,
+/** Creates a topic on the brokers that an administrator has named (ReplicationControlManager.createTopic). */
+export function withAssignedTopic(rules: Rules, metadata: Metadata, created: NewTopic): Decision {
+  const { topic, assignment, minInsyncReplicas } = created
+  if (metadata.topics[topic] !== undefined) return "TOPIC_ALREADY_EXISTS"
+  if (minInsyncReplicas < 1) return "INVALID_CONFIG"
+  const [first] = assignment
+  if (first === undefined || !isValidAssignment(metadata, assignment, first.length)) return "INVALID_REPLICA_ASSIGNMENT"
+  return withTopic(rules, metadata, created)
+}
+
+/** Adds partitions: those with the given replicas, or a number that the controller places (createPartitions). */
+export function withMorePartitions(
+  { kafka, rules }: Pick<Kraft, "kafka" | "rules">,
   metadata: Metadata,
   topic: TopicName,
-  first: number,
-  assignment: readonly (readonly BrokerId[])[],
-): Metadata {
+  wanted: Assignment | number,
+): Decision {
+  if (metadata.topics[topic] === undefined) return "UNKNOWN_TOPIC_OR_PARTITION"
+  const replicationFactor = replicationFactorOf(metadata, topic)
+  if (typeof wanted !== "number")
+    return isValidAssignment(metadata, wanted, replicationFactor)
+      ? withPartitions(rules, metadata, topic, wanted)
+      : "INVALID_REPLICA_ASSIGNMENT"
+  const start = { startIndex: 0, shift: 0, firstPartition: partitionCount(metadata, topic) }
+  const assignment = placed(kafka, metadata, { partitions: wanted, replicationFactor }, start)
+  return assignment === undefined ? "INVALID_REPLICATION_FACTOR" : withPartitions(rules, metadata, topic, assignment)
+}
+
+export const partitionCount = ({ partitions }: Metadata, topic: TopicName): number =>
+  Object.keys(partitions).filter((partition) => topicOf(partition) === topic).length
+
+function withPartitions(rules: Rules, metadata: Metadata, topic: TopicName, assignment: Assignment): Metadata {
+  const first = partitionCount(metadata, topic)
   const added = assignment.map((replicas, index) => [
     partitionName(topic, first + index),
     newPartition(rules, metadata, replicas),
@@ -53,34 +78,12 @@ export function withPartitions(
 }
 
 /** A topic is gone with one record, and its name is free at once (ReplicationControlManager.deleteTopic). */
-export function withoutTopic({ brokers, topics, partitions }: Metadata, topic: TopicName): Metadata {
-  const { [topic]: _, ...others } = topics
-  const left = Object.entries(partitions).filter(([partition]) => topicOf(partition) !== topic)
-  return { brokers, topics: others, partitions: Object.fromEntries(left) }
-}
-
-/**
- * Changes `min.insync.replicas`. Replicas that were eligible under the old value may lack records that were acknowledged under
- * the new one, so none stays eligible.
- */
-export function withMinInsyncReplicas(
-  rules: Rules,
-  metadata: Metadata,
-  topic: TopicName,
-  minInsyncReplicas: number,
-): Metadata {
-  const known = metadata.topics[topic]
-  if (known === undefined) return metadata
-  const topics = { ...metadata.topics, [topic]: { ...known, minInsyncReplicas } }
-  const partitions = Object.entries(metadata.partitions).map(([partition, registration]) => {
-    const isKept = topicOf(partition) !== topic || registration.elr.length === 0 || keepsEligibleReplicas(rules)
-    return [partition, isKept ? registration : { ...registration, elr: [] }]
-  })
-  return { ...metadata, topics, partitions: Object.fromEntries(partitions) }
+export function withoutTopic(metadata: Metadata, topic: TopicName): Decision {
+  const { [topic]: deleted, ...topics } = metadata.topics
+  if (deleted === undefined) return "UNKNOWN_TOPIC_OR_PARTITION"
+  const left = Object.entries(metadata.partitions).filter(([partition]) => topicOf(partition) !== topic)
+  return { ...metadata, topics, partitions: Object.fromEntries(left) }
 }
 
 /** Before 3.0 (KAFKA-13083), all replicas of a new partition were in its ISR, even those of fenced brokers. */
 const admitsFencedReplicas = (rules: Rules): boolean => rules.newIsr === "assigned"
-
-/** KAFKA-16540: replicas stayed eligible when `min.insync.replicas` changed. */
-const keepsEligibleReplicas = (rules: Rules): boolean => rules.elrOnMinIsrChange === "kept"

@@ -1,0 +1,42 @@
+import { type AssignmentStart, assignmentFunction, type BrokerId, type Kafka } from "../../broker/index.ts"
+import type { Metadata } from "../state.ts"
+import { isActive } from "./elections.ts"
+
+/** The replicas of each of some partitions. */
+export type Assignment = readonly (readonly BrokerId[])[]
+
+export const activeBrokers = ({ brokers }: Kafka, metadata: Metadata): readonly BrokerId[] =>
+  brokers.filter((broker) => isActive(metadata, broker))
+
+/**
+ * Places new partitions on active brokers, and on fenced ones if the active ones are too few. Undefined if no broker is active,
+ * or if all together are too few (StripedReplicaPlacer).
+ */
+export function placed(
+  kafka: Kafka,
+  metadata: Metadata,
+  { partitions, replicationFactor }: { readonly partitions: number; readonly replicationFactor: number },
+  start: AssignmentStart,
+): Assignment | undefined {
+  const active = activeBrokers(kafka, metadata)
+  const fenced = kafka.brokers.filter((broker) => metadata.brokers[broker]?.isFenced === true)
+  const onFenced = fenced.slice(0, Math.max(0, replicationFactor - active.length))
+  if (active.length === 0 || active.length + onFenced.length < replicationFactor) return undefined
+  const onActive = assignmentFunction(kafka)(active, partitions, replicationFactor - onFenced.length, start)
+  return onActive.map((replicas) => [...replicas, ...onFenced])
+}
+
+/** An administrator may name any registered brokers, also fenced ones, but each only once (validateManualPartitionAssignment). */
+export const areValidReplicas = ({ brokers }: Metadata, replicas: readonly BrokerId[]): boolean =>
+  replicas.length > 0 &&
+  new Set(replicas).size === replicas.length &&
+  replicas.every((broker) => brokers[broker] !== undefined)
+
+/** A new partition also needs an active broker to lead it, and as many replicas as the first partition. */
+export const isValidAssignment = (metadata: Metadata, assignment: Assignment, replicationFactor: number): boolean =>
+  assignment.every(
+    (replicas) =>
+      areValidReplicas(metadata, replicas) &&
+      replicas.length === replicationFactor &&
+      replicas.some((broker) => isActive(metadata, broker)),
+  )

@@ -1,0 +1,23 @@
+import type { PartitionName } from "../../broker/index.ts"
+import type { Metadata } from "../state.ts"
+import type { Decision } from "./decision.ts"
+import { type Rules, withChange } from "./elections.ts"
+
+/**
+ * An administrator asks for an election. The controller reports success if the partition changes at all, even if it does not get
+ * the leader that was asked for (ReplicationControlManager.electLeader).
+ */
+export function withElection(
+  rules: Rules,
+  metadata: Metadata,
+  partition: PartitionName,
+  election: "preferred" | "unclean",
+): Decision {
+  const before = metadata.partitions[partition]
+  if (before === undefined) return "UNKNOWN_TOPIC_OR_PARTITION"
+  const isPreferred = election === "preferred"
+  if (isPreferred ? before.leader === before.replicas[0] : before.leader !== null) return "ELECTION_NOT_NEEDED"
+  const after = withChange(rules, metadata, partition, { election })
+  if (after !== metadata) return after
+  return isPreferred ? "PREFERRED_LEADER_NOT_AVAILABLE" : "ELIGIBLE_LEADERS_NOT_AVAILABLE"
+}

@@ -1,0 +1,50 @@
+import { type TopicName, topicOf } from "../../broker/index.ts"
+import type { TopicSettings } from "../../broker/requests.ts"
+import type { Metadata, TopicRegistration } from "../state.ts"
+import type { Decision } from "./decision.ts"
+import { allowsUncleanElection, type Rules } from "./elections.ts"
+
+/** A topic with its settings. It notes whether it allows unclean elections only if it differs from the cluster in that. */
+export const topicRegistration = (
+  rules: Rules,
+  topicId: number,
+  { minInsyncReplicas, uncleanElection }: TopicSettings,
+): TopicRegistration => ({
+  topicId,
+  minInsyncReplicas,
+  ...(uncleanElection !== (rules.uncleanElection === "on") && { uncleanElection }),
+})
+
+/** Changes the settings of a topic. That elects nobody (ConfigurationControlManager.incrementalAlterConfigs). */
+export function withSettings(
+  rules: Rules,
+  metadata: Metadata,
+  topic: TopicName,
+  settings: Partial<TopicSettings>,
+): Decision {
+  const known = metadata.topics[topic]
+  if (known === undefined) return "UNKNOWN_TOPIC_OR_PARTITION"
+  const wasUnclean = allowsUncleanElection(rules, known)
+  const { minInsyncReplicas = known.minInsyncReplicas, uncleanElection = wasUnclean } = settings
+  if (minInsyncReplicas < 1) return "INVALID_CONFIG"
+  const isSameMinIsr = minInsyncReplicas === known.minInsyncReplicas
+  if (isSameMinIsr && uncleanElection === wasUnclean) return metadata
+  const registration = topicRegistration(rules, known.topicId, { minInsyncReplicas, uncleanElection })
+  const after = { ...metadata, topics: { ...metadata.topics, [topic]: registration } }
+  return isSameMinIsr || keepsEligibleReplicas(rules) ? after : withoutEligibleReplicas(after, topic)
+}
+
+/**
+ * Replicas that were eligible under the old `min.insync.replicas` may lack records that were acknowledged under the new one, so
+ * none stays eligible. The controller forgets the last known leader too (ReplicationControlManager.removeTopicElrs).
+ */
+function withoutEligibleReplicas(metadata: Metadata, topic: TopicName): Metadata {
+  const partitions = Object.entries(metadata.partitions).map(([partition, before]) => {
+    const isKept = topicOf(partition) !== topic || (before.elr.length === 0 && before.lastLeader === null)
+    return [partition, isKept ? before : { ...before, elr: [], lastLeader: null }]
+  })
+  return { ...metadata, partitions: Object.fromEntries(partitions) }
+}
+
+/** KAFKA-16540: replicas stayed eligible when `min.insync.replicas` changed. */
+const keepsEligibleReplicas = (rules: Rules): boolean => rules.elrOnMinIsrChange === "kept"

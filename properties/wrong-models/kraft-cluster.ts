@@ -92,6 +92,29 @@ export const kraftClusterWrongModels: readonly WrongModel[] = [
     set: { "kraft.removedVoter": "waits" },
   },
   {
+    property: "brokers-register",
+    system: "kraft",
+    wrong: "the controller's index keeps the eligible replicas that a change of min.insync.replicas has cleared",
+    config: small(2, 2, { brokerCrashes: 1, configsAltered: 1, topicsDeleted: 1 }),
+    set: { "kraft.elrIndex": "stale" },
+  },
+  {
+    property: "brokers-register",
+    system: "kraft",
+    wrong: "the controller tries to elect a last known leader that is no replica any more",
+    config: small(
+      1,
+      1,
+      { brokerCrashes: 1, reassignments: 2 },
+      {
+        // The reassignment must stay open after the election, so that it can be cancelled.
+        kraft: { ...correctedKraft, endAtElection: "missed" },
+        kafka: { brokers: 2, clients: 0, topics: orders(1, 1), uncleanElection: "on" },
+      },
+    ),
+    set: { "kraft.removedLastLeader": "tested" },
+  },
+  {
     property: "reassignments-complete",
     system: "kraft",
     wrong: "a second reassignment keeps the replicas that the first one was adding",

@@ -43,6 +43,8 @@ export const small = (replicas: number, minInsyncReplicas: number, budgets: Conf
 /** The rules of KRaft without the defects of current releases, so that a wrong model has only its own. */
 export const correctedKraft = {
   elrAfterReassignment: "onlyReplicas",
+  elrIndex: "updated",
+  removedLastLeader: "skipped",
   knownChange: "keepsPending",
   isrAnswers: "afterMetadata",
   secondReassignment: "replaces",

@@ -185,6 +185,8 @@
 
 - models: [kraft]
   later:
+    kraft.elrIndex: { was: updated, now: stale }
+    kraft.removedLastLeader: { was: tested, now: tested }
     kraft.lastOtherVoter: { was: unchecked, now: unchecked }
     kraft.endAtElection: { was: missed, now: missed }
   frozen:

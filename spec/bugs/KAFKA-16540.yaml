@@ -12,6 +12,7 @@ config:
   kraft:
     knownChange: keepsPending
     isrAnswers: afterMetadata
+    elrIndex: updated
   kafka:
     brokers: 2
     clients: 1

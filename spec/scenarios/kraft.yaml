@@ -75,6 +75,8 @@ knownDefects:
   - removed-replica
   - forgotten-isr-request
   - early-answer
+  - stale-elr-index
+  - removed-last-leader
   - endless-reassignment
   - stalled-reassignment
   - removed-controller

@@ -185,6 +185,48 @@
   choice: kraft.elrOnMinIsrChange
   status: modelled
 
+- id: kraft.elr-index
+  says: >-
+    When a change of min.insync.replicas clears the eligible replicas, the controller's index from brokers to partitions keeps them.
+  details: >-
+    When such a broker registers after a crash, the controller visits the partition once for each entry. That can clear the
+    eligible replicas or elect a leader, and each visit raises the epochs. If the topic was deleted, the controller throws. Then
+    the broker can neither register nor be unregistered. Under `updated` the index forgets the entries.
+  source:
+    repo: apache/kafka
+    commit: d79bd502ec7fa49335afa422f442af80ed0ab8f6
+    path: metadata/src/main/java/org/apache/kafka/controller/ReplicationControlManager.java
+    lines: [556, 625]
+  also: [KIP-966]
+  choice: kraft.elrIndex
+  unnoticed:
+    updated: This is the safer rule, and no release has it.
+  status: modelled
+  coarse: >-
+    The controller does not resign when it throws. No controller builds its index from a snapshot, which would drop the entries.
+    An entry keeps its partition, although Kafka turns it into partition 0 when it removes a second entry of the same partition.
+  hides: none found
+
+- id: kraft.removed-last-leader
+  says: >-
+    A last known leader stays in that role when a reassignment removes its replica, and the controller throws if it tries to elect it.
+  details: >-
+    It tries if that broker is active, and no replica is in sync or eligible. The registration or the unfencing that has
+    led to this election fails. Under `skipped` the election leaves that broker out.
+  source:
+    repo: apache/kafka
+    commit: d79bd502ec7fa49335afa422f442af80ed0ab8f6
+    path: metadata/src/main/java/org/apache/kafka/controller/PartitionChangeBuilder.java
+    lines: [286, 316]
+  also: [KIP-966]
+  choice: kraft.removedLastLeader
+  unnoticed:
+    skipped: This is the safer rule, and no release has it.
+  status: modelled
+  coarse: >-
+    The controller does not resign when it throws.
+  hides: none found
+
 - id: kraft.topic-creation
   says: >-
     In a new partition, the first replica that may lead is the leader, and all that may lead are in the ISR.

@@ -29,6 +29,10 @@ export const kraftBehaviour = z.strictObject({
     { ifActive: "current", always: "older" },
     "When the last known leader is elected, if no other replica is eligible. `ifActive`: once it may lead. `always`: also while it is fenced (4.0, KAFKA-19522).",
   ),
+  removedLastLeader: choice(
+    { tested: "current", skipped: "unreleased" },
+    "What an election does with a last known leader that is no replica any more. `skipped`: it leaves that broker out. `tested`: the controller throws if that broker is active, as in all releases. Then another broker cannot register.",
+  ),
   uncleanElectionSetting: choice(
     { obeyed: "current", ignored: "older" },
     "Whether the controller obeys `kafka.uncleanElection`. `obeyed`: it does. `ignored`: it makes no other replica the leader, whatever the setting says (before 3.9, KAFKA-12670).",
@@ -40,6 +44,10 @@ export const kraftBehaviour = z.strictObject({
   elrOnMinIsrChange: choice(
     { cleared: "current", kept: "wrong" },
     "What happens to eligible replicas when `min.insync.replicas` of their topic changes. `cleared`: they are eligible no more. `kept`: they stay, though they may lack records that were acknowledged under the new value (KAFKA-16540).",
+  ),
+  elrIndex: choice(
+    { stale: "current", updated: "unreleased" },
+    "What happens to the controller's index of eligible replicas when a change of `min.insync.replicas` clears them. `updated`: it forgets them too. `stale`: it keeps them, as in all releases. Once the topic is deleted, such a broker cannot register after a crash.",
   ),
   uncleanStop: choice(
     { noticed: "current", unnoticed: "wrong" },

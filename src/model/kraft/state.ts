@@ -23,11 +23,20 @@ export interface TopicRegistration {
   readonly uncleanElection?: boolean
 }
 
+/** The controller's index of eligible replicas lists a partition for a broker that is not in its ELR. */
+export interface StaleElrEntry {
+  readonly broker: BrokerId
+  /** Null once its topic is deleted. */
+  readonly partition: PartitionName | null
+}
+
 /** What the records of the metadata log come to. */
 export interface Metadata {
   readonly brokers: Readonly<Record<BrokerId, BrokerRegistration>>
   readonly topics: Readonly<Record<TopicName, TopicRegistration>>
   readonly partitions: Readonly<Record<PartitionName, PartitionRegistration>>
+  /** Every controller that replays the records has these. Absent if there are none. */
+  readonly staleElrs?: readonly StaleElrEntry[]
 }
 
 /** The metadata after a batch of records. The offset is that of the batch. */

@@ -4,6 +4,7 @@ import { isServing, isUp } from "../../broker/liveness.ts"
 import { stopBroker } from "../brokers/processes.ts"
 import { reachesController } from "../brokers/reaches-controller.ts"
 import { fenced, stopping, unfenced } from "../controller/brokers.ts"
+import { failsToUnfence } from "../controller/lock-outs.ts"
 import type { Kraft } from "../kraft.ts"
 import { append, newestVersion } from "../metadata-log.ts"
 import type { KraftCluster } from "../state.ts"
@@ -73,7 +74,8 @@ type Outcome = "renewsSession" | "unfences" | "mustReadOn" | "beginsToStop" | "w
 /** What the next heartbeat of a broker leads to. Null if it changes nothing, or cannot be sent. */
 function heartbeatOf(kraft: Kraft, state: Visible<KraftCluster>, broker: BrokerId): Outcome | null {
   const process = state.brokers[broker]
-  const registration = newestVersion(state).metadata.brokers[broker]
+  const { metadata } = newestVersion(state)
+  const registration = metadata.brokers[broker]
   if (process?.status !== "up" || process.brokerEpoch === null || !reachesController(kraft, state, broker)) return null
   if (registration?.epoch !== process.brokerEpoch) return null
   const { position = null, mustRead } = state.followers[broker] ?? {}
@@ -82,7 +84,11 @@ function heartbeatOf(kraft: Kraft, state: Visible<KraftCluster>, broker: BrokerI
     if (state.controller.stopping[broker] === undefined) return "beginsToStop"
     if (movesShutdownOffset(kraft) && state.controller.stopping[broker] < newestVersion(state).offset)
       return "waitsLonger"
-  } else if (registration.isFenced && (position ?? -1) >= registration.epoch) {
+  } else if (
+    registration.isFenced &&
+    (position ?? -1) >= registration.epoch &&
+    !failsToUnfence(kraft.rules, metadata, broker)
+  ) {
     const { committed } = state.metadataLog
     if (!unfencesAtLogEnd(kraft) || position === committed) return "unfences"
     if (mustRead !== committed) return "mustReadOn"

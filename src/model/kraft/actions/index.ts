@@ -9,6 +9,7 @@ import type { BrokerId } from "../../broker/index.ts"
 import { type Budgets, withAftermath } from "../../budgets.ts"
 import { processesWithKraft } from "../brokers/processes.ts"
 import { unregistered } from "../controller/brokers.ts"
+import { listsDeletedTopic } from "../controller/elr-index.ts"
 import type { Kraft } from "../kraft.ts"
 import { append, newestVersion } from "../metadata-log.ts"
 import { votersActions } from "../quorum/index.ts"
@@ -35,7 +36,8 @@ const unregisterBroker = (kraft: Kraft): Action<KraftCluster> =>
     guard: (state, { broker }) =>
       kraft.isActive(state) &&
       state.brokers[broker]?.status === "removed" &&
-      newestVersion(state).metadata.brokers[broker] !== undefined,
+      newestVersion(state).metadata.brokers[broker] !== undefined &&
+      !listsDeletedTopic(newestVersion(state).metadata, broker),
     effect(draft, { broker }) {
       draft.controller.sessions = draft.controller.sessions.filter((other) => other !== broker)
       append(draft, unregistered(kraft.rules, newestVersion(draft).metadata, broker))

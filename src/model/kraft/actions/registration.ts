@@ -1,10 +1,11 @@
 import type { Draft } from "immer"
-import { type Action, action } from "../../../engine/model.ts"
+import { type Action, action, type Visible } from "../../../engine/model.ts"
 import type { BrokerId } from "../../broker/index.ts"
 import { isServing, isUp } from "../../broker/liveness.ts"
 import { canAnswer } from "../active-controller.ts"
 import { reachesController } from "../brokers/reaches-controller.ts"
-import { registered, registeredAgain, renewsEpoch } from "../controller/brokers.ts"
+import { type NewLife, registered, registeredAgain, renewsEpoch } from "../controller/brokers.ts"
+import { failsToRegister } from "../controller/lock-outs.ts"
 import type { Kraft } from "../kraft.ts"
 import { append, newestVersion } from "../metadata-log.ts"
 import type { KraftCluster } from "../state.ts"
@@ -22,14 +23,15 @@ export function registrationActions(kraft: Kraft): Action<KraftCluster>[] {
 
   const registerBroker = action<KraftCluster, Choice>("RegisterBroker", {
     kind: "protocol",
-    cites: ["kraft.registration", "kraft.unclean-stop"],
+    cites: ["kraft.registration", "kraft.unclean-stop", "kraft.elr-index", "kraft.removed-last-leader"],
     choices,
     guard: (state, { broker }) =>
       isUp(state, broker) &&
       state.brokers[broker]?.brokerEpoch === null &&
       state.followers[broker]?.registering === null &&
       !state.controller.sessions.includes(broker) &&
-      reachesController(kraft, state, broker),
+      reachesController(kraft, state, broker) &&
+      !isLockedOut(kraft, state, broker),
     effect(draft, { broker }) {
       register(kraft, draft, broker)
       draft.controller.sessions.push(broker)
@@ -56,13 +58,22 @@ export function registrationActions(kraft: Kraft): Action<KraftCluster>[] {
   return [registerBroker, learnRegistration]
 }
 
+function newLife(state: Visible<KraftCluster>, broker: BrokerId): NewLife {
+  const { offset, metadata } = newestVersion(state)
+  const hasStoppedCleanly = state.followers[broker]?.stoppedCleanly === metadata.brokers[broker]?.epoch
+  return { epoch: offset + 1, hasStoppedCleanly }
+}
+
+/** Whether the controller throws when a new process of a broker registers. */
+export const isLockedOut = ({ rules }: Kraft, state: Visible<KraftCluster>, broker: BrokerId): boolean =>
+  failsToRegister(rules, newestVersion(state).metadata, broker, newLife(state, broker))
+
 /** A new process of a broker registers. */
 export function register({ rules }: Kraft, draft: Draft<KraftCluster>, broker: BrokerId): void {
   const follower = draft.followers[broker]
   if (!follower) return
-  const { offset, metadata } = newestVersion(draft)
-  const hasStoppedCleanly = follower.stoppedCleanly === metadata.brokers[broker]?.epoch
-  follower.registering = append(draft, registered(rules, metadata, broker, { epoch: offset + 1, hasStoppedCleanly }))
+  const { metadata } = newestVersion(draft)
+  follower.registering = append(draft, registered(rules, metadata, broker, newLife(draft, broker)))
   follower.stoppedCleanly = null
 }
 
@@ -78,7 +89,8 @@ export const registerBeforeFencing = (kraft: Kraft): Action<KraftCluster> =>
       state.brokers[broker]?.brokerEpoch === null &&
       state.followers[broker]?.registering === null &&
       state.controller.sessions.includes(broker) &&
-      reachesController(kraft, state, broker),
+      reachesController(kraft, state, broker) &&
+      !isLockedOut(kraft, state, broker),
     effect: (draft, { broker }) => register(kraft, draft, broker),
   })
 

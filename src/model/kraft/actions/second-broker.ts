@@ -5,7 +5,7 @@ import { replaceProcess } from "../../broker/replaced-process.ts"
 import { processesWithKraft } from "../brokers/processes.ts"
 import type { Kraft } from "../kraft.ts"
 import type { KraftCluster } from "../state.ts"
-import { register } from "./registration.ts"
+import { isLockedOut, register } from "./registration.ts"
 
 /** A second process starts with the id of a running broker. The controller refuses it while the first process has a session. */
 export const startSecondBroker = (kraft: Kraft): Action<KraftCluster> =>
@@ -16,7 +16,7 @@ export const startSecondBroker = (kraft: Kraft): Action<KraftCluster> =>
     choices: kraft.kafka.brokers.map((broker) => ({ broker })),
     guard: (state, { broker }) => isServing(state, broker),
     effect(draft, { broker }) {
-      if (draft.controller.sessions.includes(broker)) return
+      if (draft.controller.sessions.includes(broker) || isLockedOut(kraft, draft, broker)) return
       replaceProcess(kraft.kafka, draft, broker, processesWithKraft(kraft.kafka))
       register(kraft, draft, broker)
       draft.controller.sessions.push(broker)

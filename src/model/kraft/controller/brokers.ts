@@ -1,6 +1,7 @@
 import type { BrokerId, PartitionName } from "../../broker/index.ts"
 import type { BrokerRegistration, Metadata } from "../state.ts"
 import { isOffline, type Rules, withChanges } from "./elections.ts"
+import { staleEntries, withRepeatedChanges } from "./elr-index.ts"
 
 const withBroker = (metadata: Metadata, broker: BrokerId, registration: BrokerRegistration): Metadata => ({
   ...metadata,
@@ -15,32 +16,39 @@ const withoutReplicasOf = (rules: Rules, metadata: Metadata, broker: BrokerId): 
       : undefined,
   )
 
+/** A broker leaves all ISRs and ELRs. The controller also visits the partitions that its index lists without a reason. */
+function withoutEligibilityOf(rules: Rules, metadata: Metadata, broker: BrokerId): Metadata {
+  const after = withChanges(rules, metadata, ({ isr, elr, leader }, partition) =>
+    [...isr, ...elr, leader].includes(broker) || staleEntries(metadata, broker, partition) > 0
+      ? { isr: isr.filter((member) => member !== broker), stoppedUncleanly: [broker], without: broker }
+      : undefined,
+  )
+  return withRepeatedChanges(metadata, after, broker)
+}
+
+/** A process of a broker that has just started. */
+export interface NewLife {
+  readonly epoch: number
+  readonly hasStoppedCleanly: boolean
+}
+
 /**
  * A process of a broker registers. What its last process had is cleaned up first. If that one cannot say that it has stopped in
  * an orderly way, it may have lost records, and is no longer eligible (ClusterControlManager.registerBroker,
  * ReplicationControlManager.handleBrokerShutdown).
  */
-export function registered(
-  rules: Rules,
-  metadata: Metadata,
-  broker: BrokerId,
-  { epoch, hasStoppedCleanly }: { readonly epoch: number; readonly hasStoppedCleanly: boolean },
-): Metadata {
-  const registration = { epoch, isFenced: true, isStopping: false }
+export function registered(rules: Rules, metadata: Metadata, broker: BrokerId, life: NewLife): Metadata {
+  const registration = { epoch: life.epoch, isFenced: true, isStopping: false }
   const before = metadata.brokers[broker]
   if (before === undefined) return withBroker(metadata, broker, registration)
   if (!before.isFenced && ignoresEarlyReturn(rules)) return withBroker(metadata, broker, registration)
-  const isNoticed = !overlooksUncleanStop(rules) && rules.eligibleLeaderReplicas === "on"
-  const cleaned =
-    hasStoppedCleanly || !isNoticed
-      ? withoutReplicasOf(rules, metadata, broker)
-      : withChanges(rules, metadata, ({ isr, elr, leader }) =>
-          isr.includes(broker) || elr.includes(broker) || leader === broker
-            ? { isr: isr.filter((member) => member !== broker), stoppedUncleanly: [broker], without: broker }
-            : undefined,
-        )
-  return withBroker(cleaned, broker, registration)
+  const cleanUp = endsEligibility(rules, life) ? withoutEligibilityOf : withoutReplicasOf
+  return withBroker(cleanUp(rules, metadata, broker), broker, registration)
 }
+
+/** Whether the controller takes a broker that registers out of all ELRs. */
+export const endsEligibility = (rules: Rules, { hasStoppedCleanly }: NewLife): boolean =>
+  !hasStoppedCleanly && !overlooksUncleanStop(rules) && rules.eligibleLeaderReplicas === "on"
 
 /** A process that is registered registers again, and keeps its epoch and state (ClusterControlManager.registerBroker). */
 export function registeredAgain(rules: Rules, metadata: Metadata, broker: BrokerId, epoch: number): Metadata {

@@ -1,7 +1,12 @@
 import { sameData } from "../../../engine/data.ts"
 import type { BrokerId } from "../../broker/index.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
-import { dropsRemovedReplicas, raisesEpochOnShrink, trustsLastLeader } from "./change-partition.variants.ts"
+import {
+  dropsRemovedReplicas,
+  raisesEpochOnShrink,
+  skipsLastLeader,
+  trustsLastLeader,
+} from "./change-partition.variants.ts"
 import { completed } from "./complete-reassignment.ts"
 import type { PartitionRegistration } from "./partition.ts"
 
@@ -39,18 +44,20 @@ interface Elected {
  * Source: PartitionChangeBuilder.electLeader.
  */
 function electLeader(
-  { leader, lastLeader }: PartitionRegistration,
+  before: PartitionRegistration,
   { replicas, isr, elr }: Pick<PartitionRegistration, "replicas" | "isr" | "elr">,
   { isAcceptable, hasElr, rules }: Circumstances,
   election: NonNullable<Change["election"]>,
 ): Elected {
+  const { leader, lastLeader } = before
   const canLead = (one: BrokerId): boolean => (isr.length > 0 ? isr : elr).includes(one) && isAcceptable(one)
   const first = election === "preferred" ? replicas.slice(0, 1) : []
   const clean = [...first, ...(leader === null ? [] : [leader]), ...replicas].find(canLead)
   if (clean !== undefined) return { leader: clean, isUnclean: false }
 
   const isNobodyEligible = hasElr && isr.length === 0 && elr.length === 0
-  if (isNobodyEligible && lastLeader !== null && (trustsLastLeader(rules) || isAcceptable(lastLeader)))
+  const hasLastLeader = lastLeader !== null && !skipsLastLeader(rules, before)
+  if (isNobodyEligible && hasLastLeader && (trustsLastLeader(rules) || isAcceptable(lastLeader)))
     return { leader: lastLeader, isUnclean: true }
 
   const any = election === "unclean" ? replicas.find(isAcceptable) : undefined
@@ -109,13 +116,17 @@ export function changedPartition(
 }
 
 /**
- * The last leader of a partition that has none. After a cold start the ISR has brokers that have yet to start. If a reassignment
- * leaves only those, the first takes the place of the leader that it has removed.
+ * The last leader of a partition that has none, even if it is no replica any more (maybeUpdateLastKnownLeader). After a cold start
+ * the ISR has brokers that have yet to start. If a reassignment leaves only those, the first takes the place of the removed leader.
  */
-const lastLeaderOf = (
-  { lastLeader, leader }: PartitionRegistration,
+function lastLeaderOf(
+  before: PartitionRegistration,
   { replicas, isr }: Pick<PartitionRegistration, "replicas" | "isr">,
-): BrokerId | null => [lastLeader, leader, ...isr].find((one) => one !== null && replicas.includes(one)) ?? null
+): BrokerId | null {
+  const last = before.lastLeader ?? before.leader
+  const isRemovedNow = last !== null && before.replicas.includes(last) && !replicas.includes(last)
+  return (isRemovedNow ? isr.find((one) => before.isr.includes(one)) : undefined) ?? last
+}
 
 /** Whoever was in the ISR while it was smaller than min.insync.replicas lacks no acknowledged record. */
 function eligible(

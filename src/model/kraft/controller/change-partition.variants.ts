@@ -5,6 +5,10 @@ import type { PartitionRegistration } from "./partition.ts"
 /** In 4.0 (KAFKA-19522), the last known leader was elected even while it was fenced. */
 export const trustsLastLeader = (rules: KraftBehaviour): boolean => rules.lastKnownLeader === "always"
 
+/** A fix that no release has: the controller does not try to elect a last known leader that is no replica any more. */
+export const skipsLastLeader = (rules: KraftBehaviour, { lastLeader, replicas }: PartitionRegistration): boolean =>
+  !replicas.some((one) => one === lastLeader) && rules.removedLastLeader === "skipped"
+
 /** Before 3.9 (KAFKA-12670), the setting that allows unclean elections had no effect. */
 export const ignoresUncleanSetting = (rules: KraftBehaviour): boolean => rules.uncleanElectionSetting === "ignored"
 

@@ -3,6 +3,7 @@ import type { TopicSettings } from "../../broker/requests.ts"
 import type { Metadata, TopicRegistration } from "../state.ts"
 import type { Decision } from "./decision.ts"
 import { allowsUncleanElection, type Rules } from "./elections.ts"
+import { withStaleEntries } from "./elr-index.ts"
 
 /** A topic with its settings. It notes whether it allows unclean elections only if it differs from the cluster in that. */
 export const topicRegistration = (
@@ -31,19 +32,19 @@ export function withSettings(
   if (isSameMinIsr && uncleanElection === wasUnclean) return metadata
   const registration = topicRegistration(rules, known.topicId, { minInsyncReplicas, uncleanElection })
   const after = { ...metadata, topics: { ...metadata.topics, [topic]: registration } }
-  return isSameMinIsr || keepsEligibleReplicas(rules) ? after : withoutEligibleReplicas(after, topic)
+  return isSameMinIsr || keepsEligibleReplicas(rules) ? after : withoutEligibleReplicas(rules, after, topic)
 }
 
 /**
  * Replicas that were eligible under the old `min.insync.replicas` may lack records that were acknowledged under the new one, so
  * none stays eligible. The controller forgets the last known leader too (ReplicationControlManager.removeTopicElrs).
  */
-function withoutEligibleReplicas(metadata: Metadata, topic: TopicName): Metadata {
+function withoutEligibleReplicas(rules: Rules, metadata: Metadata, topic: TopicName): Metadata {
   const partitions = Object.entries(metadata.partitions).map(([partition, before]) => {
     const isKept = topicOf(partition) !== topic || (before.elr.length === 0 && before.lastLeader === null)
     return [partition, isKept ? before : { ...before, elr: [], lastLeader: null }]
   })
-  return { ...metadata, partitions: Object.fromEntries(partitions) }
+  return { ...withStaleEntries(rules, metadata, topic), partitions: Object.fromEntries(partitions) }
 }
 
 /** KAFKA-16540: replicas stayed eligible when `min.insync.replicas` changed. */

@@ -4,6 +4,7 @@ import type { Kraft } from "../kraft.ts"
 import type { Metadata } from "../state.ts"
 import type { Decision } from "./decision.ts"
 import { isActive, type Rules, replicationFactorOf } from "./elections.ts"
+import { withOrphanedEntries } from "./elr-index.ts"
 import type { PartitionRegistration } from "./partition.ts"
 import { type Assignment, isValidAssignment, placed } from "./placement.ts"
 import { topicRegistration } from "./topic-settings.ts"
@@ -82,7 +83,7 @@ export function withoutTopic(metadata: Metadata, topic: TopicName): Decision {
   const { [topic]: deleted, ...topics } = metadata.topics
   if (deleted === undefined) return "UNKNOWN_TOPIC_OR_PARTITION"
   const left = Object.entries(metadata.partitions).filter(([partition]) => topicOf(partition) !== topic)
-  return { ...metadata, topics, partitions: Object.fromEntries(left) }
+  return { ...withOrphanedEntries(metadata, topic), topics, partitions: Object.fromEntries(left) }
 }
 
 /** Before 3.0 (KAFKA-13083), all replicas of a new partition were in its ISR, even those of fenced brokers. */

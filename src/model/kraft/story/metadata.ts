@@ -8,6 +8,7 @@ import { newestVersion } from "../metadata-log.ts"
 import { controllerProcess } from "../names.ts"
 import { isSameVersion } from "../quorum/voters.ts"
 import type { BrokerRegistration, KraftCluster, Metadata } from "../state.ts"
+import { lockOutReasons } from "./lock-outs.ts"
 
 /** Whether a new controller lacks the newest decision of the last one. */
 export function hasLostMetadata(before: KraftCluster, after: KraftCluster): boolean {
@@ -85,6 +86,7 @@ export function stuckBrokers(state: KraftCluster, where: Where): readonly string
       isForgotten,
       "is never fenced, because the controller has no session of it that could expire",
     ])
-    return (isUp(state, id) ? troubles.slice(0, 1) : overlooked).map((text) => `Broker ${id} ${text}.`)
+    const told = (isUp(state, id) ? troubles.slice(0, 1) : overlooked).map((text) => `Broker ${id} ${text}.`)
+    return isUp(state, id) && brokers[id]?.isFenced ? [...told, ...lockOutReasons(metadata, id)] : told
   })
 }

@@ -27,7 +27,7 @@ export function heal<S extends object>(
 
 /** Limits for a fair run: the steps that may happen, and when to stop. */
 export interface FairRunLimits<S> {
-  readonly mayRun?: (step: EnabledStep<S>) => boolean
+  readonly mayRun?: (step: EnabledStep<S>, state: S) => boolean
   readonly until?: (state: S) => boolean
 }
 
@@ -70,7 +70,7 @@ function enabledUntilNew<S>(
   let hasNew = false
   for (const action of actions) {
     const all = enabledOf([action], state)
-    const some = mayRun === undefined ? all : all.filter(mayRun)
+    const some = mayRun === undefined ? all : all.filter((step) => mayRun(step, state))
     enabled.push(...some)
     hasNew ||= some.some(isNew)
     if (hasNew && enabled.length > idle) break

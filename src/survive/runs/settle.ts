@@ -12,10 +12,14 @@ export interface Settling {
   readonly heals?: boolean
   /** Actions that wait. */
   readonly without?: readonly string[]
+  /** Single steps that wait. */
+  readonly waits?: (step: EnabledStep<DataPlane>, state: DataPlane) => boolean
+  /** Ends a run in which a request is refused again and again. */
+  readonly stepsMax?: number
 }
 
 /** More steps than any cluster that can be described needs to come to rest. */
-const stepsMax = 20_000
+const settlingStepsMax = 20_000
 
 /** A consumer that gets nothing asks one broker after another for ever. Where it gets something, that takes a few steps. */
 const readingStepsMax = 100
@@ -25,16 +29,17 @@ const needsQuorum = ["CommitMetadata", "ExpireLostSession", "HandleAlterPartitio
 
 /** The cluster goes on by itself along one fair schedule, until it is at rest. */
 export function settled(trial: Trial, situation: Situation, settling: Settling = {}): Situation {
-  const { until, reads = false, heals = false, without = [] } = settling
+  const { until, reads = false, heals = false, without = [], waits } = settling
+  const { stepsMax = reads ? readingStepsMax : settlingStepsMax } = settling
   const { state: from, trail: before, hasQuorum, lagging } = situation
   const waiting = [...without, ...(reads ? [] : ["Consume"]), ...(hasQuorum ? [] : needsQuorum)]
   const actions = trial.model.actions.filter(
     ({ name, kind }) => (kind === "protocol" || (heals && kind === "healing")) && !waiting.includes(name),
   )
-  const mayRun = ({ action, choice }: EnabledStep<DataPlane>): boolean =>
-    action !== "HandleFetch" || !lagging.includes((choice as { readonly follower: number }).follower)
-  const limits = { ...(until && { until }), ...(lagging.length > 0 && { mayRun }) }
-  const { state, steps } = runFairly(actions, from, reads ? readingStepsMax : stepsMax, limits)
+  const lags = ({ action, choice }: EnabledStep<DataPlane>): boolean =>
+    action === "HandleFetch" && lagging.includes((choice as { readonly follower: number }).follower)
+  const mayRun = (step: EnabledStep<DataPlane>, now: DataPlane): boolean => !lags(step) && waits?.(step, now) !== true
+  const { state, steps } = runFairly(actions, from, stepsMax, { mayRun, ...(until && { until }) })
   return { ...situation, state, trail: { from, steps, before } }
 }
 

@@ -92,8 +92,8 @@ export function trialWith(modelled: Modelled, allowed?: Readonly<Record<string, 
 }
 
 /** The one place where the type of a state is hidden. Events need only what every cluster has. */
-const trial = <S extends DataPlane>(
-  modelled: Modelled,
+export const trial = <S extends DataPlane>(
+  modelled: Pick<Modelled, "replicationFactor" | "metadata">,
   model: Model<S>,
   metadata: (state: S) => StoredMetadata,
 ): Trial => ({

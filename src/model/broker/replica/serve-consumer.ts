@@ -66,7 +66,11 @@ function preferredReplica(
  * watermark is below the start of the leader epoch, because an earlier leader may have returned a larger offset
  * (Partition.fetchOffsetForTimestamp).
  */
-export function latestOffset({ behaviour }: Kafka, replica: Replica | null, leaderEpoch: number): LatestOffset {
+export function latestOffset(
+  { behaviour }: { readonly behaviour: Pick<Behaviour, "latestOffset"> },
+  replica: Replica | null,
+  leaderEpoch: number,
+): LatestOffset {
   const error = requestError(replica, leaderEpoch)
   if (error !== null || !replica?.leadership) return { error: error ?? "NOT_LEADER" }
   const isBehind = replica.highWatermark < replica.leadership.startOffset
@@ -98,4 +102,5 @@ const readsUncommitted = ({ consumerReads }: Behaviour): boolean => consumerRead
 const prefersAnyFollower = ({ preferredFollowers }: Behaviour): boolean => preferredFollowers === "any"
 
 /** Before KIP-207 (KAFKA-2334) a new leader returned its high watermark at once, so the latest offset could fall. */
-const answersBeforeEpochStart = (behaviour: Behaviour): boolean => behaviour.latestOffset === "anyTime"
+const answersBeforeEpochStart = (behaviour: Pick<Behaviour, "latestOffset">): boolean =>
+  behaviour.latestOffset === "anyTime"

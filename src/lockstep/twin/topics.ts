@@ -1,0 +1,70 @@
+import { cached } from "../../collections.ts"
+import { QuorateError } from "../../errors.ts"
+import { ofTopic } from "../tape/changes.ts"
+import type { Tape } from "../tape/tape.ts"
+import { epochLeads, seenIn } from "./difference.ts"
+import { type Followed, type Follower, follow } from "./follow.ts"
+import { type Scene, scenesOf } from "./scenes.ts"
+import { atRest } from "./schedules.ts"
+import { type Rules, type Twin, twinOf } from "./twin.ts"
+
+/** What the model of a topic made of a round. */
+export interface Result {
+  readonly topic: string
+  readonly scene: Scene
+  /** Undefined once the state has differed. */
+  readonly followed: Omit<Followed, "situation"> | undefined
+}
+
+/** Follows each topic from its first request on. */
+export function followTopics(tape: Tape, topics: readonly string[], rules: Rules): readonly Result[] {
+  const scenes = scenesOf(tape)
+  // While no server of the quorum fails, one does what they all do together, and is much faster.
+  const hasFailures = tape.rounds.some(({ server }) => server?.role === "quorum")
+  const cluster = { ...tape.cluster, quorum: hasFailures ? tape.cluster.quorum : 1 }
+  const starts = new Map<number, readonly Follower[]>()
+  return topics.flatMap((topic) => {
+    const partitions = partitionsOf(scenes, topic)
+    const before = cached(starts, partitions, () => withoutTopic(twinOf(cluster, partitions, rules), scenes))
+    const first = scenes.findIndex(({ round }) => ofTopic(round.requests, topic) !== undefined)
+    return resultsOf({ ...(before[first] as Follower), topic }, scenes.slice(first))
+  })
+}
+
+function resultsOf(start: Follower, scenes: readonly Scene[]): readonly Result[] {
+  const { topic } = start
+  let follower: Follower | undefined = start
+  return scenes.map((scene): Result => {
+    if (follower === undefined) return { topic, scene, followed: undefined }
+    const { situation, ...followed } = follow(follower, scene)
+    const leads = scene.round.topics ? epochLeads(seenIn(scene.round, topic), followed.model) : follower.leads
+    follower = followed.mismatch?.kind === "state" ? undefined : { ...follower, situation, leads }
+    return { topic, scene, followed }
+  })
+}
+
+/** The model before each round, as long as it has had no request. Topics begin there. */
+function withoutTopic(twin: Twin, scenes: readonly Scene[]): readonly Follower[] {
+  let situation = atRest(twin, twin.atRest, { winner: scenes[0]?.winner })
+  return scenes.map((scene) => {
+    const follower = { topic: "", twin, situation, leads: [] }
+    situation = follow(follower, scene).situation
+    return follower
+  })
+}
+
+const partitionsMax = 8
+
+/** How many partitions a topic would have at most, if every request were accepted. */
+function partitionsOf(scenes: readonly Scene[], topic: string): number {
+  const most = scenes.reduce((largest, { round, before }) => {
+    const request = ofTopic(round.requests, topic)
+    if (request?.is === "create") return Math.max(largest, request.assignment.length)
+    return request?.is === "add-partition" ? Math.max(largest, (ofTopic(before, topic)?.length ?? 0) + 1) : largest
+  }, 1)
+  if (most <= partitionsMax) return most
+  throw new QuorateError(
+    "BAD_TRACE",
+    `topic ${topic}: the model has at most ${partitionsMax} partitions, found ${most}`,
+  )
+}

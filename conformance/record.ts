@@ -2,9 +2,8 @@ import { mkdirSync } from "node:fs"
 import { join } from "node:path"
 import { parseArgs } from "node:util"
 import { QuorateError } from "../src/errors.ts"
-import { isRelease, releases } from "../src/servers/jars.ts"
 import { type Fault, faults } from "./faults.ts"
-import { startRecorder } from "./recorder.ts"
+import { isRelease, releases, startRecorder } from "./recorder.ts"
 import { runCommand } from "./run-command.ts"
 
 const usage = `npm run record -- RELEASE [--seed 1] [--fault FAULT]... [--out histories]

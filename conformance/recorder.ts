@@ -1,5 +1,4 @@
 import type { History } from "../src/live/together/history.ts"
-import type { Release } from "../src/servers/jars.ts"
 import { KafkaCluster } from "../src/servers/kafka-cluster.ts"
 import { quick } from "../src/servers/kafka-settings.ts"
 import { ZooKeeperEnsemble } from "../src/servers/zookeeper-ensemble.ts"
@@ -10,6 +9,14 @@ import { recordZooKeeper } from "./zookeeper/record.ts"
 export interface Recorder {
   record(recording: Recording): Promise<History>
   close(): Promise<void>
+}
+
+export const releases = ["zookeeper-3.9.4", "kafka-3.9.1", "kafka-4.4.0"] as const
+
+type Release = (typeof releases)[number]
+
+export function isRelease(text: string): text is Release {
+  return releases.some((release) => release === text)
 }
 
 /** Starts three servers of a release, to record histories of them. Kafka 3.9.1 runs with ZooKeeper. */

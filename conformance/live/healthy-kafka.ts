@@ -1,5 +1,5 @@
 import { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
-import type { KafkaRelease } from "../../src/servers/kafka-settings.ts"
+import type { KafkaRelease } from "../../src/servers/releases.ts"
 import type { Settings } from "../../src/servers/server-processes.ts"
 
 /** Real Kafka with its usual time limits, to pass `quorate test`. 3.9.1 runs with ZooKeeper. */

@@ -6,7 +6,7 @@ import { delimiter, join } from "node:path"
 import { afterAll, expect, onTestFinished, test } from "vitest"
 import { parseAllDocuments } from "yaml"
 import { bundledCommand } from "../../scripts/bundled-command.ts"
-import { freePorts } from "../../src/servers/ports.ts"
+import { reservePorts } from "../../src/servers/ports.ts"
 import { waitFor } from "../../src/servers/waiting.ts"
 import { packageRoot } from "../../src/spec/package-root.ts"
 
@@ -45,7 +45,7 @@ async function start(program: string, words: readonly string[], env: NodeJS.Proc
 }
 
 test("a queue on Redis gives the report of one machine, although one shard is lost and one is repeated", async () => {
-  const [port] = await freePorts(1)
+  const [port] = (await reservePorts(1)).ports
   const env = { ...environment, REDIS_URL: `redis://127.0.0.1:${port}`, LEASE: "1" }
   const redis = (...words: readonly string[]): string =>
     spawnSync("redis-cli", ["-u", env.REDIS_URL, ...words], { encoding: "utf8" }).stdout.trim()

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest"
 import { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
-import { type KafkaRelease, quick } from "../../src/servers/kafka-settings.ts"
+import { quick } from "../../src/servers/kafka-settings.ts"
+import type { KafkaRelease } from "../../src/servers/releases.ts"
 import type { Settings } from "../../src/servers/server-processes.ts"
 import { waitFor } from "../../src/servers/waiting.ts"
 import { Application, partitions, topic } from "./application.ts"

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { afterAll, beforeAll, expect, test } from "vitest"
 import { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
-import { freePorts } from "../../src/servers/ports.ts"
+import { reservePorts } from "../../src/servers/ports.ts"
 import { storeReaders } from "../../src/wire/client-properties/key-store.ts"
 import { readAccess } from "../../src/wire/client-properties/read-access.ts"
 import { bootstrap } from "../../src/wire/kafka/bootstrap.ts"
@@ -17,8 +17,7 @@ let cluster: KafkaCluster
 beforeAll(async () => {
   makeStores(folder)
   writePemFiles()
-  // The cluster takes the first three.
-  ;[, ports.PLAINTEXT = 0, , ports.SSL = 0, ports.SASL_PLAINTEXT = 0, ports.SASL_SSL = 0] = await freePorts(6)
+  ;[ports.SSL = 0, ports.SASL_PLAINTEXT = 0, ports.SASL_SSL = 0] = (await reservePorts(3)).ports
   const module = (name: string): string => `org.apache.kafka.common.security.${name}LoginModule required`
   const plainUsers = `${module("plain.Plain")} user_ann="ann-secret" user_guest="guest-secret";`
   cluster = await KafkaCluster.start({
@@ -42,6 +41,7 @@ beforeAll(async () => {
       "super.users": "User:ANONYMOUS;User:ann;User:CN=client",
     },
   })
+  ports.PLAINTEXT = Number(new URL(cluster.url).port)
 })
 afterAll(() => cluster?.close())
 

@@ -1,11 +1,11 @@
+import { rmSync } from "node:fs"
 import { delimiter, join } from "node:path"
 import { type CallOptions, Connection } from "../wire/kafka/connection.ts"
 import { type Answers, type Api, namedVersions, type Requests } from "../wire/kafka/messages.ts"
 import { Session } from "../wire/zookeeper/session.ts"
 import { type Jars, jarsOf } from "./jars.ts"
-import { format } from "./kafka-format.ts"
+import { format, replaceDisk } from "./kafka-format.ts"
 import { type ClusterPlan, ClusterPorts, settingsOf, usesZooKeeper } from "./kafka-settings.ts"
-import { freePorts } from "./ports.ts"
 import { ServerProcesses } from "./server-processes.ts"
 import { untilStarted, waitFor } from "./waiting.ts"
 import { modeOf, startZooKeeper, type ZooKeeperServer } from "./zookeeper-server.ts"
@@ -15,12 +15,13 @@ const javaOptions = ["-Xms64m", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopA
 /** A real Kafka cluster on this machine. */
 export class KafkaCluster {
   readonly plan: ClusterPlan
-  readonly processes = new ServerProcesses()
+  readonly processes: ServerProcesses
   readonly #classpath: string
   readonly #ports: ClusterPorts
-  #disks: ReadonlyMap<number, string> = new Map()
+  #disks = new Map<number, string>()
 
-  private constructor(plan: ClusterPlan, { classpath }: Jars, ports: ClusterPorts) {
+  private constructor(plan: ClusterPlan, { classpath }: Jars, processes: ServerProcesses, ports: ClusterPorts) {
+    this.processes = processes
     this.plan = plan
     this.#classpath = plan.classes === undefined ? classpath : plan.classes + delimiter + classpath
     this.#ports = ports
@@ -28,8 +29,9 @@ export class KafkaCluster {
 
   static async start(plan: ClusterPlan): Promise<KafkaCluster> {
     const jars = jarsOf(plan.release)
-    const ports = new ClusterPorts(await freePorts(ClusterPorts.countFor(plan)))
-    const cluster = new KafkaCluster(plan, jars, ports)
+    const processes = new ServerProcesses()
+    const ports = new ClusterPorts(await processes.ports(ClusterPorts.countFor(plan)))
+    const cluster = new KafkaCluster(plan, jars, processes, ports)
     await cluster.processes.starting(async () => {
       const servers = [...new Set([...plan.controllers, ...plan.brokers])]
       for (const server of servers) cluster.#configure(server)
@@ -50,6 +52,13 @@ export class KafkaCluster {
       "kafka.Kafka",
       this.settingsFile(server),
     ])
+  }
+
+  /** Gives a server that does not run an empty disk. With KRaft the disk is formatted, and has a new id. */
+  replaceDisk(server: number): void {
+    const data = join(this.processes.home(`${server}`), "data")
+    if (usesZooKeeper(this.plan)) rmSync(data, { recursive: true, force: true })
+    else this.#disks.set(server, replaceDisk(data))
   }
 
   /** The path of the `server.properties` that a server runs with. */
@@ -77,10 +86,10 @@ export class KafkaCluster {
   }
 
   /** Undefined if nobody answers. */
-  connect(server: number): Promise<Connection | undefined> {
+  connect(server: number, timeout?: number): Promise<Connection | undefined> {
     const isBroker = this.plan.brokers.includes(server)
     const port = isBroker ? this.#ports.broker(server) : this.#ports.controller(server)
-    return Connection.open({ host: "127.0.0.1", port }).catch(() => undefined)
+    return Connection.open({ host: "127.0.0.1", port }, { timeout }).catch(() => undefined)
   }
 
   /** Sends one request on a connection of its own, in a version that names topics. Undefined if no answer came. */
@@ -88,9 +97,9 @@ export class KafkaCluster {
     server: number,
     api: A,
     request: Requests[A],
-    options?: CallOptions,
+    options?: CallOptions & { readonly connectTimeout?: number },
   ): Promise<Answers[A] | undefined> {
-    const connection = await this.connect(server)
+    const connection = await this.connect(server, options?.connectTimeout)
     const reply = await connection?.call(api, request, {
       ...options,
       maxVersion: options?.maxVersion ?? namedVersions[api],

@@ -1,6 +1,6 @@
 import { execFile } from "node:child_process"
 import { randomBytes } from "node:crypto"
-import { cpSync, readFileSync } from "node:fs"
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { promisify } from "node:util"
 import type { ClusterPlan, ClusterPorts } from "./kafka-settings.ts"
@@ -17,7 +17,7 @@ export async function format(
   processes: ServerProcesses,
   ports: ClusterPorts,
   java: readonly string[],
-): Promise<ReadonlyMap<number, string>> {
+): Promise<Map<number, string>> {
   // A controller comes first, because only a controller may be formatted with a list of controllers.
   const servers = [...new Set([...controllers, ...brokers])]
   const ids = new Map(servers.map((server) => [server, newId()]))
@@ -42,4 +42,13 @@ export async function format(
     processes.write(`${server}/data`, "meta.properties", own)
   }
   return ids
+}
+
+/** Leaves in a folder only what a format writes, and returns the new id of the disk. */
+export function replaceDisk(data: string): string {
+  const formatted = ["meta.properties", "bootstrap.checkpoint"]
+  for (const file of readdirSync(data)) if (!formatted.includes(file)) rmSync(join(data, file), { recursive: true })
+  const [meta, id] = [join(data, "meta.properties"), newId()]
+  writeFileSync(meta, readFileSync(meta, "utf8").replace(/^directory\.id=.*$/m, `directory.id=${id}`))
+  return id
 }

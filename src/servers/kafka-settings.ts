@@ -1,7 +1,5 @@
+import type { KafkaRelease } from "./releases.ts"
 import type { Settings } from "./server-processes.ts"
-
-/** 3.9.1 runs with ZooKeeper or with KRaft, 4.4.0 only with KRaft. */
-export type KafkaRelease = "kafka-3.9.1" | "kafka-4.4.0"
 
 export interface ClusterPlan {
   readonly release: KafkaRelease

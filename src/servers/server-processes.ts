@@ -1,8 +1,18 @@
 import { type ChildProcess, spawn } from "node:child_process"
 import { once } from "node:events"
-import { existsSync, mkdirSync, mkdtempSync, openSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
+import {
+  closeSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  writeFileSync,
+} from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
+import { type ReservedPorts, reservePorts } from "./ports.ts"
 
 /**
  * Reads one line after the other, each with the ids of all processes that run. At the end of its input it kills them and
@@ -22,6 +32,15 @@ export class ServerProcesses {
   readonly #cleaner = spawn("sh", ["-c", cleaner, this.folder], { detached: true, stdio: ["pipe", "ignore", "ignore"] })
   readonly #running = new Map<string, ChildProcess>()
   readonly #paused = new Set<string>()
+  readonly #reserved: ReservedPorts[] = []
+  #closed: Promise<void> | undefined
+
+  /** Ports that no other run takes until these servers are closed. */
+  async ports(count: number): Promise<readonly number[]> {
+    const reserved = await reservePorts(count)
+    this.#reserved.push(reserved)
+    return reserved.ports
+  }
 
   /** The folder of one server, which exists. */
   home(name: string): string {
@@ -43,8 +62,10 @@ export class ServerProcesses {
   }
 
   start(name: string, args: readonly string[], program = "java"): void {
+    if (this.#closed !== undefined) throw new Error(`Cannot start ${name}, because the servers are closed.`)
     const log = openSync(join(this.home(name), "server.log"), "a")
     const server = spawn(program, args, { cwd: this.home(name), detached: true, stdio: ["ignore", log, log] })
+    closeSync(log)
     this.#running.set(name, server)
     this.#tellCleaner()
     server.on("exit", () => {
@@ -61,6 +82,11 @@ export class ServerProcesses {
   /** What the server printed so far. */
   log(name: string): string {
     return readFileSync(join(this.home(name), "server.log"), "utf8")
+  }
+
+  /** The last lines that a server printed, for an error message. */
+  lastLines(name: string): string {
+    return this.log(name).split("\n").slice(-6).join("\n")
   }
 
   pause(name: string): void {
@@ -83,12 +109,10 @@ export class ServerProcesses {
     return this.#end(name, "SIGTERM")
   }
 
-  /** Kills all servers and removes their folder. */
-  async close(): Promise<void> {
-    await Promise.all([...this.#running.keys()].map((name) => this.kill(name)))
-    const cleaned = once(this.#cleaner, "exit")
-    this.#cleaner.stdin.end()
-    await cleaned
+  /** Kills all servers and removes their folder. It may be called at any time, and more than once. */
+  close(): Promise<void> {
+    this.#closed ??= this.#close()
+    return this.#closed
   }
 
   /** Starts servers with some work. If it fails, all of them end, and the error has the last lines that each one printed. */
@@ -97,10 +121,18 @@ export class ServerProcesses {
       await work()
     } catch (error) {
       const started = readdirSync(this.folder).filter((name) => existsSync(join(this.folder, name, "server.log")))
-      const logs = started.map((name) => `${name}:\n${this.log(name).split("\n").slice(-6).join("\n")}`)
+      const logs = started.map((name) => `${name}:\n${this.lastLines(name)}`)
       await this.close()
       throw new Error(`The servers did not start. ${error}\n${logs.join("\n")}`, { cause: error })
     }
+  }
+
+  async #close(): Promise<void> {
+    await Promise.all([...this.#running.keys()].map((name) => this.kill(name)))
+    for (const { release } of this.#reserved) release()
+    const cleaned = once(this.#cleaner, "exit")
+    this.#cleaner.stdin.end()
+    await cleaned
   }
 
   async #end(name: string, signal: NodeJS.Signals): Promise<void> {

@@ -1,28 +1,31 @@
 import { jarsOf } from "./jars.ts"
-import { freePorts } from "./ports.ts"
+import type { Release } from "./releases.ts"
 import { ServerProcesses } from "./server-processes.ts"
-import { waitFor } from "./waiting.ts"
+import { untilStarted, waitFor } from "./waiting.ts"
 import { modeOf, startZooKeeper, type ZooKeeperServer, zookeeperName } from "./zookeeper-server.ts"
 
 /** Real ZooKeeper servers on this machine, with ids from 1 on. */
 export class ZooKeeperEnsemble {
   readonly servers: readonly ZooKeeperServer[]
-  readonly processes = new ServerProcesses()
+  readonly processes: ServerProcesses
   readonly #classpath: string
 
-  private constructor(servers: readonly ZooKeeperServer[], classpath: string) {
+  private constructor(servers: readonly ZooKeeperServer[], processes: ServerProcesses, classpath: string) {
+    this.processes = processes
     this.servers = servers
     this.#classpath = classpath
   }
 
-  static async start(size = 3): Promise<ZooKeeperEnsemble> {
-    const { classpath } = jarsOf("zookeeper-3.9.4")
-    const ports = await freePorts(3 * size)
+  /** The jars of a Kafka release below 4.0 have a ZooKeeper too. */
+  static async start(size = 3, release: Release = "zookeeper-3.9.4"): Promise<ZooKeeperEnsemble> {
+    const { classpath } = jarsOf(release)
+    const processes = new ServerProcesses()
+    const ports = await processes.ports(3 * size)
     const servers = Array.from({ length: size }, (_, index) => {
       const [clientPort, peerPort, electionPort] = ports.slice(3 * index) as [number, number, number]
       return { id: index + 1, clientPort, peerPort, electionPort }
     })
-    const ensemble = new ZooKeeperEnsemble(servers, classpath)
+    const ensemble = new ZooKeeperEnsemble(servers, processes, classpath)
     await ensemble.processes.starting(async () => {
       for (const server of servers) ensemble.restart(zookeeperName(server))
       await ensemble.ready()
@@ -48,8 +51,10 @@ export class ZooKeeperEnsemble {
 
   /** Waits until every server serves. */
   async ready(): Promise<void> {
-    await waitFor("all ZooKeeper servers to serve", async () =>
-      (await Promise.all(this.servers.map(modeOf))).every((mode) => mode !== undefined),
+    await waitFor(
+      "all ZooKeeper servers to serve",
+      async () => (await Promise.all(this.servers.map(modeOf))).every((mode) => mode !== undefined),
+      untilStarted,
     )
   }
 

@@ -28,7 +28,7 @@ const timing: Settings = {
 }
 
 /** The name of the process of a ZooKeeper server. */
-export function zookeeperName({ id }: ZooKeeperServer): string {
+export function zookeeperName({ id }: Pick<ZooKeeperServer, "id">): string {
   return `zookeeper-${id}`
 }
 

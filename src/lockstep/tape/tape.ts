@@ -49,7 +49,7 @@ export type Round = Move & {
   readonly topics?: { readonly [topic: string]: readonly PartitionView[] }
   /** With ZooKeeper: the broker that won the race to be the controller. */
   readonly controller?: number
-  /** Brokers that were started, and could not register. */
+  /** Brokers that could not register in this round, or that ended by themselves. From then on they count as killed. */
   readonly lockedOut?: readonly number[]
 }
 

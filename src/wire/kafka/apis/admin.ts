@@ -49,6 +49,25 @@ export const adminApis = {
       responses: structs({ name: string, partitions: structs({ partitionIndex: int32, ...error }) }),
     },
   },
+  ListPartitionReassignments: {
+    key: 46,
+    versions: [0, 0],
+    flexibleSince: 0,
+    request: { timeoutMs, topics: structs({ name: string, partitionIndexes: array(int32) }).nullable() },
+    answer: {
+      throttleTimeMs: int32,
+      ...error,
+      topics: structs({
+        name: string,
+        partitions: structs({
+          partitionIndex: int32,
+          replicas: array(int32),
+          addingReplicas: array(int32),
+          removingReplicas: array(int32),
+        }),
+      }),
+    },
+  },
   RemoveRaftVoter: {
     key: 81,
     versions: [0, 0],

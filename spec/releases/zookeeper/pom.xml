@@ -1,7 +1,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>quorate</groupId>
-  <artifactId>zookeeper-3.9.4</artifactId>
+  <artifactId>zookeeper</artifactId>
   <version>1</version>
   <packaging>pom</packaging>
 
@@ -9,7 +9,7 @@
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
-      <version>3.9.4</version>
+      <version>${release}</version>
     </dependency>
     <dependency>
       <groupId>io.dropwizard.metrics</groupId>

@@ -1,0 +1,50 @@
+import type { Move, ServerEvent } from "../tape/tape.ts"
+
+export type Status = "up" | "paused" | "down"
+
+/** The status of each server. The first of a role has the id 1. */
+export type Statuses = { readonly [role in ServerEvent["role"]]: readonly Status[] }
+
+const needs: { readonly [is in ServerEvent["is"]]: readonly Status[] } = {
+  kill: ["up", "paused"],
+  stop: ["up"],
+  pause: ["up"],
+  resume: ["paused"],
+  start: ["down"],
+  "start-empty": ["down"],
+}
+
+/** The ids of the servers that run and are not paused. */
+export const upOf = (statuses: readonly Status[]): readonly number[] =>
+  statuses.flatMap((status, index) => (status === "up" ? [index + 1] : []))
+
+export const hasQuorum = ({ quorum }: Statuses): boolean => upOf(quorum).length > quorum.length / 2
+
+export function statusAfter({ is }: ServerEvent): Status {
+  if (is === "kill" || is === "stop") return "down"
+  return is === "pause" ? "paused" : "up"
+}
+
+/** Why an event makes no sense for its server. Undefined if it does. */
+export function whyImpossible(statuses: Statuses, { is, role, id }: ServerEvent): string | undefined {
+  const status = statuses[role][id - 1]
+  const server = role === "broker" ? `broker ${id}` : `server ${id} of the quorum`
+  if (status === undefined) return `there is no ${server}`
+  return needs[is].includes(status) ? undefined : `${server} is ${status}`
+}
+
+/** Why a move cannot be played in lockstep: it would hang, or a race would decide it. Undefined if it can be played. */
+export function whyUnplayable(statuses: Statuses, { server, requests }: Move): string | undefined {
+  if (server !== undefined) return whyImpossible(statuses, server) ?? whyWithoutRest(statuses, server)
+  if (Object.values(requests).every(({ is }) => is === "write")) return undefined
+  if (!hasQuorum(statuses)) return "without a quorum, a request of an admin client waits and may take effect later"
+  return statuses.broker.includes("up") ? undefined : "no broker is up to take a request of an admin client"
+}
+
+function whyWithoutRest(statuses: Statuses, { is, role, id }: ServerEvent): string | undefined {
+  if (role === "broker")
+    return is === "kill" || hasQuorum(statuses) ? undefined : `without a quorum, the ${is} of a broker does not finish`
+  if (hasQuorum({ ...statuses, quorum: statuses.quorum.with(id - 1, "down") })) return undefined
+  if (is === "pause") return "after a pause of the whole quorum, its timers race with the heartbeats of the brokers"
+  return is === "start-empty" ? "without a quorum of other servers, an empty disk can lose all metadata" : undefined
+}

@@ -1,0 +1,79 @@
+import type { KafkaCluster } from "../../servers/kafka-cluster.ts"
+import { errorName } from "../../wire/kafka/errors.ts"
+import { writeBatch } from "../../wire/kafka/records.ts"
+import type { Request, Write } from "../tape/tape.ts"
+import { type Answer, administer } from "./admin-requests.ts"
+import { answerMs, ask } from "./ask.ts"
+import { SpoiledRound } from "./errors.ts"
+import type { Sight } from "./look.ts"
+import type { Servers } from "./servers.ts"
+
+export type Requests = { readonly [topic: string]: Request }
+export type Answers = { readonly [topic: string]: string }
+
+type NamedWrite = Write & { readonly name: string }
+
+/** Sends at most one request for each topic, to the servers that `sight` names. */
+export async function send(servers: Servers, sight: Sight, requests: Requests): Promise<Answers> {
+  const { kafka } = servers
+  const up = servers.up("broker")
+  const named = Object.entries(requests).map(([name, request]) => ({ ...request, name }))
+  const writes = named.filter((request) => request.is === "write")
+  const leaderOf = ({ name, partition = 0 }: NamedWrite): unknown => sight.topics.get(name)?.[partition]?.leader
+  const written = up.flatMap((broker) =>
+    ([1, -1] as const).map((acks) =>
+      write(
+        kafka,
+        broker,
+        acks,
+        writes.filter((one) => leaderOf(one) === broker && (one.acks ?? -1) === acks),
+      ),
+    ),
+  )
+  const admin = { kafka, broker: sight.controller ?? up[0] ?? 0, topics: sight.topics }
+  const administered = administer(
+    admin,
+    named.filter((request) => request.is !== "write"),
+  )
+  const answers = new Map((await Promise.all([administered, ...written])).flat())
+  return Object.fromEntries(named.map(({ name }) => [name, answers.get(name) ?? "NO_LEADER"]))
+}
+
+async function write(
+  kafka: KafkaCluster,
+  broker: number,
+  acks: 1 | -1,
+  writes: readonly NamedWrite[],
+): Promise<readonly Answer[]> {
+  if (writes.length === 0) return []
+  const topicData = writes.map(({ name, partition = 0, record }) => ({
+    name,
+    partitionData: [{ index: partition, records: writeBatch([`${record}`]) }],
+  }))
+  const answer = await ask(kafka, broker, "Produce", { acks, timeoutMs: answerMs - 5000, topicData })
+  if (answer === undefined) throw new SpoiledRound("disturbed", `broker ${broker} did not answer a write.`)
+  return answer.responses.flatMap(({ name, partitionResponses }) =>
+    partitionResponses.map(({ errorCode }): Answer => [name, errorName(errorCode)]),
+  )
+}
+
+/**
+ * With ZooKeeper, a broker answers a new partition once all partitions of the topic have leaders, and a deletion once the topic
+ * has left its metadata. If that came only after our short timeout, a patient client would have got `NONE`.
+ */
+export function withPatience(answers: Answers, requests: Requests, { topics, told, controller }: Sight): Answers {
+  const metadata = controller === undefined ? undefined : told.get(controller)
+  const isDone = (topic: string): boolean => {
+    const partitions = metadata?.topics.find(({ name }) => name === topic)?.partitions
+    const is = requests[topic]?.is
+    if (is === "delete") return metadata !== undefined && partitions === undefined
+    return (is === "create" || is === "add-partition") && hasLeaders(topic, partitions)
+  }
+  const hasLeaders = (topic: string, partitions: readonly { readonly leaderId: number }[] = []): boolean =>
+    partitions.filter(({ leaderId }) => leaderId >= 0).length === topics.get(topic)?.length
+  const patient = ([topic, answer]: Answer): Answer => [
+    topic,
+    answer === "REQUEST_TIMED_OUT" && isDone(topic) ? "NONE" : answer,
+  ]
+  return Object.fromEntries(Object.entries(answers).map(patient))
+}

@@ -1,0 +1,59 @@
+import { setTimeout as sleep } from "node:timers/promises"
+import { SpoiledRound } from "./errors.ts"
+
+/** A state of the cluster that could be its rest. */
+export interface Candidate {
+  /** Two candidates with the same text show the same state. */
+  readonly text: string
+  /** Work that a healthy cluster would still do. A fault of Kafka can leave it undone for ever. */
+  readonly unfinished: readonly string[]
+  /** Waits until the servers have done the work in their queues. False if one did not get that far. */
+  readonly flush: () => Promise<boolean>
+}
+
+export interface RestTimes {
+  /** How long unfinished work must stand still before it counts as stuck. Longer than each timer that could finish it. */
+  readonly stuckMs: number
+  readonly giveUpMs: number
+}
+
+/** The pause between two looks, and how often servers must have emptied their queues before work counts as stuck. */
+const [pauseMs, flushesIfStuck] = [100, 5]
+
+/** Finds rest: no work is left, and the state is the same before and after the servers empty their queues. */
+export class RestFinder {
+  readonly #times: RestTimes
+  readonly #now: () => number
+  #stuck: readonly string[] = []
+
+  constructor(times: RestTimes, now = (): number => performance.now()) {
+    this.#times = times
+    this.#now = now
+  }
+
+  /** The work that was left undone at the last rest. The next rest does not wait for it again. */
+  get stuck(): readonly string[] {
+    return this.#stuck
+  }
+
+  /** `look` returns a text as long as the cluster is surely not at rest. */
+  async find<Found extends Candidate>(look: () => Promise<Found | string>): Promise<Found> {
+    let same = { text: "", since: 0, flushes: 0 }
+    let reason = ""
+    for (const end = this.#now() + this.#times.giveUpMs; this.#now() < end; ) {
+      const seen = await look()
+      const text = typeof seen === "string" ? "" : JSON.stringify([seen.text, seen.unfinished])
+      if (text !== same.text) same = { text, since: this.#now(), flushes: 0 }
+      const [open] = typeof seen === "string" ? [seen] : seen.unfinished.filter((work) => !this.#stuck.includes(work))
+      reason = open ?? "its state keeps changing, or a server does not keep up"
+      if (typeof seen === "string" || (open !== undefined && this.#now() - same.since < this.#times.stuckMs))
+        await sleep(pauseMs)
+      else if (same.flushes < (open === undefined ? 1 : flushesIfStuck)) same.flushes += (await seen.flush()) ? 1 : 0
+      else {
+        this.#stuck = seen.unfinished
+        return seen
+      }
+    }
+    throw new SpoiledRound("restless", `${reason}.`)
+  }
+}

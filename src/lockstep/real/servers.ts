@@ -1,0 +1,95 @@
+import { QuorateError } from "../../errors.ts"
+import { jarsOf } from "../../servers/jars.ts"
+import { KafkaCluster } from "../../servers/kafka-cluster.ts"
+import { checkRelease } from "../../servers/releases.ts"
+import type { ServerProcesses } from "../../servers/server-processes.ts"
+import { ZooKeeperEnsemble } from "../../servers/zookeeper-ensemble.ts"
+import type { ClusterShape, ServerEvent } from "../tape/tape.ts"
+import { KraftQuorum } from "./kraft-quorum.ts"
+import { type Status, type Statuses, statusAfter, upOf, whyImpossible } from "./playable.ts"
+import { idsTo, type Quorum } from "./quorum.ts"
+import { type RealOptions, sessionMsOf, settingsFor } from "./settings.ts"
+import { ZooKeeperQuorum } from "./zookeeper-quorum.ts"
+
+const serversMax = 9
+
+/** The processes of a cluster, and the status that the events have given each. */
+export class Servers {
+  readonly kafka: KafkaCluster
+  readonly quorum: Quorum
+  readonly #statuses: { readonly broker: Status[]; readonly quorum: Status[] }
+
+  private constructor(shape: ClusterShape, kafka: KafkaCluster, quorum: Quorum) {
+    this.kafka = kafka
+    this.quorum = quorum
+    this.#statuses = { broker: idsTo(shape.brokers).map(() => "up"), quorum: idsTo(shape.quorum).map(() => "up") }
+  }
+
+  static async start(shape: ClusterShape, options: RealOptions): Promise<Servers> {
+    const { release, mode } = shape
+    checkRelease(release, mode)
+    if (![shape.brokers, shape.quorum].every((count) => idsTo(serversMax).includes(count)))
+      throw new QuorateError(
+        "USAGE",
+        `A real cluster has 1 to ${serversMax} brokers, and as many servers in its quorum.`,
+      )
+    jarsOf(release, options.say)
+    const settings = { ...settingsFor(sessionMsOf(shape, options)), ...options.settings }
+    const plan = { ...options, release, brokers: idsTo(shape.brokers), settings }
+    if (mode === "kraft") {
+      const controllers = idsTo(shape.quorum).map((id) => shape.brokers + id)
+      const kafka = await KafkaCluster.start({ ...plan, controllers })
+      return new Servers(shape, kafka, new KraftQuorum(kafka))
+    }
+    const ensemble = await ZooKeeperEnsemble.start(shape.quorum, release)
+    try {
+      const kafka = await KafkaCluster.start({
+        ...plan,
+        controllers: [],
+        zookeeper: ensemble.url.replace(/^\w+:\/\//, ""),
+      })
+      return new Servers(shape, kafka, new ZooKeeperQuorum(ensemble))
+    } catch (error) {
+      await ensemble.close()
+      throw error
+    }
+  }
+
+  get statuses(): Statuses {
+    return { broker: [...this.#statuses.broker], quorum: [...this.#statuses.quorum] }
+  }
+
+  /** The servers that should run, and are not paused. */
+  up(role: ServerEvent["role"]): readonly number[] {
+    return upOf(this.#statuses[role])
+  }
+
+  /** The servers that should run, and have ended by themselves. */
+  ended(role: ServerEvent["role"]): readonly number[] {
+    return this.up(role).filter((id) => {
+      const [processes, name] = this.processOf(role, id)
+      return !processes.isRunning(name)
+    })
+  }
+
+  processOf(role: ServerEvent["role"], id: number): readonly [processes: ServerProcesses, name: string] {
+    return role === "broker" ? [this.kafka.processes, `${id}`] : [this.quorum.processes, this.quorum.nameOf(id)]
+  }
+
+  /** Signals or starts a process. It waits only for the end of a process that is killed or stopped. */
+  async act(event: ServerEvent): Promise<void> {
+    const { is, role, id } = event
+    const obstacle = whyImpossible(this.#statuses, event)
+    if (obstacle !== undefined) throw new QuorateError("USAGE", `Cannot ${is}: ${obstacle}.`)
+    this.#statuses[role][id - 1] = statusAfter(event)
+    if (is === "start-empty") (role === "broker" ? this.kafka : this.quorum).replaceDisk(id)
+    const [processes, name] = this.processOf(role, id)
+    if (is !== "start" && is !== "start-empty") await processes[is](name)
+    else if (role === "broker") this.kafka.restart(id)
+    else this.quorum.start(id)
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([this.kafka.close(), this.quorum.close()])
+  }
+}

@@ -1,0 +1,33 @@
+/** Lines of the servers' logs that show what no request shows. Their wording is the same from 3.1 to 4.4. */
+
+const count = (log: string, pattern: string): number => log.match(new RegExp(pattern, "g"))?.length ?? 0
+
+/** How often a broker has begun a session: with KRaft in the log of the controllers, with ZooKeeper in its own. */
+export const sessionsBegun = (log: string, broker: number): number =>
+  count(log, `request from broker ${broker} to unfence has been granted|Registered broker ${broker} at path`)
+
+/** Whether a KRaft controller has noticed the end of a session. */
+export const isSessionOver = (log: string, broker: number): boolean => count(log, `Fencing broker ${broker} `) > 0
+
+/** Whether the controller fails again and again at the registration of a broker, or at its heartbeats. */
+export const isRefused = (log: string): boolean =>
+  count(
+    log,
+    "(controller returned error|Broker \\d+ sent a heartbeat request but received error) UNKNOWN_SERVER_ERROR",
+  ) >= 3
+
+/** The followers that a leader found too slow for the ISR. */
+export function slowFollowers(log: string): readonly number[] {
+  return [...log.matchAll(/Shrinking ISR from ([\d,]+) to ([\d,]+)/g)].flatMap(([, before = "", after = ""]) =>
+    before
+      .split(",")
+      .filter((broker) => !after.split(",").includes(broker))
+      .map(Number),
+  )
+}
+
+/** Why a server has ended, if the machine is to blame. */
+export const machineTrouble = (log: string): string | undefined =>
+  /Address already in use|OutOfMemoryError|insufficient memory|No space left on device|Too many open files/.exec(
+    log,
+  )?.[0]

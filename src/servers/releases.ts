@@ -1,0 +1,40 @@
+import { QuorateError } from "../errors.ts"
+
+/** Such as `kafka-4.4.0`. */
+export type KafkaRelease = `kafka-${string}`
+
+export type Release = KafkaRelease | `zookeeper-${string}`
+
+export type KafkaMode = "kraft" | "zookeeper"
+
+/** The first part of a version, and the second: 3.9.1 is on the line 309. */
+export function lineOf(release: string): number {
+  const [, major, minor] = /^kafka-(\d)\.(\d{1,2})\.\d{1,2}$/.exec(release) ?? []
+  return Number(major) * 100 + Number(minor)
+}
+
+/** The modes in which a release of Kafka can run here. Java 17 needs 3.1, KRaft is stable since 3.3, and 4.0 has no ZooKeeper. */
+export function modesOf(release: string): readonly KafkaMode[] {
+  const line = lineOf(release)
+  return [...(line >= 303 ? (["kraft"] as const) : []), ...(line >= 301 && line < 400 ? (["zookeeper"] as const) : [])]
+}
+
+/** Throws unless the release can run in this mode. */
+export function checkRelease(release: string, mode: KafkaMode): asserts release is KafkaRelease {
+  if (modesOf(release).includes(mode)) return
+  const range = mode === "kraft" ? "With KRaft, 3.3 and later" : "With ZooKeeper, 3.1 to 3.9"
+  throw new QuorateError("USAGE", `${release} cannot run here. ${range} can. Name a release such as kafka-3.9.1.`)
+}
+
+/** 3.0 does not run on Java 17, and 3.3.0 was withdrawn. The tapes of 3.9 are from 3.9.1. */
+const substitutes: ReadonlyMap<string, string> = new Map([
+  ["3.0.0", "3.1.0"],
+  ["3.3.0", "3.3.1"],
+  ["3.9.0", "3.9.1"],
+])
+
+/** The release that stands for the `version` of a profile. Undefined if none can run in this mode. */
+export function releaseOf(version: string, mode: KafkaMode): KafkaRelease | undefined {
+  const release: KafkaRelease = `kafka-${substitutes.get(version) ?? version}`
+  return modesOf(release).includes(mode) ? release : undefined
+}

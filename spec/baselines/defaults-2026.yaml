@@ -189,6 +189,8 @@
     kraft.removedLastLeader: { was: tested, now: tested }
     kraft.lastOtherVoter: { was: unchecked, now: unchecked }
     kraft.endAtElection: { was: missed, now: missed }
+    kraft.lastLeaderOnMinIsrChange: { was: kept, now: cleared }
+    kraft.replicaDirectories: { was: untracked, now: tracked }
   frozen:
     kraft.grain: log
     kraft.controllers: 3

@@ -328,7 +328,7 @@
   coarse: >-
     Each replica has a disk of its own, which works again after a restart. The controller always knows the directory of
     a replica. A broker that cannot report the failure goes on running. A new replica replaces the one on the failed disk.
-    AssignReplicasToDirs is left out. A refused one changes nothing, so no promise notices that it is repeated.
+    AssignReplicasToDirs is sent only for a new disk. A refused one changes nothing, so no promise notices that it is repeated.
   hides:
     - see: KAFKA-16886
       from: 3.7.0

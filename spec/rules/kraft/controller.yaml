@@ -90,6 +90,56 @@
       The partition waits for a replica that lacks no record. That breaks no promise.
   status: modelled
 
+- id: kraft.requested-election
+  says: >-
+    A requested election succeeds if it changes the partition at all, even if another replica leads than the preferred one.
+  details: >-
+    The controller answers ELECTION_NOT_NEEDED if the preferred replica leads already or, for an unclean election, if any
+    replica leads.
+  source:
+    repo: apache/kafka
+    commit: d79bd502ec7fa49335afa422f442af80ed0ab8f6
+    path: metadata/src/main/java/org/apache/kafka/controller/ReplicationControlManager.java
+    lines: [1619, 1666]
+  status: modelled
+
+- id: kraft.periodic-election
+  says: >-
+    Every five minutes the controller tries to elect a leader for each partition that has none.
+  details: >-
+    That ends an outage which no other event ends, as after a broker has reported a new disk. The election is unclean if the
+    topic allows that.
+  source:
+    repo: apache/kafka
+    commit: d79bd502ec7fa49335afa422f442af80ed0ab8f6
+    path: metadata/src/main/java/org/apache/kafka/controller/ReplicationControlManager.java
+    lines: [1784, 1873]
+  status: modelled
+  coarse: >-
+    Two timers are one step, and auto.leader.rebalance.enable is always true for it. The step leaves out partitions that have a
+    leader. `budgets.preferredElections` covers those.
+
+- id: kraft.replica-directories
+  says: >-
+    A replica can lead only if the controller has it in a log directory that its broker has registered.
+  details: >-
+    A new disk has a new directory id. Its broker reports each replica with AssignReplicasToDirs, which does not elect that broker.
+    So if the broker is unfenced first, the partition waits for the next election. A broker that is no replica yet has no
+    directory, and a request that would elect it fails with UNKNOWN_SERVER_ERROR. Under `untracked` both brokers lead at once.
+  source:
+    repo: apache/kafka
+    commit: d79bd502ec7fa49335afa422f442af80ed0ab8f6
+    path: metadata/src/main/java/org/apache/kafka/controller/ReplicationControlManager.java
+    lines: [2528, 2551]
+  also: [KIP-858, KAFKA-15426]
+  choice: kraft.replicaDirectories
+  history:
+    - { is: untracked, until: 3.7.0, see: KIP-858 }
+  unnoticed:
+    untracked: >-
+      The same broker leads, only sooner. That breaks no promise which the later election keeps.
+  status: modelled
+
 - id: kraft.isr-shrink-epoch
   says: >-
     A smaller ISR does not raise the leader epoch.
@@ -117,7 +167,8 @@
   details: >-
     Nothing is acknowledged without them, so they have all acknowledged records. The ISR can be empty then. A
     replica that is elected in this way is alone in the ISR. Under `off`, only members of the ISR can lead. A
-    cluster that was created without this feature stays so until somebody switches it on.
+    cluster that was created without this feature stays so until somebody switches it on. The controller caps min.insync.replicas
+    at the number of replicas of partition 0, for all partitions of the topic.
   source:
     repo: apache/kafka
     commit: d79bd502ec7fa49335afa422f442af80ed0ab8f6
@@ -227,12 +278,29 @@
     The controller does not resign when it throws.
   hides: none found
 
+- id: kraft.last-leader-cleared
+  says: >-
+    When min.insync.replicas of a topic changes, the controller also forgets the last known leader of each partition.
+  details: >-
+    A partition without a leader has an empty ISR, so no replica can lead it after that. It needs an unclean election, even if
+    all its brokers return. Under `kept` the last leader is elected once it is back.
+  source:
+    repo: apache/kafka
+    commit: d79bd502ec7fa49335afa422f442af80ed0ab8f6
+    path: metadata/src/main/java/org/apache/kafka/controller/ReplicationControlManager.java
+    lines: [609, 625]
+  also: [KIP-966]
+  choice: kraft.lastLeaderOnMinIsrChange
+  unnoticed:
+    kept: This is the safer rule, and no release has it.
+  status: modelled
+
 - id: kraft.topic-creation
   says: >-
     In a new partition, the first replica that may lead is the leader, and all that may lead are in the ISR.
   details: >-
     A replica can be on a fenced broker, if there are not enough others. Under `assigned` it is in the ISR all the
-    same.
+    same. An added partition gets as many replicas as partition 0 has, including those of a reassignment.
   source:
     repo: apache/kafka
     commit: d79bd502ec7fa49335afa422f442af80ed0ab8f6
@@ -274,8 +342,7 @@
     A reassignment is complete with the change of the partition that brings the last new replica into the ISR.
   details: >-
     If more replicas leave than come, all that stay must be in the ISR. Under `allInSync` that is always so, even if
-    one of them is down. Under `addedInSync` it never is, and the ISR can get smaller. A cancelled reassignment removes the new
-    replicas, unless nobody would be left in the ISR.
+    one of them is down. Under `addedInSync` it never is, and the ISR can get smaller.
   source:
     repo: apache/kafka
     commit: d79bd502ec7fa49335afa422f442af80ed0ab8f6
@@ -287,6 +354,30 @@
   history:
     - { is: addedInSync, until: 3.8.0, see: KAFKA-15665 }
     - { is: allInSync, until: 4.3.0, see: KAFKA-19975 }
+  status: modelled
+
+- id: kraft.reassignment-target
+  says: >-
+    A reassignment can name any registered brokers, also fenced ones, and never causes an unclean election.
+  details: >-
+    The controller answers INVALID_REPLICA_ASSIGNMENT if the list is empty, or has a broker twice or one that is not registered.
+  source:
+    repo: apache/kafka
+    commit: d79bd502ec7fa49335afa422f442af80ed0ab8f6
+    path: metadata/src/main/java/org/apache/kafka/controller/ReplicationControlManager.java
+    lines: [2264, 2299]
+  status: modelled
+
+- id: kraft.cancellation
+  says: >-
+    A cancelled reassignment removes the new replicas, unless that leaves no ISR and the topic allows no unclean election.
+  details: >-
+    If the topic allows one, the first replica that is left becomes the ISR, even if its broker is dead.
+  source:
+    repo: apache/kafka
+    commit: d79bd502ec7fa49335afa422f442af80ed0ab8f6
+    path: metadata/src/main/java/org/apache/kafka/controller/ReplicationControlManager.java
+    lines: [2200, 2233]
   status: modelled
 
 - id: kraft.end-at-election

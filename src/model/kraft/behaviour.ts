@@ -49,6 +49,10 @@ export const kraftBehaviour = z.strictObject({
     { stale: "current", updated: "unreleased" },
     "What happens to the controller's index of eligible replicas when a change of `min.insync.replicas` clears them. `updated`: it forgets them too. `stale`: it keeps them, as in all releases. Once the topic is deleted, such a broker cannot register after a crash.",
   ),
+  lastLeaderOnMinIsrChange: choice(
+    { cleared: "current", kept: "unreleased" },
+    "What happens to the last known leader when `min.insync.replicas` of its topic changes. `kept`: it can lead again once it is back. `cleared`: the controller forgets it, as in all releases. Then a partition without a leader needs an unclean election, even if all its brokers return.",
+  ),
   uncleanStop: choice(
     { noticed: "current", unnoticed: "wrong" },
     "What the controller does with the replicas of a broker that registers after it was killed. `noticed`: they are no longer eligible, since they may have lost records. `unnoticed`: they stay eligible (KAFKA-18635).",
@@ -136,6 +140,10 @@ export const kraftBehaviour = z.strictObject({
   failedDirectory: choice(
     { staysOffline: "current", createsAgain: "older", stopsBroker: "older" },
     "What happens to a replica whose log directory fails. `staysOffline`: the broker does not use it until it restarts. `createsAgain`: the broker creates an empty one in another directory when the partition next changes (3.7.0, KAFKA-16234). `stopsBroker`: the broker stops, because it has only one directory (before 3.7, KIP-858).",
+  ),
+  replicaDirectories: choice(
+    { tracked: "current", untracked: "older" },
+    "Whether the controller knows the log directory of each replica. `tracked`: it does, so a broker cannot lead before it has reported its new disk, nor in the change that makes it a replica. `untracked`: it can do both (before 3.7, KIP-858).",
   ),
   secondReassignment: choice(
     { keepsAdding: "current", replaces: "unreleased" },

@@ -39,6 +39,9 @@ const budgets = sharedBudgets.extend({
   voterChanges: most(1, "A controller joins or leaves the voters. Only with `grain: voters`."),
   electionTimeouts: most(1, "A controller gives up waiting for its leader, which is only slow. Not with `grain: log`."),
   replicasRemoved: most(0, "An administrator gives a partition one replica less"),
+  freeReassignments: optionalBudget(
+    "An administrator gives a partition any replicas, in any order. This leaves far more states to search than `reassignments`",
+  ),
   lateFencings: most(
     0,
     "A broker registers again after its session has ended, and before the controller has fenced it",

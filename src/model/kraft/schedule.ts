@@ -6,8 +6,8 @@ export const kraftSchedule: readonly string[] = [
   ...words(`
     CheckpointHighWatermarks CommitMetadata StandForElection RequestVote AnnounceLeader FetchMetadataLog CommitAlone
     RestartController ResignWithoutMajority LeaveEpoch FailToLoadSnapshot RestoreSnapshot ExpireLostSession
-    RegisterBroker LearnRegistration ReadMetadata SendHeartbeat StopWithoutController HandleAlterPartition
+    RegisterBroker LearnRegistration ReadMetadata SendHeartbeat AssignReplicasToDirs StopWithoutController HandleAlterPartition
     HandleAlterPartitionResponse RetryAlterPartition`),
   ...dataPlaneSchedule,
-  ...words("RestartBroker ReportOfflineReplicas HealLink HealSite"),
+  ...words("RestartBroker ReportOfflineReplicas HealLink HealSite ElectPeriodically"),
 ]

@@ -4,6 +4,9 @@ import type { Channels } from "../network/state.ts"
 import type { PartitionRegistration } from "./controller/partition.ts"
 import type { Voter, VoterId } from "./quorum/voters.ts"
 
+/** Replicas of one broker, each with the id of its topic. */
+export type Replicas = Readonly<Record<PartitionName, number>>
+
 /** A broker as the metadata log has it. */
 export interface BrokerRegistration {
   /** The broker epoch: the offset of the registration. */
@@ -12,8 +15,10 @@ export interface BrokerRegistration {
   readonly isFenced: boolean
   /** Whether it is in a controlled shutdown. */
   readonly isStopping: boolean
-  /** Its replicas in failed log directories, each with the id of its topic. They may not lead. */
-  readonly offline?: Readonly<Record<PartitionName, number>>
+  /** Its replicas in failed log directories. They may not lead. */
+  readonly offline?: Replicas
+  /** Its replicas that the controller still has on a disk that was replaced. They may not lead either. */
+  readonly onOldDisk?: Replicas
 }
 
 export interface TopicRegistration {
@@ -84,6 +89,8 @@ export interface MetadataFollower {
   readonly mustRead?: number
   /** On disk: the broker epoch of its last life, if that has ended in an orderly way. */
   readonly stoppedCleanly: number | null
+  /** Whether it has got a new disk since it last registered. */
+  readonly hasNewDisk?: true
 }
 
 type MessageOf<Kind extends ControllerMessage["kind"]> = Extract<ControllerMessage, { kind: Kind }>

@@ -42,7 +42,7 @@ function topicActions(kraft: Kraft): Action<KraftCluster>[] {
     request<{ readonly topic: TopicName; readonly minInsyncReplicas: number }>(
       "AlterMinInsyncReplicas",
       "configsAltered",
-      ["kraft.min-isr-change", "kafka.min-insync-replicas"],
+      ["kraft.min-isr-change", "kraft.last-leader-cleared", "kafka.min-insync-replicas"],
       topics.flatMap((topic) =>
         Array.from({ length: topicConfig(kafka, topic).replicationFactor }, (_, index) => ({
           topic,
@@ -59,7 +59,7 @@ const electPreferredLeader = ({ kafka, rules }: Kraft): Action<KraftCluster> =>
   request<{ readonly partition: PartitionName }>(
     "ElectPreferredLeader",
     "preferredElections",
-    ["kraft.election", "kraft.last-known-leader", "kraft.isr-shrink-epoch"],
+    ["kraft.election", "kraft.requested-election", "kraft.last-known-leader", "kraft.isr-shrink-epoch"],
     kafka.partitions.map((partition) => ({ partition })),
     (metadata, { partition }) => withElection(rules, metadata, partition, "preferred"),
   )
@@ -69,7 +69,7 @@ export const electUncleanLeader = ({ kafka, rules }: Kraft): Action<KraftCluster
   request<{ readonly partition: PartitionName }>(
     "ElectUncleanLeader",
     "uncleanElections",
-    ["kraft.election"],
+    ["kraft.election", "kraft.requested-election"],
     kafka.partitions.map((partition) => ({ partition })),
     (metadata, { partition }) => withElection(rules, metadata, partition, "unclean"),
   )

@@ -20,8 +20,10 @@ import { alterPartitionActions } from "./alter-partition.ts"
 import { brokerActions } from "./brokers.ts"
 import { diskFailureActions } from "./disk-failure.ts"
 import { loadSnapshot } from "./metadata.ts"
+import { assignReplicasToDirs } from "./new-disk.ts"
+import { electPeriodically } from "./periodic-election.ts"
 import { quorumActions } from "./quorum.ts"
-import { removeReplica } from "./reassignment.ts"
+import { reassignPartition, removeReplica } from "./reassignment.ts"
 import { registerAgain, registerBeforeFencing } from "./registration.ts"
 import { startSecondBroker } from "./second-broker.ts"
 import { sessionActions } from "./sessions.ts"
@@ -66,6 +68,8 @@ export const kraftActions = (kraft: Kraft, budgets: Budgets, voters: readonly Vo
   ...whileActive(kraft, voters, [
     ...administrationActions(kraft),
     removeReplica(kraft),
+    reassignPartition(kraft),
+    electPeriodically(kraft),
     createMissingTopic(kraft),
     electUncleanLeader(kraft),
     loadSnapshot(kraft),
@@ -73,8 +77,9 @@ export const kraftActions = (kraft: Kraft, budgets: Budgets, voters: readonly Vo
     registerAgain(kraft),
     startSecondBroker(kraft),
   ]),
-  ...lifecycleActions(kraft.kafka, processesWithKraft(kraft.kafka)),
+  ...lifecycleActions(kraft.kafka, processesWithKraft(kraft)),
   ...retentionActions(kraft.kafka),
   unregisterBroker(kraft),
+  assignReplicasToDirs(kraft),
   ...withAftermath(budgets, diskFailureActions(kraft)),
 ]

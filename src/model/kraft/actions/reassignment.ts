@@ -1,5 +1,5 @@
 import type { Draft } from "immer"
-import type { Action } from "../../../engine/model.ts"
+import type { Action, ActionDefinition } from "../../../engine/model.ts"
 import { type BrokerId, type PartitionName, targetReplicas, topicOf } from "../../broker/index.ts"
 import { withoutReassignment, withReplicas } from "../controller/reassign.ts"
 import type { Kraft } from "../kraft.ts"
@@ -10,7 +10,13 @@ interface OnePartition {
   readonly partition: PartitionName
 }
 
-const cites = ["kraft.reassignment", "kraft.second-reassignment", "kraft.end-at-election"]
+const cites = [
+  "kraft.reassignment",
+  "kraft.reassignment-target",
+  "kraft.cancellation",
+  "kraft.second-reassignment",
+  "kraft.end-at-election",
+]
 
 const partitionsOf = ({ kafka }: Kraft): readonly OnePartition[] => kafka.partitions.map((partition) => ({ partition }))
 
@@ -56,12 +62,31 @@ export const removeReplica = (kraft: Kraft): Action<KraftCluster> =>
       target.length > 1 && target.includes(broker) ? target.filter((other) => other !== broker) : undefined,
   )
 
+/** An administrator gives a partition any replicas, in any order. */
+export const reassignPartition = (kraft: Kraft): Action<KraftCluster> =>
+  reassigning(
+    kraft,
+    "ReassignPartition",
+    "freeReassignments",
+    () =>
+      partitionsOf(kraft).flatMap((choice) =>
+        listsOf(kraft.kafka.brokers).map((replicas) => ({ ...choice, replicas })),
+      ),
+    (_, { replicas }) => replicas,
+  )
+
+/** Every list of one or more of some brokers. */
+const listsOf = (brokers: readonly BrokerId[]): readonly (readonly BrokerId[])[] =>
+  brokers.flatMap((first) =>
+    [[], ...listsOf(brokers.filter((other) => other !== first))].map((rest) => [first, ...rest]),
+  )
+
 /** A request for other replicas. Undefined where the present target does not allow it. */
 const reassigning = <C extends OnePartition>(
   { rules }: Kraft,
   name: string,
   budget: string,
-  choices: readonly C[],
+  choices: ActionDefinition<KraftCluster, C>["choices"],
   targetOf: (target: readonly BrokerId[], choice: C) => readonly BrokerId[] | undefined,
 ): Action<KraftCluster> =>
   request<C>(

@@ -60,8 +60,9 @@ export function registrationActions(kraft: Kraft): Action<KraftCluster>[] {
 
 function newLife(state: Visible<KraftCluster>, broker: BrokerId): NewLife {
   const { offset, metadata } = newestVersion(state)
-  const hasStoppedCleanly = state.followers[broker]?.stoppedCleanly === metadata.brokers[broker]?.epoch
-  return { epoch: offset + 1, hasStoppedCleanly }
+  const follower = state.followers[broker]
+  const hasStoppedCleanly = follower?.stoppedCleanly === metadata.brokers[broker]?.epoch
+  return { epoch: offset + 1, hasStoppedCleanly, hasNewDisk: follower?.hasNewDisk === true }
 }
 
 /** Whether the controller throws when a new process of a broker registers. */
@@ -74,6 +75,7 @@ export function register({ rules }: Kraft, draft: Draft<KraftCluster>, broker: B
   if (!follower) return
   const { metadata } = newestVersion(draft)
   follower.registering = append(draft, registered(rules, metadata, broker, newLife(draft, broker)))
+  delete follower.hasNewDisk
   follower.stoppedCleanly = null
 }
 

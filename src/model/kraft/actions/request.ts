@@ -1,5 +1,5 @@
 import type { Draft } from "immer"
-import { type Action, action, type Visible } from "../../../engine/model.ts"
+import { type Action, type ActionDefinition, action, type Visible } from "../../../engine/model.ts"
 import type { Decision } from "../controller/decision.ts"
 import { append, newestVersion } from "../metadata-log.ts"
 import type { KraftCluster, Metadata } from "../state.ts"
@@ -9,7 +9,7 @@ export const request = <C>(
   name: string,
   budget: string,
   cites: readonly string[],
-  choices: readonly C[],
+  choices: ActionDefinition<KraftCluster, C>["choices"],
   after: (metadata: Metadata, choice: C, state: Visible<KraftCluster>) => Decision | undefined,
   andThen: (draft: Draft<KraftCluster>, choice: C, before: Metadata, after: Metadata) => void = () => {},
 ): Action<KraftCluster> =>

@@ -17,7 +17,7 @@ export const startSecondBroker = (kraft: Kraft): Action<KraftCluster> =>
     guard: (state, { broker }) => isServing(state, broker),
     effect(draft, { broker }) {
       if (draft.controller.sessions.includes(broker) || isLockedOut(kraft, draft, broker)) return
-      replaceProcess(kraft.kafka, draft, broker, processesWithKraft(kraft.kafka))
+      replaceProcess(kraft.kafka, draft, broker, processesWithKraft(kraft))
       register(kraft, draft, broker)
       draft.controller.sessions.push(broker)
     },

@@ -2,16 +2,19 @@ import type { Draft } from "immer"
 import { type Processes, stopServing } from "../../broker/actions/brokers/lifecycle.ts"
 import { type BrokerId, brokerProcess, freshBroker, type Kafka } from "../../broker/index.ts"
 import { drop } from "../../network/channels.ts"
+import type { KraftBehaviour } from "../behaviour.ts"
+import { tracksDirectories } from "../controller/directories.ts"
+import type { Kraft } from "../kraft.ts"
 import { metadataInLog } from "../metadata-in-log.ts"
 import { controllerProcess } from "../names.ts"
 import type { KraftCluster } from "../state.ts"
 
 /** The processes of a cluster with KRaft. */
-export const processesWithKraft = (kafka: Kafka): Processes<KraftCluster> => ({
+export const processesWithKraft = ({ kafka, rules }: Kraft): Processes<KraftCluster> => ({
   start: startBroker,
   stop: (draft, broker, status) => stopBroker(kafka, draft, broker, status, "atOnce"),
   hasFlushed: ({ followers }, broker) => followers[broker]?.stoppedCleanly != null,
-  emptyDisk: forgetCleanStop,
+  emptyDisk: (draft, broker) => replaceDisk(rules, draft, broker),
   metadata: metadataInLog,
 })
 
@@ -30,12 +33,15 @@ export function stopBroker(
 ): void {
   const stoppedCleanly = how === "cleanly" ? (draft.brokers[broker]?.brokerEpoch ?? null) : null
   stopServing(kafka, draft, broker, status)
-  draft.followers[broker] = { position: null, registering: null, stoppedCleanly }
+  const { hasNewDisk } = draft.followers[broker] ?? {}
+  draft.followers[broker] = { position: null, registering: null, stoppedCleanly, ...(hasNewDisk && { hasNewDisk }) }
   drop(draft.controllerChannels, controllerProcess, brokerProcess(broker))
 }
 
-/** The mark of a clean shutdown is a file in each log directory, so a broker with an empty disk has none. */
-function forgetCleanStop(draft: Draft<KraftCluster>, broker: BrokerId): void {
+/** A new disk has a new directory id, and lacks the file that marks a clean shutdown. */
+function replaceDisk(rules: KraftBehaviour, draft: Draft<KraftCluster>, broker: BrokerId): void {
   const follower = draft.followers[broker]
-  if (follower) follower.stoppedCleanly = null
+  if (!follower) return
+  follower.stoppedCleanly = null
+  if (tracksDirectories(rules)) follower.hasNewDisk = true
 }

@@ -1,6 +1,7 @@
-import type { BrokerId, PartitionName } from "../../broker/index.ts"
-import type { BrokerRegistration, Metadata } from "../state.ts"
-import { isOffline, type Rules, withChanges } from "./elections.ts"
+import type { BrokerId } from "../../broker/index.ts"
+import type { BrokerRegistration, Metadata, Replicas } from "../state.ts"
+import { isAmong, replicasOn } from "./directories.ts"
+import { type Rules, withChanges } from "./elections.ts"
 import { staleEntries, withRepeatedChanges } from "./elr-index.ts"
 
 const withBroker = (metadata: Metadata, broker: BrokerId, registration: BrokerRegistration): Metadata => ({
@@ -30,6 +31,7 @@ function withoutEligibilityOf(rules: Rules, metadata: Metadata, broker: BrokerId
 export interface NewLife {
   readonly epoch: number
   readonly hasStoppedCleanly: boolean
+  readonly hasNewDisk?: boolean
 }
 
 /**
@@ -38,10 +40,11 @@ export interface NewLife {
  * ReplicationControlManager.handleBrokerShutdown).
  */
 export function registered(rules: Rules, metadata: Metadata, broker: BrokerId, life: NewLife): Metadata {
-  const registration = { epoch: life.epoch, isFenced: true, isStopping: false }
   const before = metadata.brokers[broker]
+  const onOldDisk = life.hasNewDisk ? replicasOn(metadata, broker) : before?.onOldDisk
+  const registration = { epoch: life.epoch, isFenced: true, isStopping: false, ...(onOldDisk && { onOldDisk }) }
   if (before === undefined) return withBroker(metadata, broker, registration)
-  if (!before.isFenced && ignoresEarlyReturn(rules)) return withBroker(metadata, broker, registration)
+  if (skipsCleanUp(rules, before)) return withBroker(metadata, broker, registration)
   const cleanUp = endsEligibility(rules, life) ? withoutEligibilityOf : withoutReplicasOf
   return withBroker(cleanUp(rules, metadata, broker), broker, registration)
 }
@@ -81,17 +84,12 @@ export function stopping(rules: Rules, metadata: Metadata, broker: BrokerId): Me
 }
 
 /** Replicas in failed log directories leave their ISRs, and others lead in their place (handleDirectoriesOffline). */
-export function withOffline(
-  rules: Rules,
-  metadata: Metadata,
-  broker: BrokerId,
-  offline: Readonly<Record<PartitionName, number>>,
-): Metadata {
+export function withOffline(rules: Rules, metadata: Metadata, broker: BrokerId, offline: Replicas): Metadata {
   const registration = metadata.brokers[broker]
   if (registration === undefined) return metadata
   const known = withBroker(metadata, broker, { ...registration, offline })
   return withChanges(rules, known, ({ isr }, partition) =>
-    isOffline(known, broker, partition) ? { isr: isr.filter((member) => member !== broker) } : undefined,
+    isAmong(known, offline, partition) ? { isr: isr.filter((member) => member !== broker) } : undefined,
   )
 }
 
@@ -102,8 +100,12 @@ export function unregistered(rules: Rules, metadata: Metadata, broker: BrokerId)
   return { ...cleaned, brokers }
 }
 
-/** Before 4.0 (KAFKA-18106), a broker that returned before it was fenced led on, perhaps without its last records. */
-const ignoresEarlyReturn = (rules: Rules): boolean => rules.returnBeforeFencing === "ignored"
+/**
+ * Before 4.0 (KAFKA-18106), a registration changed no partition, except to update eligible replicas. So a broker that returned
+ * before it was fenced led on, perhaps without its last records.
+ */
+const skipsCleanUp = (rules: Rules, { isFenced }: BrokerRegistration): boolean =>
+  (!isFenced || rules.eligibleLeaderReplicas === "off") && rules.returnBeforeFencing === "ignored"
 
 /** KAFKA-18635: the replicas of a broker that was killed stayed eligible. */
 const overlooksUncleanStop = (rules: Rules): boolean => rules.uncleanStop === "unnoticed"

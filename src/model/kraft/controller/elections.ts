@@ -4,6 +4,7 @@ import type { KraftBehaviour } from "../behaviour.ts"
 import type { Metadata, TopicRegistration } from "../state.ts"
 import { type Change, changedPartition } from "./change-partition.ts"
 import { completesAfterElection, ignoresUncleanSetting } from "./change-partition.variants.ts"
+import { hasOnlineDirectory } from "./directories.ts"
 import type { PartitionRegistration } from "./partition.ts"
 
 /** How the controller behaves, and whether any replica may lead where no other can. */
@@ -17,12 +18,6 @@ export function isActive({ brokers }: Pick<Metadata, "brokers">, broker: BrokerI
   return registration !== undefined && !registration.isFenced && !registration.isStopping
 }
 
-/** Whether the controller knows that a replica is in a failed log directory (ClusterControlManager.hasOnlineDir). */
-export function isOffline({ brokers, topics }: Metadata, broker: BrokerId, partition: PartitionName): boolean {
-  const topicId = brokers[broker]?.offline?.[partition]
-  return topicId !== undefined && topicId === topics[topicOf(partition)]?.topicId
-}
-
 /** Whether the settings of a topic let any replica lead where no other can. */
 export const allowsUncleanElection = (rules: Rules, topic: TopicRegistration | undefined): boolean =>
   topic?.uncleanElection ?? rules.uncleanElection === "on"
@@ -30,6 +25,10 @@ export const allowsUncleanElection = (rules: Rules, topic: TopicRegistration | u
 /** The replicas of a topic's first partition, which the controller takes for the topic's replication factor. */
 export const replicationFactorOf = ({ partitions }: Metadata, topic: TopicName): number =>
   partitions[partitionName(topic, 0)]?.replicas.length ?? 0
+
+/** The election that the controller holds by itself. */
+export const automaticElection = (rules: Rules, { topics }: Metadata, partition: PartitionName): "usual" | "unclean" =>
+  allowsUncleanElection(rules, topics[topicOf(partition)]) && !ignoresUncleanSetting(rules) ? "unclean" : "usual"
 
 interface Asked extends Change {
   /** A broker that may not lead, whatever the metadata says of it. */
@@ -44,14 +43,13 @@ export function withChange(rules: Rules, metadata: Metadata, partition: Partitio
   const topic = topicOf(partition)
   const circumstances = {
     isAcceptable: (broker: BrokerId) =>
-      broker !== without && isActive(metadata, broker) && !isOffline(metadata, broker, partition),
+      broker !== without && isActive(metadata, broker) && hasOnlineDirectory(metadata, broker, partition),
     minIsr: Math.min(metadata.topics[topic]?.minInsyncReplicas ?? 1, replicationFactorOf(metadata, topic)),
     hasElr: rules.eligibleLeaderReplicas === "on",
     rules,
   }
   const after = changedPartition(before, circumstances, {
-    ...(allowsUncleanElection(rules, metadata.topics[topic]) &&
-      !ignoresUncleanSetting(rules) && { election: "unclean" }),
+    election: automaticElection(rules, metadata, partition),
     ...change,
   })
   if (after === null) return metadata

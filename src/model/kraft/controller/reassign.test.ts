@@ -7,7 +7,7 @@ import type { Rules } from "./elections.ts"
 import { withReplicas } from "./reassign.ts"
 
 const rules = { reassignmentEnds: "isrKept", uncleanElection: "off" } as Rules
-const { metadata } = newestVersion(threeReplicas({ kafka: { brokers: 4 } }).initial)
+const { metadata } = newestVersion(threeReplicas({}, { kafka: { brokers: 4 } }).initial)
 
 function reassigned(now: Rules, before: Metadata, target: readonly number[]): Metadata {
   const decision = withReplicas(now, before, "orders-0", target)

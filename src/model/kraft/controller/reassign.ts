@@ -1,6 +1,7 @@
 import { type BrokerId, isBeingReassigned, originReplicas, type PartitionName, topicOf } from "../../broker/index.ts"
 import type { Metadata } from "../state.ts"
 import type { Decision } from "./decision.ts"
+import { unlessItThrows } from "./directories.ts"
 import { allowsUncleanElection, type Rules, withChange } from "./elections.ts"
 import type { PartitionRegistration } from "./partition.ts"
 import { areValidReplicas } from "./placement.ts"
@@ -29,11 +30,12 @@ export function withReplicas(
   const removing = sorted(without(replicas, target))
   const adding = sorted(without(target, replicas))
   const change = { replicas: [...target, ...removing], adding, removing }
-  return withChange(rules, metadata, partition, {
+  const after = withChange(rules, metadata, partition, {
     ...change,
     ...(!replacesEarlierLists(rules) && stillNoted(before, change)),
     election: "usual",
   })
+  return unlessItThrows(rules, metadata, after)
 }
 
 /**

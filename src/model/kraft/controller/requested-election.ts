@@ -1,7 +1,8 @@
 import type { PartitionName } from "../../broker/index.ts"
 import type { Metadata } from "../state.ts"
 import type { Decision } from "./decision.ts"
-import { type Rules, withChange } from "./elections.ts"
+import { unlessItThrows } from "./directories.ts"
+import { automaticElection, type Rules, withChange } from "./elections.ts"
 
 /**
  * An administrator asks for an election. The controller reports success if the partition changes at all, even if it does not get
@@ -18,6 +19,17 @@ export function withElection(
   const isPreferred = election === "preferred"
   if (isPreferred ? before.leader === before.replicas[0] : before.leader !== null) return "ELECTION_NOT_NEEDED"
   const after = withChange(rules, metadata, partition, { election })
-  if (after !== metadata) return after
+  if (after !== metadata) return unlessItThrows(rules, metadata, after)
   return isPreferred ? "PREFERRED_LEADER_NOT_AVAILABLE" : "ELIGIBLE_LEADERS_NOT_AVAILABLE"
+}
+
+/**
+ * The controller's timers give a partition without a leader to a replica that can lead by now (maybeBalancePartitionLeaders,
+ * maybeElectUncleanLeaders). The metadata stays the same object if they elect nobody.
+ */
+export function withPeriodicElection(rules: Rules, metadata: Metadata, partition: PartitionName): Metadata {
+  if (metadata.partitions[partition]?.leader !== null) return metadata
+  const election = automaticElection(rules, metadata, partition) === "unclean" ? "unclean" : "preferred"
+  const decision = withElection(rules, metadata, partition, election)
+  return typeof decision === "string" || decision.partitions[partition]?.leader === null ? metadata : decision
 }

@@ -1,3 +1,4 @@
+import { sameData } from "../../../engine/data.ts"
 import { type TopicName, topicOf } from "../../broker/index.ts"
 import type { TopicSettings } from "../../broker/requests.ts"
 import type { Metadata, TopicRegistration } from "../state.ts"
@@ -41,11 +42,15 @@ export function withSettings(
  */
 function withoutEligibleReplicas(rules: Rules, metadata: Metadata, topic: TopicName): Metadata {
   const partitions = Object.entries(metadata.partitions).map(([partition, before]) => {
-    const isKept = topicOf(partition) !== topic || (before.elr.length === 0 && before.lastLeader === null)
-    return [partition, isKept ? before : { ...before, elr: [], lastLeader: null }]
+    if (topicOf(partition) !== topic) return [partition, before]
+    const after = { ...before, elr: [], lastLeader: keepsLastLeader(rules) ? before.lastLeader : null }
+    return [partition, sameData(after, before) ? before : { ...after, partitionEpoch: before.partitionEpoch + 1 }]
   })
   return { ...withStaleEntries(rules, metadata, topic), partitions: Object.fromEntries(partitions) }
 }
 
 /** KAFKA-16540: replicas stayed eligible when `min.insync.replicas` changed. */
 const keepsEligibleReplicas = (rules: Rules): boolean => rules.elrOnMinIsrChange === "kept"
+
+/** A fix that no release has: the last known leader outlasts a change of `min.insync.replicas`. */
+const keepsLastLeader = (rules: Rules): boolean => rules.lastLeaderOnMinIsrChange === "kept"

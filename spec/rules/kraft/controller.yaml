@@ -118,6 +118,7 @@
   coarse: >-
     Two timers are one step, and auto.leader.rebalance.enable is always true for it. The step leaves out partitions that have a
     leader. `budgets.preferredElections` covers those.
+  hides: none found
 
 - id: kraft.replica-directories
   says: >-

@@ -16,7 +16,8 @@ test("a new process takes the id of a fenced broker, and lacks the record that t
     model,
     run(model, model.initial, ["CutLink", { from: "broker1", to: "controller", inFlight: "kept" }]),
   )
-  const replaced = goOn(model, run(model, fenced, second))
+  const registered = goOn(model, run(model, fenced, second))
+  const replaced = goOn(model, run(model, registered, ["ElectPeriodically", { partition: "orders-0" }]))
   expect(ordersPartition(replaced)?.leader).toBe(1)
   const written = goOn(model, run(model, replaced, ["Produce", { client: 1, partition: "orders-0", acks: "all" }]))
   expect(acknowledgedRecordsSurvive.broken(written)).toMatchObject({ record: 1, broker: 1 })

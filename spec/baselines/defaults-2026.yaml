@@ -96,7 +96,9 @@
   later:
     kafka.missedDeletion: { was: staysListed, now: staysListed }
     kafka.failedEvent: { was: dropped, now: dropped }
-    kafka.deletionInReassignment: { was: waits, now: waits }
+    kafka.deletionInReassignment: { was: waits, now: waitsForStart }
+    kafka.leaderlessReassignment: { was: elects, now: waits }
+    kafka.endAtElection: { was: noticed, now: missed }
     kafka.cancellation: { was: accepted, now: accepted }
     kafka.strayReplicas: { was: kept, now: kept }
     kafka.reassignmentEnd: { was: twoWrites, now: twoWrites }

@@ -2,7 +2,7 @@ id: stuck-deletion
 number: CANDIDATE-31
 system: kafka
 says: >-
-  A topic that is deleted during a reassignment stays for ever if its leader fails.
+  After a topic was deleted during a reassignment, the deletion of the next topic of that name never starts.
 choice: {}
 mended:
   kafka.deletionInReassignment: proceeds
@@ -22,18 +22,18 @@ config:
   budgets:
     reassignments: 1
     brokerCrashes: 1
-    topicsDeleted: 1
+    topicsDeleted: 2
     serverCrashes: 0
     sessionExpiries: 0
     cuts: 0
     slowFollowers: 0
     controllerMoves: 0
     records: 0
-    topicsCreated: 0
+    topicsCreated: 1
     configsAltered: 0
     preferredElections: 0
 property: deletions-complete
-length: 4
+length: 8
 affected: before 4.0.0
 fixed: 4.0.0
 fix: >-
@@ -42,14 +42,15 @@ story:
   - >-
     The leader of a partition fails, and the partition is moved to another broker.
   - >-
-    The topic is deleted. The deletion waits for the reassignment.
+    The topic is deleted. The deletion waits for the reassignment, until the old leader returns. The controller then removes
+    the topic, but still counts its partition as being reassigned.
   - >-
-    The old leader returns, but a topic that is being deleted gets no leader. So the new replica never catches up.
+    A topic of the same name is created and deleted. This deletion waits for a reassignment that does not exist.
 source:
   repo: apache/kafka
   commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
-  path: core/src/main/scala/kafka/controller/PartitionStateMachine.scala
-  lines: [70, 76]
+  path: core/src/main/scala/kafka/controller/ControllerContext.scala
+  lines: [319, 336]
 sure: medium
 because: >-
   The model predicts it from the code. Nobody has shown it on a running cluster.

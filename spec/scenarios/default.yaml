@@ -70,9 +70,11 @@ knownDefects:
   - deleted-topic-record
   - deleted-topic-listed
   - stuck-deletion
+  - unfinished-reassignment
   - dropped-event
   - KAFKA-7362
   - KAFKA-14424
+  - KAFKA-14808
   - KAFKA-8532
   - KAFKA-9478
   - KAFKA-14139

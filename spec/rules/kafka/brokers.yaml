@@ -284,8 +284,9 @@
   status: modelled
   coarse: >-
     All brokers that died between two readings leave an ISR in one write, so the leader epoch grows by one in
-    total. If the whole ISR is dead, the last of its list stays. UpdateMetadata with the live brokers always goes
-    out, and before the elections.
+    total. If the whole ISR is dead, the last of its list stays. With `kafka.removesReplicasOneByOne` they leave one after the
+    other, in the order of their ids. Kafka takes the order of a hash table, which is the same for the ids 1 to 4.
+    UpdateMetadata with the live brokers always goes out, and before the elections.
   hides: none found
 
 - id: kafka.broker-news

@@ -234,6 +234,11 @@
   history:
     - { is: kept, until: 2.3.0, see: KAFKA-3143 }
   status: modelled
+  coarse: >-
+    Kafka first removes each dead replica from the ISR, and then elects. Each of these writes raises the leader epoch, also
+    if the replica stays as the last member. The model does that with `kafka.removesReplicasOneByOne`. Otherwise one write
+    leads to the same leader, with a smaller leader epoch.
+  hides: none found
 
 - id: kafka.controller-event-loop
   says: >-

@@ -26,11 +26,51 @@
   reference: Z17
   status: modelled
   coarse: >-
-    A request is for one partition. Each reassignment replaces one replica, or changes the order. Whether the target is in
-    sync depends on the same ISR that the next write replaces, so the ISR cannot shrink in between. All removed replicas
-    leave the ISR in one write. New replicas do not get a state that they know a second time. If a cancellation removed the
-    leader, the partition gets another leader at once, not only when something else makes the controller check.
+    A request is for one partition. In a search, each reassignment replaces one replica, or changes the order. Whether the
+    target is in sync depends on the same ISR that the next write replaces, so the ISR cannot shrink in between. All removed
+    replicas leave the ISR in one write, unless `kafka.removesReplicasOneByOne` is set. New replicas do not get a state that
+    they know a second time.
   hides: none found
+
+- id: kafka.leaderless-reassignment
+  says: >-
+    A reassignment that has to wait elects no leader, even if it has removed the leader or added a replica that could lead.
+  details: >-
+    This is `waits`. A partition that had no leader before gets its next election when any broker starts or fails, or when
+    the settings of its topic change and allow unclean elections.
+
+    A replaced reassignment can remove the leader. That partition still counts as Online, so the start of a broker does not
+    help. It waits until a replica fails, another controller is elected, or an administrator requests an election. Under
+    `elects` the controller tries an election at once.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: core/src/main/scala/kafka/controller/KafkaController.scala
+    lines: [778, 854]
+  also: [KAFKA-14808]
+  choice: kafka.leaderlessReassignment
+  unnoticed:
+    elects: This is the safer rule, and no release has it.
+  status: modelled
+
+- id: kafka.end-at-election
+  says: >-
+    The controller checks whether a reassignment is complete when a leader changes the ISR, and not after an election.
+  details: >-
+    This is `missed`. An unclean election can make the only target replica the whole ISR. The reassignment then stays open
+    until another replica joins the ISR, the target broker restarts or another controller is elected. Under `noticed` the
+    controller watches the state of the partition, and so sees its own write.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: core/src/main/scala/kafka/controller/KafkaController.scala
+    lines: [2304, 2315]
+  choice: kafka.endAtElection
+  history:
+    - { is: noticed, until: 2.7.0, see: KAFKA-10521 }
+  unnoticed:
+    noticed: This is the safer rule.
+  status: modelled
 
 - id: kafka.reassignment-end
   says: >-

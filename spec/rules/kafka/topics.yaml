@@ -463,15 +463,18 @@
 
 - id: kafka.deletion-in-reassignment
   says: >-
-    The deletion of a topic waits for its reassignments, and the topic gets no new leader meanwhile.
+    The deletion of a topic that is being reassigned waits until a reassignment of the topic ends, or the broker of one of its
+    replicas starts.
   details: >-
-    A reassignment without a leader never ends, so the two wait for each other. Under `proceeds` the controller gives up
-    the reassignment.
+    This is `waitsForStart`. The topic gets no new leader meanwhile, and a reassignment without a leader never ends. After such
+    a deletion the controller still counts the partition as being reassigned. So the deletion of the next topic of that name
+    waits too. `waits` is a wrong model in which only the end of all reassignments releases a deletion. Under `proceeds` the
+    controller gives up the reassignment.
   source:
     repo: apache/kafka
     commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
-    path: core/src/main/scala/kafka/controller/PartitionStateMachine.scala
-    lines: [70, 76]
+    path: core/src/main/scala/kafka/controller/KafkaController.scala
+    lines: [590, 602]
   choice: kafka.deletionInReassignment
   unnoticed:
     proceeds: This is the safer rule, and no release has it.

@@ -2,13 +2,16 @@ import { z } from "zod"
 
 const setting = (about: string) => z.boolean().optional().describe(about)
 
-/** How a cluster with ZooKeeper is run. The scenario decides this, not the version. All are off by default. */
+/** How a cluster with ZooKeeper is run, and in how much detail. The scenario decides this, not the version. All are off by default. */
 export const administrationSettings = {
   altersUncleanElection: setting(
     "Whether an administrator can set unclean.leader.election.enable for a topic while the cluster runs. This spends `budgets.configsAltered`.",
   ),
   reassignsThroughZooKeeper: setting(
     "Whether a tool writes reassignments to /admin/reassign_partitions instead of sending them to the controller. This spends `budgets.reassignments`.",
+  ),
+  removesReplicasOneByOne: setting(
+    "Whether the controller removes each dead or reassigned replica from the ISR in a write of its own, as Kafka does. That gives the leader epochs of a real cluster. Otherwise one write does it all, which leaves fewer states to search.",
   ),
   autoLeaderRebalance: setting(
     "auto.leader.rebalance.enable: whether the controller gives partitions back to their preferred leaders without a request.",

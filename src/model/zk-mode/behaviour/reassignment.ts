@@ -35,7 +35,15 @@ export const reassignmentBehaviour = {
     "How the old replicas leave the ISR at the end of a reassignment. `twoWrites`: after the leader has been told to go on without them, as in all releases. `oneWrite`: in the write that begins that leader epoch.",
   ),
   deletionInReassignment: choice(
-    { waits: "current", proceeds: "unreleased" },
-    "What becomes of the deletion of a topic that is being reassigned. `waits`: it waits for the reassignment, as in all releases, although the topic gets no leader any more. `proceeds`: the controller gives up the reassignment, and deletes old and new replicas.",
+    { waitsForStart: "current", waits: "wrong", proceeds: "unreleased" },
+    "What becomes of the deletion of a topic that is being reassigned. Such a topic gets no leader any more. `waitsForStart`: it waits until a reassignment of the topic ends or the broker of a replica starts, as in all releases. `waits`: it waits for all its reassignments, which is wrong. `proceeds`: the controller gives up the reassignment, and deletes old and new replicas.",
+  ),
+  leaderlessReassignment: choice(
+    { waits: "current", elects: "unreleased" },
+    "What becomes of a partition without a leader when a reassignment changes its replicas or removes its leader. `waits`: the controller tries an election only at a later event, as in all releases (KAFKA-14808). `elects`: it tries one at once.",
+  ),
+  endAtElection: choice(
+    { missed: "current", noticed: "older" },
+    "Whether a reassignment ends when an election brings its whole target into the ISR. `missed`: it ends only when the leader changes the ISR, a target broker starts or another controller is elected. `noticed`: it ends at once (before 2.7).",
   ),
 }

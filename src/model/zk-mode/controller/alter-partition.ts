@@ -16,6 +16,7 @@ import {
   overlooksLaterController,
   readsAfterConflict,
 } from "./alter-partition.variants.ts"
+import { checkCompletion } from "./assignments.ts"
 import { isEligible } from "./context.ts"
 import { startTask } from "./event-queue.ts"
 import { keepDeadMembers, readResults, updateStates } from "./read-results.ts"
@@ -124,6 +125,7 @@ export function handleAlterPartitionWrite(
   if (result?.ok) {
     controller.states[partition] = stored
     keepDeadMembers(controller, [partition])
+    checkCompletion(controller, partition)
     answer(draft, me, request, success(stored))
   } else if (readsAfterConflict(kafka)) {
     startTask(kafka, draft, me, { kind: "comparing", asked: request })

@@ -3,7 +3,7 @@ import { isBeingReassigned, type PartitionAssignment, targetReplicas } from "../
 import { indexOf, topicOf } from "../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import type { ZkKafka } from "../kafka.ts"
-import type { Controller, KnownTopic, ReassignmentStep, StoredTopic } from "./state.ts"
+import type { Controller, KnownTopic, ReassignmentStep, StoredPartition, StoredTopic } from "./state.ts"
 
 /** Whether brokers can be the replicas of a partition: at least one, and none twice. */
 export const isReplicaList = (brokers: readonly BrokerId[]): boolean =>
@@ -77,3 +77,23 @@ export function markFinished(
 ): void {
   if (behaviour.reassignsThroughZooKeeper) controller.finished = { ...controller.finished, [partition]: [...target] }
 }
+
+/** Whether a reassignment has nothing left to wait for (KafkaController.isReassignmentComplete). */
+export const isComplete = (assignment: PartitionAssignment, stored: StoredPartition | undefined): boolean =>
+  !isBeingReassigned(assignment) || targetReplicas(assignment).every((broker) => stored?.isr.includes(broker))
+
+/** The controller has written a state itself. If that completes a reassignment, the controller does not notice. */
+export function overlookCompletion(kafka: ZkKafka, controller: Draft<Controller>, partition: PartitionName): void {
+  if (controller.reassignments[partition]?.kind !== "waiting") return
+  if (isComplete(assignmentOf(controller, partition), controller.states[partition]) && !watchesState(kafka))
+    controller.reassignments[partition] = { kind: "stalled" }
+}
+
+/** A leader has changed its ISR, so the controller checks the reassignment (KafkaController.maybeCompleteReassignment). */
+export function checkCompletion(controller: Draft<Controller>, partition: PartitionName): void {
+  const isStalled = controller.reassignments[partition]?.kind === "stalled"
+  if (isStalled && controller.states[partition]) controller.reassignments[partition] = { kind: "waiting" }
+}
+
+/** Before 2.7 (KAFKA-10521) the controller watched the state of a partition that was being reassigned, and saw its own writes. */
+const watchesState = ({ behaviour }: ZkKafka): boolean => behaviour.endAtElection === "noticed"

@@ -6,9 +6,11 @@ import { delaysBrokerList, sendMetadata, sendMetadataAfterFailure } from "./anno
 import { activePartitions, liveBrokers, startedPartitions } from "./context.ts"
 import { dropRequests, sendHostedReplicas, sendLeaderAndIsr } from "./control-requests.ts"
 import { failsAt } from "./event-queue.ts"
+import { takeOffline } from "./offline-replicas.ts"
 import { resumeReassignments } from "./reassignment-start.ts"
 import type { Controller } from "./state.ts"
-import { resumeDeletions } from "./topic-deletion.ts"
+import { hostsOf, resumeDeletions } from "./topic-deletion.ts"
+import { resumeElections } from "./unelected.ts"
 
 type Registered = Readonly<Record<BrokerId, number>>
 
@@ -46,7 +48,10 @@ export function continueBrokerChanges(kafka: ZkKafka, draft: Draft<ClusterState>
     if (current.includes(broker)) controller.starting[broker] = epoch
     else if (overlooksRestarts(kafka)) controller.live[broker] = epoch
   }
-  if (gone.length > 0) sendMetadataAfterFailure(kafka, draft, me)
+  if (gone.length === 0) return
+  resumeElections(controller)
+  takeOffline(kafka, controller, gone, "failure")
+  sendMetadataAfterFailure(kafka, draft, me)
 }
 
 /**
@@ -84,8 +89,10 @@ export function bringOnline(kafka: ZkKafka, draft: Draft<ClusterState>, me: Brok
   sendHostedReplicas(kafka, draft, me, starting)
   if (!controller.failsReplicaChanges) sendLeaderAndIsr(draft, me, starting, startedPartitions(controller))
   if (failsAt(kafka, draft, me, "brokerStartup")) return
+  resumeElections(controller, (_, state) => state === "offline")
   resumeReassignments(controller, starting)
-  resumeDeletions(kafka, draft, me)
+  const released = kafka.topics.filter((topic) => hostsOf(controller, topic).some((host) => starting.includes(host)))
+  resumeDeletions(kafka, draft, me, { released })
 }
 
 /** Before 2.2 (KIP-380) a controller removed all brokers that had left, before it brought others online. */

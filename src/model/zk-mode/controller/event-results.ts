@@ -5,11 +5,13 @@ import type { ZkKafka } from "../kafka.ts"
 import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"
 import { sendMetadata, sendPartitionStates } from "./announcements.ts"
+import { checkCompletion } from "./assignments.ts"
 import { updateBrokers } from "./broker-changes.ts"
 import { liveBrokers, startedPartitions } from "./context.ts"
 import { sendHostedReplicas } from "./control-requests.ts"
 import { startTask } from "./event-queue.ts"
 import { continueWork } from "./next-work.ts"
+import { takeOffline } from "./offline-replicas.ts"
 import {
   childrenIn,
   keepDeadMembers,
@@ -18,13 +20,13 @@ import {
   storedTopics,
   updateStates,
   updateTopics,
-  updateUncleanTopics,
 } from "./read-results.ts"
 import { removeFinished, startRequested } from "./reassignment-node.ts"
 import { reassignmentsToResume } from "./reassignment-start.ts"
 import type { Controller, ControllerEvent } from "./state.ts"
 import { resumeDeletions } from "./topic-deletion.ts"
 import { neededTransitions } from "./transitions.ts"
+import { updateSettings } from "./unclean-topics.ts"
 
 /** Handles an event, once everything that it needs has been read from ZooKeeper. */
 export function handleReadResult(
@@ -38,7 +40,7 @@ export function handleReadResult(
   const controller = draft.controllers[me]
   if (!controller) return
   if (event === "finishedReassignments" && removeFinished(kafka, draft, me, found)) return
-  updateUncleanTopics(kafka, controller, found)
+  updateSettings(kafka, controller, found)
   if (event === "failover") {
     const topics = takeOffice(kafka, draft, me, controller, found)
     if (topics.length > 0) {
@@ -58,6 +60,7 @@ export function handleReadResult(
   } else if (event === "isrChanges") {
     updateStates(controller, partitions, found)
     keepDeadMembers(controller, partitions)
+    for (const partition of partitions) checkCompletion(controller, partition)
   } else if (event === "requestedReassignments") startRequested(kafka, draft, controller, found)
   else if (event === "states") {
     updateStates(controller, partitions, found)
@@ -84,7 +87,9 @@ function takeOffice(
   found: ReadResults,
 ): TopicName[] {
   controller.live = registeredBrokers(kafka, found)
-  if (leavesDeadReplicas(kafka)) controller.leftAlone = kafka.brokers.filter((id) => controller.live[id] === undefined)
+  const dead = kafka.brokers.filter((id) => controller.live[id] === undefined)
+  if (leavesDeadReplicas(kafka)) controller.leftAlone = dead
+  else takeOffline(kafka, controller, dead, "failover")
   controller.topics = storedTopics(kafka, found)
   const identified = lacksTopicIds(kafka.behaviour) ? [] : giveMissingIds(draft, controller)
   updateStates(controller, kafka.partitions, found)
@@ -92,7 +97,7 @@ function takeOffice(
   controller.reassignments = reassignmentsToResume(kafka, controller, draft.brokers[me]?.remembered)
   startRequested(kafka, draft, controller, found)
   sendFirstRequests(kafka, draft, me, controller)
-  if (!leavesPendingDeletions(kafka)) resumeDeletions(kafka, draft, me, "ifAllLive")
+  if (!leavesPendingDeletions(kafka)) resumeDeletions(kafka, draft, me, { ifAllLive: true })
   return identified
 }
 

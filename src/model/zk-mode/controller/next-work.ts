@@ -5,14 +5,14 @@ import type { ClusterState } from "../state.ts"
 import { bringOnline, continueBrokerChanges } from "./broker-changes.ts"
 import { endShutdown } from "./controlled-shutdown.ts"
 import { startNextEvent, startTask } from "./event-queue.ts"
+import { takeTransitions } from "./offline-replicas.ts"
 import { continueReassignments } from "./reassignment.ts"
-import { neededTransitions } from "./transitions.ts"
 
 /** Starts the next task that the current event needs. If there is none, the event is done and the next one starts. */
 export function continueWork(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): void {
   const controller = draft.controllers[me]
   if (!controller) return
-  const transitions = neededTransitions(kafka, controller)
+  const transitions = takeTransitions(kafka, controller)
   if (transitions.length > 0) startTask(kafka, draft, me, { kind: "writing", transitions })
   else if (Object.keys(controller.starting).length > 0) {
     bringOnline(kafka, draft, me)

@@ -4,7 +4,6 @@ import type { BrokerId, PartitionName, TopicName } from "../../broker/state.ts"
 import type { Result, Success } from "../../zookeeper/index.ts"
 import type { ZkBehaviour, ZkKafka } from "../kafka.ts"
 import { paths } from "../paths.ts"
-import { allowsUncleanElection } from "../topic-settings.ts"
 import type { Controller, KnownTopic, StoredPartition, StoredTopic } from "./state.ts"
 
 /** The nodes that a batch of reads has found, by path. Lists of children are under the path with a slash at the end. */
@@ -96,15 +95,6 @@ export function keepDeadMembers(controller: Draft<Controller>, partitions: reado
     const more = isr.filter((member) => isDead(member) && !leftAlone.includes(member))
     if (more.length > 0) controller.leftAlone = [...leftAlone, ...more]
   }
-}
-
-/** Takes over which topics allow unclean elections, if the event has read their settings. */
-export function updateUncleanTopics(kafka: ZkKafka, controller: Draft<Controller>, found: ReadResults): void {
-  if (!kafka.topics.some((topic) => found.has(paths.topicConfig(topic)))) return
-  const byDefault = kafka.behaviour.uncleanElection === "on"
-  controller.uncleanTopics = kafka.topics.filter((topic) =>
-    allowsUncleanElection(found.get(paths.topicConfig(topic)), byDefault),
-  )
 }
 
 /** A fix that no release has: partitions are added only if nobody has changed the assignment of the topic. */

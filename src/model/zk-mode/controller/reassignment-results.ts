@@ -11,6 +11,7 @@ import { liveBrokers } from "./context.ts"
 import { sendLeaderAndIsr, sendUpdateMetadata } from "./control-requests.ts"
 import type { ControllerTask, StoredPartition, Transition } from "./state.ts"
 import { resumeDeletions } from "./topic-deletion.ts"
+import { postponeElection, resumeElections } from "./unelected.ts"
 
 /**
  * ZooKeeper has stored an assignment, and the controller takes it over. The last one ends the reassignment, and the
@@ -36,11 +37,14 @@ export function handleAssignmentWrite(
   setAssignment(controller, partition, assignment)
   setReassignmentStep(controller, partition, to)
   if (to !== null) {
+    if ((controller.states[partition]?.leader ?? null) === null)
+      postponeElection(kafka, controller, partition, "offline")
     recordAcceptedTarget(draft, partition, topic.topicId, targetReplicas(assignment))
     return
   }
   sendUpdateMetadata(draft, me, liveBrokers(controller), [partition])
-  if (controller.deletions[topicOf(partition)] !== undefined) resumeDeletions(kafka, draft, me)
+  if (controller.deletions[topicOf(partition)] !== undefined)
+    resumeDeletions(kafka, draft, me, { released: [topicOf(partition)] })
 }
 
 /** For the properties: from now on the partition must have this target, or one that was requested after it. */
@@ -72,6 +76,8 @@ export function handleReassignmentWrite(
   const before = controller.states[partition]
   controller.states[partition] = { ...next, isr: [...next.isr], version: (expected ?? -1) + 1 }
   setReassignmentStep(controller, partition, to)
+  if (next.leader !== null) resumeElections(controller, (other) => other === partition)
+  else if (before?.leader !== null) postponeElection(kafka, controller, partition, "online")
   if (forgetsRaisedEpoch(kafka.behaviour) && before !== undefined && isOnlyNewEpoch(before, next))
     sendAndForgetEpoch(draft, me, partition, before)
   else sendPartitionStates(draft, me, [partition])

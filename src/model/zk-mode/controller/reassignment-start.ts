@@ -46,7 +46,7 @@ export function reassignmentsToResume(
 ): Record<PartitionName, Draft<ReassignmentStep>> {
   const resumed = kafka.partitions.flatMap((partition): [PartitionName, Draft<ReassignmentStep>][] => {
     const assignment = assignmentOf(controller, partition)
-    const target = remembered[partition] ?? targetReplicas(assignment)
+    const target = remembered[partition]?.length ? remembered[partition] : targetReplicas(assignment)
     const isStored = target.join() === targetReplicas(assignment).join()
     if (!isStored && assignment.replicas.length > 0) return [[partition, { kind: "asked", target: [...target] }]]
     return isBeingReassigned(assignment) ? [[partition, { kind: "deciding" }]] : []

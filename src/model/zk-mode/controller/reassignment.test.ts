@@ -111,15 +111,16 @@ describe("a reassignment", () => {
     expect(clusterHeals.broken(done)).toBeNull()
   })
 
-  test("delays it for ever if another controller continues it while the leader is down", () => {
+  test("delays it until the leader returns, if another controller continues it while the leader is down", () => {
     const requested = goOn(model, ask("DeleteTopic", under, { topic: "orders" }), { hold: fetches })
     const crashed = run(model, requested, ["CrashBroker", { broker: 1 }], ["ExpireLostSession", { client: "broker1" }])
-    const done = goOn(model, goOn(model, crashed), { healing: true })
-    expect(controllerOf(done)).not.toBe(1)
-    expect(storedState(done, partition)).toMatchObject({ leader: 1, leaderEpoch: 2 })
-    expect(done.replicas[replicaName(3, partition)]).toMatchObject({ leaderEpoch: 1 })
-    expect(node(done)).toMatchObject({ assignment: [[3, 2, 1]] })
-    expect(clusterHeals.broken(done)).toEqual({ what: "a deletion that is not completed", topic: "orders" })
+    const held = goOn(model, crashed)
+    expect(controllerOf(held)).not.toBe(1)
+    expect(storedState(held, partition)).toMatchObject({ leader: 1, leaderEpoch: 2 })
+    expect(node(held)).toMatchObject({ assignment: [[3, 2, 1]] })
+    const done = goOn(model, held, { healing: true })
+    expect(node(done)).toBeUndefined()
+    expect(clusterHeals.broken(done)).toBeNull()
   })
 })
 

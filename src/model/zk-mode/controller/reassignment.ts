@@ -1,16 +1,16 @@
 import type { Draft } from "immer"
 import { reassignElection } from "../../broker/decisions/leader-election.ts"
-import { isBeingReassigned, reassignTo, targetReplicas } from "../../broker/decisions/reassignment.ts"
+import { reassignTo, targetReplicas } from "../../broker/decisions/reassignment.ts"
 import { topicOf } from "../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import type { ZkBehaviour, ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
-import { assignmentOf, markFinished, setReassignmentStep } from "./assignments.ts"
+import { assignmentOf, isComplete, markFinished, setReassignmentStep } from "./assignments.ts"
 import { knownFor } from "./context.ts"
 import { sendStopReplica } from "./control-requests.ts"
 import { failsAt, startTask } from "./event-queue.ts"
 import type { ReassignmentStep, StoredPartition, Transition } from "./state.ts"
-import { stateInNewEpoch } from "./transitions.ts"
+import { stateInNewEpoch, withoutReplicas } from "./transitions.ts"
 
 /**
  * Continues reassignments until one of them needs ZooKeeper. Returns whether a task was started. Call this whenever the
@@ -28,7 +28,7 @@ function runStep(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, parti
   const controller = draft.controllers[me]
   const step = controller?.reassignments[partition]
   const stored = controller?.states[partition]
-  if (!controller || !step || !stored || stored.controllerEpoch > controller.epoch) return false
+  if (!controller || !step || (stored && stored.controllerEpoch > controller.epoch)) return false
   if (controller.deletions[topicOf(partition)]) return false
   const assignment = assignmentOf(controller, partition)
   const target = targetReplicas(assignment)
@@ -36,7 +36,7 @@ function runStep(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, parti
     case "asked": {
       const next = reassignTo(assignment, step.target)
       const dropped = assignment.replicas.filter((broker) => !next.replicas.includes(broker))
-      if (stored.isr.every((broker) => dropped.includes(broker)) && protectsIsr(kafka.behaviour)) {
+      if (stored?.isr.every((broker) => dropped.includes(broker)) && protectsIsr(kafka.behaviour)) {
         markFinished(kafka, controller, partition, step.target)
         return decide(kafka, draft, me, partition)
       }
@@ -44,14 +44,16 @@ function runStep(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, parti
       startTask(kafka, draft, me, { kind: "assigning", partition, assignment: next, to })
       return true
     }
+    case "stalled":
+      return false
     case "waiting":
-      return isInSync(target, stored) && decide(kafka, draft, me, partition)
+      return isComplete(assignment, stored) && decide(kafka, draft, me, partition)
     case "deciding":
       return decide(kafka, draft, me, partition)
     case "dropping":
     case "removing": {
-      const after = withoutReplicas(stored, step.replicas)
-      if (after !== null) return writeState(kafka, draft, me, partition, after, step)
+      const removal = stored && nextRemoval(kafka.behaviour, stored, step)
+      if (removal) return writeState(kafka, draft, me, partition, removal.after, removal.to)
       sendStopReplica(draft, me, step.replicas, [partition], false)
       sendStopReplica(draft, me, step.replicas, [partition], true)
       controller.reassignments[partition] = { kind: step.kind === "dropping" ? "deciding" : "storing" }
@@ -65,9 +67,6 @@ function runStep(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, parti
   }
 }
 
-const isInSync = (target: readonly BrokerId[], { isr }: StoredPartition): boolean =>
-  target.every((broker) => isr.includes(broker))
-
 /**
  * While a target replica is not in sync, the controller raises the leader epoch, so that old and new replicas learn of
  * each other (phase A). Once all are in sync, one of them leads in a new epoch, and the removed brokers are no replicas
@@ -76,10 +75,15 @@ const isInSync = (target: readonly BrokerId[], { isr }: StoredPartition): boolea
 function decide(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, partition: PartitionName): boolean {
   const controller = draft.controllers[me]
   const stored = controller?.states[partition]
-  if (!controller || !stored) return false
+  if (!controller) return false
+  if (!stored) {
+    // Kafka fails here for a partition that never had a leader, and still counts the reassignment as running.
+    setReassignmentStep(controller, partition, { kind: "stalled" })
+    return false
+  }
   const assignment = assignmentOf(controller, partition)
   const target = targetReplicas(assignment)
-  if (isBeingReassigned(assignment) && !isInSync(target, stored)) {
+  if (!isComplete(assignment, stored)) {
     if (!failsAt(kafka, draft, me, "reassignment"))
       return writeState(kafka, draft, me, partition, stored, { kind: "waiting" })
     setReassignmentStep(controller, partition, forgetsFailedStart(kafka.behaviour) ? null : { kind: "waiting" })
@@ -99,15 +103,19 @@ function decide(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, partit
   return runStep(kafka, draft, me, partition)
 }
 
-/** The state after some replicas have left the ISR. The last member always stays. Null if nothing changes. */
-function withoutReplicas(
+/** The next write by which replicas leave the ISR, and the step after it. Null if none is left. */
+function nextRemoval(
+  { removesReplicasOneByOne }: ZkBehaviour,
   stored: StoredPartition,
-  replicas: readonly BrokerId[],
-): Pick<StoredPartition, "leader" | "isr"> | null {
-  const staying = stored.isr.filter((broker) => !replicas.includes(broker))
-  const isr = staying.length > 0 ? staying : stored.isr.slice(-1)
-  const leader = stored.leader !== null && replicas.includes(stored.leader) ? null : stored.leader
-  return leader === stored.leader && isr.length === stored.isr.length ? null : { leader, isr }
+  step: Extract<ReassignmentStep, { kind: "dropping" | "removing" }>,
+): { after: Pick<StoredPartition, "leader" | "isr">; to: ReassignmentStep } | null {
+  if (removesReplicasOneByOne) {
+    const left = step.replicas.filter((broker) => stored.isr.includes(broker) && broker > (step.last ?? 0))
+    const last = Math.min(...left)
+    return left.length === 0 ? null : { after: withoutReplicas(stored, [last]), to: { ...step, last } }
+  }
+  const after = withoutReplicas(stored, step.replicas)
+  return after.leader === stored.leader && after.isr.length === stored.isr.length ? null : { after, to: step }
 }
 
 function writeState(

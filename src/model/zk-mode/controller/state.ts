@@ -76,13 +76,16 @@ export interface ShutdownRequest {
  * - `dropping`: stop replicas that only an earlier reassignment wanted (U3).
  * - `deciding`: check whether the target replicas are in sync, and start what follows (A1, or B2 and B3).
  * - `waiting`: the new replicas are catching up.
+ * - `stalled`: like `waiting`, but the controller does not check the ISR until the leader changes it.
  * - `removing`: replicas leave the ISR and are stopped (B4, B5).
  * - `storing`: store the final assignment (B6).
+ *
+ * Where replicas leave the ISR one by one, `last` is the one that was written last.
  */
 export type ReassignmentStep =
   | { readonly kind: "asked"; readonly target: readonly BrokerId[] }
-  | { readonly kind: "dropping" | "removing"; readonly replicas: readonly BrokerId[] }
-  | { readonly kind: "deciding" | "waiting" | "storing" }
+  | { readonly kind: "dropping" | "removing"; readonly replicas: readonly BrokerId[]; readonly last?: BrokerId }
+  | { readonly kind: "deciding" | "waiting" | "stalled" | "storing" }
 
 /**
  * A batch of requests to ZooKeeper whose response the controller waits for. In a reassignment, `to` is the step that
@@ -158,6 +161,15 @@ export interface Controller {
   readonly finished?: Targets
   /** The topics that allow unclean elections. Absent if all topics have the default of the brokers. */
   readonly uncleanTopics?: readonly TopicName[]
+  /** The versions of the settings that it has read, for the topics whose settings have changed. */
+  readonly settingsVersions?: Readonly<Record<TopicName, number>>
+  /**
+   * Partitions without a leader that a reassignment has changed since their last election, with their state in Kafka's
+   * PartitionStateMachine. One whose leader the reassignment has removed still counts as `online`.
+   */
+  readonly unelected?: Readonly<Record<PartitionName, "offline" | "online">>
+  /** Dead brokers whose replicas it has yet to take offline, one after the other. Only with `removesReplicasOneByOne`. */
+  readonly goingOffline?: { readonly brokers: readonly BrokerId[]; readonly electsFirst: boolean }
 }
 
 /**

@@ -1,18 +1,16 @@
 import type { Draft } from "immer"
-import { topicOf } from "../../broker/names.ts"
-import type { BrokerId, PartitionName, TopicName } from "../../broker/state.ts"
+import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import type { Result } from "../../zookeeper/index.ts"
 import type { ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
 import { handleAlterPartitionRead, handleAlterPartitionWrite } from "./alter-partition.ts"
 import { sendPartitionStates } from "./announcements.ts"
-import { markFinished } from "./assignments.ts"
+import { overlookCompletion } from "./assignments.ts"
 import { enqueue, failsAt, startTask } from "./event-queue.ts"
 import { handleReadResult } from "./event-results.ts"
 import { continueWork } from "./next-work.ts"
 import { readResults } from "./read-results.ts"
 import { handleAssignmentWrite, handleReassignmentWrite } from "./reassignment-results.ts"
-import { targetsOf } from "./reassignment-start.ts"
 import type { AlterPartitionRequest, Controller, ControllerTask, Transition } from "./state.ts"
 import {
   keepUnsentRequests,
@@ -20,6 +18,8 @@ import {
   partitionsForLeaderOnly,
   recognisesOwnCreation,
 } from "./task-results.variants.ts"
+import { forgetTopic } from "./topic-removal.ts"
+import { resumeElections } from "./unelected.ts"
 import { writesUnfenced } from "./zookeeper-operations.ts"
 
 /**
@@ -55,8 +55,10 @@ export function handleTaskResult(
   else if (task.kind === "listing") {
     if (Object.keys(task.remaining).length === 0) enqueue(kafka, draft, me, "requestedReassignments")
     continueWork(kafka, draft, me)
-  } else if (task.kind === "deleting") handleTopicRemoval(kafka, draft, me, task.topic)
-  else handleReassignmentResult(kafka, draft, me, task, results)
+  } else if (task.kind === "deleting") {
+    forgetTopic(kafka, draft, me, task.topic)
+    continueWork(kafka, draft, me)
+  } else handleReassignmentResult(kafka, draft, me, task, results)
   return true
 }
 
@@ -106,8 +108,11 @@ function handleStateWrites(
     controller,
     transitions.filter((_, index) => !results[index]?.ok),
   )
-  for (const { partition, next, expected } of written)
+  for (const { partition, next, expected } of written) {
     controller.states[partition] = { ...next, version: expected === null ? 0 : expected + 1 }
+    if (next.leader !== null) resumeElections(controller, (other) => other === partition)
+    overlookCompletion(kafka, controller, partition)
+  }
   sendPartitionStates(
     draft,
     me,
@@ -147,26 +152,3 @@ const partitionsLeftBy = (
         broker !== undefined && states[partition]?.leader !== broker && !next.isr.includes(broker),
     )
     .map(({ partition }) => partition)
-
-/** The topic is gone from ZooKeeper, removed by this write or by an earlier one whose response was lost. */
-function handleTopicRemoval(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, topic: TopicName): void {
-  const controller = draft.controllers[me]
-  if (!controller) return
-  const topicId = controller.topics[topic]?.topicId
-  if (topicId !== undefined) draft.history.deletedTopicIds.push(topicId)
-  for (const partition of Object.keys(controller.states))
-    if (topicOf(partition) === topic) delete controller.states[partition]
-  controller.notCreated &&= controller.notCreated.filter((partition) => topicOf(partition) !== topic)
-  for (const partition of Object.keys(controller.unseenWrites ?? {}))
-    if (topicOf(partition) === topic) delete controller.unseenWrites?.[partition]
-  for (const [partition, target] of Object.entries(targetsOf(controller))) {
-    if (topicOf(partition) !== topic) continue
-    markFinished(kafka, controller, partition, target)
-    delete controller.reassignments[partition]
-  }
-  if (kafka.behaviour.uncleanElection === "off")
-    controller.uncleanTopics &&= controller.uncleanTopics.filter((other) => other !== topic)
-  delete controller.topics[topic]
-  delete controller.deletions[topic]
-  continueWork(kafka, draft, me)
-}

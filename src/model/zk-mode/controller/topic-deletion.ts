@@ -9,7 +9,8 @@ import { sendStopReplica, sendUpdateMetadata } from "./control-requests.ts"
 import { enqueue } from "./event-queue.ts"
 import type { Controller } from "./state.ts"
 
-const hostsOf = (controller: Draft<Controller>, topic: TopicName): BrokerId[] =>
+/** The brokers that have a replica of a topic. */
+export const hostsOf = (controller: Draft<Controller>, topic: TopicName): BrokerId[] =>
   [...new Set(controller.topics[topic]?.assignment.flat() ?? [])].sort((a, b) => a - b)
 
 const hasReassignment = ({ reassignments }: Draft<Controller>, topic: TopicName): boolean =>
@@ -18,22 +19,23 @@ const hasReassignment = ({ reassignments }: Draft<Controller>, topic: TopicName)
 /**
  * Continues all topic deletions. The controller tells all brokers that the topic is gone, and asks the live replicas to
  * delete their logs, again if their broker has restarted. A dead replica holds the deletion up. A topic with a
- * partition that is being reassigned waits. With `ifAllLive`, as at a new controller, a deletion does not start while
+ * partition that is being reassigned waits, unless it is `released`. With `ifAllLive`, as at a new controller, a deletion does not start while
  * any of its brokers is dead (TopicDeletionManager, KafkaController.fetchTopicDeletionsInProgress).
  */
 export function resumeDeletions(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
   me: BrokerId,
-  start: "always" | "ifAllLive" = "always",
+  { ifAllLive = false, released = [] }: { readonly ifAllLive?: boolean; readonly released?: readonly TopicName[] } = {},
 ): void {
   const controller = draft.controllers[me]
   if (!controller) return
   const live = liveBrokers(controller)
   for (const topic of Object.keys(controller.deletions).sort()) {
-    if (hasReassignment(controller, topic) && !deletesInReassignment(kafka.behaviour)) continue
+    const isHeld = controller.deletions[topic] === null && hasReassignment(controller, topic)
+    if (isHeld && !overridesReassignment(kafka.behaviour, released.includes(topic))) continue
     const hosts = hostsOf(controller, topic)
-    if (start === "ifAllLive" && !hosts.every((broker) => live.includes(broker))) continue
+    if (ifAllLive && !hosts.every((broker) => live.includes(broker))) continue
     const remaining = controller.deletions[topic] ?? hosts
     controller.deletions[topic] = skipsDeadBrokers(kafka.behaviour)
       ? remaining.filter((broker) => live.includes(broker))
@@ -74,6 +76,10 @@ const hostsStateless = (controller: Draft<Controller>, topic: TopicName, broker:
     (replicas, index) => replicas.includes(broker) && controller.states[partitionName(topic, index)] === undefined,
   ) ?? false
 
+/** The start of a broker, and the end of any reassignment of the topic, release its deletion (resumeDeletionForTopics). */
+const overridesReassignment = (behaviour: ZkBehaviour, isReleased: boolean): boolean =>
+  deletesInReassignment(behaviour) || (isReleased && behaviour.deletionInReassignment === "waitsForStart")
+
 /** A wrong model: a deletion does not wait for dead brokers. */
 const skipsDeadBrokers = ({ topicDeletion }: ZkBehaviour): boolean => topicDeletion === "liveReplicas"
 
@@ -81,5 +87,5 @@ const skipsDeadBrokers = ({ topicDeletion }: ZkBehaviour): boolean => topicDelet
 const failsWithoutState = ({ statelessReplicas }: ZkBehaviour): boolean => statelessReplicas === "stuck"
 
 /** A fix that no release has: a deletion does not wait for a reassignment, which then goes no further. */
-const deletesInReassignment = ({ deletionInReassignment }: ZkBehaviour): boolean =>
+export const deletesInReassignment = ({ deletionInReassignment }: ZkBehaviour): boolean =>
   deletionInReassignment === "proceeds"

@@ -30,7 +30,7 @@ function transition(
 ): Transition | null {
   const stored = controller.states[partition]
   if (!stored) {
-    if (controller.notCreated?.includes(partition)) return null
+    if (controller.notCreated?.includes(partition) || controller.unelected?.[partition]) return null
     const first = firstElection(assignment, (broker) => isEligible(controller, broker))
     if (first === null) return null
     return { partition, next: { ...first, leaderEpoch: 0, controllerEpoch: controller.epoch }, expected: null }
@@ -59,6 +59,15 @@ export function stateInNewEpoch(
   return { leader: after.leader, isr: [...after.isr], leaderEpoch, controllerEpoch: controller.epoch }
 }
 
+/** The leader and ISR after some replicas have gone offline. The last member of the ISR always stays. */
+export function withoutReplicas({ leader, isr }: LeaderAndIsr, replicas: readonly BrokerId[]): LeaderAndIsr {
+  const staying = isr.filter((broker) => !replicas.includes(broker))
+  return {
+    leader: leader !== null && replicas.includes(leader) ? null : leader,
+    isr: staying.length > 0 ? staying : isr.slice(-1),
+  }
+}
+
 /** The leader and ISR of a partition without the brokers that are dead or shutting down. */
 function nextLeaderAndIsr(
   kafka: ZkKafka,
@@ -69,9 +78,10 @@ function nextLeaderAndIsr(
 ): LeaderAndIsr {
   const { leader, isr } = stored
   const isLive = (broker: BrokerId) => controller.live[broker] !== undefined
+  const leaving = controller.leaving?.broker
+  if (controller.unelected?.[partition]) return withoutReplicas(stored, leaving === undefined ? [] : [leaving])
   if (leader === null || !isLive(leader)) return withoutDeadLeader(kafka, controller, partition, stored, assignment)
   const staying = isr.filter((broker) => stays(controller, broker))
-  const leaving = controller.leaving?.broker
   if (leader !== leaving) return { leader, isr: staying.filter((broker) => broker !== leaving) }
   const isStopping = (broker: BrokerId) => controller.shuttingDown.includes(broker)
   return controlledShutdownElection(assignment, isr.filter(isLive), isLive, isStopping) ?? { leader, isr: staying }

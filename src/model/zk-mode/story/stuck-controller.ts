@@ -94,5 +94,7 @@ function topicBeliefs(controller: Controller, metadata: StoredMetadata, where: W
     [controller.notCreated?.includes(partition), `believes that it has failed to create ${partition}`],
     [isMoving && !(partition in controller.reassignments), "does not work on the reassignment"],
     [controller.reassignments[partition]?.kind === "waiting", "waits for the new replicas to join the ISR"],
+    [controller.reassignments[partition]?.kind === "stalled", "does not check the reassignment until the ISR changes"],
+    [controller.unelected?.[partition], "has not tried an election since the reassignment"],
   )
 }

@@ -89,6 +89,8 @@ export function zooKeeperClientActions(kafka: ZkKafka, ensemble: Ensemble): Acti
       "kafka.reassignment",
       "kafka.reassignment-replacement",
       "kafka.reassignment-end",
+      "kafka.leaderless-reassignment",
+      "kafka.end-at-election",
       "kafka.reassignment-epoch",
       "kafka.reassignment-node",
       "kafka.failed-reassignment",

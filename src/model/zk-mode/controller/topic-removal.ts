@@ -1,0 +1,38 @@
+import type { Draft } from "immer"
+import { topicOf } from "../../broker/names.ts"
+import type { BrokerId, PartitionName, TopicName } from "../../broker/state.ts"
+import type { ZkKafka } from "../kafka.ts"
+import type { ClusterState } from "../state.ts"
+import { markFinished } from "./assignments.ts"
+import { targetsOf } from "./reassignment-start.ts"
+import { deletesInReassignment } from "./topic-deletion.ts"
+import { resumeElections } from "./unelected.ts"
+
+/**
+ * The topic is gone from ZooKeeper, removed by the last write or by an earlier one whose response was lost. The controller forgets
+ * it, except that its partitions still count as being reassigned (ControllerContext.removeTopic).
+ */
+export function forgetTopic(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, topic: TopicName): void {
+  const controller = draft.controllers[me]
+  if (!controller) return
+  const topicId = controller.topics[topic]?.topicId
+  if (topicId !== undefined) draft.history.deletedTopicIds.push(topicId)
+  const isOfTopic = (partition: PartitionName): boolean => topicOf(partition) === topic
+  for (const [partition, target] of Object.entries(targetsOf(controller))) {
+    if (!isOfTopic(partition)) continue
+    markFinished(kafka, controller, partition, target)
+    if (deletesInReassignment(kafka.behaviour)) delete controller.reassignments[partition]
+    else controller.reassignments[partition] = { kind: "stalled" }
+  }
+  for (const partition of kafka.partitions.filter(isOfTopic)) {
+    delete controller.states[partition]
+    delete controller.unseenWrites?.[partition]
+  }
+  resumeElections(controller, isOfTopic)
+  controller.notCreated &&= controller.notCreated.filter((partition) => !isOfTopic(partition))
+  if (kafka.behaviour.uncleanElection === "off")
+    controller.uncleanTopics &&= controller.uncleanTopics.filter((other) => other !== topic)
+  delete controller.settingsVersions?.[topic]
+  delete controller.topics[topic]
+  delete controller.deletions[topic]
+}

@@ -1,0 +1,35 @@
+import type { Draft } from "immer"
+import type { PartitionName } from "../../broker/state.ts"
+import type { ZkKafka } from "../kafka.ts"
+import type { Controller } from "./state.ts"
+
+/**
+ * The controller tries to elect missing leaders only at some events, and a reassignment is none of them
+ * (PartitionStateMachine.triggerOnlinePartitionStateChange).
+ */
+
+type PartitionState = NonNullable<Controller["unelected"]>[PartitionName]
+
+/** A reassignment has changed a partition that has no leader now. Its election waits. */
+export function postponeElection(
+  kafka: ZkKafka,
+  controller: Draft<Controller>,
+  partition: PartitionName,
+  state: PartitionState,
+): void {
+  if (!electsAtOnce(kafka)) controller.unelected = { [partition]: state, ...controller.unelected }
+}
+
+/** Ends the wait of some partitions. Without a condition it ends that of all, as the failure of a replica does. */
+export function resumeElections(
+  controller: Draft<Controller>,
+  isDue: (partition: PartitionName, state: PartitionState) => boolean = () => true,
+): void {
+  if (!controller.unelected) return
+  const left = Object.entries(controller.unelected).filter(([partition, state]) => !isDue(partition, state))
+  if (left.length > 0) controller.unelected = Object.fromEntries(left)
+  else delete controller.unelected
+}
+
+/** A fix that no release has: the controller tries an election after each change of a partition without a leader. */
+const electsAtOnce = ({ behaviour }: ZkKafka): boolean => behaviour.leaderlessReassignment === "elects"

@@ -83,7 +83,7 @@ steps:
       controllers.1.states.orders-0.leaderEpoch: 0 → 1
       controllers.1.states.orders-0.version: 0 → 1
       history.zkCompacted: 1000019 → 1000021
-  - action: ReassignReplica # 4
+  - action: ReassignReplica # 3
     choice: { broker: 1, partition: orders-0, from: 2, to: 1 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders.data.assignment: "[[2]] → [[1, 2]]"
@@ -118,7 +118,7 @@ steps:
       controllers.1.unelected: "absent → {orders-0: offline}"
       history.zkCompacted: 1000021 → 1000023
       history.reassigned.orders-0: "absent → {topicId: 1, asked: [[1]], added: [1]}"
-  - action: DeleteTopic # 5
+  - action: DeleteTopic # 4
     choice: { broker: 1, topic: orders }
     changes:
       servers.1.snapshot.nodes./admin/delete_topics.pzxid: 1000005 → 1000024
@@ -134,7 +134,7 @@ steps:
       budgets.topicsDeleted: 2 → 1
       controllers.1.deletions: "{} → {orders: none}"
       history.zkCompacted: 1000023 → 1000024
-  - action: RestartBroker # 3
+  - action: RestartBroker # 5
     choice: { broker: 2 }
     changes:
       zkClients.broker2.alive: false → true

@@ -50,7 +50,7 @@ export function twinOf(cluster: ClusterShape, partitions: number, rules: Rules):
   }
   const plain = zk.clusterConfig.parse({
     ...common,
-    kafka: { ...kafka, altersUncleanElection: true },
+    kafka: { ...kafka, altersUncleanElection: true, removesReplicasOneByOne: true },
     zookeeper: { servers: quorum },
     budgets: { ...zk.noBudgets, ...oneOfEach, serverCrashes: 1, serverDiskLosses: 1 },
   })

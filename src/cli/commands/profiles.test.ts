@@ -30,7 +30,15 @@ test("profiles NAME tells what ended each rule", () => {
   expect(run("profiles", "lamp-1.0").out).toContain("    repair=off until 2.0.0 (LAMP-1)")
   expect(JSON.parse(run("profiles", "lamp-2.0", "--json").out)).toEqual({
     profiles: [
-      { name: "lamp-2.0", system: "lamp", version: "2.0.0", about: "It is repaired.", choices: {}, leftOut: [] },
+      {
+        name: "lamp-2.0",
+        system: "lamp",
+        version: "2.0.0",
+        about: "It is repaired.",
+        choices: {},
+        leftOut: [],
+        tapes: [],
+      },
     ],
   })
   expect(run("profiles", "lamp-3").err).toContain(

@@ -8,6 +8,7 @@ import { wrapped } from "../../trace/text.ts"
 import type { Context } from "../context.ts"
 import { parse } from "../input/arguments.ts"
 import { type Io, paintFor } from "../io.ts"
+import { type Backing, backingLines, backingText, type TapesOf, tapesBacking } from "./profile-tapes.ts"
 import { hiddenText } from "./rules.ts"
 
 export const profilesHelp = `quorate profiles [NAME…]
@@ -15,6 +16,8 @@ export const profilesHelp = `quorate profiles [NAME…]
 Lists the versions of Kafka and ZooKeeper whose rules a scenario can use: each rule, and what it was in which versions.
 With a NAME: all rules of that version, and what ended each. Then the known bugs and differences of that release that
 the profile does not have.
+
+Both say which profiles a tape backs. A tape is a recorded run of real servers, with which the model is compared.
 
 Any command with --set can use a version. Rules that the scenario or another --set gives stay as they are.
 
@@ -34,12 +37,13 @@ export function profiles(args: readonly string[], { io, root, systems, help }: C
   const names = [...new Set(all.map(({ name }) => name))]
   if (unknown !== undefined) throw new QuorateError("USAGE", `profiles: ${unknownProfile(unknown, names)}`)
   const chosen = positionals.length === 0 ? all : all.filter(({ name }) => positionals.includes(name))
+  const tapesOf = tapesBacking(root, systems)
   if (values.json !== true && positionals.length === 0) {
-    for (const line of overview(chosen, systems, io)) io.out(line)
+    for (const line of overview(chosen, tapesOf, systems, io)) io.out(line)
     return 0
   }
   const leftOut = leftOutOf(root, systems)
-  const complete = chosen.map((profile) => ({ ...profile, leftOut: leftOut(profile) }))
+  const complete = chosen.map((profile) => ({ ...profile, leftOut: leftOut(profile), tapes: tapesOf(profile) }))
   if (values.json === true) io.out(JSON.stringify({ profiles: complete }, null, 2))
   else
     for (const line of complete.flatMap((one) => [...whole(one, all, io), ...notInDefault(one, all, systems, io)]))
@@ -50,15 +54,17 @@ export function profiles(args: readonly string[], { io, root, systems, help }: C
 /** A version with what its release does that the model does not. */
 interface Complete extends Profile {
   readonly leftOut: readonly LeftOut[]
+  readonly tapes: readonly Backing[]
 }
 
 function whole(profile: Complete, all: readonly Profile[], io: Io): readonly string[] {
-  const { name, system, version, about, choices, leftOut } = profile
+  const { name, system, version, about, choices, leftOut, tapes } = profile
   const { strong } = paintFor(io)
   const isOneOfSeveral = all.some((other) => other.name === name && other.system !== system)
   return [
     `${strong(name)}, as ${version}${isOneOfSeveral ? `, for the model ${system}` : ""}`,
     ...wrapped(about, io.width, "  "),
+    ...wrapped(backingText(tapes), io.width, "  "),
     ...Object.entries(choices).flatMap(([id, { is, until, see }]) =>
       wrapped(`${id}=${is}${until === undefined ? "" : ` until ${until}`} (${see})`, io.width, "    ", "      "),
     ),
@@ -94,7 +100,7 @@ const foundAt = ({ rule, choice }: LeftOut): string =>
         .join(", ")
 
 /** Every rule that some version has differently: each of its values, and the versions with it. */
-function overview(all: readonly Profile[], systems: readonly System[], io: Io): readonly string[] {
+function overview(all: readonly Profile[], tapesOf: TapesOf, systems: readonly System[], io: Io): readonly string[] {
   const { strong } = paintFor(io)
   const rulesOf = new Map(systems.map((system) => [system.name, profileChoices(system)]))
   const rules = new Map([...rulesOf.values()].flat().map((rule) => [rule.id, rule]))
@@ -112,6 +118,8 @@ function overview(all: readonly Profile[], systems: readonly System[], io: Io): 
       const history = values.toReversed().filter((value) => having(value).length > 0)
       return [strong(id), ...columns(history.map((value) => [`  ${value}`, having(value).join(", ")]))]
     }),
+    "",
+    ...backingLines(all, tapesOf),
     "",
     `${new Set(all.map(({ name }) => name)).size} versions. To see all rules of one, and what ended each: ${io.program} profiles NAME`,
   ]

@@ -42,6 +42,10 @@ export function parseTape(text: string, file: string): Tape {
   return { ...head, rounds }
 }
 
+/** The first line of a tape of any format, as far as a schema describes it. */
+export const readHead = <T>(file: string, schema: z.ZodType<T>): T =>
+  parsed(schema, readText(file, bytesMax).split("\n", 1)[0] ?? "", refuseAt(file, 1))
+
 function parsed<T>(schema: z.ZodType<T>, line: string, refuse: Refuse): T {
   const checked = check(schema, jsonIn(line, refuse))
   if (checked.ok) return checked.value

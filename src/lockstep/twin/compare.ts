@@ -35,11 +35,11 @@ function differenceIn({ rounds }: Tape, { topic, scene: { round, index }, follow
   ]
 }
 
-/** The model of some topic must lock out each broker that Kafka newly locks out. */
+/** The model of some topic must lock out each broker that Kafka locks out. */
 const unexplainedLockOuts = ({ rounds }: Tape, results: readonly Result[]): readonly Difference[] =>
   rounds.flatMap((round, index): readonly Difference[] => {
     const { lockedOut = [] } = round
-    if (lockedOut.every((broker) => rounds[index - 1]?.lockedOut?.includes(broker))) return []
+    if (lockedOut.length === 0) return []
     const locksOut = results.flatMap(({ scene, followed }) => (scene.index === index ? (followed?.locksOut ?? []) : []))
     if (lockedOut.every((broker) => locksOut.includes(broker))) return []
     const [real, model] = [{ lockedOut }, { lockedOut: [...new Set(locksOut)] }]

@@ -7,6 +7,7 @@ import {
   type PartitionName,
   partitionName,
 } from "../../model/broker/index.ts"
+import { isUp } from "../../model/broker/liveness.ts"
 import type { AdminRequest, Answered } from "../../model/broker/requests.ts"
 import { send } from "../../model/network/channels.ts"
 import { linkName } from "../../model/network/state.ts"
@@ -48,7 +49,7 @@ function withPlacement(twin: Twin, state: DataPlane, request: AdminRequest, { af
 
 /** Client 1 sends one record to a broker. Its own actions must not run, so that the response stays in its channel. */
 export function sendRecord(state: DataPlane, partition: PartitionName, leader: BrokerId | null, write: Write): Sent {
-  if (leader === null) return { state, answerAt: () => "NO_LEADER" }
+  if (leader === null || !isUp(state, leader)) return { state, answerAt: () => "NO_LEADER" }
   const [client, broker] = [clientProcess(1), brokerProcess(leader)]
   const back = linkName(broker, client)
   const { record: value, acks } = write

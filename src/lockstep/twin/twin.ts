@@ -8,6 +8,7 @@ import { override, parseOverride } from "../../spec/overrides.ts"
 import type { Metadata } from "../../survive/cluster.ts"
 import { profileOf, withRulesOf } from "../../survive/release.ts"
 import { type Trial, trial } from "../../survive/runs/trial.ts"
+import { systemOf } from "../tape/stored.ts"
 import type { ClusterShape } from "../tape/tape.ts"
 import type { Viewed } from "./view.ts"
 
@@ -67,9 +68,6 @@ const administering =
   <C, S>(config: C, administer: (config: C, state: S, topic: string, request: AdminRequest) => Answered<S>) =>
   (state: DataPlane, request: AdminRequest): Answered<DataPlane> =>
     administer(config, state as S, modelTopic, request) as unknown as Answered<DataPlane>
-
-/** The model that has a mode. */
-export const systemOf = (mode: ClusterShape["mode"]): "kraft" | "cluster" => (mode === "kraft" ? "kraft" : "cluster")
 
 function withRules<C>(cluster: ClusterShape, { profile = cluster.release, set = [] }: Rules, config: C): C {
   const name = systemOf(cluster.mode)

@@ -31,7 +31,7 @@ export const errorName = (error: string): string => (error === "NOT_LEADER" ? "N
 const metadataOf = ({ mode }: Viewed, state: DataPlane): StoredMetadata =>
   mode === "kraft" ? metadataInLog(state as KraftCluster) : metadataInZooKeeper(state as ClusterState)
 
-/** What a tape would show of a topic. Undefined if there is no such topic. */
+/** What a tape would show of a topic. Undefined if there is no such topic, or if it is marked for deletion. */
 export function partitionViews(
   viewed: Viewed,
   state: DataPlane,
@@ -39,6 +39,7 @@ export function partitionViews(
   paused: readonly BrokerId[] = [],
 ): readonly PartitionView[] | undefined {
   const { topics, partitions } = metadataOf(viewed, state)
+  if (topics[topic]?.isBeingDeleted) return undefined
   const answers = (broker: BrokerId): boolean => isUp(state, broker) && !paused.includes(broker)
   return topics[topic]?.assignment.map((replicas, index): PartitionView => {
     const partition = partitionName(topic, index)

@@ -1,0 +1,36 @@
+import { existsSync, readdirSync } from "node:fs"
+import { join } from "node:path"
+import { z } from "zod"
+import { readHead } from "./read.ts"
+import type { ClusterShape } from "./tape.ts"
+
+/** A tape that the package keeps. The tests compare the model with it. */
+export interface StoredTape {
+  /** Its path in `spec/tapes`. */
+  readonly name: string
+  readonly file: string
+  readonly release: string
+  /** The model that follows it. */
+  readonly system: "kraft" | "cluster" | "zookeeper"
+}
+
+/** A tape of ZooKeeper alone has no mode. */
+const head = z.object({
+  cluster: z.object({ release: z.string(), mode: z.enum(["kraft", "zookeeper"]).optional() }),
+})
+
+/** The model that has a mode of Kafka. */
+export const systemOf = (mode: ClusterShape["mode"]): "kraft" | "cluster" => (mode === "kraft" ? "kraft" : "cluster")
+
+export function storedTapes(root: string): readonly StoredTape[] {
+  const folder = join(root, "spec", "tapes")
+  const names = existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: "utf8" }) : []
+  return names
+    .filter((name) => name.endsWith(".jsonl"))
+    .sort()
+    .map((name) => {
+      const file = join(folder, name)
+      const { release, mode } = readHead(file, head).cluster
+      return { name, file, release, system: mode === undefined ? "zookeeper" : systemOf(mode) }
+    })
+}

@@ -9,7 +9,7 @@ import type { Cluster } from "./cluster.ts"
 
 type SystemName = "cluster" | "kraft" | "zookeeper"
 
-function systemCalled(name: SystemName): System {
+export function systemCalled(name: SystemName): System {
   const system = systems.find((one) => one.name === name)
   invariant(system, `no system ${name}`)
   return system
@@ -35,7 +35,10 @@ export const uncleanByDefault = ({ kafka }: NonNullable<Cluster["profiles"]>, { 
   rulesOf(kind === "kraft" ? "kraft" : "cluster", kafka).some((rule) => isUnclean(rule) && rule.value === "on")
 
 /** A configuration of the model with the rules of the versions that a cluster runs. */
-export function withRulesOf<C>({ profiles = {}, metadata }: Pick<Cluster, "profiles" | "metadata">, config: C): C {
+export function withRulesOf<C>(
+  { profiles = {}, metadata }: Pick<Cluster, "profiles"> & { readonly metadata: Pick<Cluster["metadata"], "kind"> },
+  config: C,
+): C {
   const system = metadata.kind === "kraft" ? "kraft" : "cluster"
   const ofEnsemble = metadata.kind === "kraft" ? [] : rulesOf("zookeeper", profiles.zookeeper)
   const ofKafka = rulesOf(system, profiles.kafka).filter((rule) => !isUnclean(rule))

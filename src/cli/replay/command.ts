@@ -1,11 +1,11 @@
 import { QuorateError } from "../../errors.ts"
-import { readDocument } from "../../spec/document.ts"
+import { readDocument, type SpecDocument } from "../../spec/document.ts"
 import { findTrace } from "../../trace/find-trace.ts"
 import { type Judgement, judgeTrace } from "../../trace/judge.ts"
 import { type Trace, traceFrom } from "../../trace/read.ts"
 import { wrapped } from "../../trace/text.ts"
 import type { Context } from "../context.ts"
-import { worst } from "../exit.ts"
+import { type Exit, worst } from "../exit.ts"
 import { parse } from "../input/arguments.ts"
 import { setOptions } from "../input/set-options.ts"
 import { refuseScenario } from "../input/wrong-file.ts"
@@ -17,25 +17,31 @@ import { replayHelp } from "./help.ts"
 import { markOf, outcomeOf, type Replayed, replayJson } from "./outcome.ts"
 
 /** `quorate replay TRACE…`: runs the steps of traces again, and says whether their promises are still broken. */
-export function replay(args: readonly string[], context: Context): number {
+export function replay(args: readonly string[], context: Context): Exit {
   const { io, systems, root, help } = context
   const { values, positionals } = parse("replay", args, {
     set: { type: "string", multiple: true },
+    real: { type: "boolean" },
+    release: { type: "string" },
     ...traceOptions,
     ...pictureOptions,
   })
   if (values.help === true) return help(replayHelp)
   if (positionals.length === 0) throw new QuorateError("USAGE", "replay: expected a trace file, found none")
+  const overrides = setOptions(values.set, args)
+  if (values.real === true) {
+    const trace = traceFrom(traceDocument(onlyTrace(positionals, values), context), systems, overrides, root)
+    const options = { release: values.release, isJson: values.json === true }
+    return import("./real.ts").then(({ replayReal }) => replayReal(trace, options, io))
+  }
+  if (values.release !== undefined) throw new QuorateError("USAGE", "--release: expected --real with it, found none")
   const form = printedForm(values)
   const html = pageFile(values.html)
   if ((form === "itf" || form === "svg") && positionals.length > 1)
     throw new QuorateError("USAGE", `--${form}: expected one trace, found ${positionals.length}; print each by itself`)
-  const overrides = setOptions(values.set, args)
   const say = values.json === true || form !== undefined ? io.err : io.out
   const results = positionals.map((given): Replayed => {
-    const { path, shownAs } = findTrace(given, root)
-    refuseScenario(path, root, io.program)
-    const document = { ...readDocument(path, "BAD_TRACE"), file: shownAs }
+    const document = traceDocument(given, context)
     const trace = traceFrom(document, systems, overrides, root)
     const judgement = judgeTrace(trace)
     return { trace, judgement, outcome: outcomeOf(trace, judgement, () => traceFrom(document, systems, [], root)) }
@@ -51,6 +57,20 @@ export function replay(args: readonly string[], context: Context): number {
   if (values.json === true)
     io.out(JSON.stringify(documents.length === 1 ? documents[0] : { results: documents }, null, 2))
   return worst(results.map(({ outcome }) => outcome.exitCode))
+}
+
+function traceDocument(given: string, { io, root }: Context): SpecDocument {
+  const { path, shownAs } = findTrace(given, root)
+  refuseScenario(path, root, io.program)
+  return { ...readDocument(path, "BAD_TRACE"), file: shownAs }
+}
+
+/** `--real` stages one trace, and shows the real cluster in place of the model's steps. */
+function onlyTrace([given = "", ...more]: readonly string[], values: Readonly<Record<string, unknown>>): string {
+  if (more.length > 0) throw new QuorateError("USAGE", `--real: expected one trace, found ${more.length + 1}`)
+  const stray = Object.keys({ ...traceOptions, ...pictureOptions }).find((flag) => values[flag] !== undefined)
+  if (stray === undefined) return given
+  throw new QuorateError("USAGE", `--${stray}: expected it without --real, because it shows the steps of the model`)
 }
 
 function lines({ trace, judgement, outcome }: Replayed, shown: Shown, { io }: Context): readonly string[] {

@@ -23,7 +23,18 @@ run and decide the result, so it is never undecided.
   --svg                     the same with a sequence diagram as an image, for a slide or a wiki
   --itf                     the same with the states in the format of Apalache and Quint
 
+With --real, it stages the trace on a Kafka cluster that it starts on this machine, and compares the cluster with the
+model after each event. That needs Java 17 and Maven. It first runs the events in the model, with rest after each.
+
+  reproduced         exit code 1: the real cluster shows the violation
+  cannot-be-staged   exit code 2: it names the step and the reason, and starts no server
+  differs            exit code 3: Kafka differs from the model; it names the step, and shows both sides
+
+  --real                    stage one trace on real servers; also with --set and --json
+  --release VERSION         the release of Kafka to run, such as 3.9.1; by default the one nearest to the trace
+
 Examples
 $ quorate replay KIP-101
 $ quorate replay KIP-101 --mermaid
-$ quorate replay KIP-101 --set kafka.truncation=fetch`
+$ quorate replay KIP-101 --set kafka.truncation=fetch
+$ quorate replay stale-elr-index --real`

@@ -18,6 +18,7 @@ export const surviveArguments = (args: readonly string[]) =>
     events: { type: "string" },
     all: { type: "boolean" },
     html: { type: "string" },
+    "trace-dir": { type: "string" },
     "command-config": { type: "string" },
     "allow-advertised": { type: "boolean" },
     timeout: { type: "string" },

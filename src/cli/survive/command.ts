@@ -8,6 +8,7 @@ import { inputOf, surviveArguments, type Values } from "./arguments.ts"
 import { surviveHelp } from "./help.ts"
 import { surviveLines } from "./lines.ts"
 import { survivePage } from "./page.ts"
+import { saveStories } from "./save-stories.ts"
 
 /** `quorate survive [FILE…] [URL]`: which failures stop a cluster, and which lose a record. */
 export const survive = (args: readonly string[], context: Context): Exit =>
@@ -25,6 +26,9 @@ function answer(args: readonly string[], { io, help }: Context): Exit {
 function deliver(answers: readonly Answer[], values: Values, html: string | undefined, io: Io): number {
   if (values.json === true) io.out(JSON.stringify(reportOf(answers), null, 2))
   else io.out(answers.map((one) => surviveLines(one, values.all === true, io).join("\n")).join("\n\n"))
+  const folder = values["trace-dir"]
+  if (folder !== undefined)
+    for (const line of saveStories(answers, folder, io)) (values.json === true ? io.err : io.out)(line)
   if (html !== undefined) writePages(html, answers.map(survivePage), io)
   const requirements = answers.flatMap(({ survival }) => survival.requirements)
   if (requirements.some(({ broken }) => broken !== null)) return exitCodes.violated

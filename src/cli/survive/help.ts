@@ -41,6 +41,7 @@ The cluster, where no file says it or something else is to be tried
   --events N        events of a story at most; 5 by default
   --all             print every note, setting and topic at risk
   --html FILE       also write a page with the table and each story as a picture
+  --trace-dir DIR   also write each story as a trace, which quorate replay --real stages on real servers
   --json            one JSON document on stdout
 
 The cluster comes to rest between two events. Events that overlap can do more: quorate check searches for those.

@@ -17,6 +17,8 @@ export interface Plan {
   readonly cluster: ClusterShape
   readonly cues: readonly Cue[]
   readonly symptom: Symptom
+  /** The cues again, with the races in the model decided as in some real rounds. Undefined if that loses the violation. */
+  readonly along?: (rounds: readonly Round[]) => readonly Cue[] | undefined
   /** Where the plan departs from the trace: rules, settings and steps. */
   readonly notes: readonly string[]
 }

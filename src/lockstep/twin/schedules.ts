@@ -2,9 +2,8 @@ import type { EnabledStep } from "../../engine/index.ts"
 import type { BrokerId, DataPlane } from "../../model/broker/index.ts"
 import { words } from "../../model/schedule.ts"
 import { settled } from "../../survive/runs/settle.ts"
-import type { Situation, Trail } from "../../survive/runs/trial.ts"
-import type { Twin } from "./twin.ts"
-import { controllerIn } from "./view.ts"
+import type { Situation, Trail, Trial } from "../../survive/runs/trial.ts"
+import { controllerIn, type Viewed } from "./view.ts"
 
 type Step = EnabledStep<DataPlane>
 type Steps = (step: Step) => boolean
@@ -33,7 +32,7 @@ const brokerOf = ({ choice }: Step): BrokerId | undefined => {
   return broker ?? follower
 }
 
-export function atRest(twin: Twin, from: Situation, { winner, late, never }: Schedule): Situation {
+export function atRest(twin: Trial & Viewed, from: Situation, { winner, late, never }: Schedule): Situation {
   // While nobody is the controller, the losers of the race receive nothing from ZooKeeper.
   const losesRace = (step: Step, state: DataPlane): boolean =>
     step.action === "HandleZooKeeper" &&

@@ -43,7 +43,7 @@ export function twinOf(cluster: ClusterShape, partitions: number, rules: Rules):
     const config = withRules(cluster, rules, kraft.kraftClusterConfig.parse({ ...common, kafka, budgets }))
     const administer = administering(config, kraft.administer)
     return {
-      ...trial(sizes, kraft.kraftCluster(config), kraft.metadataInLog),
+      ...trial(sizes, config, kraft.kraftCluster, kraft.metadataInLog),
       mode,
       behaviour: config.kafka,
       administer,
@@ -57,7 +57,7 @@ export function twinOf(cluster: ClusterShape, partitions: number, rules: Rules):
   })
   const config = withRules(cluster, rules, plain)
   const administer = administering(config, zk.administer)
-  return { ...trial(sizes, zk.cluster(config), zk.metadataInZooKeeper), mode, behaviour: config.kafka, administer }
+  return { ...trial(sizes, config, zk.cluster, zk.metadataInZooKeeper), mode, behaviour: config.kafka, administer }
 }
 
 const metadataOf = ({ mode, quorum }: ClusterShape): Metadata =>

@@ -1,4 +1,4 @@
-import type { ActionKind, Summary } from "../../engine/index.ts"
+import type { ActionKind, Step, Summary } from "../../engine/index.ts"
 import { take } from "../../engine/walk.ts"
 import { isUp } from "../../model/broker/liveness.ts"
 import { type DrawnArrow, together } from "../../picture/arrows.ts"
@@ -14,6 +14,16 @@ export interface Chapter {
   readonly isr: readonly number[]
   /** What a picture shows of it. Only a page needs that. */
   readonly draw: () => Scene
+  /** The run of the model up to here. Only a trace needs that. */
+  readonly retrace: () => Retraced
+}
+
+/** The steps of a model from its start state on. */
+export interface Retraced {
+  readonly trial: Trial
+  readonly steps: readonly Step[]
+  /** The real ids of the model's brokers 1, 2, … */
+  readonly brokers: readonly number[]
 }
 
 /** An event as a picture shows it. */
@@ -42,6 +52,11 @@ export function chapterOf({ replicas, trial, situation }: Before, after: Situati
     leader: leader != null && isUp(after.state, leader) ? realId(leader) : null,
     isr: isr.map(realId),
     draw: () => renumbered(sceneOf(trial, situation, after), realId),
+    retrace: () => ({
+      trial,
+      steps: trailsBetween(null, after.trail).flatMap(({ steps }) => steps),
+      brokers: trial.brokers.map(realId),
+    }),
   }
 }
 

@@ -20,6 +20,7 @@ export interface Trial {
   readonly hasZooKeeper: boolean
   /** The cluster before anything has failed. */
   readonly atRest: Situation
+  readonly config: object
   readonly model: Model<DataPlane>
   /** Finds the metadata that is committed. */
   readonly metadata: (state: DataPlane) => StoredMetadata
@@ -78,7 +79,7 @@ export function trialWith(modelled: Modelled, allowed?: Readonly<Record<string, 
   if (metadata.kind === "kraft") {
     const ofKraft = { ...noKraftBudgets, ...(allowed ?? { ...anything, controllerFailovers: plenty }) }
     const config = kraftClusterConfig.parse({ ...common, budgets: ofKraft, prompt: ["clients", "checkpoints"] })
-    return trial(modelled, kraftCluster(withRulesOf(modelled, config)), metadataInLog)
+    return trial(modelled, withRulesOf(modelled, config), kraftCluster, metadataInLog)
   }
   const { kind: _, ...zookeeper } = metadata
   const ofZooKeeper = { ...noBudgets, ...(allowed ?? { ...anything, serverCrashes: plenty }) }
@@ -88,18 +89,23 @@ export function trialWith(modelled: Modelled, allowed?: Readonly<Record<string, 
     budgets: ofZooKeeper,
     prompt: ["clients", "zookeeper", "control", "checkpoints"],
   })
-  return trial(modelled, clusterModel(withRulesOf(modelled, config)), metadataInZooKeeper)
+  return trial(modelled, withRulesOf(modelled, config), clusterModel, metadataInZooKeeper)
 }
 
 /** The one place where the type of a state is hidden. Events need only what every cluster has. */
-export const trial = <S extends DataPlane>(
-  modelled: Pick<Modelled, "replicationFactor" | "metadata">,
-  model: Model<S>,
+export function trial<C extends object, S extends DataPlane>(
+  modelled: { readonly replicationFactor: number; readonly metadata: Pick<Modelled["metadata"], "kind"> },
+  config: C,
+  modelOf: (config: C) => Model<S>,
   metadata: (state: S) => StoredMetadata,
-): Trial => ({
-  brokers: upTo(modelled.replicationFactor),
-  hasZooKeeper: modelled.metadata.kind === "zookeeper",
-  atRest: { state: initialState(model), hasQuorum: true, lagging: [], early: [], trail: null },
-  model: model as unknown as Model<DataPlane>,
-  metadata: metadata as unknown as Trial["metadata"],
-})
+): Trial {
+  const model = modelOf(config)
+  return {
+    brokers: upTo(modelled.replicationFactor),
+    hasZooKeeper: modelled.metadata.kind === "zookeeper",
+    atRest: { state: initialState(model), hasQuorum: true, lagging: [], early: [], trail: null },
+    config,
+    model: model as unknown as Model<DataPlane>,
+    metadata: metadata as unknown as Trial["metadata"],
+  }
+}

@@ -1,0 +1,123 @@
+import { unreachable } from "../../errors.ts"
+import type { Deviation } from "../../lockstep/stage/expectation.ts"
+import type { Played, Staged } from "../../lockstep/stage/perform.ts"
+import type { Cue, Plan } from "../../lockstep/stage/plan.ts"
+import type { ClusterShape, PartitionView, Request, ServerEvent } from "../../lockstep/tape/tape.ts"
+import { seenText } from "../../lockstep/twin/words.ts"
+import { partitionName } from "../../model/broker/index.ts"
+import type { Trace } from "../../trace/read.ts"
+import { counted, listed, wrapped } from "../../trace/text.ts"
+import { exitCodes } from "../exit.ts"
+import { type Io, paintFor } from "../io.ts"
+
+export const realExitCodes = {
+  reproduced: exitCodes.violated,
+  "cannot-be-staged": exitCodes.undecided,
+  differs: exitCodes.unreached,
+} as const satisfies Record<Staged["answer"], number>
+
+export const clusterText = ({ release, mode, brokers, quorum }: ClusterShape): string =>
+  `${release} with ${counted(brokers, "broker")} and ${counted(quorum, mode === "kraft" ? "KRaft controller" : "ZooKeeper server")}`
+
+function serverText({ is, role, id }: ServerEvent): string {
+  const server = `${role === "broker" ? role : "quorum server"} ${id}`
+  return is === "start-empty" ? `start ${server} with an empty disk` : `${is} ${server}`
+}
+
+function requestText(topic: string, request: Request): string {
+  const partition = partitionName(topic, ("partition" in request && request.partition) || 0)
+  switch (request.is) {
+    case "write":
+      return `write record ${request.record} to ${partition} with acks=${request.acks ?? "all"}`
+    case "reassign":
+      return `reassign ${partition} to ${request.replicas}`
+    case "cancel":
+      return `cancel the reassignment of ${partition}`
+    case "elect-preferred":
+      return `elect the preferred leader of ${partition}`
+    case "elect-unclean":
+      return `elect an unclean leader of ${partition}`
+    case "configure":
+      return request.minInsyncReplicas === undefined
+        ? `allow unclean elections for ${topic}`
+        : `set min.insync.replicas of ${topic} to ${request.minInsyncReplicas}`
+    case "add-partition":
+      return `add a partition to ${topic}`
+    default:
+      return `${request.is} the topic ${topic}`
+  }
+}
+
+export const cueText = ({ move: { server, requests } }: Cue): string =>
+  server ? serverText(server) : listed(Object.entries(requests).map((one) => requestText(...one)))
+
+function partitionText({ leader, isr, elr, replicas, adding, removing, logs }: PartitionView): string {
+  const lists = Object.entries({ ISR: isr, ELR: elr, replicas, adding, removing }).filter(([, ids]) => ids.length > 0)
+  const records = leader === null ? undefined : logs[leader]
+  const led = leader === null ? "no leader" : `leader ${leader} with ${counted(records?.length ?? 0, "record")}`
+  return [led, ...lists.map(([name, ids]) => `${name} ${ids}`)].join(", ")
+}
+
+/** An event with Kafka's answer, and below it the partitions that have changed. */
+export function roundLines({ cue, round }: Played, before: Played | undefined, io: Io): readonly string[] {
+  const errors = Object.values(round.answers ?? {}).filter((answer) => answer !== "NONE")
+  const texts = (played: Pick<Played, "round"> | undefined): readonly string[] =>
+    Object.entries(played?.round.topics ?? {}).flatMap(([topic, views]) =>
+      views.map((view, index) => `${partitionName(topic, index)}: ${partitionText(view)}`),
+    )
+  const changed = texts({ round }).filter((text) => !texts(before).includes(text))
+  const lockedOut = round.lockedOut?.map((broker) => `broker ${broker} cannot register`) ?? []
+  const head = `${cue.step === null ? "-" : `${cue.step}.`}`.padStart(5)
+  return [
+    `${head} ${[cueText(cue), ...errors].join(": ")}`,
+    ...[...changed, ...lockedOut].map((text) => paintFor(io).faint(`        ${text}`)),
+  ]
+}
+
+const deviationLines = ({ topic, fields, real, model }: Deviation): readonly string[] => [
+  `  ${topic === "" ? "The cluster" : `The topic ${topic}`} differs in ${listed(fields)}:`,
+  `    Kafka: ${seenText(real)}`,
+  `    model: ${seenText(model)}`,
+]
+
+const stepOf = (staged: Staged): number | null =>
+  staged.answer === "differs" ? staged.cue.step : staged.answer === "reproduced" ? null : staged.step
+
+function answerText(staged: Staged): readonly [verdict: string, why: string] {
+  const step = stepOf(staged)
+  const at = step === null ? "" : ` at step ${step}`
+  switch (staged.answer) {
+    case "reproduced":
+      return ["reproduced", `${staged.shown}.`]
+    case "differs":
+      return [`Kafka differs${at || " outside the steps of the trace"}`, `${cueText(staged.cue)}`]
+    case "cannot-be-staged":
+      return [`cannot be staged${at}`, staged.reason]
+    default:
+      return unreachable(staged)
+  }
+}
+
+export function answerLines(staged: Staged, io: Io): readonly string[] {
+  const { strong, bad } = paintFor(io)
+  const [verdict, why] = answerText(staged)
+  const mark = staged.answer === "reproduced" ? bad("✗") : strong("-")
+  return [
+    ...wrapped(`${mark} ${strong(verdict)}: ${why}`, io.width, "", "  "),
+    ...(staged.answer === "differs" ? staged.deviations.flatMap(deviationLines) : []),
+  ]
+}
+
+/** What `replay --real --json` prints. */
+export const realJson = (trace: Trace, plan: Plan | undefined, played: readonly Played[], staged: Staged) => ({
+  verdict: staged.answer,
+  trace: trace.file,
+  model: trace.system.name,
+  property: trace.property.name,
+  cluster: plan?.cluster ?? null,
+  notes: [...trace.notes, ...(plan?.notes ?? [])],
+  step: stepOf(staged),
+  says: answerText(staged).join(": "),
+  differences: staged.answer === "differs" ? staged.deviations : [],
+  rounds: played.map(({ cue, round }) => ({ step: cue.step, ...round })),
+})

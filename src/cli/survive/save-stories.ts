@@ -1,0 +1,47 @@
+import type { Chapter } from "../../survive/runs/chapter.ts"
+import { type Ending, storyTrace } from "../../survive/story-trace.ts"
+import type { Answer } from "../../survive/survive.ts"
+import { wrapped } from "../../trace/text.ts"
+import { saveTrace } from "../../trace/write.ts"
+import type { Io } from "../io.ts"
+import { commandLine } from "../print/command-line.ts"
+import { lossText } from "./stories.ts"
+
+interface Told {
+  readonly title: string
+  readonly story: readonly Chapter[] | null
+  readonly ending: Ending
+}
+
+function storiesOf({ title, survival: { losses, events, requirements } }: Answer): readonly Told[] {
+  const of = title === "" ? "" : `${title}: `
+  return [
+    ...losses.map((loss): Told => ({ title: `${of}${lossText(loss, events)}`, story: loss.story, ending: "records" })),
+    ...requirements.map(
+      ({ requires, story, broken }): Told => ({
+        title: `${of}Does not survive ${requires}`,
+        story,
+        ending: broken === "records" ? "records" : "writes",
+      }),
+    ),
+  ]
+}
+
+/** Writes each story as a trace into a folder. Returns lines with the commands that stage them. */
+export function saveStories(answers: readonly Answer[], folder: string, { program, width }: Io): readonly string[] {
+  const staging = (path: string): string => commandLine(program, "replay", path, "--real")
+  const lines = answers.flatMap(storiesOf).flatMap(({ title, story, ending }) => {
+    if (story === null) return []
+    const trace = storyTrace(story, ending)
+    const command =
+      trace === undefined
+        ? "It has no trace, because it needs a slow replica or lost metadata."
+        : staging(saveTrace(trace, folder, staging))
+    return [...wrapped(`${title}:`, width, "  "), `    ${command}`]
+  })
+  return [
+    "",
+    lines.length === 0 ? "There is no story to write as a trace." : "To stage a story on real servers:",
+    ...lines,
+  ]
+}

@@ -1,0 +1,71 @@
+import { upTo } from "../../model/up-to.ts"
+import { judgeTrace } from "../../trace/judge.ts"
+import type { Trace } from "../../trace/read.ts"
+import { stepText } from "../../trace/steps.ts"
+import { timingObstacle } from "./blame.ts"
+import { type OutsideEvent, outsideEvents, withOneController } from "./events.ts"
+import { whyNoMove } from "./moves.ts"
+import { departureNotes, lackedBy, leftOutNotes } from "./notes.ts"
+import { type Obstacle, obstacle, type Plan } from "./plan.ts"
+import { type Rehearsal, rehearse } from "./rehearse.ts"
+import { releaseFor } from "./releases.ts"
+import { hasOneController, type KafkaConfig, type Setting, settingFor } from "./setting.ts"
+import { unplayable } from "./statuses.ts"
+
+/**
+ * Turns a trace into moves for real servers, and tries them in the model. It starts no server. Without `release`, it takes the
+ * release that is nearest to the trace.
+ */
+export function planOf(trace: Trace, release?: string): Plan | Obstacle {
+  const { system, property } = trace
+  if (system.name !== "kraft" && system.name !== "cluster")
+    return obstacle(null, `Only traces of the models kraft and cluster can be staged. This one is of ${system.name}.`)
+  const chosen = releaseFor(trace, release)
+  const judgement = judgeTrace(trace)
+  if (judgement.kind === "refused")
+    return obstacle(
+      judgement.refusal.index + 1,
+      `The model refuses ${stepText(judgement.refusal.step)}: ${judgement.refusal.why}.`,
+    )
+  if (!("step" in judgement)) return obstacle(null, `In the model, these steps do not show ${property.name}.`)
+  const leftOut = "leftOut" in judgement ? judgement.leftOut[0] : undefined
+  if (leftOut !== undefined)
+    return obstacle(leftOut.index + 1, `With --set, the model refuses ${stepText(leftOut.step)}.`)
+  const events = eventsOf(trace, judgement.step)
+  const impossible = events.map(impossibility).find((found) => found !== undefined)
+  return impossible ?? planIn(trace, settingFor(trace, chosen), events, judgement.step)
+}
+
+function eventsOf(trace: Trace, length: number): readonly OutsideEvent[] {
+  const config = trace.config as KafkaConfig
+  const events = outsideEvents(trace, trace.data.steps.slice(0, length))
+  return hasOneController(config) ? withOneController(events, upTo(config.kafka.brokers)) : events
+}
+
+function impossibility(event: OutsideEvent): Obstacle | undefined {
+  const why = whyNoMove(event)
+  return why === undefined ? undefined : obstacle(event.step, `${stepText(event)} ${why}.`)
+}
+
+function planIn(trace: Trace, setting: Setting, events: readonly OutsideEvent[], length: number): Plan | Obstacle {
+  const rehearsal = rehearse(setting, events)
+  const { cues, symptom, leftOut } = rehearsal
+  if (symptom === undefined) return whyNotShown(trace, setting, rehearsal, length)
+  return (
+    unplayable(setting.cluster, cues) ?? {
+      ...{ cluster: setting.cluster, cues, symptom },
+      along(rounds) {
+        const again = rehearse(setting, events, rounds)
+        return again.symptom && again.cues
+      },
+      notes: [...departureNotes(trace, setting), ...leftOutNotes(leftOut)],
+    }
+  )
+}
+
+function whyNotShown(trace: Trace, setting: Setting, { broken, leftOut }: Rehearsal, length: number): Obstacle {
+  const last = length === 0 ? null : length
+  if (broken !== undefined)
+    return obstacle(last, `The model shows ${broken}, but a client of the real cluster cannot see that.`)
+  return timingObstacle(trace, length) ?? obstacle(leftOut[0]?.step ?? last, lackedBy(trace, setting))
+}

@@ -1,0 +1,86 @@
+import { heal } from "../../engine/healing.ts"
+import type { Property, Where } from "../../engine/index.ts"
+import { enabledOf } from "../../engine/walk.ts"
+import type { DataPlane } from "../../model/broker/index.ts"
+import { crash } from "../../survive/runs/processes.ts"
+import type { Situation } from "../../survive/runs/trial.ts"
+import { brokenAt } from "../../trace/judge.ts"
+import type { Round } from "../tape/tape.ts"
+import { enact, expectedRounds, opening, type Progress } from "./enact.ts"
+import type { OutsideEvent } from "./events.ts"
+import type { Symptom } from "./plan.ts"
+import type { Setting } from "./setting.ts"
+import { symptoms } from "./symptoms.ts"
+
+/** Some events in the model, with rest after each. */
+export interface Rehearsal extends Progress {
+  /** The events that were not possible at rest. */
+  readonly leftOut: readonly OutsideEvent[]
+  /** The promise that was broken at rest, if any. */
+  readonly broken?: string
+  /** Set once a client can see that. No event follows then. */
+  readonly symptom?: Symptom
+}
+
+const healingStepsMax = 5_000
+
+/**
+ * Runs events until a client can see the violation. Unless the promise is about lasting faults, the servers then start again.
+ * `real` are the rounds that a real cluster has played so far.
+ */
+export function rehearse(setting: Setting, events: readonly OutsideEvent[], real: readonly Round[] = []): Rehearsal {
+  const next = (before: Rehearsal, event: OutsideEvent): Rehearsal => afterEvent(setting, before, event, real)
+  let rehearsal = events.reduce(next, { ...opening(setting), leftOut: [] })
+  if (!setting.properties.some((one) => one.kind === "afterHealing" && one.faultsStay === true))
+    rehearsal = restarts(setting, rehearsal.situation).reduce(next, rehearsal)
+  const { state } = rehearsal.situation
+  return judged(setting, rehearsal, (property) => brokenForGood(setting, property, state), real)
+}
+
+function afterEvent(setting: Setting, before: Rehearsal, event: OutsideEvent, real: readonly Round[]): Rehearsal {
+  if (before.symptom !== undefined) return before
+  const after = enact(setting, before, event, real)
+  if (after === undefined) return { ...before, leftOut: [...before.leftOut, event] }
+  const { state } = after.situation
+  // The real cluster kills a broker that cannot register, so that is the last moment at which a client sees it.
+  const lockedOut = after.cues.at(-1)?.expected?.lockedOut ?? []
+  const whereOf = (property: Property<DataPlane>): Where | null =>
+    brokenAt(property as Property<object>, state, before.situation.state, event) ??
+    (lockedOut.length > 0 ? brokenForGood(setting, property, state) : null)
+  const now = judged(setting, { ...before, ...after }, whereOf, real)
+  return { ...now, situation: crash(setting, now.situation, lockedOut) }
+}
+
+/** The starts of all servers that are down, those of the quorum first. */
+function restarts({ model }: Setting, { state, hasQuorum }: Situation): readonly OutsideEvent[] {
+  const healing = model.actions.filter(({ kind }) => kind === "healing")
+  return [...(hasQuorum ? [] : [{ action: "RestartController", choice: { voter: 1 } }]), ...enabledOf(healing, state)]
+    .filter(({ action }) => /^Restart(Broker|Server|Controller)$/.test(action))
+    .toSorted((a, b) => Number(a.action === "RestartBroker") - Number(b.action === "RestartBroker"))
+    .map(({ action, choice }) => ({ action, choice, step: null }))
+}
+
+/** The model's own healing also lets timers fire that a staged run does not wait for. */
+function brokenForGood({ model }: Setting, property: Property<DataPlane>, state: DataPlane): Where | null {
+  if (property.kind !== "afterHealing") return null
+  const where = property.broken(state)
+  return where !== null && property.broken(heal(model, state, healingStepsMax, property).state) !== null ? where : null
+}
+
+/** Notes a broken promise, and its symptom. A client has to try a write to see that writes are refused. */
+function judged(
+  setting: Setting,
+  rehearsal: Rehearsal,
+  whereOf: (property: Property<DataPlane>) => Where | null,
+  real: readonly Round[],
+): Rehearsal {
+  return setting.properties.reduce((now, property) => {
+    const where = now.symptom === undefined ? whereOf(property) : null
+    if (where === null) return now
+    const broken = property.name
+    const write = { action: "Produce", choice: { partition: where.partition, acks: "all" }, step: null }
+    const shown = (broken === "writes-go-on" && enact(setting, now, write, real)) || now
+    const symptom = symptoms.get(broken)?.(where)
+    return symptom?.(expectedRounds(shown.cues)) ? { ...now, ...shown, broken, symptom } : { ...now, broken }
+  }, rehearsal)
+}

@@ -1,0 +1,113 @@
+import { isObject, sameData } from "../../engine/data.ts"
+import type { Property } from "../../engine/index.ts"
+import type { DataPlane } from "../../model/broker/index.ts"
+import type { AdminRequest, Answered } from "../../model/broker/requests.ts"
+import * as kraft from "../../model/kraft/index.ts"
+import * as zk from "../../model/zk-mode/index.ts"
+import { partAt } from "../../spec/check.ts"
+import { plainConfig } from "../../spec/plain-config.ts"
+import { withValue } from "../../spec/profiled-config.ts"
+import { propertiesByName } from "../../spec/system.ts"
+import { withRulesOf } from "../../survive/release.ts"
+import { type Trial, trial } from "../../survive/runs/trial.ts"
+import type { Trace } from "../../trace/read.ts"
+import type { ClusterShape } from "../tape/tape.ts"
+import type { Viewed } from "../twin/view.ts"
+
+export type KafkaConfig = kraft.KraftClusterConfig | zk.ClusterConfig
+
+/** The cluster of a trace as a real release runs it. */
+export interface Setting extends Trial, Viewed {
+  readonly cluster: ClusterShape
+  readonly config: KafkaConfig
+  readonly administer: (state: DataPlane, topic: string, request: AdminRequest) => Answered<DataPlane>
+  /** The promise of the trace, or its parts. */
+  readonly properties: readonly Property<DataPlane>[]
+  readonly departures: readonly Departure[]
+}
+
+/** A rule or a setting of the trace that the real cluster does not have. */
+export interface Departure {
+  readonly id: string
+  readonly inTrace: unknown
+  readonly inCluster: unknown
+}
+
+/** The real cluster has these as the trace does, or only steps that cannot be staged read them. */
+const kept = [
+  ...["brokers", "spareBrokers", "clients", "topics", "consumer", "remembersAcks1"].map((key) => `kafka.${key}`),
+  ...["uncleanElection", "altersUncleanElection", "autoCreateTopics"].map((key) => `kafka.${key}`),
+  ...["kraft.grain", "kraft.controllers", "kraft.spareControllers", "zookeeper.servers", "zookeeper.grain"],
+  ...["start", "budgets"],
+]
+
+/** These only say which runs a search visits. */
+const ofSearch = ["prompt", "late", "inFlight", "cutLinks", "shutdowns", "sites", "kafka.acks", "kafka.profile"]
+
+/** A failover of the one process that stands for all controllers takes these faults. */
+const forFailovers = { cuts: 100, controllerFailovers: 100 }
+
+export const modeOf = ({ system }: Pick<Trace, "system">): ClusterShape["mode"] =>
+  system.name === "kraft" ? "kraft" : "zookeeper"
+
+/** Whether one process of the model stands for all KRaft controllers. */
+export const hasOneController = (config: KafkaConfig): boolean => "kraft" in config && config.kraft.grain === "log"
+
+/** The model of a trace of Kafka, with the rules of a release and the settings of the real cluster. */
+export function settingFor(trace: Trace, release: string): Setting {
+  const own = trace.config as KafkaConfig
+  const real = configIn(trace, release)
+  const config = hasOneController(real)
+    ? ({ ...real, budgets: { ...real.budgets, ...forFailovers } } as KafkaConfig)
+    : real
+  const [mode, brokers] = [modeOf(trace), own.kafka.brokers + own.kafka.spareBrokers]
+  const { name } = trace.property
+  const all = propertiesByName(trace.system, config) as readonly Property<DataPlane>[]
+  const parts = all.filter((one) => one.kind === "afterHealing" && one.partOf?.name === name)
+  const administer = ("kraft" in config ? kraft.administer : zk.administer) as unknown as Administer
+  return {
+    ...trialIn(config),
+    ...{ mode, config, behaviour: config.kafka },
+    cluster: { release, mode, brokers, quorum: quorumOf(config) },
+    administer: (...request) => administer(config, ...request),
+    properties: parts.length > 0 ? parts : all.filter((one) => one.name === name),
+    departures: departures(own, real),
+  }
+}
+
+type Administer = (config: KafkaConfig, ...request: Parameters<Setting["administer"]>) => Answered<DataPlane>
+
+function trialIn(config: KafkaConfig): Trial {
+  const sizes = { replicationFactor: config.kafka.brokers, metadata: metadataOf(config) }
+  return "kraft" in config
+    ? trial(sizes, config, kraft.kraftCluster, kraft.metadataInLog)
+    : trial(sizes, config, zk.cluster, zk.metadataInZooKeeper)
+}
+
+const metadataOf = (config: KafkaConfig) => ({ kind: "kraft" in config ? "kraft" : "zookeeper" }) as const
+
+function quorumOf(config: KafkaConfig): number {
+  if ("zookeeper" in config) return config.zookeeper.servers
+  return hasOneController(config) ? 1 : config.kraft.controllers
+}
+
+/** The rules and settings of a trace that a real cluster of a release does not have. */
+export const departuresIn = (trace: Trace, release: string): readonly Departure[] =>
+  departures(trace.config, configIn(trace, release))
+
+function configIn(trace: Trace, release: string): KafkaConfig {
+  const written = kept.reduce<unknown>((data, id) => {
+    const value = partAt(trace.config, id.split("."))
+    return value === undefined ? data : withValue(data, id.split("."), value)
+  }, {})
+  const config = plainConfig(trace.system.config).parse(written) as KafkaConfig
+  return withRulesOf({ profiles: { kafka: release }, metadata: metadataOf(config) }, config)
+}
+
+function departures(inTrace: unknown, inCluster: unknown, id = ""): readonly Departure[] {
+  if (ofSearch.includes(id) || sameData(inTrace, inCluster)) return []
+  if (!isObject(inTrace) || !isObject(inCluster)) return [{ id, inTrace, inCluster }]
+  return Object.keys({ ...inTrace, ...inCluster }).flatMap((key) =>
+    departures(partAt(inTrace, [key]), partAt(inCluster, [key]), id === "" ? key : `${id}.${key}`),
+  )
+}

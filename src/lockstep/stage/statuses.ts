@@ -1,0 +1,25 @@
+import { hasQuorum, type Status, type Statuses, statusAfter, whyUnplayable } from "../real/playable.ts"
+import type { ClusterShape, Move } from "../tape/tape.ts"
+import { type Cue, type Obstacle, obstacle } from "./plan.ts"
+
+function statusesAfter({ brokers, quorum }: ClusterShape, moves: readonly Move[]): Statuses {
+  const statuses = { broker: Array<Status>(brokers).fill("up"), quorum: Array<Status>(quorum).fill("up") }
+  for (const { server } of moves) if (server !== undefined) statuses[server.role][server.id - 1] = statusAfter(server)
+  return statuses
+}
+
+/** Whether a client can read the metadata after some moves. With KRaft, it needs a broker for that. */
+export function canBeDescribed(cluster: ClusterShape, moves: readonly Move[]): boolean {
+  const statuses = statusesAfter(cluster, moves)
+  return hasQuorum(statuses) && (cluster.mode === "zookeeper" || statuses.broker.includes("up"))
+}
+
+/** The first cue that a real cluster cannot play. */
+export function unplayable(cluster: ClusterShape, cues: readonly Cue[]): Obstacle | undefined {
+  const moves = cues.map(({ move }) => move)
+  for (const [index, { step, move }] of cues.entries()) {
+    const why = whyUnplayable(statusesAfter(cluster, moves.slice(0, index)), move)
+    if (why !== undefined) return obstacle(step, `A real cluster cannot do this and come to rest: ${why}.`)
+  }
+  return undefined
+}

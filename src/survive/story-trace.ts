@@ -1,0 +1,40 @@
+import { enabledAmong } from "../engine/walk.ts"
+import { withValue } from "../spec/profiled-config.ts"
+import { propertiesByName } from "../spec/system.ts"
+import { baselineFor } from "../trace/baseline.ts"
+import { judgeTrace } from "../trace/judge.ts"
+import type { TraceData } from "../trace/trace.ts"
+import { systemCalled } from "./release.ts"
+import type { Chapter } from "./runs/chapter.ts"
+
+/** What the model calls each ending of a story. The first promise or notice that the steps show names the trace. */
+const endings = {
+  records: ["acknowledged-records-survive", "a-lost-disk-costs-an-acknowledged-record", "a-record-with-acks-1-is-lost"],
+  writes: ["writes-go-on"],
+} as const
+
+export type Ending = keyof typeof endings
+
+/** A story as a trace. Undefined if its ending comes from outside the model of one partition, as lost metadata does. */
+export function storyTrace(story: readonly Chapter[], ending: Ending): TraceData | undefined {
+  const run = story.at(-1)?.retrace()
+  if (run === undefined) return undefined
+  const system = systemCalled(run.trial.hasZooKeeper ? "cluster" : "kraft")
+  const config = withValue(run.trial.config, ["kafka", "remembersAcks1"], true) as TraceData["config"]
+  const model = system.model(config)
+  const properties = propertiesByName(system, config)
+  const steps = enabledAmong(model, run.steps).map(({ action, choice }) => ({ action, choice })) as TraceData["steps"]
+  const shared = { model: system.name, baseline: baselineFor(system.name, config), config, steps }
+  for (const property of endings[ending].flatMap((name) => properties.filter((one) => one.name === name))) {
+    const data = { ...shared, property: property.name, says: summary(story, run.brokers) }
+    const { kind } = judgeTrace({ data, system, config, model, property, file: "", notes: [], overrides: [] })
+    if (kind === "violated" || kind === "reached") return data
+  }
+  return undefined
+}
+
+function summary(story: readonly Chapter[], brokers: readonly number[]): string {
+  const events = story.map(({ event }) => event).join("; ")
+  const isRenamed = brokers.some((id, index) => id !== index + 1)
+  return `A story of quorate survive: ${events}${isRenamed ? `. In this trace, the brokers ${brokers.join(", ")} count from 1` : ""}`
+}

@@ -1,6 +1,9 @@
+import { cpSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
+import { systems } from "../../../properties/systems.ts"
 import { fileIn, quorate, toyRoot } from "../../../test/toy-io.ts"
+import { packageRoot } from "../../spec/package-root.ts"
 
 const root = toyRoot()
 fileIn(root, "spec/profiles/lamp-1.0.yaml", "name: lamp-1.0\nsystem: lamp\nversion: 1.0.0\nabout: Nobody repairs it.\n")
@@ -46,6 +49,23 @@ test("profiles NAME tells what ended each rule", () => {
   )
 })
 
+test("profiles says which profiles a tape backs, for the model of its mode", () => {
+  const other = toyRoot()
+  cpSync(join(packageRoot, "spec/profiles"), join(other, "spec/profiles"), { recursive: true })
+  fileIn(other, "spec/tapes/one.jsonl", '{"cluster":{"release":"kafka-3.9.1","mode":"kraft"}}\n')
+  fileIn(other, "spec/tapes/zookeeper/one.jsonl", '{"cluster":{"release":"zookeeper-3.9.4"}}\n')
+  const out = (...args: readonly string[]) => quorate(other, ["profiles", ...args], {}, undefined, systems).out
+  expect(out().match(/^ +\S+ +model .*$/gm)).toEqual([
+    "  kafka-3.9        model kraft      1 tape of kafka-3.9.1",
+    "  zookeeper-3.9.4  model zookeeper  1 tape of zookeeper-3.9.4",
+  ])
+  expect(out("kafka-3.9")).toMatch(/model cluster\n.*No tape .*model kraft\n.*real servers: 1 tape of kafka-3.9.1/s)
+  expect(JSON.parse(out("kafka-3.9", "--json")).profiles).toMatchObject([
+    { system: "cluster", tapes: [] },
+    { system: "kraft", tapes: [{ release: "kafka-3.9.1", file: "spec/tapes/one.jsonl" }] },
+  ])
+})
+
 test("profiles NAME tells what that release did and no choice has", () => {
   const other = toyRoot()
   for (const version of ["1.0", "2.0", "3.0"])
@@ -76,7 +96,8 @@ test("profiles NAME tells what that release did and no choice has", () => {
     "LAMP-9 until 3.0.0: It was too high. (lamp.bill)",
     "LAMP-7 from 2.0.0 until 3.0.0: The cable burned. (lamp.switch)",
   ]
-  expect(of("lamp-1.0")).toBe(`lamp-1.0, as 1.0.0\n  A lamp.\n  Not in this profile:\n    ${high}`)
+  const noTape = "No tape of real servers backs it. Its rules were read from sources and reports."
+  expect(of("lamp-1.0")).toBe(`lamp-1.0, as 1.0.0\n  A lamp.\n  ${noTape}\n  Not in this profile:\n    ${high}`)
   expect(of("lamp-2.0")).toContain(`  Not in this profile:\n    ${burned}\n    ${high}`)
   expect(of("lamp-3.0")).not.toContain("Not in this profile")
   expect(JSON.parse(of("lamp-1.0", "--json"))).toMatchObject({

@@ -15,9 +15,14 @@ export interface Comparison {
   readonly differences: readonly Difference[]
 }
 
+/** The topics of a tape, in the order of their first requests. */
+export const topicsOf = (tape: Tape): readonly string[] => [
+  ...new Set(tape.rounds.flatMap(({ requests = {} }) => Object.keys(requests))),
+]
+
 /** Runs the model along a tape, and compares after each round. Each topic has its own model, until its state first differs. */
 export function compareTape(tape: Tape, { topics: isWanted = () => true, ...rules }: CompareOptions = {}): Comparison {
-  const all = [...new Set(tape.rounds.flatMap(({ requests = {} }) => Object.keys(requests)))]
+  const all = topicsOf(tape)
   const topics = all.filter(isWanted)
   const results = followTopics(tape, topics, rules)
   const ofTopics = results.flatMap((result) => differenceIn(tape, result))

@@ -1,5 +1,6 @@
-import { cached } from "../../collections.ts"
+import { groupedBy } from "../../collections.ts"
 import { QuorateError } from "../../errors.ts"
+import type { Situation } from "../../survive/runs/trial.ts"
 import { ofTopic } from "../tape/changes.ts"
 import type { Tape } from "../tape/tape.ts"
 import type { Follower } from "./attempt.ts"
@@ -23,12 +24,14 @@ export function followTopics(tape: Tape, topics: readonly string[], rules: Rules
   // While no server of the quorum fails, one does what they all do together, and is much faster.
   const hasFailures = tape.rounds.some(({ server }) => server?.role === "quorum")
   const cluster = { ...tape.cluster, quorum: hasFailures ? tape.cluster.quorum : 1 }
-  const starts = new Map<number, readonly Follower[]>()
-  return topics.flatMap((topic) => {
-    const partitions = partitionsOf(scenes, topic)
-    const before = cached(starts, partitions, () => withoutTopic(twinOf(cluster, partitions, rules), scenes))
-    const first = scenes.findIndex(({ round }) => ofTopic(round.requests, topic) !== undefined)
-    return resultsOf({ ...(before[first] as Follower), topic }, scenes.slice(first))
+  return [...groupedBy(topics, (topic) => partitionsOf(scenes, topic))].flatMap(([partitions, alike]) => {
+    const firsts = alike.map((topic) => scenes.findIndex(({ round }) => ofTopic(round.requests, topic) !== undefined))
+    const twin = twinOf(cluster, partitions, rules)
+    const starts = withoutTopic(twin, scenes, Math.max(...firsts))
+    return alike.flatMap((topic, at) => {
+      const first = firsts[at] ?? 0
+      return resultsOf({ topic, twin, situation: starts[first] ?? twin.atRest, leads: [] }, scenes.slice(first))
+    })
   })
 }
 
@@ -44,14 +47,15 @@ function resultsOf(start: Follower, scenes: readonly Scene[]): readonly Result[]
   })
 }
 
-/** The model before each round, as long as it has had no request. Topics begin there. */
-function withoutTopic(twin: Twin, scenes: readonly Scene[]): readonly Follower[] {
+/** The model before each round up to `last`, as long as it has had no request. Topics begin there. */
+function withoutTopic(twin: Twin, scenes: readonly Scene[], last: number): readonly Situation[] {
   let situation = atRest(twin, twin.atRest, { winner: scenes[0]?.winner })
-  return scenes.map((scene) => {
-    const follower = { topic: "", twin, situation, leads: [] }
-    situation = follow(follower, scene).situation
-    return follower
-  })
+  const situations = [situation]
+  for (const scene of scenes.slice(0, last)) {
+    situation = follow({ topic: "", twin, situation, leads: [] }, scene).situation
+    situations.push(situation)
+  }
+  return situations
 }
 
 const partitionsMax = 8

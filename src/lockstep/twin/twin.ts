@@ -1,4 +1,6 @@
 import { systems } from "../../../properties/systems.ts"
+import { cached } from "../../collections.ts"
+import { dataText } from "../../engine/data.ts"
 import { invariant, QuorateError } from "../../errors.ts"
 import type { DataPlane } from "../../model/broker/index.ts"
 import type { AdminRequest, Answered } from "../../model/broker/requests.ts"
@@ -31,8 +33,13 @@ export interface Rules {
 /** Each event gets these budgets afresh. */
 const oneOfEach = { brokerCrashes: 1, controlledShutdowns: 1, lostDisks: 1 }
 
-/** `partitions` is the largest number that the topic ever has. */
-export function twinOf(cluster: ClusterShape, partitions: number, rules: Rules): Twin {
+const twins = new Map<string, Twin>()
+
+/** `partitions` is the largest number that the topic ever has. Tapes of equal clusters share their twins. */
+export const twinOf = (cluster: ClusterShape, partitions: number, rules: Rules): Twin =>
+  cached(twins, dataText([cluster, partitions, rules]), () => newTwin(cluster, partitions, rules))
+
+function newTwin(cluster: ClusterShape, partitions: number, rules: Rules): Twin {
   const { mode, brokers, quorum } = cluster
   const topics = { [modelTopic]: { exists: false, expandsTo: partitions, replicationFactor: 1 } }
   const kafka = { brokers, topics, consumer: "idle" }

@@ -268,6 +268,7 @@
 
 - models: [cluster, zookeeper]
   later:
+    zookeeper.logOnDisk: { was: sent, now: sent }
     zookeeper.laterAcceptedEpoch: { was: ignored, now: ignored }
   frozen:
     zookeeper.grain: atomic

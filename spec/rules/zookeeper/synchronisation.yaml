@@ -120,8 +120,24 @@
     lines: [780, 1040]
   reference: S1, S2, S3, S4, S5
   status: modelled
+
+- id: zookeeper.log-size-limit
+  says: >-
+    A leader sends transactions from its log on disk only if the log files are smaller than a third of its snapshot.
+  details: >-
+    The share is `zookeeper.snapshotSizeFactor`. The file in which the leader begins to read does not count. Later
+    files count with the space that was reserved for them, and a server begins a new file after each start. So a
+    leader with a small tree reads only its newest file, and sends the tree to learners that are further behind.
+  source:
+    repo: apache/zookeeper
+    commit: 53a78e36f99602162643303ab330377fc383b41f
+    path: zookeeper-server/src/main/java/org/apache/zookeeper/server/ZKDatabase.java
+    lines: [365, 427]
+  choice: zookeeper.logOnDisk
+  status: modelled
   coarse: >-
-    The leader reads its log on disk however long it is. ZooKeeper sends the tree if that is less.
+    The model has no sizes, so the choice holds for a whole run. With `sent`, the log counts as beginning at the last
+    transaction of the snapshot. ZooKeeper sends the tree if its log begins after the learner's last transaction.
   hides: none found
 
 - id: zookeeper.log-gap

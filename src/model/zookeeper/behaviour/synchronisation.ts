@@ -66,6 +66,10 @@ export const synchronisationBehaviour = {
     { counted: "current", forgotten: "unreleased" },
     "What a leader does with acknowledgements that a follower sent before it lost its connection. `counted`: they still count, although the follower may have to truncate those transactions. `forgotten`: they no longer count once the leader synchronises the follower again. No release does `forgotten`.",
   ),
+  logOnDisk: choice(
+    { sent: "current", tooLarge: "setting" },
+    "What a leader sends a learner that is behind its committed log. `sent`: transactions from its log on disk. `tooLarge`: its tree, as when the log files are large in relation to the snapshot. Only with `grain: server`.",
+  ),
   logGap: choice(
     { noticed: "current", missed: "older" },
     "What a leader does if its log on disk ends before its committed log in memory begins, and a learner needs both. `noticed`: it sends its tree. `missed`: it sends the two without the transactions between them. Only with `grain: server`.",

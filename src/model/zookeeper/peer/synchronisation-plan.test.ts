@@ -45,6 +45,10 @@ describe("a learner", () => {
     expect(packetsFor(leader([a1, a2, a3], [a3], a3), a1)).toEqual([`DIFF ${a3}`, ...sent(a2, a3)])
   })
 
+  test("that is further behind gets the tree if the leader's log files are too large", () => {
+    expect(packetsFor(leader([a1, a2, a3], [a3], a3), a1, { logOnDisk: "tooLarge" })).toEqual([`SNAP ${a3}`])
+  })
+
   test("that is behind the start of the leader's log gets the tree", () => {
     expect(packetsFor(leader([a3], [a3], a3, a2), a1)).toEqual([`SNAP ${a3}`])
   })

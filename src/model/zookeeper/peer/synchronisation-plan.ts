@@ -49,7 +49,7 @@ function fromDisk(
   least: Zxid,
   behaviour: ZooKeeperBehaviour,
 ): readonly Txn[] | null {
-  if (learnerZxid < snapshotZxid) return null
+  if (learnerZxid < snapshotZxid || hasLargeLog(behaviour)) return null
   const older = fromDraft(log).filter(({ zxid }) => zxid <= least)
   if (older.at(-1)?.zxid === least) return older
   const [first] = older
@@ -92,6 +92,9 @@ function wholeHistory({ snapshot: base, snapshotZxid, log, lastProcessed }: Lead
   const applied = fromDraft(log).filter(({ zxid }) => zxid <= lastProcessed)
   return { packets: [{ kind: "HISTORY", snapshot: fromDraft(base), snapshotZxid, log: applied }], upTo: lastProcessed }
 }
+
+/** The log files are too large in relation to the snapshot (`zookeeper.snapshotSizeFactor`). */
+const hasLargeLog = ({ logOnDisk }: ZooKeeperBehaviour): boolean => logOnDisk === "tooLarge"
 
 /** A leader sent its log and its committed log without the transactions between them. */
 const missesLogGap = ({ logGap }: ZooKeeperBehaviour): boolean => logGap === "missed"

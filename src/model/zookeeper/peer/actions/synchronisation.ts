@@ -18,6 +18,7 @@ export const synchronisationActions = (ensemble: Ensemble): readonly Action<ZooK
       "zookeeper.synchronisation",
       "zookeeper.synchronisation-plan",
       "zookeeper.log-gap",
+      "zookeeper.log-size-limit",
       "zookeeper.divergence",
       "zookeeper.truncation-point",
       "zookeeper.forwarding",

@@ -3,7 +3,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node"
 import { compiledImports } from "./test/compile.ts"
 import { projectFiles } from "./test/project-files.ts"
 
-const folders = "{src,properties,examples,test}"
+const folders = "{src,properties,conformance,examples,test}"
 
 /** Tests of which `npm test` runs a part, and the slow suite all. */
 const runInPart = projectFiles()

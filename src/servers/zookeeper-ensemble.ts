@@ -16,8 +16,8 @@ export class ZooKeeperEnsemble {
     this.#classpath = classpath
   }
 
-  /** The jars of a Kafka release below 4.0 have a ZooKeeper too. */
-  static async start(size = 3, release: Release = "zookeeper-3.9.4"): Promise<ZooKeeperEnsemble> {
+  /** An ensemble of which no server has started yet. The jars of a Kafka release below 4.0 have a ZooKeeper too. */
+  static async stopped(size: number, release: Release): Promise<ZooKeeperEnsemble> {
     const { classpath } = jarsOf(release)
     const processes = new ServerProcesses()
     const ports = await processes.ports(3 * size)
@@ -25,9 +25,13 @@ export class ZooKeeperEnsemble {
       const [clientPort, peerPort, electionPort] = ports.slice(3 * index) as [number, number, number]
       return { id: index + 1, clientPort, peerPort, electionPort }
     })
-    const ensemble = new ZooKeeperEnsemble(servers, processes, classpath)
+    return new ZooKeeperEnsemble(servers, processes, classpath)
+  }
+
+  static async start(size = 3, release: Release = "zookeeper-3.9.4"): Promise<ZooKeeperEnsemble> {
+    const ensemble = await ZooKeeperEnsemble.stopped(size, release)
     await ensemble.processes.starting(async () => {
-      for (const server of servers) ensemble.restart(zookeeperName(server))
+      for (const server of ensemble.servers) ensemble.restart(zookeeperName(server))
       await ensemble.ready()
     })
     return ensemble

@@ -1,4 +1,4 @@
-import type { Move, ServerEvent } from "../tape/tape.ts"
+import type { ClusterShape, Move, ServerEvent } from "../tape/tape.ts"
 
 export type Status = "up" | "paused" | "down"
 
@@ -23,6 +23,13 @@ export const hasQuorum = ({ quorum }: Statuses): boolean => upOf(quorum).length 
 export function statusAfter({ is }: ServerEvent): Status {
   if (is === "kill" || is === "stop") return "down"
   return is === "pause" ? "paused" : "up"
+}
+
+/** The status of each server after some moves. At first all are up. */
+export function statusesAfter({ brokers, quorum }: ClusterShape, moves: readonly Move[]): Statuses {
+  const statuses = { broker: Array<Status>(brokers).fill("up"), quorum: Array<Status>(quorum).fill("up") }
+  for (const { server } of moves) if (server !== undefined) statuses[server.role][server.id - 1] = statusAfter(server)
+  return statuses
 }
 
 /** Why an event makes no sense for its server. Undefined if it does. */

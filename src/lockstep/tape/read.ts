@@ -46,6 +46,12 @@ export function parseTape(text: string, file: string): Tape {
 export const readHead = <T>(file: string, schema: z.ZodType<T>): T =>
   parsed(schema, readText(file, bytesMax).split("\n", 1)[0] ?? "", refuseAt(file, 1))
 
+/** A file of another kind of tape: a head, and then one round in each line. */
+export function readLines<Head, Line>(file: string, head: z.ZodType<Head>, round: z.ZodType<Line>): [Head, Line[]] {
+  const [first = "", ...others] = readText(file, bytesMax).trimEnd().split("\n")
+  return [parsed(head, first, refuseAt(file, 1)), others.map((line, at) => parsed(round, line, refuseAt(file, at + 2)))]
+}
+
 function parsed<T>(schema: z.ZodType<T>, line: string, refuse: Refuse): T {
   const checked = check(schema, jsonIn(line, refuse))
   if (checked.ok) return checked.value

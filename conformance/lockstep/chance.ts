@@ -1,0 +1,19 @@
+import { type Chance, chanceOf } from "../../src/engine/index.ts"
+import { newRunSeeds } from "../../src/engine/random/run-seeds.ts"
+
+export const chanceFrom = (seed: number): Chance => chanceOf(newRunSeeds(seed)(0))
+
+/** A weight, and the values that share it. */
+export type Option<T> = readonly [weight: number, values: readonly T[]]
+
+/** Draws an option by its weight, and then one of its values. An option without values is never drawn. */
+export function weighted<T>(chance: Chance, options: readonly Option<T>[]): T {
+  const lots = options.flatMap(([weight, values]) => (values.length > 0 ? Array(weight).fill(values) : []))
+  return chance.pick<T>(chance.pick(lots))
+}
+
+/** Some of the items, in a random order. */
+export function someOf<T>(chance: Chance, items: readonly T[], count: number): T[] {
+  const left = [...items]
+  return items.slice(0, count).flatMap(() => left.splice(chance.below(left.length), 1))
+}

@@ -1,0 +1,44 @@
+import type { Chance } from "../../../src/engine/index.ts"
+import { hasQuorum, type Status, type Statuses, upOf, whyUnplayable } from "../../../src/lockstep/real/playable.ts"
+import type { ServerEvent } from "../../../src/lockstep/tape/tape.ts"
+import { weighted } from "../chance.ts"
+
+/** The event for each server of a role that has a status. */
+const eventsOf = (
+  statuses: Statuses,
+  is: ServerEvent["is"],
+  role: ServerEvent["role"],
+  status: Status,
+): readonly ServerEvent[] => statuses[role].flatMap((one, at) => (one === status ? [{ is, role, id: at + 1 }] : []))
+
+/** The events that bring back all servers, the quorum first. */
+export const recoveries = (statuses: Statuses): readonly ServerEvent[] =>
+  (["quorum", "broker"] as const).flatMap((role) => [
+    ...eventsOf(statuses, "start", role, "down"),
+    ...eventsOf(statuses, "resume", role, "paused"),
+  ])
+
+/** The next event of a server. The more brokers are up, the more likely one fails. One stays up, and a lost quorum returns soon. */
+export function drawServerEvent(chance: Chance, statuses: Statuses): ServerEvent {
+  const spare = upOf(statuses.broker).length - 1
+  const down = statuses.broker.filter((status) => status === "down").length
+  const quorumRisk = upOf(statuses.quorum).length === 3 ? 3 : 1
+  const options = [
+    [5 * spare, "kill", "broker", "up"],
+    [4 * spare, "stop", "broker", "up"],
+    [2 * spare, "pause", "broker", "up"],
+    [4 * down, "start", "broker", "down"],
+    [2 * down, "start-empty", "broker", "down"],
+    [8, "resume", "broker", "paused"],
+    [2 * quorumRisk, "kill", "quorum", "up"],
+    [quorumRisk, "stop", "quorum", "up"],
+    [quorumRisk, "pause", "quorum", "up"],
+    [hasQuorum(statuses) ? 5 : 30, "start", "quorum", "down"],
+    [hasQuorum(statuses) ? 5 : 30, "resume", "quorum", "paused"],
+  ] as const
+  const isPlayable = (server: ServerEvent): boolean => whyUnplayable(statuses, { server }) === undefined
+  return weighted(
+    chance,
+    options.map(([weight, is, role, status]) => [weight, eventsOf(statuses, is, role, status).filter(isPlayable)]),
+  )
+}

@@ -1,0 +1,44 @@
+import type { Chance } from "../../../src/engine/index.ts"
+import { hasQuorum, statusesAfter, upOf } from "../../../src/lockstep/real/playable.ts"
+import type { ClusterShape, Move, Request, Round } from "../../../src/lockstep/tape/tape.ts"
+import { upTo } from "../../../src/model/up-to.ts"
+import type { EpisodeSize } from "../subject.ts"
+import { drawCreation, drawRequest } from "./draw-requests.ts"
+import { drawServerEvent, recoveries } from "./draw-servers.ts"
+
+/** Requests for all topics, between events of servers. Only half of the episodes delete topics, which can lock a broker out. */
+export function* drawEpisode(
+  chance: Chance,
+  shape: ClusterShape,
+  size: EpisodeSize,
+  rounds: readonly Round[],
+): Generator<Move> {
+  const brokers = upTo(shape.brokers)
+  const deletes = chance.happens(0.5)
+
+  function forEachTopic(draw: (topic: string) => Request | undefined): Move {
+    const drawn = upTo(size.topics).map((number) => [`t${number}`, draw(`t${number}`)] as const)
+    return { requests: Object.fromEntries(drawn.flatMap(([topic, request]) => (request ? [[topic, request]] : []))) }
+  }
+
+  function* requestRounds(count: number): Generator<Move> {
+    for (let left = count; left > 0 && hasQuorum(statusesAfter(shape, rounds)); left -= 1) {
+      const running = upOf(statusesAfter(shape, rounds).broker)
+      const situation = { chance, brokers, running, deletes, record: rounds.length }
+      const move = forEachTopic((topic) => drawRequest(situation, rounds.at(-1)?.topics?.[topic]))
+      if (Object.keys(move.requests ?? {}).length > 0) yield move
+    }
+  }
+
+  yield forEachTopic(() => drawCreation({ chance, brokers }))
+  yield forEachTopic(() => ({ is: "write", record: rounds.length }))
+  for (let fault = 0; fault < size.faults; fault += 1) {
+    yield* requestRounds(1 + chance.below(4))
+    yield { server: drawServerEvent(chance, statusesAfter(shape, rounds)) }
+  }
+  for (const server of recoveries(statusesAfter(shape, rounds))) {
+    yield* requestRounds(1 + chance.below(2))
+    yield { server }
+  }
+  yield* requestRounds(2)
+}

@@ -1,0 +1,84 @@
+import { parseArgs } from "node:util"
+import { QuorateError } from "../../src/errors.ts"
+import type { EpisodeSize } from "./subject.ts"
+
+const usage = `npm run lockstep -- record RELEASE   records random episodes, and examines each one
+npm run lockstep -- play STORY...    records the moves of a written story or of a tape, and examines them
+npm run lockstep -- examine TAPE...  compares, runs each difference again on a new cluster, and shrinks it
+npm run lockstep -- compare TAPE...  only compares the model with tapes; needs no Java
+
+  RELEASE      such as kafka-4.4.0 or kafka-3.9.1; zookeeper-3.9.4 is ZooKeeper alone
+  --mode       kraft (the default) or zookeeper
+  --minutes    how long to record (10)
+  --seed       the seed of the first episode (from the clock)
+  --episodes   the most episodes to record
+  --topics     the topics of an episode (60)
+  --faults     the random events of servers in an episode; for ZooKeeper alone, the kills (12)
+  --servers    the KRaft controllers or ZooKeeper servers (with Kafka 1 or 3, alone 3 or 5, by the seed)
+  --runs       how many clusters may be started to shrink a difference (8); with 0, it is not even run again
+  --profile    compares with another profile than that of the release
+  --out        the folder for new tapes (tapes)
+
+Exit code 0: the model agrees. 1: it differs. 2: a run broke off. See docs/lockstep.md.`
+
+const commands = ["record", "play", "examine", "compare"] as const
+
+export interface Options extends EpisodeSize {
+  readonly command: (typeof commands)[number]
+  /** A release, or files. */
+  readonly targets: readonly [string, ...string[]]
+  readonly mode: "kraft" | "zookeeper"
+  readonly minutes: number
+  readonly seed: number
+  readonly episodes: number
+  readonly servers: number | undefined
+  readonly runs: number
+  readonly profile: string | undefined
+  readonly out: string
+}
+
+const text = { type: "string" } as const
+
+export function parseOptions(args: readonly string[]): Options {
+  const { values, positionals } = parseArgs({
+    args: [...args],
+    allowPositionals: true,
+    options: {
+      mode: text,
+      minutes: text,
+      seed: text,
+      episodes: text,
+      topics: text,
+      faults: text,
+      servers: text,
+      runs: text,
+      profile: text,
+      out: text,
+    },
+  })
+  const [first, target, ...others] = positionals
+  const command = commands.find((one) => one === first)
+  if (command === undefined || target === undefined || (command === "record" && others.length > 0))
+    throw new QuorateError("USAGE", usage)
+  const { mode = "kraft", profile, out = "tapes" } = values
+  if (mode !== "kraft" && mode !== "zookeeper")
+    throw new QuorateError("USAGE", `--mode: expected kraft or zookeeper, found ${mode}`)
+
+  function whole(name: keyof typeof values, least: number, most: number): number | undefined {
+    const given = values[name]
+    if (given === undefined) return undefined
+    if (/^\d+$/.test(given) && Number(given) >= least && Number(given) <= most) return Number(given)
+    throw new QuorateError("USAGE", `--${name}: expected a whole number from ${least} to ${most}, found ${given}`)
+  }
+
+  return {
+    ...{ command, targets: [target, ...others], mode, profile, out },
+    minutes: whole("minutes", 1, 10_000) ?? 10,
+    seed: whole("seed", 0, 2 ** 30) ?? Date.now() % 2 ** 30,
+    episodes: whole("episodes", 1, 10_000) ?? 10_000,
+    topics: whole("topics", 1, 500) ?? 60,
+    faults: whole("faults", 1, 500) ?? 12,
+    servers: whole("servers", 1, 7),
+    runs: whole("runs", 0, 1000) ?? 8,
+  }
+}

@@ -1,0 +1,94 @@
+import { mkdirSync, writeFileSync } from "node:fs"
+import { dirname } from "node:path"
+import { groupedBy } from "../../src/collections.ts"
+import { QuorateError } from "../../src/errors.ts"
+import { type Examination, repeated, shrunk } from "./examine.ts"
+import { record, type Script } from "./record.ts"
+import type { DifferenceOf, TapeOf, Types } from "./subject.ts"
+
+/** One call of the command for one subject: it records and examines tapes, says what it finds, and keeps the totals. */
+export class Session<T extends Types> {
+  readonly #examination: Examination<T>
+  readonly #print: (line: string) => void
+  readonly #comparisons: T["comparison"][] = []
+  /** Each symptom is shrunk once. */
+  readonly #symptoms = new Set<string>()
+  #differs = false
+  #brokeOff = false
+
+  constructor(examination: Examination<T>, print: (line: string) => void) {
+    this.#examination = examination
+    this.#print = print
+  }
+
+  /** Plays a script into the file NAME.jsonl, and examines the tape. */
+  async record(script: Script<T>, name: string): Promise<void> {
+    let tape: TapeOf<T> | undefined
+    await this.#onServers(name, () =>
+      record(this.#examination.subject, script, (soFar) => {
+        tape = soFar
+        this.#save(soFar, name)
+      }),
+    )
+    if (tape !== undefined) await this.examine(tape, name)
+  }
+
+  /** Compares a tape. If runs are allowed, only the differences that show again count, and they are shrunk into files. */
+  async examine(tape: TapeOf<T>, name: string): Promise<void> {
+    const { subject, profile, runs } = this.#examination
+    const comparison = subject.compare(tape, profile)
+    const { differences } = comparison
+    this.#comparisons.push(comparison)
+    this.#print(`${name}.jsonl: rounds ${tape.rounds.length}, differences ${differences.length}`)
+    if (differences.length === 0) return
+    if (runs === 0) this.#differs = true
+    else await this.#onServers(name, () => this.#runAgain(tape, differences, name))
+  }
+
+  /** Prints the totals, and returns the exit code. */
+  finish(): number {
+    if (this.#comparisons.length > 0)
+      this.#print(["", ...this.#examination.subject.report(this.#comparisons)].join("\n"))
+    return this.#differs ? 1 : this.#brokeOff ? 2 : 0
+  }
+
+  async #runAgain(tape: TapeOf<T>, differences: readonly DifferenceOf<T>[], name: string): Promise<void> {
+    const { symptomOf } = this.#examination.subject
+    const again = await repeated(this.#examination, tape, differences)
+    this.#differs ||= again.length > 0
+    for (const one of differences) {
+      const where = `${one.topic ? `topic ${one.topic}, ` : ""}round ${one.round + 1}`
+      this.#print(`  ${where}: ${symptomOf(one)}. It ${again.includes(one) ? "shows" : "does not show"} again.`)
+    }
+    for (const [symptom, [earliest]] of groupedBy(again, symptomOf)) {
+      if (earliest === undefined || this.#symptoms.has(symptom)) continue
+      this.#symptoms.add(symptom)
+      await this.#shrink(tape, earliest, `${name}-shrunk-${this.#symptoms.size}`)
+    }
+  }
+
+  async #shrink(tape: TapeOf<T>, difference: DifferenceOf<T>, name: string): Promise<void> {
+    const { subject, profile } = this.#examination
+    const shortest = await shrunk(this.#examination, tape, difference)
+    this.#save(shortest, name)
+    this.#print(`${name}.jsonl: ${subject.symptomOf(difference)}`)
+    for (const line of subject.compare(shortest, profile).differences.slice(-1).flatMap(subject.tell))
+      this.#print(`  ${line}`)
+  }
+
+  #save(tape: TapeOf<T>, name: string): void {
+    mkdirSync(dirname(name), { recursive: true })
+    writeFileSync(`${name}.jsonl`, this.#examination.subject.text(tape))
+  }
+
+  /** Trouble with real servers ends only the work on one tape. */
+  async #onServers(name: string, work: () => Promise<unknown>): Promise<void> {
+    try {
+      await work()
+    } catch (error) {
+      if (error instanceof QuorateError && error.code === "USAGE") throw error
+      this.#brokeOff = true
+      this.#print(`${name}.jsonl: a run broke off. ${error}`)
+    }
+  }
+}

@@ -1,0 +1,38 @@
+import { sameData } from "../../../src/engine/data.ts"
+import { initialState } from "../../../src/engine/index.ts"
+import type { EnsembleRound, EnsembleTape } from "./tape.ts"
+import { EnsembleTwin, modelFor, type Rules } from "./twin.ts"
+
+export interface EnsembleDifference {
+  readonly round: number
+  /** The rounds up to here. */
+  readonly story: readonly EnsembleRound[]
+  readonly real: EnsembleRound
+  readonly model: EnsembleRound
+}
+
+export interface EnsembleComparison {
+  readonly events: number
+  readonly differences: readonly EnsembleDifference[]
+}
+
+/**
+ * The model follows a tape until its first difference. The sizes of files decide whether a leader sends its log or its tree.
+ * The model has no sizes, so it keeps the states after both, as long as they agree with the tape.
+ */
+export function compareEnsemble(tape: EnsembleTape, rules: Rules = {}): EnsembleComparison {
+  const [sendsLog, sendsTree] = [modelFor(tape, rules), modelFor(tape, { logOnDisk: "tooLarge", ...rules })]
+  let states = [initialState(sendsLog)]
+  for (const [round, real] of tape.rounds.entries()) {
+    const tried = states.flatMap((state) => [new EnsembleTwin(sendsLog, state), new EnsembleTwin(sendsTree, state)])
+    const seen = tried.map((twin) => twin.play(real))
+    states = distinct(tried.filter((_, at) => sameData(seen[at], real)).map(({ state }) => state))
+    const [model = real] = seen
+    if (states.length > 0) continue
+    return { events: round + 1, differences: [{ round, story: tape.rounds.slice(0, round + 1), real, model }] }
+  }
+  return { events: tape.rounds.length, differences: [] }
+}
+
+const distinct = <T>(all: readonly T[]): T[] =>
+  all.filter((one, at) => all.findIndex((other) => sameData(other, one)) === at)

@@ -1,0 +1,115 @@
+import { setTimeout as sleep } from "node:timers/promises"
+import { sameData } from "../../../src/engine/data.ts"
+import { invariant } from "../../../src/errors.ts"
+import { untilStarted, waitFor } from "../../../src/servers/waiting.ts"
+import { ZooKeeperEnsemble } from "../../../src/servers/zookeeper-ensemble.ts"
+import { addressOf, modeOf, type ZooKeeperServer, zookeeperName } from "../../../src/servers/zookeeper-server.ts"
+import { asTrouble, Trouble } from "../../../src/wire/trouble.ts"
+import { Connection, newTicket } from "../../../src/wire/zookeeper/connection.ts"
+import type { Operation } from "../../../src/wire/zookeeper/operations.ts"
+import { type Reply, requests } from "../../../src/wire/zookeeper/requests.ts"
+import { type EnsembleMove, type EnsembleRound, type EnsembleTape, recordsAmong, type Served } from "./tape.ts"
+
+type Serving = EnsembleRound["serving"]
+
+/** Milliseconds between two readings, and how many readings an ensemble gets to come to rest. */
+const rest = { pause: 250, readings: 120 }
+
+/** Plays moves on real ZooKeeper servers. One session moves between them, so reading adds no transaction. */
+export class RealEnsemble {
+  readonly #ensemble: ZooKeeperEnsemble
+  #ticket = newTicket(60_000)
+
+  private constructor(ensemble: ZooKeeperEnsemble) {
+    this.#ensemble = ensemble
+  }
+
+  static async start({ servers, release }: EnsembleTape["cluster"]): Promise<RealEnsemble> {
+    return new RealEnsemble(await ZooKeeperEnsemble.stopped(servers, release))
+  }
+
+  async play({ server, write }: EnsembleMove): Promise<EnsembleRound> {
+    if (write !== undefined) {
+      const reply = await this.#call(this.#server(write.at), { f: "create", path: `/${write.record}`, value: null })
+      return {
+        write,
+        answer: reply === undefined ? "NotServing" : (reply.error ?? "Ok"),
+        serving: await this.#atRest(),
+      }
+    }
+    invariant(server, "a move is a write or an event of a server")
+    if (server.is === "start") await this.#start(this.#server(server.id))
+    else await this.#ensemble.processes.kill(zookeeperName(this.#server(server.id)))
+    return { server, serving: await this.#atRest() }
+  }
+
+  close(): Promise<void> {
+    return this.#ensemble.close()
+  }
+
+  #server(id: number): ZooKeeperServer {
+    const server = this.#ensemble.servers[id - 1]
+    invariant(server, `no server ${id}`)
+    return server
+  }
+
+  async #start(server: ZooKeeperServer): Promise<void> {
+    this.#ensemble.restart(zookeeperName(server))
+    const connection = await waitFor(`server ${server.id} to listen`, () => open(server), untilStarted)
+    connection.close()
+  }
+
+  /** Waits for two equal readings in which a majority has a leader, and a minority has none. If they never come, it takes the last. */
+  async #atRest(): Promise<Serving> {
+    const { servers, processes } = this.#ensemble
+    const running = servers.filter((server) => processes.isRunning(zookeeperName(server)))
+    const isSettled = (serving: Serving): boolean => {
+      const roles = Object.values(serving).map(({ role }) => role)
+      if (2 * running.length <= servers.length) return roles.length === 0
+      return roles.length === running.length && roles.includes("leader")
+    }
+    let before = await this.#read(running)
+    for (let left = rest.readings; left > 0; left -= 1) {
+      await sleep(rest.pause)
+      const now = await this.#read(running)
+      if (isSettled(now) && sameData(now, before)) break
+      before = now
+    }
+    return before
+  }
+
+  async #read(servers: readonly ZooKeeperServer[]): Promise<Serving> {
+    const serving: Record<number, Served> = {}
+    for (const server of servers) {
+      const role = await modeOf(server)
+      if (role !== "leader" && role !== "follower") continue
+      const reply = await this.#call(server, { f: "children", path: "/" })
+      if (reply?.children === undefined) continue
+      const zxid: Served["zxid"] = [Math.floor(reply.zxid / 2 ** 32), reply.zxid % 2 ** 32]
+      serving[server.id] = { role, zxid, records: recordsAmong(reply.children) }
+    }
+    return serving
+  }
+
+  /** Undefined if the server does not serve. The client claims to have seen no zxid, so no server refuses it for that. */
+  async #call(server: ZooKeeperServer, operation: Operation): Promise<Reply | undefined> {
+    const connection = await open(server)
+    if (connection === undefined) return undefined
+    try {
+      const granted = await connection.handshake(this.#ticket)
+      if (granted === "expired") throw new Error(`Server ${server.id} says that the session has expired.`)
+      this.#ticket = granted
+      return await connection.send(requests.operation(operation))
+    } catch (error) {
+      if (error instanceof Trouble) return undefined
+      throw error
+    } finally {
+      connection.close()
+    }
+  }
+}
+
+async function open(server: ZooKeeperServer): Promise<Connection | undefined> {
+  const connection = await Connection.open(addressOf(server), { timeout: 10_000 }).catch(asTrouble)
+  return connection instanceof Trouble ? undefined : connection
+}

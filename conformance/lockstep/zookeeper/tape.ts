@@ -1,0 +1,70 @@
+import { z } from "zod"
+import { readHead, readLines } from "../../../src/lockstep/tape/read.ts"
+
+const format = "quorate-zookeeper-tape/1"
+export const ensembleRelease = "zookeeper-3.9.4"
+
+const id = z.int().min(1).max(7)
+const record = z.int().min(1)
+
+const head = z.strictObject({
+  format: z.literal(format),
+  cluster: z.strictObject({ release: z.literal(ensembleRelease), servers: id.min(2) }),
+  seed: z.int().exactOptional(),
+})
+
+/** What a client sees at a server that serves. Each record is a node below the root. */
+const served = z.strictObject({
+  role: z.enum(["leader", "follower"]),
+  /** The epoch and the counter of the zxid in its answer. */
+  zxid: z.tuple([z.int(), z.int()]),
+  records: z.array(record),
+})
+
+const round = z
+  .strictObject({
+    server: z.strictObject({ is: z.enum(["kill", "start"]), id }).exactOptional(),
+    write: z.strictObject({ at: id, record }).exactOptional(),
+    /** For a write: ZooKeeper's error, `Ok`, or `NotServing`. */
+    answer: z.string().exactOptional(),
+    /** The servers that serve at rest, by id. */
+    serving: z.record(z.string(), served).default({}),
+  })
+  .refine(
+    ({ server, write }) => (server === undefined) !== (write === undefined),
+    "expected either `server` or `write`",
+  )
+
+export type Served = z.output<typeof served>
+export type EnsembleRound = z.output<typeof round>
+export type EnsembleMove = Pick<EnsembleRound, "server" | "write">
+
+/** What happened on a ZooKeeper ensemble. At first no server has started, and all disks are empty. */
+export interface EnsembleTape extends Omit<z.output<typeof head>, "format"> {
+  readonly rounds: readonly EnsembleRound[]
+}
+
+export const isEnsembleTape = (file: string): boolean =>
+  readHead(file, z.object({ format: z.string() })).format === format
+
+export function readEnsembleTape(file: string): EnsembleTape {
+  const [{ format: _, ...rest }, rounds] = readLines(file, head, round)
+  return { ...rest, rounds }
+}
+
+export const ensembleTapeText = ({ rounds, ...rest }: EnsembleTape): string =>
+  [{ format, ...rest }, ...rounds].map((line) => `${JSON.stringify(line)}\n`).join("")
+
+/** The servers that run after some moves. */
+export const runningAfter = (moves: readonly EnsembleMove[]): readonly number[] =>
+  moves.reduce<readonly number[]>((running, { server }) => {
+    if (server === undefined) return running
+    return server.is === "start" ? [...running, server.id] : running.filter((id) => id !== server.id)
+  }, [])
+
+/** The records among the names of nodes. */
+export const recordsAmong = (names: readonly string[] = []): number[] =>
+  names
+    .map(Number)
+    .filter(Number.isInteger)
+    .sort((a, b) => a - b)

@@ -1,0 +1,39 @@
+import { sameData } from "../../../src/engine/data.ts"
+import type { EnsembleComparison, EnsembleDifference } from "./compare.ts"
+import type { EnsembleMove, EnsembleRound } from "./tape.ts"
+
+export const symptomOf = ({ real, model }: EnsembleDifference): string =>
+  `after ${real.server?.is ?? "write"}: ${differing(real, model).join(", ")}`
+
+export const tell = ({ story, real, model }: EnsembleDifference): readonly string[] => [
+  story.map(moveText).join(", "),
+  `ZooKeeper: ${shown(real)}`,
+  `Model: ${shown(model)}`,
+]
+
+export function report(comparisons: readonly EnsembleComparison[]): readonly string[] {
+  const differences = comparisons.flatMap((one) => one.differences)
+  const events = comparisons.reduce((sum, one) => sum + one.events, 0)
+  return [
+    ...differences.flatMap((one) => [symptomOf(one), ...tell(one).map((line) => `  ${line}`), ""]),
+    `Compared ${events} events of ZooKeeper. The model differs after ${differences.length}.`,
+  ]
+}
+
+const moveText = ({ server, write }: EnsembleMove): string =>
+  server ? `${server.is} ${server.id}` : `write ${write?.record} at ${write?.at}`
+
+function differing(real: EnsembleRound, model: EnsembleRound): readonly string[] {
+  if (!sameData(Object.keys(real.serving), Object.keys(model.serving))) return ["serving"]
+  const fields = (["role", "zxid", "records"] as const).filter((field) =>
+    Object.entries(real.serving).some(([id, served]) => !sameData(served[field], model.serving[id]?.[field])),
+  )
+  return real.answer === model.answer ? fields : ["answer", ...fields]
+}
+
+function shown({ answer, serving }: EnsembleRound): string {
+  const servers = Object.entries(serving).map(
+    ([id, { role, zxid, records }]) => `${role} ${id} at ${zxid.join(".")} has [${records}]`,
+  )
+  return [...(answer === undefined ? [] : [answer]), ...(servers.length > 0 ? servers : ["nobody serves"])].join("; ")
+}

@@ -1,6 +1,6 @@
 import { runFairly } from "../../../src/engine/healing.ts"
 import { applyStep, changed, type Model } from "../../../src/engine/index.ts"
-import { invariant } from "../../../src/errors.ts"
+import { invariant, QuorateError } from "../../../src/errors.ts"
 import { zooKeeperConfig } from "../../../src/library-configs.ts"
 import { upTo } from "../../../src/model/up-to.ts"
 import { type Incoming } from "../../../src/model/zookeeper/client/client.ts"
@@ -107,7 +107,8 @@ export class EnsembleTwin {
   #settle(from: ZooKeeperState): void {
     const ofServers = this.#model.actions.filter(({ kind, name }) => kind === "protocol" && !name.startsWith("Client"))
     const { state, settled } = runFairly(ofServers, from, stepsMax)
-    invariant(settled, `the ensemble did not come to rest in ${stepsMax} steps`)
+    if (!settled)
+      throw new QuorateError("BAD_MODEL", `The model of ZooKeeper did not come to rest in ${stepsMax} steps.`)
     this.#state = state
   }
 }

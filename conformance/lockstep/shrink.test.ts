@@ -1,0 +1,122 @@
+import { describe, expect, test } from "vitest"
+import type { Move, Request, Round, ServerEvent } from "../../src/lockstep/tape/tape.ts"
+import { repeated, shrunk } from "./examine.ts"
+import { type KafkaTypes, kafka } from "./kafka/subject.ts"
+import { outagesOf } from "./shrink.ts"
+import type { Place, Subject } from "./subject.ts"
+
+const cluster = { release: "kafka-4.4.0", mode: "kraft", brokers: 4, quorum: 1 } as const
+const on = (is: ServerEvent["is"], id: number, role: ServerEvent["role"] = "broker"): Move => ({
+  server: { is, role, id },
+})
+const to = (request: Request): Move => ({ requests: { orders: request } })
+const write = (record: number): Move => to({ is: "write", record })
+const create = to({ is: "create", assignment: [[1, 2]], minInsyncReplicas: 1, uncleanElection: false })
+const [cancel, election] = [to({ is: "cancel" }), to({ is: "elect-unclean" })]
+
+const story = [
+  ...[create, write(1), on("stop", 1), write(2), write(3), on("start", 1), on("pause", 3), write(4), on("kill", 2)],
+  ...[
+    write(5),
+    election,
+    write(6),
+    on("resume", 3),
+    on("kill", 4),
+    write(7),
+    write(8),
+    cancel,
+    write(9),
+    on("start", 2),
+  ],
+]
+
+type Types = Omit<KafkaTypes, "comparison"> & { readonly comparison: { readonly differences: readonly Place[] } }
+
+/** Servers that differ from their model at a cancellation, if an unclean election ran after broker 2 was killed. */
+function differencesIn(rounds: readonly Round[]): readonly Place[] {
+  const kill = rounds.findIndex(({ server }) => server?.is === "kill" && server.id === 2)
+  const isElected = (topic: string, round: number): boolean =>
+    kill >= 0 && rounds.slice(kill, round).some(({ requests }) => requests?.[topic]?.is === "elect-unclean")
+  return rounds.flatMap(({ requests = {} }, round) =>
+    Object.entries(requests).flatMap(([topic, { is }]) =>
+      is === "cancel" && isElected(topic, round) ? [{ topic, round }] : [],
+    ),
+  )
+}
+
+/** Kafka's way to build and narrow stories, on servers that need no Java. */
+function examination(runs: number, compare = differencesIn) {
+  const clusters: Move[][] = []
+  const subject: Subject<Types> = {
+    ...kafka,
+    async start() {
+      const played: Move[] = []
+      clusters.push(played)
+      const play = async (move: Move): Promise<Round> => {
+        expect(kafka.whyUnplayable(cluster, played, move)).toBeUndefined()
+        played.push(move)
+        return move
+      }
+      return { play, close: async () => {} }
+    },
+    compare: ({ rounds }) => ({ differences: compare(rounds) }),
+    symptomOf: () => "cancel",
+    tell: () => [],
+    report: () => [],
+  }
+  return { subject, runs, clusters }
+}
+
+const tape = { cluster, rounds: story }
+const difference = { topic: "orders", round: story.indexOf(cancel) }
+const names = (moves: readonly Move[]): readonly string[] =>
+  moves.flatMap(({ server, requests = {} }) =>
+    server ? `${server.is} ${server.id}` : Object.values(requests).map(({ is }) => is),
+  )
+
+describe("shrinking", () => {
+  test("keeps only the moves that a difference needs, and starts few clusters", async () => {
+    const how = examination(20)
+    expect(names((await shrunk(how, tape, difference)).rounds)).toEqual(["create", "kill 2", "elect-unclean", "cancel"])
+    expect(how.clusters.length).toBeLessThanOrEqual(7)
+  })
+
+  test("starts no more clusters than it may, and the story still shows the difference", async () => {
+    const how = examination(1)
+    const { rounds } = await shrunk(how, tape, difference)
+    expect(how.clusters).toHaveLength(1)
+    expect(rounds.length).toBeLessThan(difference.round)
+    expect(differencesIn(rounds)).toHaveLength(1)
+  })
+
+  test("keeps the story if no shorter one shows the difference", async () => {
+    const { rounds } = await shrunk(
+      examination(20, () => []),
+      tape,
+      difference,
+    )
+    expect(names(rounds)).toEqual(names(story.slice(0, difference.round + 1)))
+  })
+
+  test("leaves out a failure together with the event that ends it", () => {
+    const moves = [on("pause", 1), on("kill", 1, "quorum"), on("kill", 1), on("start-empty", 1), on("stop", 1)]
+    expect(outagesOf(moves).map(names)).toEqual([
+      ["pause 1", "kill 1", "start-empty 1"],
+      ["kill 1"],
+      ["kill 1", "start-empty 1"],
+      ["stop 1"],
+    ])
+  })
+})
+
+test("all differences of a tape run again on one cluster, and only those that show again count", async () => {
+  const withOther = story.map((move) =>
+    move.requests
+      ? ({ requests: { ...move.requests, other: { is: "cancel" }, quiet: { is: "delete" } } } as const)
+      : move,
+  )
+  const how = examination(1)
+  const again = await repeated(how, { cluster, rounds: withOther }, [{ topic: "other", round: 3 }, difference])
+  expect(again).toEqual([difference])
+  expect(how.clusters.map((moves) => Object.keys(moves.at(-1)?.requests ?? {}))).toEqual([["orders", "other"]])
+})

@@ -1,0 +1,22 @@
+import { join } from "node:path"
+import { expect, test } from "vitest"
+import { storedTapes } from "../../../src/lockstep/tape/stored.ts"
+import { packageRoot } from "../../../src/spec/package-root.ts"
+import { compareEnsemble } from "./compare.ts"
+import { readEnsembleTape } from "./tape.ts"
+import { symptomOf } from "./words.ts"
+
+const stored = storedTapes(packageRoot).filter(({ system }) => system === "zookeeper")
+
+test.each(stored)("the model of ZooKeeper follows $name", ({ file }) => {
+  const tape = readEnsembleTape(file)
+  expect(compareEnsemble(tape)).toEqual({ events: tape.rounds.length, differences: [] })
+})
+
+test.each([
+  [{ logOnDisk: "sent" }, "after start: zxid"],
+  [{ newEpochZxid: "hidden" }, "after start: zxid"],
+] as const)("the comparison notices the rule %o", (rules, symptom) => {
+  const tape = readEnsembleTape(join(packageRoot, "spec/tapes/zookeeper-3.9.4-3-servers.jsonl"))
+  expect(compareEnsemble(tape, rules).differences.map(symptomOf)).toEqual([symptom])
+})

@@ -314,6 +314,9 @@
     The topic must allow it, or an administrator must request it. The order is that of the assignment. Afterwards
     the ISR has only the new leader. Under `on`, which was the default once, every topic allows it. Requests are limited by
     `budgets.uncleanElections`.
+
+    A cancelled reassignment can leave a broker in the ISR that is no replica any more. While that broker runs, the
+    ZooKeeper controller makes no unclean election, not even on request.
   source:
     repo: apache/kafka
     commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
@@ -506,11 +509,18 @@
     broker watches that folder. It goes through the notifications that are newer than the last one it handled, in
     order, and reads the config node as it is by then. A broker that starts or gets a new session also checks the
     folder. Old notifications are removed after some time.
+
+    A new topic has no notification. A broker reads its settings when it creates a log.
   source:
     repo: apache/kafka
     commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
     path: core/src/main/scala/kafka/common/ZkNodeChangeNotificationListener.scala
     lines: [82, 101]
+  also:
+    - repo: apache/kafka
+      commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+      path: core/src/main/scala/kafka/log/LogManager.scala
+      lines: [1078, 1082]
   reference: Z13
   status: modelled
   coarse: >-

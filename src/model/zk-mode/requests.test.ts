@@ -64,3 +64,8 @@ test("a change of one setting keeps the other, and unclean elections can be forb
   expect(storedState(forbidden, partition)?.leader).toBeNull()
   expect(metadataInZooKeeper(forbidden).topics.orders?.minInsyncReplicas).toBe(2)
 })
+
+test("the brokers of a new topic use its own min.insync.replicas", () => {
+  const state = after(deleted, { is: "create", assignment: [[2, 3]], ...settings, minInsyncReplicas: 2 })
+  expect([2, 3].map((broker) => state.brokers[broker]?.minInsyncReplicas.orders)).toEqual([2, 2])
+})

@@ -9,8 +9,8 @@ export interface Elected {
 /**
  * Elects a leader for a partition whose leader is dead: the first replica, in the order of the assignment, that is
  * alive and in the ISR. If there is none and unclean election is allowed, the first live replica leads, alone in the
- * ISR. Null if nobody can lead.
- * Source: Election.leaderForOffline, PartitionLeaderElectionAlgorithms.offlinePartitionLeaderElection.
+ * ISR. A live member of the ISR prevents that even if it is no replica any more. Null if nobody can lead.
+ * Source: Election.leaderForOffline, PartitionStateMachine.collectUncleanLeaderElectionState.
  */
 export function offlineElection(
   assignment: readonly BrokerId[],
@@ -20,7 +20,7 @@ export function offlineElection(
 ): Elected | null {
   const inSync = assignment.find((broker) => isLive(broker) && isr.includes(broker))
   if (inSync !== undefined) return { leader: inSync, isr: isr.filter(isLive) }
-  const any = isUncleanAllowed ? assignment.find(isLive) : undefined
+  const any = isUncleanAllowed && !isr.some(isLive) ? assignment.find(isLive) : undefined
   return any === undefined ? null : { leader: any, isr: [any] }
 }
 

@@ -57,3 +57,10 @@ test.each([
   expect(held.controllers[1]?.deletions).toEqual({ orders: null })
   expect(replicasIn(driver.after(held, { start: 2 }))).toEqual(replicas)
 })
+
+test("a running broker that is the whole ISR and no replica prevents an unclean election", () => {
+  const led = after(created([2]), { kill: 2 }, moveTo(3), { is: "elect-unclean" })
+  const cancelled = after(led, { is: "cancel" }, { start: 2 }, { is: "elect-unclean" })
+  expect(storedState(cancelled, "orders-0")).toMatchObject({ leader: null, isr: [3] })
+  expect(leaderIn(after(cancelled, { kill: 3 }, { is: "elect-unclean" }))).toBe(2)
+})

@@ -1,7 +1,30 @@
 import type { Draft } from "immer"
-import { replicaName } from "../../broker/names.ts"
-import type { BrokerId, DataPlane } from "../../broker/state.ts"
+import { topicConfig } from "../../broker/config.ts"
+import { replicaName, topicOf } from "../../broker/names.ts"
+import type { BrokerId, DataPlane, TopicName } from "../../broker/state.ts"
+import { leaderTree } from "../actions/leader-tree.ts"
 import type { ZkKafka } from "../kafka.ts"
+import { paths } from "../paths.ts"
+import type { ClusterState } from "../state.ts"
+import type { StoredSettings } from "../topic-settings.ts"
+
+/**
+ * A broker reads the settings of a topic when it creates its first log of it (Partition.createLog). No notification announces
+ * those of a new topic. The value is kept only if the broker would use another one.
+ */
+export function readSettingsOfNewTopic(
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
+  id: BrokerId,
+  topic: TopicName,
+): void {
+  if (kafka.partitions.some((partition) => topicOf(partition) === topic && draft.replicas[replicaName(id, partition)]))
+    return
+  const known = draft.brokers[id]?.minInsyncReplicas
+  const stored = leaderTree(draft)?.nodes[paths.topicConfig(topic)]?.data as StoredSettings | undefined
+  if (known && stored && stored.minInsyncReplicas !== (known[topic] ?? topicConfig(kafka, topic).minInsyncReplicas))
+    known[topic] = stored.minInsyncReplicas
+}
 
 /** Logs take over changed settings. Before KAFKA-8813 a log that did not exist yet kept the settings that were read for it. */
 export const refreshLogSettings = ({ behaviour }: ZkKafka, draft: Draft<DataPlane>, id: BrokerId): void =>

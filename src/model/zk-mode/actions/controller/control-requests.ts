@@ -2,7 +2,7 @@ import type { Draft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
 import { type BrokerAndController, brokersAndControllers } from "../../../broker/actions/participants.ts"
 import { isServing } from "../../../broker/liveness.ts"
-import { brokerProcess, replicaName } from "../../../broker/names.ts"
+import { brokerProcess, replicaName, topicOf } from "../../../broker/names.ts"
 import { applyPartitionState } from "../../../broker/replica/partition-state.ts"
 import type { BrokerId } from "../../../broker/state.ts"
 import { arriving, receive, send } from "../../../network/channels.ts"
@@ -10,7 +10,7 @@ import { handleReplicaDeletion } from "../../controller/topic-deletion.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import { type ControlMessage, epochDuringDelete } from "../../messages.ts"
 import { acceptsRequest, type ControlRequest } from "../../replica/accept-request.ts"
-import { dropUnusedLogSettings } from "../../replica/log-settings.ts"
+import { dropUnusedLogSettings, readSettingsOfNewTopic } from "../../replica/log-settings.ts"
 import { deleteStrayReplicas, stopReplicas } from "../../replica/stop.ts"
 import type { ClusterState } from "../../state.ts"
 
@@ -61,7 +61,10 @@ export function controlRequestActions(kafka: ZkKafka): Action<ClusterState>[] {
     ],
     (draft, id, { partitions, hosted }) => {
       if (hosted !== undefined) return deleteStrayReplicas(kafka, draft, id, hosted)
-      for (const partition of partitions) applyPartitionState(kafka, draft, id, partition)
+      for (const next of partitions) {
+        readSettingsOfNewTopic(kafka, draft, id, topicOf(next.partition))
+        applyPartitionState(kafka, draft, id, next)
+      }
       const broker = draft.brokers[id]
       if (broker) broker.checkpoints = true
     },

@@ -135,6 +135,7 @@ export class KafkaCluster {
   async ready(brokers = this.plan.brokers): Promise<void> {
     for (const broker of brokers) {
       const knowsAll = async () => {
+        if (this.processes.hasEnded(`${broker}`)) throw new Error(`Broker ${broker} has ended.`)
         const metadata = await this.ask(broker, "Metadata", { topics: [] })
         return metadata !== undefined && metadata.brokers.length >= brokers.length
       }

@@ -79,6 +79,11 @@ export class ServerProcesses {
     return this.#running.has(name) && !this.#paused.has(name)
   }
 
+  /** Whether the process is gone. A paused one is not. */
+  hasEnded(name: string): boolean {
+    return !this.#running.has(name)
+  }
+
   /** What the server printed so far. */
   log(name: string): string {
     return readFileSync(join(this.home(name), "server.log"), "utf8")

@@ -5,6 +5,7 @@ import { errorCode, errorName } from "../../wire/kafka/errors.ts"
 import { answerMs, ask, resourceTypes } from "./ask.ts"
 import { SpoiledRound } from "./errors.ts"
 import type { Views } from "./look.ts"
+import { forwardMs } from "./settings.ts"
 
 export type Answer = readonly [topic: string, error: string]
 
@@ -46,7 +47,10 @@ async function inBatch<One extends { readonly name: string }>(
   [first, ...others]: readonly One[],
 ): Promise<readonly Answer[]> {
   if (first === undefined) return []
+  const began = performance.now()
   const codes = await send(admin, [first, ...others])
+  if (!usesZooKeeper(admin.kafka.plan) && performance.now() - began > forwardMs)
+    throw new SpoiledRound("disturbed", "a request took so long that the controller may have received it twice.")
   return [first, ...others].map(({ name }) => {
     const code = codes?.find((one) => one.name === name)?.errorCode
     if (code === undefined)

@@ -4,12 +4,13 @@ import { untilStarted } from "../../servers/waiting.ts"
 import type { ClusterShape, Move, Round, ServerEvent } from "../tape/tape.ts"
 import { Barrier } from "./barrier.ts"
 import { look, type Sight, withLogs } from "./look.ts"
+import { disagreementIn, staleMetadata } from "./metadata.ts"
 import { hasQuorum, type Statuses, whyUnplayable } from "./playable.ts"
+import { unfinishedReplication } from "./replication.ts"
 import { type Answers, type Requests, send, withPatience } from "./requests.ts"
 import { type Candidate, RestFinder } from "./rest.ts"
 import { Servers } from "./servers.ts"
 import { lagMsOf, type RealOptions, sessionMsOf } from "./settings.ts"
-import { disagreementIn, staleMetadata, unfinishedReplication } from "./unfinished.ts"
 import { Watch } from "./watch.ts"
 
 /** The part of a round that shows the cluster. */
@@ -132,7 +133,7 @@ export class RealCluster {
     if (typeof sight === "string") return sight
     const disagreement = disagreementIn(sight)
     if (disagreement !== undefined) return disagreement
-    const replication = await unfinishedReplication(servers.kafka, servers.up("broker"), sight.topics)
+    const replication = await unfinishedReplication(servers, sight.topics)
     const unfinished = [...this.#watch.openSessions(), ...sight.unfinished, ...staleMetadata(sight), ...replication]
     return { sight, unfinished, text: JSON.stringify(observedIn(sight)), flush: () => this.#barrier.pass(sight) }
   }

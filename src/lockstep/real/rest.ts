@@ -17,18 +17,24 @@ export interface RestTimes {
   readonly giveUpMs: number
 }
 
+/** Time in milliseconds. */
+export interface Clock {
+  readonly now: () => number
+  readonly sleep: (ms: number) => Promise<unknown>
+}
+
 /** The pause between two looks, and how often servers must have emptied their queues before work counts as stuck. */
 const [pauseMs, flushesIfStuck] = [100, 5]
 
 /** Finds rest: no work is left, and the state is the same before and after the servers empty their queues. */
 export class RestFinder {
   readonly #times: RestTimes
-  readonly #now: () => number
+  readonly #clock: Clock
   #stuck: readonly string[] = []
 
-  constructor(times: RestTimes, now = (): number => performance.now()) {
+  constructor(times: RestTimes, clock: Clock = { now: () => performance.now(), sleep }) {
     this.#times = times
-    this.#now = now
+    this.#clock = clock
   }
 
   /** The work that was left undone at the last rest. The next rest does not wait for it again. */
@@ -38,15 +44,16 @@ export class RestFinder {
 
   /** `look` returns a text as long as the cluster is surely not at rest. */
   async find<Found extends Candidate>(look: () => Promise<Found | string>): Promise<Found> {
+    const { now, sleep } = this.#clock
     let same = { text: "", since: 0, flushes: 0 }
     let reason = ""
-    for (const end = this.#now() + this.#times.giveUpMs; this.#now() < end; ) {
+    for (const end = now() + this.#times.giveUpMs; now() < end; ) {
       const seen = await look()
       const text = typeof seen === "string" ? "" : JSON.stringify([seen.text, seen.unfinished])
-      if (text !== same.text) same = { text, since: this.#now(), flushes: 0 }
+      if (text !== same.text) same = { text, since: now(), flushes: 0 }
       const [open] = typeof seen === "string" ? [seen] : seen.unfinished.filter((work) => !this.#stuck.includes(work))
       reason = open ?? "its state keeps changing, or a server does not keep up"
-      if (typeof seen === "string" || (open !== undefined && this.#now() - same.since < this.#times.stuckMs))
+      if (typeof seen === "string" || (open !== undefined && now() - same.since < this.#times.stuckMs))
         await sleep(pauseMs)
       else if (same.flushes < (open === undefined ? 1 : flushesIfStuck)) same.flushes += (await seen.flush()) ? 1 : 0
       else {

@@ -1,10 +1,13 @@
+import { setTimeout as sleep } from "node:timers/promises"
 import { QuorateError } from "../../errors.ts"
 import { jarsOf } from "../../servers/jars.ts"
 import { KafkaCluster } from "../../servers/kafka-cluster.ts"
 import { checkRelease } from "../../servers/releases.ts"
 import type { ServerProcesses } from "../../servers/server-processes.ts"
+import { untilStarted } from "../../servers/waiting.ts"
 import { ZooKeeperEnsemble } from "../../servers/zookeeper-ensemble.ts"
 import type { ClusterShape, ServerEvent } from "../tape/tape.ts"
+import { SpoiledRound } from "./errors.ts"
 import { KraftQuorum } from "./kraft-quorum.ts"
 import { type Status, type Statuses, statusAfter, upOf, whyImpossible } from "./playable.ts"
 import { idsTo, type Quorum } from "./quorum.ts"
@@ -68,7 +71,7 @@ export class Servers {
   ended(role: ServerEvent["role"]): readonly number[] {
     return this.up(role).filter((id) => {
       const [processes, name] = this.processOf(role, id)
-      return !processes.isRunning(name)
+      return processes.hasEnded(name)
     })
   }
 
@@ -84,7 +87,8 @@ export class Servers {
     this.#statuses[role][id - 1] = statusAfter(event)
     if (is === "start-empty") (role === "broker" ? this.kafka : this.quorum).replaceDisk(id)
     const [processes, name] = this.processOf(role, id)
-    if (is !== "start" && is !== "start-empty") await processes[is](name)
+    if (is === "stop") await stopInTime(processes, name)
+    else if (is !== "start" && is !== "start-empty") await processes[is](name)
     else if (role === "broker") this.kafka.restart(id)
     else this.quorum.start(id)
   }
@@ -92,4 +96,9 @@ export class Servers {
   async close(): Promise<void> {
     await Promise.all([this.kafka.close(), this.quorum.close()])
   }
+}
+
+async function stopInTime(processes: ServerProcesses, name: string): Promise<void> {
+  const isLate = await Promise.race([processes.stop(name), sleep(untilStarted.seconds * 1000, true, { ref: false })])
+  if (isLate) throw new SpoiledRound("restless", `a server does not stop.\n${processes.lastLines(name)}`)
 }

@@ -18,6 +18,9 @@ export function sessionMsOf({ mode, quorum }: ClusterShape, { sessionMs }: RealO
 /** A follower leaves the ISR later than it loses its session, so the two timers do not race. */
 export const lagMsOf = (sessionMs: number): number => sessionMs + 3000
 
+/** With KRaft, a broker forwards a request again if the controller has not answered in this time. */
+export const forwardMs = 8000
+
 const never = 24 * 3_600_000
 
 /** Kafka's timers either fire within a round, or never. */
@@ -31,7 +34,7 @@ export function settingsFor(sessionMs: number): Settings {
     "replica.fetch.backoff.ms": 100,
     "replica.high.watermark.checkpoint.interval.ms": 250,
     "replica.socket.timeout.ms": 8000,
-    "controller.socket.timeout.ms": 8000,
+    "controller.socket.timeout.ms": forwardMs,
     "controlled.shutdown.retry.backoff.ms": 200,
     "controller.quorum.election.timeout.ms": 700,
     "controller.quorum.election.backoff.max.ms": 300,

@@ -1,0 +1,72 @@
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs"
+import { tmpdir } from "node:os"
+import { join } from "node:path"
+import { afterEach, beforeEach, expect, test, vi } from "vitest"
+import { packageRoot } from "../spec/package-root.ts"
+import { cacheFolder, jarsOf } from "./jars.ts"
+
+let folder = ""
+const java17 = "echo 'openjdk 17.0.9 2023-10-17'"
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), "quorate-jars-"))
+  vi.stubEnv("PATH", folder)
+  vi.stubEnv("QUORATE_CACHE", join(folder, "cache"))
+})
+afterEach(() => {
+  vi.unstubAllEnvs()
+  rmSync(folder, { recursive: true })
+})
+
+/** Makes these shell scripts the only programs on the path. */
+function install(programs: { readonly java?: string; readonly mvn?: string }): void {
+  for (const [name, script] of Object.entries(programs))
+    writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
+}
+
+test.each([
+  [{}, /^java was not found.*apt-get install/],
+  [{ java: "echo 'openjdk 11.0.2 2019-01-15'" }, /not Java 17 or later.*apt-get install/],
+  [{ java: "exit 1" }, /not Java 17 or later/],
+  [{ java: java17 }, /^mvn was not found.*apt-get install/],
+])("with the programs %j, the error says what to install", (programs, message) => {
+  install(programs)
+
+  expect(() => jarsOf("kafka-4.4.0", () => expect.unreachable())).toThrow(message)
+})
+
+test("a download is announced, and happens once", () => {
+  install({ java: java17, mvn: "" })
+  const said: string[] = []
+
+  const [first, second] = [1, 2].map(() => jarsOf("kafka-4.4.0", (line) => said.push(line)))
+
+  expect([first?.folder, second]).toEqual([join(folder, "cache/kafka-4.4.0"), first])
+  expect(said).toEqual([expect.stringContaining("Downloading kafka-4.4.0")])
+})
+
+test("a failed download gives Maven's reason, and leaves nothing in the cache", () => {
+  install({ java: java17, mvn: "echo '[ERROR] Could not find artifact'; exit 1" })
+
+  expect(() => jarsOf("kafka-4.4.9", () => {})).toThrow(/could not download kafka-4.4.9.*\nCould not find artifact/)
+  expect(readdirSync(join(folder, "cache"))).toEqual([])
+})
+
+test("a cache that cannot be written names the way out", () => {
+  install({ java: java17, mvn: "" })
+  writeFileSync(join(folder, "cache"), "")
+
+  expect(() => jarsOf("kafka-4.4.0", () => {})).toThrow("Set QUORATE_CACHE")
+})
+
+test("only the name of a release reaches Maven and the cache", () => {
+  expect(() => jarsOf("kafka-../4.4.0")).toThrow("is no release")
+})
+
+test("only a checkout keeps the jars in its own folder", () => {
+  const installed = join(folder, "node_modules/quorate")
+  mkdirSync(join(installed, "src/model"), { recursive: true })
+
+  expect(cacheFolder({}, packageRoot)).toBe(join(packageRoot, "node_modules/.cache/quorate"))
+  expect(cacheFolder({ XDG_CACHE_HOME: folder }, installed)).toBe(join(folder, "quorate"))
+})

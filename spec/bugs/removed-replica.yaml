@@ -7,7 +7,7 @@ also: [KIP-966]
 choice: {}
 mended:
   kraft.elrAfterReassignment: onlyReplicas
-rules: [kraft.eligible-replicas-removed, kraft.eligible-replicas]
+rules: [kraft.eligible-replicas-removed, kraft.eligible-replicas, kraft.replica-directories]
 model: kraft
 config:
   kafka:
@@ -24,7 +24,8 @@ config:
     controllerFailovers: 0
     sessionExpiries: 0
     cuts: 0
-    brokerCrashes: 1
+    brokerCrashes: 0
+    controlledShutdowns: 2
     slowFollowers: 0
     records: 1
     topicsCreated: 0
@@ -33,7 +34,7 @@ config:
     preferredElections: 0
     reassignments: 2
 property: acknowledged-records-survive
-length: 5
+length: 7
 affected: from 4.0.0
 fixed: not yet
 matrix:
@@ -46,9 +47,9 @@ story:
   - >-
     Broker 2 has the only replica, and a record is acknowledged. The partition is moved to broker 1, and broker 2 deletes its replica. It stays eligible, because the ISR is smaller than min.insync.replicas.
   - >-
-    Broker 1 crashes, and its session ends. The ISR is empty now.
+    Both brokers shut down in order, and the partition is given back to broker 2. The ISR is empty, and both are eligible.
   - >-
-    The partition is given back to broker 2. It is eligible, so the controller makes it the leader at once, with an empty log.
+    Broker 2 starts again. It is a replica and eligible, so the controller makes it the leader, with an empty log.
 source:
   repo: apache/kafka
   commit: d79bd502ec7fa49335afa422f442af80ed0ab8f6

@@ -79,6 +79,7 @@ knownDefects:
   - removed-last-leader
   - endless-reassignment
   - stalled-reassignment
+  - forgotten-last-leader
   - removed-controller
   - unflushed-commit
   - lingering-leader

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest"
 import { threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { administered } from "../../../../test/drivers/kraft-admin.ts"
 import { newestVersion } from "../metadata-log.ts"
 import { registered, registeredAgain } from "./brokers.ts"
 import type { Rules } from "./elections.ts"
@@ -26,4 +27,14 @@ test.each([
   ["fenced", { epoch: 100, isFenced: true, isStopping: false }],
 ] as const)("the registration of a running broker that registers again: %s", (value, expected) => {
   expect(registeredAgain({ ...rules, registeredAgain: value }, metadata, 1, 100).brokers[1]).toEqual(expected)
+})
+
+test.each([
+  ["cleanedUp", 2],
+  ["ignored", null],
+] as const)("under %s, the registration of a fenced broker elects %s uncleanly", (returnBeforeFencing, leader) => {
+  const lonely = administered([1], { uncleanElection: true }, { eligibleLeaderReplicas: "off" }).kill(1)
+  const moving = newestVersion(lonely.ask({ is: "reassign", replicas: [2] }).state).metadata
+  const after = registered({ ...rules, eligibleLeaderReplicas: "off", returnBeforeFencing }, moving, 1, life)
+  expect(after.partitions["orders-0"]?.leader).toBe(leader)
 })

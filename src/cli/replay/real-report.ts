@@ -1,7 +1,7 @@
 import { unreachable } from "../../errors.ts"
 import type { Deviation } from "../../lockstep/stage/expectation.ts"
 import type { Played, Staged } from "../../lockstep/stage/perform.ts"
-import type { Cue, Plan } from "../../lockstep/stage/plan.ts"
+import { type Cue, isObstacle, type Obstacle, type Plan } from "../../lockstep/stage/plan.ts"
 import type { ClusterShape, PartitionView, Request, ServerEvent } from "../../lockstep/tape/tape.ts"
 import { seenText } from "../../lockstep/twin/words.ts"
 import { partitionName } from "../../model/broker/index.ts"
@@ -54,7 +54,8 @@ export const cueText = ({ move: { server, requests } }: Cue): string =>
 function partitionText({ leader, isr, elr, replicas, adding, removing, logs }: PartitionView): string {
   const lists = Object.entries({ ISR: isr, ELR: elr, replicas, adding, removing }).filter(([, ids]) => ids.length > 0)
   const records = leader === null ? undefined : logs[leader]
-  const led = leader === null ? "no leader" : `leader ${leader} with ${counted(records?.length ?? 0, "record")}`
+  const holds = records === undefined ? "(down)" : `with ${counted(records.length, "record")}`
+  const led = leader === null ? "no leader" : `leader ${leader} ${holds}`
   return [led, ...lists.map(([name, ids]) => `${name} ${ids}`)].join(", ")
 }
 
@@ -67,10 +68,11 @@ export function roundLines({ cue, round }: Played, before: Played | undefined, i
     )
   const changed = texts({ round }).filter((text) => !texts(before).includes(text))
   const lockedOut = round.lockedOut?.map((broker) => `broker ${broker} cannot register`) ?? []
-  const head = `${cue.step === null ? "-" : `${cue.step}.`}`.padStart(5)
+  const unseen = round.topics === undefined ? ["no server can describe the partitions"] : []
+  const head = (cue.step === null ? "-" : `${cue.step}.`).padStart(5)
   return [
     `${head} ${[cueText(cue), ...errors].join(": ")}`,
-    ...[...changed, ...lockedOut].map((text) => paintFor(io).faint(`        ${text}`)),
+    ...[...changed, ...lockedOut, ...unseen].map((text) => paintFor(io).faint(`        ${text}`)),
   ]
 }
 
@@ -90,7 +92,7 @@ function answerText(staged: Staged): readonly [verdict: string, why: string] {
     case "reproduced":
       return ["reproduced", `${staged.shown}.`]
     case "differs":
-      return [`Kafka differs${at || " outside the steps of the trace"}`, `${cueText(staged.cue)}`]
+      return [`Kafka differs${at || " outside the steps of the trace"}`, cueText(staged.cue)]
     case "cannot-be-staged":
       return [`cannot be staged${at}`, staged.reason]
     default:
@@ -109,13 +111,13 @@ export function answerLines(staged: Staged, io: Io): readonly string[] {
 }
 
 /** What `replay --real --json` prints. */
-export const realJson = (trace: Trace, plan: Plan | undefined, played: readonly Played[], staged: Staged) => ({
+export const realJson = (trace: Trace, plan: Plan | Obstacle, played: readonly Played[], staged: Staged) => ({
   verdict: staged.answer,
   trace: trace.file,
   model: trace.system.name,
   property: trace.property.name,
-  cluster: plan?.cluster ?? null,
-  notes: [...trace.notes, ...(plan?.notes ?? [])],
+  cluster: isObstacle(plan) ? null : plan.cluster,
+  notes: [...trace.notes, ...(plan.notes ?? [])],
   step: stepOf(staged),
   says: answerText(staged).join(": "),
   differences: staged.answer === "differs" ? staged.deviations : [],

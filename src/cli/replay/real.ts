@@ -1,4 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises"
+import { SpoiledRound } from "../../lockstep/real/errors.ts"
+import { sessionMsOf } from "../../lockstep/real/settings.ts"
 import { type Played, perform, type Staged } from "../../lockstep/stage/perform.ts"
 import { type Cue, isObstacle, type Plan } from "../../lockstep/stage/plan.ts"
 import { planOf } from "../../lockstep/stage/planner.ts"
@@ -14,40 +16,61 @@ export interface RealOptions {
   readonly isJson: boolean
 }
 
+interface Run {
+  /** Undefined if the user has stopped the run. */
+  readonly staged: Staged | undefined
+  readonly played: readonly Played[]
+}
+
+type Say = (lines: readonly string[]) => void
+
+const attempts = 3
+
 /** `quorate replay TRACE --real`: stages a trace on a local cluster, and compares it with the model after each event. */
 export async function replayReal(trace: Trace, { release, isJson }: RealOptions, io: Io): Promise<number> {
-  const say = (lines: readonly string[]): void => {
+  const say: Say = (lines) => {
     io.status("")
     for (const line of lines) (isJson ? io.err : io.out)(line)
   }
-  const planned = planOf(trace, release)
-  const plan = isObstacle(planned) ? undefined : planned
+  const plan = planOf(trace, release)
   say(wrapped(`${trace.file}: ${trace.data.says ?? trace.property.says}`, io.width).map(paintFor(io).strong))
-  say([...trace.notes, ...(plan?.notes ?? [])].flatMap((note) => wrapped(note, io.width, "  ")))
-  const played: Played[] = []
-  const onRound = (one: Played): void => {
-    say(roundLines(one, played.at(-1), io))
-    played.push(one)
-  }
-  if (plan !== undefined) say(["", `Starting ${clusterText(plan.cluster)} on this machine.`])
-  const staged = isObstacle(planned) ? planned : await onRealCluster(planned, onRound, io)
+  say([...trace.notes, ...(plan.notes ?? [])].flatMap((note) => wrapped(note, io.width, "  ")))
+  const { staged, played } = isObstacle(plan) ? { staged: plan, played: [] } : await undisturbed(plan, say, io)
   if (staged === undefined) return exitInterrupted
   say(["", ...answerLines(staged, io)])
   if (isJson) io.out(JSON.stringify(realJson(trace, plan, played, staged), null, 2))
   return realExitCodes[staged.answer]
 }
 
-/** Undefined if the user stops the run. No server outlives it. */
-async function onRealCluster(plan: Plan, onRound: (played: Played) => void, io: Io): Promise<Staged | undefined> {
+/** On a busy machine, a running broker can lose its session. That says nothing about Kafka, so a new cluster gets longer ones. */
+async function undisturbed(plan: Plan, say: Say, io: Io): Promise<Run> {
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return await onNewCluster(plan, attempt * sessionMsOf(plan.cluster, {}), say, io)
+    } catch (error) {
+      if (!(error instanceof SpoiledRound) || error.kind !== "disturbed" || attempt === attempts) throw error
+      say(wrapped(error.message, io.width))
+    }
+  }
+}
+
+/** No server outlives the run. */
+async function onNewCluster(plan: Plan, sessionMs: number, say: Say, io: Io): Promise<Run> {
+  say(["", `Starting ${clusterText(plan.cluster)} on this machine.`])
   const { RealCluster } = await import("../../lockstep/real/real-cluster.ts")
-  const cluster = await RealCluster.start(plan.cluster, { say: io.err })
-  const over = new AbortController()
+  const cluster = await RealCluster.start(plan.cluster, { sessionMs, say: io.err })
+  const played: Played[] = []
   const play = (cue: Cue): Promise<Round> => {
     io.status(`${cueText(cue)} …`)
     return cluster.play(cue.move)
   }
+  const onRound = (one: Played): void => {
+    say(roundLines(one, played.at(-1), io))
+    played.push(one)
+  }
+  const over = new AbortController()
   try {
-    return await Promise.race([perform(plan, play, onRound), interruption(io, over.signal)])
+    return { staged: await Promise.race([perform(plan, play, onRound), interruption(io, over.signal)]), played }
   } finally {
     over.abort()
     io.status("")

@@ -13,6 +13,8 @@ import { describe, explanations, otherTables, otherTitle } from "./text.ts"
 const titleLines = (title: string, width: number): readonly string[] =>
   wrapped(title.replaceAll(/(?<!·) /g, "\0"), width, "", "  ").map((line) => line.replaceAll("\0", " "))
 
+const staging = "--trace-dir DIR writes each story as a trace, which replay --real stages on real servers."
+
 /** What a cluster survives. The table comes first, and the verdict on each requirement last. */
 export function surviveLines(answer: Answer, showsAll: boolean, io: Io): readonly string[] {
   const { survival, reading } = answer
@@ -37,6 +39,7 @@ export function surviveLines(answer: Answer, showsAll: boolean, io: Io): readonl
     ),
     ...atRiskLines(atRisk, showsAll, io),
     ...paragraph(losses.filter(wasSearched).flatMap((loss) => lossLines(loss, events, io))),
+    ...(losses.some(({ story }) => story !== null) ? sentence(staging) : []),
     "",
     "Between two events the cluster comes to rest, so this is no proof for events that overlap. To search for those:",
     `  ${fullSearch(io.program, cluster)}`,

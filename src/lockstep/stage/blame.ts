@@ -1,16 +1,22 @@
 import { heal, runFairly } from "../../engine/healing.ts"
 import { replay, type Step } from "../../engine/index.ts"
 import { applyStep, initialState } from "../../engine/walk.ts"
+import { withValue } from "../../spec/profiled-config.ts"
 import { brokenAt } from "../../trace/judge.ts"
 import type { Trace } from "../../trace/read.ts"
 import { stepText } from "../../trace/steps.ts"
 import { outsideEvents } from "./events.ts"
 import { type Obstacle, obstacle } from "./plan.ts"
+import type { Departure } from "./setting.ts"
 
 const stepsMax = 2_000
 
 /** Whether the promise is broken at rest, if the steps run as written up to `exact`, and from then on with rest after each event. */
-function showsAtRest({ model, property }: Trace, steps: readonly Step[], exact: number): boolean {
+function showsAtRest(
+  { model, property }: Pick<Trace, "model" | "property">,
+  steps: readonly Step[],
+  exact: number,
+): boolean {
   const protocol = model.actions.filter(({ kind }) => kind === "protocol")
   const rest = (from: object): object => runFairly(protocol, from, stepsMax).state
   const start = initialState(model)
@@ -45,3 +51,10 @@ export function timingObstacle(trace: Trace, length: number): Obstacle | undefin
   const step = stepText(steps[gone] as Step)
   return obstacle(shown, `${step} needs exact timing. If the cluster comes to rest before it, ${name} is not broken.`)
 }
+
+/** The departures of which each alone takes the violation away. */
+export const neededDepartures = (trace: Trace, length: number, all: readonly Departure[]): readonly Departure[] =>
+  all.filter(({ id, inCluster }) => {
+    const model = trace.system.model(withValue(trace.config, id.split("."), inCluster))
+    return !showsAtRest({ model, property: trace.property }, trace.data.steps.slice(0, length), 0)
+  })

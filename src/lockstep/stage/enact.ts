@@ -97,6 +97,16 @@ function withCues(
   return { situation, cues: [...before.cues, ...cuesOf(event.step, moves, expected)] }
 }
 
+/** A request that the model refuses, so that only its answer is new. */
+export function withRefusal(setting: Setting, { situation, cues }: Progress, move: Move): Progress {
+  const { state } = situation
+  const answers = adminAnswers(setting, state, move, state)
+  return {
+    situation,
+    cues: [...cues, ...cuesOf(null, [move], { ...observed(setting, state), ...(answers && { answers }) })],
+  }
+}
+
 function adminAnswers(setting: Setting, from: DataPlane, move: Move | undefined, atRest: DataPlane): Round["answers"] {
   const [topic, request] = Object.entries(move?.requests ?? {})[0] ?? []
   if (topic === undefined || request === undefined || request.is === "write") return undefined

@@ -1,3 +1,4 @@
+import { sameData } from "../../engine/data.ts"
 import type { Round } from "../tape/tape.ts"
 import { type Deviation, deviations } from "./expectation.ts"
 import { type Cue, type Obstacle, obstacle, type Plan } from "./plan.ts"
@@ -40,8 +41,11 @@ export async function perform(
 const deviationsAt = ({ expected }: Cue, round: Round): readonly Deviation[] =>
   expected === undefined ? [] : deviations(round, expected)
 
+const isPlayed = ({ move }: Cue, round: Round): boolean =>
+  sameData(move.server ?? move.requests, round.server ?? round.requests)
+
 const fit = (cues: readonly Cue[], rounds: readonly Round[]): boolean =>
   rounds.every((round, index) => {
     const cue = cues[index]
-    return cue !== undefined && deviationsAt(cue, round).length === 0
+    return cue !== undefined && isPlayed(cue, round) && deviationsAt(cue, round).length === 0
   })

@@ -29,6 +29,8 @@ export interface Obstacle {
   /** Null if the reason concerns the whole trace. */
   readonly step: number | null
   readonly reason: string
+  /** The rules and settings of the trace that the real cluster would not have. */
+  readonly notes?: readonly string[]
 }
 
 export const obstacle = (step: number | null, reason: string): Obstacle => ({

@@ -2,10 +2,10 @@ import { upTo } from "../../model/up-to.ts"
 import { judgeTrace } from "../../trace/judge.ts"
 import type { Trace } from "../../trace/read.ts"
 import { stepText } from "../../trace/steps.ts"
-import { timingObstacle } from "./blame.ts"
+import { neededDepartures, timingObstacle } from "./blame.ts"
 import { type OutsideEvent, outsideEvents, withOneController } from "./events.ts"
 import { whyNoMove } from "./moves.ts"
-import { departureNotes, lackedBy, leftOutNotes } from "./notes.ts"
+import { departureNotes, departuresText, leftOutNote } from "./notes.ts"
 import { type Obstacle, obstacle, type Plan } from "./plan.ts"
 import { type Rehearsal, rehearse } from "./rehearse.ts"
 import { releaseFor } from "./releases.ts"
@@ -17,23 +17,28 @@ import { unplayable } from "./statuses.ts"
  * release that is nearest to the trace.
  */
 export function planOf(trace: Trace, release?: string): Plan | Obstacle {
-  const { system, property } = trace
+  const { system } = trace
   if (system.name !== "kraft" && system.name !== "cluster")
     return obstacle(null, `Only traces of the models kraft and cluster can be staged. This one is of ${system.name}.`)
   const chosen = releaseFor(trace, release)
+  const found = planFor(trace, chosen)
+  return { ...found, notes: [...departureNotes(trace, chosen), ...(found.notes ?? [])] }
+}
+
+function planFor(trace: Trace, release: string): Plan | Obstacle {
   const judgement = judgeTrace(trace)
   if (judgement.kind === "refused")
     return obstacle(
       judgement.refusal.index + 1,
       `The model refuses ${stepText(judgement.refusal.step)}: ${judgement.refusal.why}.`,
     )
-  if (!("step" in judgement)) return obstacle(null, `In the model, these steps do not show ${property.name}.`)
+  if (!("step" in judgement)) return obstacle(null, `In the model, these steps do not show ${trace.property.name}.`)
   const leftOut = "leftOut" in judgement ? judgement.leftOut[0] : undefined
   if (leftOut !== undefined)
     return obstacle(leftOut.index + 1, `With --set, the model refuses ${stepText(leftOut.step)}.`)
   const events = eventsOf(trace, judgement.step)
   const impossible = events.map(impossibility).find((found) => found !== undefined)
-  return impossible ?? planIn(trace, settingFor(trace, chosen), events, judgement.step)
+  return impossible ?? planIn(trace, settingFor(trace, release), events, judgement.step)
 }
 
 function eventsOf(trace: Trace, length: number): readonly OutsideEvent[] {
@@ -58,7 +63,7 @@ function planIn(trace: Trace, setting: Setting, events: readonly OutsideEvent[],
         const again = rehearse(setting, events, rounds)
         return again.symptom && again.cues
       },
-      notes: [...departureNotes(trace, setting), ...leftOutNotes(leftOut)],
+      notes: leftOut.map(leftOutNote),
     }
   )
 }
@@ -67,5 +72,9 @@ function whyNotShown(trace: Trace, setting: Setting, { broken, leftOut }: Rehear
   const last = length === 0 ? null : length
   if (broken !== undefined)
     return obstacle(last, `The model shows ${broken}, but a client of the real cluster cannot see that.`)
-  return timingObstacle(trace, length) ?? obstacle(leftOut[0]?.step ?? last, lackedBy(trace, setting))
+  const timing = timingObstacle(trace, length)
+  if (timing !== undefined) return timing
+  const needed = neededDepartures(trace, length, setting.departures)
+  const gone = `In the model of ${setting.cluster.release}, these events do not show ${trace.property.name}.`
+  return obstacle(leftOut[0]?.step ?? last, needed.length === 0 ? gone : `${gone} They need ${departuresText(needed)}.`)
 }

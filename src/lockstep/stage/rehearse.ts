@@ -6,7 +6,7 @@ import { crash } from "../../survive/runs/processes.ts"
 import type { Situation } from "../../survive/runs/trial.ts"
 import { brokenAt } from "../../trace/judge.ts"
 import type { Round } from "../tape/tape.ts"
-import { enact, expectedRounds, opening, type Progress } from "./enact.ts"
+import { enact, expectedRounds, opening, type Progress, withRefusal } from "./enact.ts"
 import type { OutsideEvent } from "./events.ts"
 import type { Symptom } from "./plan.ts"
 import type { Setting } from "./setting.ts"
@@ -67,7 +67,7 @@ function brokenForGood({ model }: Setting, property: Property<DataPlane>, state:
   return where !== null && property.broken(heal(model, state, healingStepsMax, property).state) !== null ? where : null
 }
 
-/** Notes a broken promise, and its symptom. A client has to try a write to see that writes are refused. */
+/** Notes a broken promise, and its symptom. */
 function judged(
   setting: Setting,
   rehearsal: Rehearsal,
@@ -78,9 +78,24 @@ function judged(
     const where = now.symptom === undefined ? whereOf(property) : null
     if (where === null) return now
     const broken = property.name
-    const write = { action: "Produce", choice: { partition: where.partition, acks: "all" }, step: null }
-    const shown = (broken === "writes-go-on" && enact(setting, now, write, real)) || now
+    const shown = probed(setting, now, broken, where, real) ?? now
     const symptom = symptoms.get(broken)?.(where)
     return symptom?.(expectedRounds(shown.cues)) ? { ...now, ...shown, broken, symptom } : { ...now, broken }
   }, rehearsal)
+}
+
+/** A client sees some violations only when a request of its own is refused. */
+function probed(
+  setting: Setting,
+  now: Progress,
+  promise: string,
+  { partition, topic }: Where,
+  real: readonly Round[],
+): Progress | undefined {
+  if (promise === "writes-go-on")
+    return enact(setting, now, { action: "Produce", choice: { partition, acks: "all" }, step: null }, real)
+  if (promise !== "deletions-complete") return undefined
+  return withRefusal(setting, now, {
+    requests: { [String(topic)]: { is: "create", assignment: [[1]], minInsyncReplicas: 1, uncleanElection: false } },
+  })
 }

@@ -1,12 +1,6 @@
-import { hasQuorum, type Status, type Statuses, statusAfter, whyUnplayable } from "../real/playable.ts"
+import { hasQuorum, statusesAfter, whyUnplayable } from "../real/playable.ts"
 import type { ClusterShape, Move } from "../tape/tape.ts"
 import { type Cue, type Obstacle, obstacle } from "./plan.ts"
-
-function statusesAfter({ brokers, quorum }: ClusterShape, moves: readonly Move[]): Statuses {
-  const statuses = { broker: Array<Status>(brokers).fill("up"), quorum: Array<Status>(quorum).fill("up") }
-  for (const { server } of moves) if (server !== undefined) statuses[server.role][server.id - 1] = statusAfter(server)
-  return statuses
-}
 
 /** Whether a client can read the metadata after some moves. With KRaft, it needs a broker for that. */
 export function canBeDescribed(cluster: ClusterShape, moves: readonly Move[]): boolean {

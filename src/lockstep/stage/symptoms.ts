@@ -1,6 +1,6 @@
 import { sameData } from "../../engine/data.ts"
 import type { Where } from "../../engine/index.ts"
-import { partitionName } from "../../model/broker/index.ts"
+import { indexOf, partitionName, topicOf } from "../../model/broker/index.ts"
 import type { PartitionView, Round, Write } from "../tape/tape.ts"
 import type { Symptom } from "./plan.ts"
 
@@ -101,6 +101,28 @@ const refusedWrite = (): Symptom => (rounds) => {
   return null
 }
 
+const openDeletion =
+  ({ topic }: Where): Symptom =>
+  (rounds) => {
+    const { answers, topics } = rounds.at(-1) ?? {}
+    const name = String(topic)
+    return answers?.[name] === "TOPIC_ALREADY_EXISTS" && topics?.[name] === undefined
+      ? `The topic ${name} was deleted, but Kafka refuses to create it again, with TOPIC_ALREADY_EXISTS`
+      : null
+  }
+
+/** The last round has ended a reassignment, and the ISR is smaller than before. */
+const shrunkIsr =
+  (where: Where): Symptom =>
+  (rounds) =>
+    inPartition(({ name, isr, replicas, adding, removing }) => {
+      const before = rounds.at(-2)?.topics?.[topicOf(name)]?.[indexOf(name)]
+      const inSync = before?.isr.filter((broker) => !before.adding.includes(broker)) ?? []
+      return adding.length + removing.length === 0 && isr.length < Math.min(inSync.length, replicas.length)
+        ? `The reassignment of ${name} has ended with the ISR ${isr}, although ${inSync} were in sync before`
+        : null
+    })(where)(rounds)
+
 const lockedOut = (): Symptom => (rounds) => {
   const [broker] = rounds.at(-1)?.lockedOut ?? []
   return broker === undefined ? null : `Broker ${broker} was started, and cannot register`
@@ -126,6 +148,8 @@ export const symptoms: ReadonlyMap<string, (where: Where) => Symptom> = new Map(
   ["partitions-come-back", noLeader],
   ["partitions-get-leaders", noLeader],
   ["allowed-elections-happen", noLeader],
+  ["deletions-complete", openDeletion],
+  ["reassignments-keep-the-isr", shrunkIsr],
   ["reassignments-end", openReassignment],
   ["reassignments-complete", openReassignment],
   ["reassignments-wait-only-for-new-replicas", openReassignment],

@@ -11,6 +11,7 @@ import { type Rehearsal, rehearse } from "./rehearse.ts"
 import { releaseFor } from "./releases.ts"
 import { hasOneController, type KafkaConfig, type Setting, settingFor } from "./setting.ts"
 import { unplayable } from "./statuses.ts"
+import { symptoms } from "./symptoms.ts"
 
 /**
  * Turns a trace into moves for real servers, and tries them in the model. It starts no server. Without `release`, it takes the
@@ -70,8 +71,12 @@ function planIn(trace: Trace, setting: Setting, events: readonly OutsideEvent[],
 
 function whyNotShown(trace: Trace, setting: Setting, { broken, leftOut }: Rehearsal, length: number): Obstacle {
   const last = length === 0 ? null : length
-  if (broken !== undefined)
-    return obstacle(last, `The model shows ${broken}, but a client of the real cluster cannot see that.`)
+  const unseen = broken ?? (setting.properties.some(({ name }) => symptoms.has(name)) ? undefined : trace.property.name)
+  if (unseen !== undefined)
+    return obstacle(
+      last,
+      `The model shows ${unseen}, but the admin client of replay cannot see that in a cluster at rest.`,
+    )
   const timing = timingObstacle(trace, length)
   if (timing !== undefined) return timing
   const needed = neededDepartures(trace, length, setting.departures)

@@ -2,7 +2,7 @@ import { QuorateError } from "../../src/errors.ts"
 import { checkRelease } from "../../src/servers/releases.ts"
 import { runCommand } from "../run-command.ts"
 import { recordSeeds, useFiles } from "./commands.ts"
-import { kafka } from "./kafka/subject.ts"
+import { kafkaWith } from "./kafka/subject.ts"
 import { type Options, parseOptions } from "./options.ts"
 import { zooKeeperAlone } from "./zookeeper/subject.ts"
 import { ensembleRelease, isEnsembleTape } from "./zookeeper/tape.ts"
@@ -16,7 +16,7 @@ function recordRelease(options: Options): Promise<number> {
   if (release !== ensembleRelease) {
     checkRelease(release, mode)
     const shapeOf = (seed: number) => ({ release, mode, brokers: 4, quorum: servers ?? (seed % 2 === 0 ? 1 : 3) })
-    return recordSeeds(kafka, shapeOf, options, console.log)
+    return recordSeeds(kafkaWith(options.session), shapeOf, options, console.log)
   }
   if (servers === 1) throw new QuorateError("USAGE", "--servers: an ensemble has at least 2")
   const shapeOf = (seed: number) => ({ release, servers: servers ?? (seed % 2 === 0 ? 3 : 5) }) as const
@@ -27,7 +27,7 @@ function recordRelease(options: Options): Promise<number> {
 async function useAllFiles(options: Options): Promise<number> {
   const ofZooKeeper = options.targets.filter(isEnsembleTape)
   const ofKafka = options.targets.filter((file) => !ofZooKeeper.includes(file))
-  const first = await useFiles(kafka, ofKafka, options, console.log)
+  const first = await useFiles(kafkaWith(options.session), ofKafka, options, console.log)
   const second = await useFiles(zooKeeperAlone, ofZooKeeper, options, console.log)
   return first || second
 }

@@ -15,6 +15,7 @@ npm run lockstep -- compare TAPE...  only compares the model with tapes; needs n
   --topics     the topics of an episode (60)
   --faults     the random events of servers in an episode; for ZooKeeper alone, the kills (12)
   --servers    the KRaft controllers or ZooKeeper servers (with Kafka 1 or 3, alone 3 or 5, by the seed)
+  --session    the seconds of a broker's session; a busy machine needs more than the usual 5
   --runs       how many clusters may be started to shrink a difference (8); with 0, it is not even run again
   --profile    compares with another profile than that of the release
   --out        the folder for new tapes (tapes)
@@ -32,6 +33,7 @@ export interface Options extends EpisodeSize {
   readonly seed: number
   readonly episodes: number
   readonly servers: number | undefined
+  readonly session: number | undefined
   readonly runs: number
   readonly profile: string | undefined
   readonly out: string
@@ -51,6 +53,7 @@ export function parseOptions(args: readonly string[]): Options {
       topics: text,
       faults: text,
       servers: text,
+      session: text,
       runs: text,
       profile: text,
       out: text,
@@ -79,6 +82,7 @@ export function parseOptions(args: readonly string[]): Options {
     topics: whole("topics", 1, 500) ?? 60,
     faults: whole("faults", 1, 500) ?? 12,
     servers: whole("servers", 1, 7),
+    session: whole("session", 3, 60),
     runs: whole("runs", 0, 1000) ?? 8,
   }
 }

@@ -37,6 +37,12 @@ export const kafka: Subject<KafkaTypes> = {
   withVariants,
 }
 
+/** The same with longer or shorter sessions. */
+export const kafkaWith = (sessionSeconds: number | undefined): Subject<KafkaTypes> =>
+  sessionSeconds === undefined
+    ? kafka
+    : { ...kafka, start: (shape) => RealCluster.start(shape, { sessionMs: 1000 * sessionSeconds }) }
+
 function narrow(round: Round, index: number, differences: readonly Place[]): Round | undefined {
   if (differences.some(({ topic }) => topic === null)) return round
   const only = <T>(byTopic: Readonly<Record<string, T>> = {}): Record<string, T> =>

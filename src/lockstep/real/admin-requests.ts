@@ -128,7 +128,7 @@ async function elect(
     electionType: is === "elect-unclean" ? 1 : 0,
     topicPartitions: [{ topic: name, partitions: [partition] }],
   }
-  const answer = await ask(kafka, broker, "ElectLeaders", request, mayHang ? 3000 : answerMs)
+  const answer = await ask(kafka, broker, "ElectLeaders", request, mayHang ? 5000 : answerMs)
   if (answer === undefined) return mayHang ? [{ name, errorCode: errorCode("REQUEST_TIMED_OUT") }] : undefined
   return [{ name, errorCode: answer.replicaElectionResults[0]?.partitionResult[0]?.errorCode ?? answer.errorCode }]
 }

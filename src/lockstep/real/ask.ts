@@ -2,7 +2,7 @@ import type { KafkaCluster } from "../../servers/kafka-cluster.ts"
 import type { Answers, Api, Requests } from "../../wire/kafka/messages.ts"
 
 /** In milliseconds. Only a server that hangs takes this long, even on a busy machine. */
-export const answerMs = 20_000
+export const answerMs = 60_000
 
 /** Sends one request. Undefined if no answer came. */
 export function ask<A extends Api>(

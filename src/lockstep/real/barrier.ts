@@ -35,7 +35,7 @@ export class Barrier {
 
   async #shows(broker: number, value: string): Promise<boolean> {
     const resources = [{ ...allBrokers, configurationKeys: [name] }]
-    for (const end = performance.now() + answerMs; performance.now() < end; await sleep(40)) {
+    for (const end = performance.now() + answerMs; performance.now() < end; await sleep(60)) {
       const answer = await ask(this.#kafka, broker, "DescribeConfigs", { resources })
       if (answer === undefined) return false
       if (answer.results[0]?.configs[0]?.value === value) return true

@@ -16,17 +16,21 @@ export interface Sight extends Stored {
 
 /** Reads the controller's state, the metadata of the brokers, and their logs. A text says why that is not possible now. */
 export async function look(servers: Servers): Promise<Sight | string> {
-  const told = await toldBy(servers)
+  const told = await toldBy(servers, null)
   if (typeof told === "string") return told
   const stored = await servers.quorum.read(told)
-  return typeof stored === "string" ? stored : { ...stored, told, topics: await withLogs(servers, stored.topics) }
+  if (typeof stored === "string") return stored
+  const topics = await withLogs(servers, stored.topics)
+  return typeof topics === "string" ? topics : { ...stored, told, topics }
 }
 
 /** Adds what the replicas that are up have now. */
-export async function withLogs(servers: Servers, topics: Stored["topics"]): Promise<Views> {
+export async function withLogs(servers: Servers, topics: Stored["topics"]): Promise<Views | string> {
   const { kafka } = servers
   const up = servers.up("broker")
-  const ends = new Map((await Promise.all(up.map((broker) => endsAt(kafka, broker, topics)))).flat())
+  const answers = await Promise.all(up.map((broker) => endsAt(kafka, broker, topics)))
+  if (answers.includes(undefined)) return `broker ${up[answers.indexOf(undefined)]} does not answer ListOffsets`
+  const ends = new Map(answers.flatMap((answer) => answer ?? []))
   const views = [...topics].map(([topic, partitions]): [string, readonly PartitionView[]] => [
     topic,
     partitions.map((partition, index) => {
@@ -38,9 +42,10 @@ export async function withLogs(servers: Servers, topics: Stored["topics"]): Prom
   return new Map(views.sort(([a], [b]) => (a < b ? -1 : 1)))
 }
 
-async function toldBy(servers: Servers): Promise<Told | string> {
+/** The metadata of all topics, or with `[]` only that of the brokers. */
+export async function toldBy(servers: Servers, topics: null | readonly []): Promise<Told | string> {
   const up = servers.up("broker")
-  const answers = await Promise.all(up.map((broker) => ask(servers.kafka, broker, "Metadata", { topics: null }, 3000)))
+  const answers = await Promise.all(up.map((broker) => ask(servers.kafka, broker, "Metadata", { topics }, 10_000)))
   const silent = up.filter((_, index) => answers[index] === undefined)
   if (silent.length > 0) return `the brokers [${silent}] do not answer`
   return new Map(answers.flatMap((answer, index) => (answer === undefined ? [] : [[up[index] ?? 0, answer]])))
@@ -49,7 +54,11 @@ async function toldBy(servers: Servers): Promise<Told | string> {
 type End = readonly [partition: string, end: number | string]
 
 /** The latest offsets of the partitions that a broker leads. */
-async function endsAt(kafka: KafkaCluster, broker: number, stored: Stored["topics"]): Promise<readonly End[]> {
+async function endsAt(
+  kafka: KafkaCluster,
+  broker: number,
+  stored: Stored["topics"],
+): Promise<readonly End[] | undefined> {
   const topics = [...stored].flatMap(([name, all]) => {
     const partitions = all.flatMap(({ leader }, partitionIndex) =>
       leader === broker ? [{ partitionIndex, timestamp: -1 }] : [],
@@ -58,7 +67,7 @@ async function endsAt(kafka: KafkaCluster, broker: number, stored: Stored["topic
   })
   if (topics.length === 0) return []
   const answer = await ask(kafka, broker, "ListOffsets", { topics })
-  return (answer?.topics ?? []).flatMap(({ name, partitions }) =>
+  return answer?.topics.flatMap(({ name, partitions }) =>
     partitions.map(
       ({ partitionIndex, errorCode, offset }): End => [
         `${name}-${partitionIndex}`,

@@ -1,10 +1,10 @@
 import type { PartitionMetadata } from "../../wire/kafka/messages.ts"
 import type { PartitionView } from "../tape/tape.ts"
 import type { Sight } from "./look.ts"
-import { sorted } from "./quorum.ts"
+import { sorted, type Told } from "./quorum.ts"
 
 /** Why the brokers do not know yet who is up. Undefined if they do. No cluster rests like that. */
-export function disagreementIn({ told, controller }: Sight): string | undefined {
+export function disagreementIn(told: Told, controller?: number): string | undefined {
   const up = [...told.keys()]
   for (const [broker, { brokers, controllerId }] of told) {
     const known = sorted(brokers.map(({ nodeId }) => nodeId))

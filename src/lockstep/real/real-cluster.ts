@@ -3,14 +3,15 @@ import type { KafkaCluster } from "../../servers/kafka-cluster.ts"
 import { untilStarted } from "../../servers/waiting.ts"
 import type { ClusterShape, Move, Round, ServerEvent } from "../tape/tape.ts"
 import { Barrier } from "./barrier.ts"
-import { look, type Sight, withLogs } from "./look.ts"
-import { disagreementIn, staleMetadata } from "./metadata.ts"
-import { hasQuorum, type Statuses, whyUnplayable } from "./playable.ts"
+import { look, type Sight } from "./look.ts"
+import { staleMetadata } from "./metadata.ts"
+import { type Statuses, whyUnplayable } from "./playable.ts"
 import { unfinishedReplication } from "./replication.ts"
 import { type Answers, type Requests, send, withPatience } from "./requests.ts"
 import { type Candidate, RestFinder } from "./rest.ts"
 import { Servers } from "./servers.ts"
 import { lagMsOf, type RealOptions, sessionMsOf } from "./settings.ts"
+import { steadyLook } from "./steady-look.ts"
 import { Watch } from "./watch.ts"
 
 /** The part of a round that shows the cluster. */
@@ -93,7 +94,7 @@ export class RealCluster {
 
   /** The cluster now, at rest or not. It leaves out paused brokers. Undefined if the others do not answer. */
   async look(): Promise<Observed | undefined> {
-    const sight = this.#canSee ? await look(this.#servers) : undefined
+    const sight = this.#servers.canDescribe ? await look(this.#servers) : undefined
     if (typeof sight !== "object") return undefined
     this.#sight = sight
     return observedIn(sight)
@@ -102,13 +103,13 @@ export class RealCluster {
   /** Waits for rest. A paused broker must lose its session for that. Throws `SpoiledRound`. */
   async rest(): Promise<Observed> {
     this.#sight = (await this.#finder.find(() => this.#candidate())).sight
-    const lockedOut = this.#watch.endRound()
-    return { ...(this.#canSee && observedIn(this.#sight)), ...(lockedOut.length > 0 && { lockedOut }) }
+    const lockedOut = this.#watch.endRound(this.#sight.topics)
+    return { ...(this.#servers.canDescribe && observedIn(this.#sight)), ...(lockedOut.length > 0 && { lockedOut }) }
   }
 
   /** The server of the quorum that leads. Undefined during an election, and without a quorum. */
-  async quorumLeader(): Promise<number | undefined> {
-    return hasQuorum(this.statuses) ? this.#servers.quorum.leaderOf(this.#servers.up("quorum")) : undefined
+  quorumLeader(): Promise<number | undefined> {
+    return this.#servers.quorumLeader()
   }
 
   /** Ends all servers. It may be called at any time. */
@@ -117,22 +118,12 @@ export class RealCluster {
     return this.#servers.close()
   }
 
-  get #canSee(): boolean {
-    return hasQuorum(this.statuses) && (this.shape.mode === "zookeeper" || this.#servers.up("broker").length > 0)
-  }
-
   async #candidate(): Promise<(Candidate & { readonly sight: Sight }) | string> {
     if (this.#isClosed) throw new Error("The cluster is closed.")
     const servers = this.#servers
     await this.#watch.checkProcesses()
-    if (hasQuorum(this.statuses) && (await this.quorumLeader()) === undefined) return "the quorum has no steady leader"
-    // If nobody can name the leaders, they stay the same. Their followers go on fetching.
-    const sight = this.#canSee
-      ? await look(servers)
-      : { topics: await withLogs(servers, this.#sight.topics), told: new Map(), unfinished: [] }
+    const sight = await steadyLook(servers, this.#sight)
     if (typeof sight === "string") return sight
-    const disagreement = disagreementIn(sight)
-    if (disagreement !== undefined) return disagreement
     const replication = await unfinishedReplication(servers, sight.topics)
     const unfinished = [...this.#watch.openSessions(), ...sight.unfinished, ...staleMetadata(sight), ...replication]
     return { sight, unfinished, text: JSON.stringify(observedIn(sight)), flush: () => this.#barrier.pass(sight) }

@@ -1,4 +1,3 @@
-import type { KafkaCluster } from "../../servers/kafka-cluster.ts"
 import { errorName } from "../../wire/kafka/errors.ts"
 import { writeBatch } from "../../wire/kafka/records.ts"
 import type { Request, Write } from "../tape/tape.ts"
@@ -6,6 +5,7 @@ import { type Answer, administer } from "./admin-requests.ts"
 import { answerMs, ask } from "./ask.ts"
 import { SpoiledRound } from "./errors.ts"
 import type { Sight } from "./look.ts"
+import { hasQuorum } from "./playable.ts"
 import type { Servers } from "./servers.ts"
 
 export type Requests = { readonly [topic: string]: Request }
@@ -23,7 +23,7 @@ export async function send(servers: Servers, sight: Sight, requests: Requests): 
   const written = up.flatMap((broker) =>
     ([1, -1] as const).map((acks) =>
       write(
-        kafka,
+        servers,
         broker,
         acks,
         writes.filter((one) => leaderOf(one) === broker && (one.acks ?? -1) === acks),
@@ -40,7 +40,7 @@ export async function send(servers: Servers, sight: Sight, requests: Requests): 
 }
 
 async function write(
-  kafka: KafkaCluster,
+  servers: Servers,
   broker: number,
   acks: 1 | -1,
   writes: readonly NamedWrite[],
@@ -50,7 +50,9 @@ async function write(
     name,
     partitionData: [{ index: partition, records: writeBatch([`${record}`]) }],
   }))
-  const answer = await ask(kafka, broker, "Produce", { acks, timeoutMs: answerMs - 5000, topicData })
+  // Without a quorum, a dead follower stays in the ISR, and only the timeout ends the write.
+  const timeoutMs = hasQuorum(servers.statuses) ? answerMs - 5000 : 10_000
+  const answer = await ask(servers.kafka, broker, "Produce", { acks, timeoutMs, topicData })
   if (answer === undefined) throw new SpoiledRound("disturbed", `broker ${broker} did not answer a write.`)
   return answer.responses.flatMap(({ name, partitionResponses }) =>
     partitionResponses.map(({ errorCode }): Answer => [name, errorName(errorCode)]),

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises"
 import { QuorateError } from "../../errors.ts"
 import { jarsOf } from "../../servers/jars.ts"
 import { KafkaCluster } from "../../servers/kafka-cluster.ts"
+import { usesZooKeeper } from "../../servers/kafka-settings.ts"
 import { checkRelease } from "../../servers/releases.ts"
 import type { ServerProcesses } from "../../servers/server-processes.ts"
 import { untilStarted } from "../../servers/waiting.ts"
@@ -9,7 +10,7 @@ import { ZooKeeperEnsemble } from "../../servers/zookeeper-ensemble.ts"
 import type { ClusterShape, ServerEvent } from "../tape/tape.ts"
 import { SpoiledRound } from "./errors.ts"
 import { KraftQuorum } from "./kraft-quorum.ts"
-import { type Status, type Statuses, statusAfter, upOf, whyImpossible } from "./playable.ts"
+import { hasQuorum, type Status, type Statuses, statusAfter, upOf, whyImpossible } from "./playable.ts"
 import { idsTo, type Quorum } from "./quorum.ts"
 import { type RealOptions, sessionMsOf, settingsFor } from "./settings.ts"
 import { ZooKeeperQuorum } from "./zookeeper-quorum.ts"
@@ -60,6 +61,15 @@ export class Servers {
 
   get statuses(): Statuses {
     return { broker: [...this.#statuses.broker], quorum: [...this.#statuses.quorum] }
+  }
+
+  /** Whether anybody can describe the topics. With KRaft, only a broker can. */
+  get canDescribe(): boolean {
+    return hasQuorum(this.#statuses) && (usesZooKeeper(this.kafka.plan) || this.up("broker").length > 0)
+  }
+
+  async quorumLeader(): Promise<number | undefined> {
+    return hasQuorum(this.#statuses) ? this.quorum.leaderOf(this.up("quorum")) : undefined
   }
 
   /** The servers that should run, and are not paused. */

@@ -15,11 +15,11 @@ export function sessionMsOf({ mode, quorum }: ClusterShape, { sessionMs }: RealO
   return sessionMs ?? (mode === "zookeeper" && quorum > 1 ? 12_000 : 5000)
 }
 
-/** A follower leaves the ISR later than it loses its session, so the two timers do not race. */
-export const lagMsOf = (sessionMs: number): number => sessionMs + 3000
+/** A follower leaves the ISR long after it loses its session. So the two timers do not race, and a slow one has time. */
+export const lagMsOf = (sessionMs: number): number => sessionMs + 15_000
 
 /** With KRaft, a broker forwards a request again if the controller has not answered in this time. */
-export const forwardMs = 8000
+export const forwardMs = 20_000
 
 const never = 24 * 3_600_000
 
@@ -33,7 +33,7 @@ export function settingsFor(sessionMs: number): Settings {
     "replica.fetch.wait.max.ms": 150,
     "replica.fetch.backoff.ms": 100,
     "replica.high.watermark.checkpoint.interval.ms": 250,
-    "replica.socket.timeout.ms": 8000,
+    "replica.socket.timeout.ms": 20_000,
     "controller.socket.timeout.ms": forwardMs,
     "controlled.shutdown.retry.backoff.ms": 200,
     "controller.quorum.election.timeout.ms": 700,

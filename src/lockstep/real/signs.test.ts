@@ -22,7 +22,9 @@ test("only repeated failures of the controller lock a broker out", () => {
 })
 
 test("a leader names its slow followers", () => {
-  expect(slowFollowers("Shrinking ISR from 3,1,2 to 1. Leader: (highWatermark: 1, endOffset: 2)")).toEqual([3, 2])
+  const line = "INFO [Partition my-orders-4 broker=1] Shrinking ISR from 3,1,2 to 1. Leader: (highWatermark: 1)"
+
+  expect(slowFollowers(line)).toEqual([3, 2].map((broker) => ({ topic: "my-orders", index: 4, broker })))
 })
 
 test("a port that is taken is no fault of Kafka", () => {

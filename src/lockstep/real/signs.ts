@@ -16,13 +16,20 @@ export const isRefused = (log: string): boolean =>
     "(controller returned error|Broker \\d+ sent a heartbeat request but received error) UNKNOWN_SERVER_ERROR",
   ) >= 3
 
+export interface SlowFollower {
+  readonly topic: string
+  readonly index: number
+  readonly broker: number
+}
+
 /** The followers that a leader found too slow for the ISR. */
-export function slowFollowers(log: string): readonly number[] {
-  return [...log.matchAll(/Shrinking ISR from ([\d,]+) to ([\d,]+)/g)].flatMap(([, before = "", after = ""]) =>
+export function slowFollowers(log: string): readonly SlowFollower[] {
+  const lines = log.matchAll(/Partition (\S+)-(\d+) broker=\d+\] Shrinking ISR from ([\d,]+) to ([\d,]+)/g)
+  return [...lines].flatMap(([, topic = "", index, before = "", after = ""]) =>
     before
       .split(",")
       .filter((broker) => !after.split(",").includes(broker))
-      .map(Number),
+      .map((broker) => ({ topic, index: Number(index), broker: Number(broker) })),
   )
 }
 

@@ -2,6 +2,7 @@ import { usesZooKeeper } from "../../servers/kafka-settings.ts"
 import { lineOf } from "../../servers/releases.ts"
 import type { ServerEvent } from "../tape/tape.ts"
 import { SpoiledRound } from "./errors.ts"
+import type { Views } from "./look.ts"
 import { hasQuorum, statusAfter } from "./playable.ts"
 import { ServerLogs } from "./server-logs.ts"
 import type { Servers } from "./servers.ts"
@@ -59,15 +60,12 @@ export class Watch {
   }
 
   /** Throws if a healthy broker has lost its session or its place in an ISR. Returns the brokers that are locked out. */
-  endRound(): readonly number[] {
-    const [ofBrokers, ofQuorum] = [this.#logs.ofAll("broker"), this.#logs.ofAll("quorum")]
-    const touched = this.#events.map(({ id }) => id)
-    const healthy = this.#servers.up("broker").filter((id) => !touched.includes(id))
-    // A leader that wakes from a pause finds all followers slow, but it has no say any more.
-    const slow = healthy.flatMap((id) => slowFollowers(this.#logs.of("broker", id))).find((id) => healthy.includes(id))
+  endRound(topics: Views): readonly number[] {
+    const printed = this.#logs.ofAll("broker") + this.#logs.ofAll("quorum")
+    const slow = this.#slowFollower(topics)
     const lost = this.#servers
       .up("broker")
-      .find((id) => sessionsBegun(ofBrokers + ofQuorum, id) > this.#joining.filter((one) => one === id).length)
+      .find((id) => sessionsBegun(printed, id) > this.#joining.filter((one) => one === id).length)
     const lockedOut = this.#lockedOut
     this.beginRound()
     if (lost !== undefined) throw new SpoiledRound("disturbed", `broker ${lost} was healthy, and lost its session.`)
@@ -79,6 +77,15 @@ export class Watch {
     this.#logs.beginRound()
     this.#events = []
     this.#lockedOut = []
+  }
+
+  /** A follower that is back in the ISR was only slow. A leader that wakes from a pause finds all slow, but has no say. */
+  #slowFollower(topics: Views): number | undefined {
+    const healthy = this.#servers.up("broker").filter((broker) => this.#events.every(({ id }) => id !== broker))
+    return healthy
+      .flatMap((id) => slowFollowers(this.#logs.of("broker", id)))
+      .find(({ topic, index, broker }) => healthy.includes(broker) && topics.get(topic)?.[index]?.isr.includes(broker))
+      ?.broker
   }
 
   /** A broker for each start and each end of a pause in this round. */

@@ -64,9 +64,14 @@ export function quorate(
 }
 
 /** The same for a command that talks to a server. */
-export async function quorateLive(root: string, argv: readonly string[], changes: Partial<Io> = {}): Promise<Result> {
+export async function quorateLive(
+  root: string,
+  argv: readonly string[],
+  changes: Partial<Io> = {},
+  systems: readonly System[] = toySystems,
+): Promise<Result> {
   const { io, result } = toyIo(changes)
-  return result(await main(argv, io, { systems: toySystems, root }))
+  return result(await main(argv, io, { systems, root }))
 }
 
 function toyIo(changes: Partial<Io>): { readonly io: Io; readonly result: (code: number) => Result } {

@@ -11,7 +11,7 @@ export function terminal(): Pick<WorkerInput, "isTerminal" | "hasColour" | "widt
     hasColour: stdout.isTTY === true && !env.NO_COLOR && env.TERM !== "dumb",
     width: sharedWidth(stdout),
     program:
-      env.npm_command !== "exec" && existsSync(join(packageRoot, "src")) ? "npm run -s quorate --" : "npx quorate",
+      env.npm_command !== "exec" && existsSync(join(packageRoot, "src/cli")) ? "npm run -s quorate --" : "npx quorate",
     isVerbose: Boolean(env.QUORATE_DEBUG),
   }
 }

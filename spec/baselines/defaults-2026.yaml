@@ -7,6 +7,7 @@
 
 - models: [cluster, kraft]
   later:
+    kafka.lowerMinIsr: { was: atOnce, now: atNextChange }
   frozen:
     kafka.brokers: 3
     kafka.spareBrokers: 0

@@ -80,6 +80,7 @@ knownDefects:
   - endless-reassignment
   - stalled-reassignment
   - forgotten-last-leader
+  - hidden-records
   - removed-controller
   - unflushed-commit
   - lingering-leader

@@ -26,11 +26,11 @@ interface Administered {
 export function administered(
   replicas: readonly number[],
   settings: Partial<TopicSettings> = {},
-  kraft: object = {},
+  { kraft = {}, kafka = {} }: { readonly kraft?: object; readonly kafka?: object } = {},
 ): Administered {
   const config = kraftClusterConfig.parse({
     kraft,
-    kafka: { consumer: "idle", topics: { orders: { exists: false, expandsTo: 2 } } },
+    kafka: { consumer: "idle", topics: { orders: { exists: false, expandsTo: 2 } }, ...kafka },
     start: "settled",
     budgets: { ...noKraftBudgets, brokerCrashes: 2, lostDisks: 1, records: 1, freeReassignments: 1 },
   })

@@ -149,6 +149,27 @@
     - { is: asConfigured, until: 3.7.0, see: KAFKA-15583 }
   status: modelled
 
+- id: kafka.lower-min-isr
+  says: >-
+    A lower min.insync.replicas does not move the high watermark by itself.
+  details: >-
+    A leader computes its high watermark when it appends, when the partition changes, and when the log end of a follower
+    moves. With KRaft, a broker applies the changes of partitions before those of settings. Under `atOnce` it also computes the high
+    watermark when it reads the lower value.
+  source:
+    repo: apache/kafka
+    commit: d79bd502ec7fa49335afa422f442af80ed0ab8f6
+    path: core/src/main/scala/kafka/cluster/Partition.scala
+    lines: [796, 813]
+  also: [KAFKA-15583]
+  choice: kafka.lowerMinIsr
+  unnoticed:
+    atOnce: This is the safer rule, and no release has it.
+  status: modelled
+  coarse: >-
+    With KRaft, a higher value counts already for the changes of partitions that a broker reads together with it.
+  hides: none found
+
 - id: kafka.follower-fetch
   says: >-
     A follower fetches records from its leader, starting at its fetch offset, and names the leader epoch that it

@@ -7,6 +7,7 @@ import type { Symptom } from "./plan.ts"
 /** One partition after the last round, and the writes to it since its topic was created. */
 interface Seen extends PartitionView {
   readonly name: string
+  readonly minInsyncReplicas: number
   readonly writes: readonly (Write & { readonly answer: string })[]
 }
 
@@ -20,6 +21,13 @@ function writesTo(rounds: readonly Round[], topic: string, index: number): Seen[
   })
 }
 
+/** The last value that Kafka has accepted for a topic. */
+const minIsrOf = (rounds: readonly Round[], topic: string): number =>
+  rounds.reduce((known, { requests, answers }) => {
+    const request = answers?.[topic] === "NONE" ? requests?.[topic] : undefined
+    return request?.is === "create" || request?.is === "configure" ? (request.minInsyncReplicas ?? known) : known
+  }, 1)
+
 /** Looks at the partition that the model names, or at all of them if it names none. */
 const inPartition =
   (sign: Sign) =>
@@ -30,6 +38,7 @@ const inPartition =
         views.map((view, index) => ({
           ...view,
           name: partitionName(topic, index),
+          minInsyncReplicas: minIsrOf(rounds, topic),
           writes: writesTo(rounds, topic, index),
         })),
       )
@@ -81,6 +90,18 @@ const outOfSync = inPartition(({ name, leader, isr, replicas, logs }) => {
   const broker = replicas.find((one) => logs[one] !== undefined && !isr.includes(one))
   return leader === null || broker === undefined ? null : `Broker ${broker} runs, and stays out of the ISR of ${name}`
 })
+
+const hiddenRecords = inPartition(({ name, leader, isr, logs, end, minInsyncReplicas }) => {
+  const stored = leader === null ? 0 : (logs[leader]?.length ?? 0)
+  return typeof end === "number" && end < stored && isr.length >= minInsyncReplicas
+    ? `${name} has enough replicas in its ISR, but its high watermark stays at ${end}, below its log end ${stored}`
+    : null
+})
+
+const notCaughtUp =
+  (where: Where): Symptom =>
+  (rounds) =>
+    outOfSync(where)(rounds) ?? hiddenRecords(where)(rounds)
 
 const openReassignment = inPartition(({ name, adding, removing }) =>
   adding.length + removing.length > 0 ? `The reassignment of ${name} does not end` : null,
@@ -139,7 +160,7 @@ export const symptoms: ReadonlyMap<string, (where: Where) => Symptom> = new Map(
   ["eligible-replicas-are-apart", invalidElr],
   ["replicas-agree", differentLogs],
   ["isr-within-replicas", invalidIsr],
-  ["replicas-catch-up", outOfSync],
+  ["replicas-catch-up", notCaughtUp],
   ["preferred-replicas-lead", notPreferred],
   ["brokers-register", lockedOut],
   ["writes-go-on", refusedWrite],

@@ -79,7 +79,7 @@ test.each([
   ["cleared", null],
   ["kept", 2],
 ])("a new min.insync.replicas while there is no leader: the last one is %s", (lastLeaderOnMinIsrChange, leader) => {
-  const down = administered([2], {}, { lastLeaderOnMinIsrChange }).kill(2)
+  const down = administered([2], {}, { kraft: { lastLeaderOnMinIsrChange } }).kill(2)
   const changed = down.ask({ is: "configure", minInsyncReplicas: 2 })
   expect(changed.partition()?.partitionEpoch).toBe((down.partition()?.partitionEpoch ?? 0) + 1)
   expect(changed.does("RestartBroker", { broker: 2 }).partition()?.leader).toBe(leader)
@@ -89,7 +89,17 @@ test.each([
   ["tracked", "UNKNOWN_SERVER_ERROR", null],
   ["untracked", "NONE", 2],
 ])("a request that would elect a broker which is no replica yet: %s", (replicaDirectories, answer, leader) => {
-  const moved = administered([2], { minInsyncReplicas: 2 }, { replicaDirectories }).ask(reassign(1))
+  const moved = administered([2], { minInsyncReplicas: 2 }, { kraft: { replicaDirectories } }).ask(reassign(1))
   const back = moved.kill(1).ask(reassign(2))
   expect([back.answer, back.partition()?.leader]).toEqual([answer, leader])
+})
+
+test.each([
+  ["atNextChange", 0],
+  ["atOnce", 1],
+])("a lower min.insync.replicas commits a record that has waited: %s", (lowerMinIsr, highWatermark) => {
+  const alone = administered([1, 2], { minInsyncReplicas: 2 }, { kafka: { lowerMinIsr } }).kill(2)
+  const written = alone.does("Produce", { client: 1, partition: "orders-0", acks: "1" })
+  const { state } = written.ask({ is: "configure", minInsyncReplicas: 1 })
+  expect(state.replicas["1/orders-0"]).toMatchObject({ log: [{ value: 1 }], highWatermark })
 })

@@ -42,6 +42,10 @@ export const replicationBehaviour = {
     { waits: "current", moves: "older" },
     "What the high watermark does while the ISR is smaller than min.insync.replicas. `waits`: it stays. `moves`: it advances.",
   ),
+  lowerMinIsr: choice(
+    { atNextChange: "current", atOnce: "unreleased" },
+    "When a leader commits the records that have waited for a larger ISR, after `min.insync.replicas` was lowered. `atOnce`: when it reads the new value. `atNextChange`: at the next write or change of the partition, as in all releases. Until then consumers cannot read them.",
+  ),
   followerPositions: choice(
     { kept: "current", forgotten: "unreleased" },
     "What a leader does with the known log ends of its followers if it is elected again and another leader epoch was in between. `kept`: it trusts them, as all releases do, though followers may have truncated. `forgotten`: it waits for new fetches.",

@@ -27,3 +27,6 @@ export const requiresMoreThanExist = ({ minInsyncReplicasLimit }: Behaviour): bo
 
 /** A wrong model: the leader refuses a batch that it has already, instead of acknowledging it. */
 export const refusesDuplicates = ({ duplicateSequence }: Behaviour): boolean => duplicateSequence === "outOfOrder"
+
+/** A fix that no release has: a lower min.insync.replicas commits the records that have waited for a larger ISR (`hidden-records`). */
+export const commitsAtLowerMinIsr = ({ lowerMinIsr }: Behaviour): boolean => lowerMinIsr === "atOnce"

@@ -18,6 +18,7 @@ export const readMetadataAction = (kraft: Kraft): Action<KraftCluster> =>
       "kraft.metadata-delta",
       "kraft.partition-change",
       "kraft.older-change",
+      "kafka.lower-min-isr",
       "kraft.removed-replica",
       "kraft.cleared-topics",
       "kraft.stray-replicas",

@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { administered } from "../../../../test/drivers/kraft-admin.ts"
 
 const withNewDisk = (kraft: object) =>
-  administered([2], {}, kraft)
+  administered([2], {}, { kraft })
     .does("Produce", { client: 1, partition: "orders-0", acks: "all" })
     .kill(2)
     .does("RestartBrokerWithoutDisk", { broker: 2 })

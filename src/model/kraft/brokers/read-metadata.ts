@@ -1,7 +1,15 @@
 import type { Draft } from "immer"
 import { sameData } from "../../../engine/data.ts"
-import { type BrokerId, type Kafka, type PartitionName, replicaName, topicOf } from "../../broker/index.ts"
+import {
+  type BrokerId,
+  type Kafka,
+  type PartitionName,
+  replicaName,
+  type TopicName,
+  topicOf,
+} from "../../broker/index.ts"
 import { advance } from "../../broker/replica/high-watermark.ts"
+import { commitsAtLowerMinIsr } from "../../broker/replica/leader.variants.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
 import { forgetOldVersions, type MetadataSource, partitionsIn, versionAt } from "../metadata-log.ts"
 import type { KraftCluster, Metadata } from "../state.ts"
@@ -38,9 +46,10 @@ export function readMetadata(
       .filter((id) => brokers[id]?.isFenced === false),
     partitions: { ...partitionsIn(metadata), ...deleted },
   }
-  reader.minInsyncReplicas = Object.fromEntries(
-    Object.entries(topics).map(([topic, { minInsyncReplicas }]) => [topic, minInsyncReplicas]),
-  )
+  const minIsrs = minIsrsIn(metadata)
+  const lowered = Object.entries(reader.minInsyncReplicas).filter(([topic, known]) => (minIsrs[topic] ?? known) < known)
+  // Partitions change before settings do, so they still see the higher value.
+  reader.minInsyncReplicas = { ...minIsrs, ...Object.fromEntries(lowered) }
   reader.checkpoints = true
   if (brokers[broker]?.isFenced === false) delete reader.isStarting
   const isListed = (partition: PartitionName): boolean =>
@@ -61,21 +70,15 @@ export function readMetadata(
     else if (next === undefined ? !isListed(partition) : !keepsRemovedReplica(behaviour))
       deleteReplica(draft, broker, partition)
   }
-  if (before !== null) applyLowerMinIsr(kafka, draft, broker, before.metadata, metadata)
+  reader.minInsyncReplicas = minIsrs
+  for (const [topic] of lowered) if (commitsAtLowerMinIsr(kafka.behaviour)) advanceTopic(kafka, draft, broker, topic)
   follower.position = offset
   forgetOldVersions(draft)
 }
 
-/** With a lower min.insync.replicas, a leader can commit records that have waited for a larger ISR. */
-function applyLowerMinIsr(
-  kafka: Kafka,
-  draft: Draft<KraftCluster>,
-  broker: BrokerId,
-  before: Metadata,
-  after: Metadata,
-): void {
-  const minIsrIn = ({ topics }: Metadata, partition: PartitionName): number =>
-    topics[topicOf(partition)]?.minInsyncReplicas ?? 0
-  for (const partition of kafka.partitions)
-    if (minIsrIn(after, partition) < minIsrIn(before, partition)) advance(kafka, draft, broker, partition)
+const minIsrsIn = ({ topics }: Metadata): Record<TopicName, number> =>
+  Object.fromEntries(Object.entries(topics).map(([topic, { minInsyncReplicas }]) => [topic, minInsyncReplicas]))
+
+function advanceTopic(kafka: Kafka, draft: Draft<KraftCluster>, broker: BrokerId, topic: TopicName): void {
+  for (const partition of kafka.partitions) if (topicOf(partition) === topic) advance(kafka, draft, broker, partition)
 }

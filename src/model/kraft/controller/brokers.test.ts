@@ -33,7 +33,7 @@ test.each([
   ["cleanedUp", 2],
   ["ignored", null],
 ] as const)("under %s, the registration of a fenced broker elects %s uncleanly", (returnBeforeFencing, leader) => {
-  const lonely = administered([1], { uncleanElection: true }, { eligibleLeaderReplicas: "off" }).kill(1)
+  const lonely = administered([1], { uncleanElection: true }, { kraft: { eligibleLeaderReplicas: "off" } }).kill(1)
   const moving = newestVersion(lonely.ask({ is: "reassign", replicas: [2] }).state).metadata
   const after = registered({ ...rules, eligibleLeaderReplicas: "off", returnBeforeFencing }, moving, 1, life)
   expect(after.partitions["orders-0"]?.leader).toBe(leader)

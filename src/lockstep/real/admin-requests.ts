@@ -21,6 +21,8 @@ type Named<Is extends AdminRequest["is"] = AdminRequest["is"]> = AdminRequest & 
   readonly name: string
 }
 
+type Election = Named<"elect-preferred" | "elect-unclean">
+
 /** The error codes by topic. Undefined if no answer came. */
 type Codes = readonly { readonly name: string | null; readonly errorCode: number }[] | undefined
 
@@ -35,9 +37,15 @@ export async function administer(admin: Admin, requests: readonly Named[]): Prom
     ...(await inBatch(admin, configure, all("configure"))),
     ...(await inBatch(admin, reassign, all("reassign", "cancel"))),
   ]
-  // An election can make the controller throw, which would fail the other topics of its batch.
-  for (const election of all("elect-preferred", "elect-unclean"))
-    answers.push(...(await inBatch(admin, elect, [election])))
+  return [...answers, ...(await oneByOne(admin, all("elect-preferred", "elect-unclean")))]
+}
+
+/** An election can make the controller throw, which fails its whole batch. With KRaft, it also fails other open requests. */
+async function oneByOne(admin: Admin, elections: readonly Election[]): Promise<readonly Answer[]> {
+  const alone = (election: Election): Promise<readonly Answer[]> => inBatch(admin, elect, [election])
+  if (usesZooKeeper(admin.kafka.plan)) return (await Promise.all(elections.map(alone))).flat()
+  const answers: Answer[] = []
+  for (const election of elections) answers.push(...(await alone(election)))
   return answers
 }
 
@@ -59,7 +67,7 @@ async function inBatch<One extends { readonly name: string }>(
   })
 }
 
-/** With ZooKeeper, these answers wait for leaders that may never come. So the wait is short, and rest shows whether it was too short. */
+/** With ZooKeeper, some answers wait for leaders that may never come. `withPatience` makes up for the short wait. */
 const timeoutOf = ({ plan }: KafkaCluster): number => (usesZooKeeper(plan) ? 1000 : answerMs)
 
 function configsOf({
@@ -120,13 +128,14 @@ async function reassign({ kafka, broker }: Admin, batch: readonly Named<"reassig
 
 async function elect(
   { kafka, broker, topics }: Admin,
-  [{ is, name, partition = 0 }]: readonly [Named<"elect-preferred" | "elect-unclean">, ...unknown[]],
+  [{ is, name, partition = 0 }]: readonly [Election, ...unknown[]],
 ): Promise<Codes> {
   // With ZooKeeper, the controller never answers for a partition that never had a leader.
   const mayHang = topics.get(name)?.[partition]?.epoch === -1
   const request = {
     electionType: is === "elect-unclean" ? 1 : 0,
     topicPartitions: [{ topic: name, partitions: [partition] }],
+    timeoutMs: timeoutOf(kafka),
   }
   const answer = await ask(kafka, broker, "ElectLeaders", request, mayHang ? 5000 : answerMs)
   if (answer === undefined) return mayHang ? [{ name, errorCode: errorCode("REQUEST_TIMED_OUT") }] : undefined

@@ -58,24 +58,3 @@ async function write(
     partitionResponses.map(({ errorCode }): Answer => [name, errorName(errorCode)]),
   )
 }
-
-/**
- * With ZooKeeper, a broker answers a new partition once all partitions of the topic have leaders, and a deletion once the topic
- * has left its metadata. If that came only after our short timeout, a patient client would have got `NONE`.
- */
-export function withPatience(answers: Answers, requests: Requests, { topics, told, controller }: Sight): Answers {
-  const metadata = controller === undefined ? undefined : told.get(controller)
-  const isDone = (topic: string): boolean => {
-    const partitions = metadata?.topics.find(({ name }) => name === topic)?.partitions
-    const is = requests[topic]?.is
-    if (is === "delete") return metadata !== undefined && partitions === undefined
-    return (is === "create" || is === "add-partition") && hasLeaders(topic, partitions)
-  }
-  const hasLeaders = (topic: string, partitions: readonly { readonly leaderId: number }[] = []): boolean =>
-    partitions.filter(({ leaderId }) => leaderId >= 0).length === topics.get(topic)?.length
-  const patient = ([topic, answer]: Answer): Answer => [
-    topic,
-    answer === "REQUEST_TIMED_OUT" && isDone(topic) ? "NONE" : answer,
-  ]
-  return Object.fromEntries(Object.entries(answers).map(patient))
-}

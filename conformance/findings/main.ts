@@ -5,15 +5,20 @@ import { QuorateError } from "../../src/errors.ts"
 import { runCommand } from "../run-command.ts"
 import { earlyAnswer } from "./early-answer.ts"
 import type { Finding } from "./finding.ts"
+import { findingOf } from "./lock-out.ts"
 import { missedEpoch } from "./missed-epoch.ts"
 import { removedController } from "./removed-controller.ts"
+import { removedLastLeader } from "./removed-last-leader.ts"
 import { removedReplica } from "./removed-replica.ts"
+import { staleElrIndex } from "./stale-elr-index.ts"
 
 const findings: Readonly<Record<string, Finding>> = {
   "missed-epoch": missedEpoch,
   "removed-replica": removedReplica,
   "removed-controller": removedController,
   "early-answer": earlyAnswer,
+  "stale-elr-index": findingOf(staleElrIndex),
+  "removed-last-leader": findingOf(removedLastLeader),
 }
 
 function usageOf(name: string, { says, control, releases }: Finding): string {

@@ -33,12 +33,8 @@ config:
     reassignments: 2
 property: brokers-register
 length: 4
-affected: from 4.0.0
+affected: from 4.1.1
 fixed: not yet
-matrix:
-  - profiles: [kafka-4.0]
-    because: >-
-      Eligible leader replicas are off by default in 4.0. With `kraft.eligibleLeaderReplicas=on` the search finds the bug.
 fix: >-
   None is known, because no issue reports it. In the model, an election leaves out a last known leader that is no replica.
 story:
@@ -55,4 +51,5 @@ source:
   lines: [286, 316]
 sure: high
 because: >-
-  Seen in a cluster of Kafka 4.4.0 (docs/removed-last-leader.md). The branches 4.0 to 4.4 make the same call.
+  Seen in a cluster of Kafka 4.4.0 (docs/removed-last-leader.md). The code is the same on the branches 4.1 to 4.4, since the change apache/kafka#20629.
+real: { is: reproduced, release: kafka-4.4.0, by: npm run removed-last-leader }

@@ -264,7 +264,8 @@
     A last known leader stays in that role when a reassignment removes its replica, and the controller throws if it tries to elect it.
   details: >-
     It tries if that broker is active, and no replica is in sync or eligible. The registration or the unfencing that has
-    led to this election fails. Under `skipped` the election leaves that broker out.
+    led to this election fails. Under `skipped` the election leaves that broker out. Older controllers noted a last
+    leader only when the ISR became empty, which a cancellation never causes.
   source:
     repo: apache/kafka
     commit: d79bd502ec7fa49335afa422f442af80ed0ab8f6
@@ -272,11 +273,14 @@
     lines: [286, 316]
   also: [KIP-966]
   choice: kraft.removedLastLeader
+  history:
+    - { is: skipped, from: 4.0.0, until: 4.2.0, see: apache/kafka#20629 }
   unnoticed:
-    skipped: This is the safer rule, and no release has it.
+    skipped: This is the safer rule.
   status: modelled
   coarse: >-
-    The controller does not resign when it throws.
+    The controller does not resign when it throws. Under `skipped` it never throws. An older controller can throw if the leader
+    had stopped before the cancellation.
   hides: none found
 
 - id: kraft.last-leader-cleared

@@ -30,8 +30,8 @@ export const kraftBehaviour = z.strictObject({
     "When the last known leader is elected, if no other replica is eligible. `ifActive`: once it may lead. `always`: also while it is fenced (4.0, KAFKA-19522).",
   ),
   removedLastLeader: choice(
-    { tested: "current", skipped: "unreleased" },
-    "What an election does with a last known leader that is no replica any more. `skipped`: it leaves that broker out. `tested`: the controller throws if that broker is active, as in all releases. Then another broker cannot register.",
+    { tested: "current", skipped: "older" },
+    "What an election does with a last known leader that is no replica any more. `tested`: the controller throws if that broker is active, so that another broker cannot register. `skipped`: the election leaves that broker out (before 4.1.1, where a cancellation noted no last leader).",
   ),
   uncleanElectionSetting: choice(
     { obeyed: "current", ignored: "older" },

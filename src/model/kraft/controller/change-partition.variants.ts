@@ -5,7 +5,7 @@ import type { PartitionRegistration } from "./partition.ts"
 /** In 4.0 (KAFKA-19522), the last known leader was elected even while it was fenced. */
 export const trustsLastLeader = (rules: KraftBehaviour): boolean => rules.lastKnownLeader === "always"
 
-/** A fix that no release has: the controller does not try to elect a last known leader that is no replica any more. */
+/** Before 4.1.1, a leader that a cancellation removed was not noted as the last one. So no election tried that broker. */
 export const skipsLastLeader = (rules: KraftBehaviour, { lastLeader, replicas }: PartitionRegistration): boolean =>
   !replicas.some((one) => one === lastLeader) && rules.removedLastLeader === "skipped"
 

@@ -1,91 +1,33 @@
-import { setTimeout as sleep } from "node:timers/promises"
-import { fetchFrom, produce } from "../../src/live/together/kafka/calls/logs.ts"
-import { waitFor } from "../../src/servers/waiting.ts"
-import { type Attempt, type Finding, judged, type RecordedOutcome } from "./finding.ts"
-import { Stage } from "./stage.ts"
+import { brokerOf } from "../../src/lockstep/pauses/events.ts"
+import { withPauses } from "../../src/lockstep/pauses/search.ts"
+import { outsideEvents } from "../../src/lockstep/stage/events.ts"
+import { afterEvents, beforeEvents } from "../../src/lockstep/stage/rehearse.ts"
+import { settingFor } from "../../src/lockstep/stage/setting.ts"
+import type { Finding, RecordedOutcome } from "./finding.ts"
+import { missedEpochWithZooKeeper } from "./missed-epoch-zookeeper.ts"
+import { type StagedFinding, stageFinding } from "./staged.ts"
 
-/** Longer than the fetch of a follower waits at its leader, or that of a broker at the controller: 500 ms. */
-const fetchWait = 1000
+const firstLeader = 2
 
 /**
  * A leader that misses an epoch keeps what it knew of its followers. So it can acknowledge a record that a follower has
- * removed, and the record is lost with the leader. All times are Kafka's defaults.
+ * removed, and the record is lost with the leader.
  */
-async function reproduce(attempt: Attempt): Promise<RecordedOutcome> {
-  const usesZooKeeper = attempt.release === "kafka-3.9.1"
-  // Server 4 has no replica. It is the controller, and never fails.
-  const servers = usesZooKeeper ? { brokers: [4, 1, 2, 3], controllers: [] } : { brokers: [1, 2, 3], controllers: [4] }
-  const stage = await Stage.set(attempt, servers, {
-    admin: usesZooKeeper ? 4 : 3,
-    columns: ["leader", "epoch", "ISR"],
-  })
-  const { cluster, view, history } = stage
-  const { processes } = cluster
-  const [client, other] = [stage.client(), stage.client()]
-
-  try {
-    await stage.create(view.topic, [2, 1, 3])
-    await stage.leads(2)
-    await stage.reassign([1, 2, 3])
-    await stage.write(client, 2, "r0", "all")
-    await waitFor("r0 at all brokers", () => [1, 2, 3].every((broker) => view.log(broker)?.includes("r0")))
-    await stage.show("broker 2 leads, and broker 1 is preferred")
-
-    processes.pause("1")
-    await sleep(fetchWait)
-    const answer = other.record(2, produce(view.partition, ["r1"], { wait: 60_000 }))
-    await waitFor("r1 at broker 3", () => view.log(3)?.includes("r1"))
-    await sleep(fetchWait) // until the leader knows that broker 3 has r1
-    await stage.show("broker 1 is paused, so r1 waits for it with acks=all")
-
-    if (!attempt.isControl) {
-      processes.pause("2")
-      await sleep(fetchWait)
-      // With ZooKeeper, the controller now waits for an answer of broker 2, and holds back what it has for it.
-      if (usesZooKeeper) await stage.create("elsewhere", [4])
-    }
-    await stage.elect()
-    await stage.leads(1)
-    processes.resume("1")
-    await stage.write(client, 1, "r2", "1")
-    await waitFor("r2 at broker 3", () => view.log(3)?.includes("r2"))
-    await stage.show(`broker 1 is elected, and writes r2; broker 2 ${attempt.isControl ? "follows" : "is paused"}`)
-
-    const stopped = processes.stop("1")
-    await stage.leads(2)
-    await stage.show("broker 1 shuts down, so broker 2 is elected")
-
-    processes.pause("3")
-    if (usesZooKeeper) await cluster.replaceController()
-    processes.resume("2")
-    const outcome = await Promise.race([answer, sleep(10_000)])
-    await stage.show(`broker 2 goes on, and r1 is ${outcome?.type === "ok" ? "ACKNOWLEDGED" : "not acknowledged"}`)
-
-    await processes.kill("2")
-    processes.resume("3")
-    await stage.leads(3)
-    await stage.show("broker 2 crashes, so broker 3 is elected")
-
-    await stopped
-    for (const broker of [1, 2]) cluster.restart(broker)
-    await waitFor("all replicas to be in sync", async () => (await view.state())?.isrNodes.length === 3, {
-      seconds: 120,
-    })
-    await stage.write(client, 3, "r3", "all")
-    await client.record(3, fetchFrom(view.partition, 0, { final: true }))
-    await stage.show("brokers 1 and 2 are back")
-    return judged(
-      history,
-      [2, 3].flatMap((broker) => view.logged(broker)),
-    )
-  } finally {
-    await stage.close()
-  }
+export const missedEpochTrace: StagedFinding = {
+  name: "missed-epoch",
+  columns: ["leader", "epoch", "ISR"],
+  control(trace, { cluster }) {
+    const setting = settingFor(trace, cluster.release)
+    const all = withPauses(setting, outsideEvents(trace, trace.data.steps)) ?? []
+    const events = all.filter((event) => event.step !== null || brokerOf(event) !== firstLeader)
+    return { cues: afterEvents(setting, beforeEvents(setting), events, []).cues }
+  },
 }
 
 export const missedEpoch: Finding<RecordedOutcome> = {
   says: "Real Kafka loses a record that it acknowledged with acks=all and min.insync.replicas=2.",
   control: "the same steps, but the leader misses no epoch, and nothing is lost",
   releases: ["kafka-4.4.0", "kafka-3.9.1"],
-  reproduce,
+  reproduce: (attempt) =>
+    attempt.release === "kafka-3.9.1" ? missedEpochWithZooKeeper(attempt) : stageFinding(missedEpochTrace, attempt),
 }

@@ -2,7 +2,6 @@ import { existsSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import type { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
 import { usesZooKeeper } from "../../src/servers/kafka-settings.ts"
-import { untilStarted, waitFor } from "../../src/servers/waiting.ts"
 import type { PartitionMetadata } from "../../src/wire/kafka/messages.ts"
 import { readRecords } from "../../src/wire/kafka/records.ts"
 
@@ -36,15 +35,6 @@ export class PartitionView {
   /** The newest metadata that a broker has. */
   async state(): Promise<PartitionMetadata | undefined> {
     return (await this.#states()).toSorted((a, b) => b.leaderEpoch - a.leaderEpoch)[0]
-  }
-
-  /** Waits until the metadata of all running brokers is like this. */
-  async settled(what: string, isSo: (state: PartitionMetadata) => boolean): Promise<void> {
-    const areSo = async () => {
-      const states = await this.#states()
-      return states.length > 0 && states.every(isSo)
-    }
-    await waitFor(what, areSo, untilStarted)
   }
 
   async #states(): Promise<readonly PartitionMetadata[]> {

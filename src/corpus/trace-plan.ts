@@ -21,7 +21,7 @@ interface Wanted<Of> {
   readonly names: readonly string[]
 }
 
-/** The traces to write, and the files in `traces/` that belong to no wrong model and no bug. */
+/** The traces to write, and the files in `traces/` that belong to no wrong model and no bug. A bug may have a second one in `real/`. */
 export interface TracePlan<W, B> {
   readonly wrongModels: readonly Wanted<W>[]
   readonly bugs: readonly Wanted<B>[]
@@ -55,7 +55,7 @@ export function tracePlan<W extends Wrong, B extends { readonly id: string }>(
   return {
     wrongModels: wrongModels.filter(isDue),
     bugs: bugs.filter(isDue),
-    orphans: files.filter((file) => wanted.every((one) => one.file !== file)),
+    orphans: files.filter((file) => wanted.every((one) => one.file !== file.replace("/real/", "/bugs/"))),
   }
 }
 

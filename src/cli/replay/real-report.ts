@@ -1,7 +1,14 @@
 import { unreachable } from "../../errors.ts"
 import type { Deviation } from "../../lockstep/stage/expectation.ts"
 import type { Played, Staged } from "../../lockstep/stage/perform.ts"
-import { type Cue, isObstacle, type Obstacle, type Plan } from "../../lockstep/stage/plan.ts"
+import {
+  type Cue,
+  isObstacle,
+  type Obstacle,
+  type Plan,
+  type StagedRound,
+  stillOpen,
+} from "../../lockstep/stage/plan.ts"
 import type { ClusterShape, PartitionView, Request, ServerEvent } from "../../lockstep/tape/tape.ts"
 import { seenText } from "../../lockstep/twin/words.ts"
 import { partitionName } from "../../model/broker/index.ts"
@@ -48,20 +55,36 @@ function requestText(topic: string, request: Request): string {
   }
 }
 
-export const cueText = ({ move: { server, requests } }: Cue): string =>
-  server ? serverText(server) : listed(Object.entries(requests).map((one) => requestText(...one)))
+export function cueText({ move: { server, requests }, timer, isInPause }: Cue): string {
+  if (timer !== undefined)
+    return `wait until broker ${timer.broker} ${timer.of === "lag" ? "is too slow for the ISR" : "loses its session"}`
+  if (server === undefined) return listed(Object.entries(requests).map((one) => requestText(...one)))
+  return server.is === "pause" && !isInPause ? `${serverText(server)} until it loses its session` : serverText(server)
+}
+
+function answerTexts({ answers = {}, late = {} }: StagedRound): readonly string[] {
+  const errors = Object.values(answers).filter((answer) => answer !== "NONE")
+  return [
+    ...errors.map((answer) => (answer === stillOpen ? "it waits" : answer)),
+    ...Object.entries(late).map(
+      ([record, answer]) => `record ${record} ${answer === "NONE" ? "is acknowledged" : `fails with ${answer}`}`,
+    ),
+  ]
+}
+
+/** An event with Kafka's answers. */
+export const playedText = ({ cue, round }: Played): string => [cueText(cue), ...answerTexts(round)].join(": ")
 
 function partitionText({ leader, isr, elr, replicas, adding, removing, logs }: PartitionView): string {
   const lists = Object.entries({ ISR: isr, ELR: elr, replicas, adding, removing }).filter(([, ids]) => ids.length > 0)
   const records = leader === null ? undefined : logs[leader]
-  const holds = records === undefined ? "(down)" : `with ${counted(records.length, "record")}`
+  const holds = records === undefined ? "(no answer)" : `with ${counted(records.length, "record")}`
   const led = leader === null ? "no leader" : `leader ${leader} ${holds}`
   return [led, ...lists.map(([name, ids]) => `${name} ${ids}`)].join(", ")
 }
 
 /** An event with Kafka's answer, and below it the partitions that have changed. */
 export function roundLines({ cue, round }: Played, before: Played | undefined, io: Io): readonly string[] {
-  const errors = Object.values(round.answers ?? {}).filter((answer) => answer !== "NONE")
   const texts = (played: Pick<Played, "round"> | undefined): readonly string[] =>
     Object.entries(played?.round.topics ?? {}).flatMap(([topic, views]) =>
       views.map((view, index) => `${partitionName(topic, index)}: ${partitionText(view)}`),
@@ -71,12 +94,12 @@ export function roundLines({ cue, round }: Played, before: Played | undefined, i
   const unseen = round.topics === undefined ? ["no server can describe the partitions"] : []
   const head = (cue.step === null ? "-" : `${cue.step}.`).padStart(5)
   return [
-    `${head} ${[cueText(cue), ...errors].join(": ")}`,
+    `${head} ${playedText({ cue, round })}`,
     ...[...changed, ...lockedOut, ...unseen].map((text) => paintFor(io).faint(`        ${text}`)),
   ]
 }
 
-const deviationLines = ({ topic, fields, real, model }: Deviation): readonly string[] => [
+export const deviationLines = ({ topic, fields, real, model }: Deviation): readonly string[] => [
   `  ${topic === "" ? "The cluster" : `The topic ${topic}`} differs in ${listed(fields)}:`,
   `    Kafka: ${seenText(real)}`,
   `    model: ${seenText(model)}`,

@@ -1,9 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { SpoiledRound } from "../../lockstep/real/errors.ts"
-import { sessionMsOf } from "../../lockstep/real/settings.ts"
+import { undisturbed } from "../../lockstep/real/errors.ts"
 import { type Played, perform, type Staged } from "../../lockstep/stage/perform.ts"
 import { type Cue, isObstacle, type Plan } from "../../lockstep/stage/plan.ts"
-import { planOf } from "../../lockstep/stage/planner.ts"
+import { planOrStandIn } from "../../lockstep/stage/stand-in.ts"
 import type { Round } from "../../lockstep/tape/tape.ts"
 import type { Trace } from "../../trace/read.ts"
 import { wrapped } from "../../trace/text.ts"
@@ -24,45 +23,34 @@ interface Run {
 
 type Say = (lines: readonly string[]) => void
 
-const attempts = 3
-
 /** `quorate replay TRACE --real`: stages a trace on a local cluster, and compares it with the model after each event. */
-export async function replayReal(trace: Trace, { release, isJson }: RealOptions, io: Io): Promise<number> {
+export async function replayReal(given: Trace, { release, isJson }: RealOptions, io: Io): Promise<number> {
   const say: Say = (lines) => {
     io.status("")
     for (const line of lines) (isJson ? io.err : io.out)(line)
   }
-  const plan = planOf(trace, release)
+  const { trace, plan } = planOrStandIn(given, release)
   say(wrapped(`${trace.file}: ${trace.data.says ?? trace.property.says}`, io.width).map(paintFor(io).strong))
   say([...trace.notes, ...(plan.notes ?? [])].flatMap((note) => wrapped(note, io.width, "  ")))
-  const { staged, played } = isObstacle(plan) ? { staged: plan, played: [] } : await undisturbed(plan, say, io)
+  const complain = (line: string): void => say(wrapped(line, io.width))
+  const { staged, played } = isObstacle(plan)
+    ? { staged: plan, played: [] }
+    : await undisturbed((room) => onNewCluster(plan, room, say, io), complain)
   if (staged === undefined) return exitInterrupted
   say(["", ...answerLines(staged, io)])
   if (isJson) io.out(JSON.stringify(realJson(trace, plan, played, staged), null, 2))
   return realExitCodes[staged.answer]
 }
 
-/** On a busy machine, a running broker can lose its session. That says nothing about Kafka, so a new cluster gets longer ones. */
-async function undisturbed(plan: Plan, say: Say, io: Io): Promise<Run> {
-  for (let attempt = 1; ; attempt += 1) {
-    try {
-      return await onNewCluster(plan, attempt * sessionMsOf(plan.cluster, {}), say, io)
-    } catch (error) {
-      if (!(error instanceof SpoiledRound) || error.kind !== "disturbed" || attempt === attempts) throw error
-      say(wrapped(error.message, io.width))
-    }
-  }
-}
-
 /** No server outlives the run. */
-async function onNewCluster(plan: Plan, sessionMs: number, say: Say, io: Io): Promise<Run> {
+async function onNewCluster(plan: Plan, room: number, say: Say, io: Io): Promise<Run> {
   say(["", `Starting ${clusterText(plan.cluster)} on this machine.`])
-  const { RealCluster } = await import("../../lockstep/real/real-cluster.ts")
-  const cluster = await RealCluster.start(plan.cluster, { sessionMs, say: io.err })
+  const { Player } = await import("../../lockstep/pauses/player.ts")
+  const player = await Player.start(plan, { room, say: io.err })
   const played: Played[] = []
   const play = (cue: Cue): Promise<Round> => {
     io.status(`${cueText(cue)} …`)
-    return cluster.play(cue.move)
+    return player.play(cue)
   }
   const onRound = (one: Played): void => {
     say(roundLines(one, played.at(-1), io))
@@ -74,7 +62,7 @@ async function onNewCluster(plan: Plan, sessionMs: number, say: Say, io: Io): Pr
   } finally {
     over.abort()
     io.status("")
-    await cluster.close()
+    await player.close()
   }
 }
 

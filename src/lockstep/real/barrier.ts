@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises"
 import type { KafkaCluster } from "../../servers/kafka-cluster.ts"
 import { answerMs, ask, resourceTypes } from "./ask.ts"
 import type { Sight } from "./look.ts"
+import { fetchWaitMs } from "./settings.ts"
 
 /** A setting of all brokers that has no effect while it is large. */
 const name = "max.connections"
@@ -31,6 +32,13 @@ export class Barrier {
     if ((await Promise.all(brokers.map((broker) => this.#shows(broker, value)))).includes(false)) return false
     // This request waits in the controller's queue, behind the work that those changes gave it.
     return (await ask(this.#kafka, admin, "ListPartitionReassignments", { topics: null }))?.errorCode === 0
+  }
+
+  /** The same, and the fetches that were open have ended too. So leaders know how far their followers have copied. */
+  async drain(sight: Sight): Promise<boolean> {
+    if (!(await this.pass(sight))) return false
+    await sleep(2 * fetchWaitMs)
+    return this.pass(sight)
   }
 
   async #shows(broker: number, value: string): Promise<boolean> {

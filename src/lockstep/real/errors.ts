@@ -10,3 +10,23 @@ export class SpoiledRound extends QuorateError {
     this.kind = kind
   }
 }
+
+const attempts = 3
+
+/**
+ * On a busy machine, a broker can lose its session by itself. That says nothing about Kafka, so `run` is repeated. It starts a new
+ * cluster, whose sessions are `room` times as long.
+ */
+export async function undisturbed<Result>(
+  run: (room: number) => Promise<Result>,
+  say: (line: string) => void,
+): Promise<Result> {
+  for (let room = 1; ; room += 1) {
+    try {
+      return await run(room)
+    } catch (error) {
+      if (!(error instanceof SpoiledRound) || error.kind !== "disturbed" || room === attempts) throw error
+      say(error.message)
+    }
+  }
+}

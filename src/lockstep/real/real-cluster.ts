@@ -88,6 +88,12 @@ export class RealCluster {
     this.#watch.note(event)
   }
 
+  /** Stops a broker that serves clients until it may go. That takes until all paused brokers have resumed. */
+  stopInTime(id: number): Promise<void> {
+    this.#watch.note({ is: "stop", role: "broker", id })
+    return this.#servers.stopInTime(id)
+  }
+
   /** Sends requests to the servers that the last look or rest showed, and waits only for the answers. */
   send(requests: Requests): Promise<Answers> {
     return send(this.#servers, this.#sight, requests)
@@ -106,6 +112,28 @@ export class RealCluster {
     this.#sight = (await this.#finder.find(() => this.#candidate())).sight
     const lockedOut = this.#watch.endRound(this.#sight.topics)
     return { ...(this.#servers.canDescribe && observedIn(this.#sight)), ...(lockedOut.length > 0 && { lockedOut }) }
+  }
+
+  /**
+   * Waits until nothing is `missing` from the cluster, or until it has stood still for `stuckMs`. Paused brokers are left out, and
+   * may keep their sessions. Their open fetches have ended when this returns.
+   */
+  async until(missing: (observed: Observed) => readonly string[], stuckMs: number): Promise<Observed> {
+    const finder = new RestFinder({ stuckMs, giveUpMs: untilStarted.seconds * 1000 + stuckMs })
+    const { sight } = await finder.find(async () => {
+      if (this.#isClosed) throw new Error("The cluster is closed.")
+      const sight = await look(this.#servers)
+      if (typeof sight === "string") return sight
+      const observed = observedIn(sight)
+      return {
+        sight,
+        text: JSON.stringify(observed),
+        unfinished: missing(observed),
+        flush: () => this.#barrier.drain(sight),
+      }
+    })
+    this.#sight = sight
+    return observedIn(sight)
   }
 
   /** The server of the quorum that leads. Undefined during an election, and without a quorum. */

@@ -103,6 +103,12 @@ export class Servers {
     else this.quorum.start(id)
   }
 
+  /** A broker counts as up until its controlled shutdown is over. */
+  async stopInTime(id: number): Promise<void> {
+    await this.kafka.processes.stop(`${id}`)
+    this.#statuses.broker[id - 1] = "down"
+  }
+
   async close(): Promise<void> {
     await Promise.all([this.kafka.close(), this.quorum.close()])
   }

@@ -21,6 +21,9 @@ export const lagMsOf = (sessionMs: number): number => sessionMs + 15_000
 /** With KRaft, a broker forwards a request again if the controller has not answered in this time. */
 export const forwardMs = 20_000
 
+/** How long the fetch of a follower waits at a leader that has no new record. */
+export const fetchWaitMs = 150
+
 const never = 24 * 3_600_000
 
 /** Kafka's timers either fire within a round, or never. */
@@ -30,7 +33,7 @@ export function settingsFor(sessionMs: number): Settings {
     "zookeeper.session.timeout.ms": sessionMs,
     "replica.lag.time.max.ms": lagMsOf(sessionMs),
     "broker.heartbeat.interval.ms": 400,
-    "replica.fetch.wait.max.ms": 150,
+    "replica.fetch.wait.max.ms": fetchWaitMs,
     "replica.fetch.backoff.ms": 100,
     "replica.high.watermark.checkpoint.interval.ms": 250,
     "replica.socket.timeout.ms": 20_000,

@@ -1,16 +1,16 @@
 import { changed } from "../../engine/index.ts"
-import { type DataPlane, partitionName } from "../../model/broker/index.ts"
+import { type BrokerId, type DataPlane, partitionName } from "../../model/broker/index.ts"
 import { withQuorum } from "../../survive/runs/controllers.ts"
 import { happen } from "../../survive/runs/happen.ts"
 import type { Situation } from "../../survive/runs/trial.ts"
 import type { Move, Round } from "../tape/tape.ts"
 import { sendRecord } from "../twin/requests.ts"
-import { atRest, delaysIn } from "../twin/schedules.ts"
+import { atRest, delaysIn, type Schedule } from "../twin/schedules.ts"
 import type { OutsideEvent } from "./events.ts"
 import { deviations, observed } from "./expectation.ts"
 import { movesOf } from "./moves.ts"
 import { openingMoves } from "./opening.ts"
-import type { Cue } from "./plan.ts"
+import type { Cue, StagedRound } from "./plan.ts"
 import { hasOneController, type Setting } from "./setting.ts"
 import { canBeDescribed } from "./statuses.ts"
 
@@ -18,6 +18,14 @@ import { canBeDescribed } from "./statuses.ts"
 export interface Progress {
   readonly situation: Situation
   readonly cues: readonly Cue[]
+  /** Absent until the first pause. */
+  readonly pauses?: Pauses
+}
+
+/** The brokers that are paused. Those in `held` still have their sessions. */
+export interface Pauses {
+  readonly paused: readonly BrokerId[]
+  readonly held: readonly BrokerId[]
 }
 
 /** An event that has just happened. Its answers are known once the cluster is at rest. */
@@ -26,7 +34,7 @@ interface Begun {
   readonly answersAt?: (atRest: DataPlane) => Round["answers"]
 }
 
-export const expectedRounds = (cues: readonly Cue[]): readonly Round[] =>
+export const expectedRounds = (cues: readonly Cue[]): readonly StagedRound[] =>
   cues.map(({ move, expected }) => expected ?? move)
 
 const cuesOf = (step: number | null, moves: readonly Move[], expected: Omit<Round, keyof Move>): readonly Cue[] =>
@@ -59,12 +67,13 @@ export function enact(
   before: Progress,
   event: OutsideEvent,
   real: readonly Round[],
+  waiting: Omit<Schedule, "winner"> = {},
 ): Progress | undefined {
   const begun =
     event.action === "Produce" ? written(setting, before, event) : happened(setting, before.situation, event)
   if (begun === undefined) return undefined
-  const rest = (schedule: Parameters<typeof atRest>[2]): Progress =>
-    withCues(setting, before, event, begun, atRest(setting, begun.situation, schedule))
+  const rest = (schedule: Schedule): Progress =>
+    withCues(setting, before, event, begun, atRest(setting, begun.situation, { ...waiting, ...schedule }))
   const fair = rest({ winner: real[before.cues.length]?.controller })
   const round = real[fair.cues.length - 1]
   const agrees = ({ cues }: Progress): boolean =>
@@ -132,6 +141,7 @@ function written(setting: Setting, { situation, cues }: Progress, event: Outside
 }
 
 function happened(setting: Setting, before: Situation, { action, choice }: OutsideEvent): Begun | undefined {
+  if (action === "Pause" || action === "Resume") return { situation: before }
   if (hasOneController(setting.config) && action.endsWith("Controller")) {
     const changes = action === "CrashController" ? (["lost"] as const) : (["failover", "back"] as const)
     return { situation: changes.reduce((now, change) => withQuorum(setting, now, change), before) }

@@ -1,6 +1,7 @@
 import type { Step } from "../../engine/index.ts"
 import { invariant } from "../../errors.ts"
 import { indexOf, type StoredMetadata, topicOf } from "../../model/broker/index.ts"
+import { brokerOf } from "../pauses/events.ts"
 import type { Move, Request, ServerEvent } from "../tape/tape.ts"
 
 /** The fields of the actions that can be staged. Each action has only some of them. */
@@ -32,6 +33,8 @@ type Translation = (choice: Choice, around: Surroundings) => readonly Move[]
 const ofBroker =
   (is: ServerEvent["is"]): Translation =>
   ({ broker }) => [{ server: { is, role: "broker", id: broker } }]
+
+const ofSilentBroker: Translation = (choice) => [{ server: { is: "pause", role: "broker", id: brokerOf({ choice }) } }]
 
 const ofQuorum =
   (is: ServerEvent["is"], field: "server" | "voter"): Translation =>
@@ -80,6 +83,10 @@ const translations: ReadonlyMap<string, Translation> = new Map([
   ["RestartBroker", ofBroker("start")],
   ["RestartBrokerWithoutDisk", ofBroker("start-empty")],
   ["AddBroker", ofBroker("start")],
+  ["Pause", ofBroker("pause")],
+  ["Resume", ofBroker("resume")],
+  ["ExpireSession", ofSilentBroker],
+  ["ShrinkIsrOfSlowFollower", ofSilentBroker],
   ["CrashServer", ofQuorum("kill", "server")],
   ["RestartServer", ofQuorum("start", "server")],
   ["CrashController", ofQuorum("kill", "voter")],
@@ -110,10 +117,7 @@ const translations: ReadonlyMap<string, Translation> = new Map([
 
 /** What the other faults need, by the names of their actions. */
 const means: readonly (readonly [RegExp, string])[] = [
-  [
-    /^(ExpireSession|ShrinkIsrOfSlowFollower|LearnerTimesOut|TimeOutEarly)$/,
-    "a server that pauses at the right moment",
-  ],
+  [/^(LearnerTimesOut|TimeOutEarly)$/, "a server that pauses at the right moment"],
   [/^(CutLink|HealLink|CutSite|HealSite|DelayChannel)$/, "control of the network between the servers"],
   [/^Restart\w+Without|Tail$|Snapshot$|^FailDisk$/, "a change to the files of a server"],
   [/^Fail(?!Site)|^Begin|^CrashWhile|^Resend|Late$|Early$|TimesOut$|BeforeFencing$/, "a hook inside a server"],

@@ -1,7 +1,7 @@
 import { sameData } from "../../engine/data.ts"
 import type { Round } from "../tape/tape.ts"
 import { type Deviation, deviations } from "./expectation.ts"
-import { type Cue, type Obstacle, obstacle, type Plan } from "./plan.ts"
+import { type Cue, type Obstacle, obstacle, type Plan, type StagedRound } from "./plan.ts"
 
 /** The three answers of a staged trace. */
 export type Staged =
@@ -12,7 +12,7 @@ export type Staged =
 /** A cue, and what the real cluster made of it. */
 export interface Played {
   readonly cue: Cue
-  readonly round: Round
+  readonly round: StagedRound
 }
 
 /** Plays the cues of a plan, and compares after each. `onRound` sees every round, also one that differs. */

@@ -6,11 +6,21 @@ export interface Cue {
   readonly step: number | null
   readonly move: Move
   /** Absent where the model has no such state, as while the start state is being built. */
-  readonly expected?: Round
+  readonly expected?: StagedRound
+  /** A broker is paused within its session, or was until this move. So the cluster does not come to rest. */
+  readonly isInPause?: boolean
+  /** The move is empty, and the cue waits until a paused broker loses its session or its place in an ISR. */
+  readonly timer?: { readonly of: "session" | "lag"; readonly broker: number }
 }
 
+/** In place of the answer to a write that still waits at the end of its round. */
+export const stillOpen = "OPEN"
+
+/** `late` has the answers that came in this round for open writes, by record. */
+export type StagedRound = Round & { readonly late?: { readonly [record: number]: string } }
+
 /** Describes the violation that some rounds show at their end, such as a lost record. Null if they show none. */
-export type Symptom = (rounds: readonly Round[]) => string | null
+export type Symptom = (rounds: readonly StagedRound[]) => string | null
 
 /** All that real servers have to do to show the violation of a trace. */
 export interface Plan {

@@ -85,7 +85,7 @@ test.each([
     step: 1,
     reason: "need kraft.removedReplicas=kept (real: stopped)",
   },
-  { what: "a race", trace: () => shipped("endless-reassignment"), step: 2, reason: "needs exact timing" },
+  { what: "a race", trace: () => shipped("early-answer"), step: 8, reason: "needs exact timing" },
 ])("$what cannot be staged", ({ trace, step, reason }) => {
   expect(planOf(trace())).toMatchObject({ answer: "cannot-be-staged", step, reason: expect.stringContaining(reason) })
 })

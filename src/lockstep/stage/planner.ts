@@ -2,11 +2,12 @@ import { upTo } from "../../model/up-to.ts"
 import { judgeTrace } from "../../trace/judge.ts"
 import type { Trace } from "../../trace/read.ts"
 import { stepText } from "../../trace/steps.ts"
+import { withPauses } from "../pauses/search.ts"
 import { neededDepartures, timingObstacle } from "./blame.ts"
 import { type OutsideEvent, outsideEvents, withOneController } from "./events.ts"
 import { whyNoMove } from "./moves.ts"
 import { departureNotes, departuresText, leftOutNote } from "./notes.ts"
-import { type Obstacle, obstacle, type Plan } from "./plan.ts"
+import { type Obstacle, obstacle, type Plan, type Symptom } from "./plan.ts"
 import { type Rehearsal, rehearse } from "./rehearse.ts"
 import { releaseFor } from "./releases.ts"
 import { hasOneController, type KafkaConfig, type Setting, settingFor } from "./setting.ts"
@@ -53,10 +54,23 @@ function impossibility(event: OutsideEvent): Obstacle | undefined {
   return why === undefined ? undefined : obstacle(event.step, `${stepText(event)} ${why}.`)
 }
 
-function planIn(trace: Trace, setting: Setting, events: readonly OutsideEvent[], length: number): Plan | Obstacle {
-  const rehearsal = rehearse(setting, events)
-  const { cues, symptom, leftOut } = rehearsal
-  if (symptom === undefined) return whyNotShown(trace, setting, rehearsal, length)
+function planIn(trace: Trace, setting: Setting, given: readonly OutsideEvent[], length: number): Plan | Obstacle {
+  const atRest = rehearse(setting, given)
+  if (atRest.symptom !== undefined) return planWith(setting, given, atRest, atRest.symptom)
+  const events = hasSymptom(setting) ? withPauses(setting, given) : undefined
+  const paused = events && rehearse(setting, events)
+  if (events === undefined || paused?.symptom === undefined) return whyNotShown(trace, setting, atRest, length)
+  return planWith(setting, events, paused, paused.symptom)
+}
+
+const hasSymptom = ({ properties }: Setting): boolean => properties.some(({ name }) => symptoms.has(name))
+
+function planWith(
+  setting: Setting,
+  events: readonly OutsideEvent[],
+  { cues, leftOut }: Rehearsal,
+  symptom: Symptom,
+): Plan | Obstacle {
   return (
     unplayable(setting.cluster, cues) ?? {
       ...{ cluster: setting.cluster, cues, symptom },
@@ -71,14 +85,15 @@ function planIn(trace: Trace, setting: Setting, events: readonly OutsideEvent[],
 
 function whyNotShown(trace: Trace, setting: Setting, { broken, leftOut }: Rehearsal, length: number): Obstacle {
   const last = length === 0 ? null : length
-  const unseen = broken ?? (setting.properties.some(({ name }) => symptoms.has(name)) ? undefined : trace.property.name)
+  const unseen = broken ?? (hasSymptom(setting) ? undefined : trace.property.name)
   if (unseen !== undefined)
     return obstacle(
       last,
       `The model shows ${unseen}, but the admin client of replay cannot see that in a cluster at rest.`,
     )
   const timing = timingObstacle(trace, length)
-  if (timing !== undefined) return timing
+  if (timing !== undefined)
+    return obstacle(timing.step, `${timing.reason} The search for pauses that show it found none.`)
   const needed = neededDepartures(trace, length, setting.departures)
   const gone = `In the model of ${setting.cluster.release}, these events do not show ${trace.property.name}.`
   return obstacle(leftOut[0]?.step ?? last, needed.length === 0 ? gone : `${gone} They need ${departuresText(needed)}.`)

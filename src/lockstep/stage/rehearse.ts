@@ -5,6 +5,8 @@ import type { DataPlane } from "../../model/broker/index.ts"
 import { crash } from "../../survive/runs/processes.ts"
 import type { Situation } from "../../survive/runs/trial.ts"
 import { brokenAt } from "../../trace/judge.ts"
+import { enactWithPauses, pausesIn } from "../pauses/enact.ts"
+import { resume } from "../pauses/events.ts"
 import type { Round } from "../tape/tape.ts"
 import { enact, expectedRounds, opening, type Progress, withRefusal } from "./enact.ts"
 import type { OutsideEvent } from "./events.ts"
@@ -24,22 +26,36 @@ export interface Rehearsal extends Progress {
 
 const healingStepsMax = 5_000
 
-/**
- * Runs events until a client can see the violation. Unless the promise is about lasting faults, the servers then start again.
- * `real` are the rounds that a real cluster has played so far.
- */
-export function rehearse(setting: Setting, events: readonly OutsideEvent[], real: readonly Round[] = []): Rehearsal {
-  const next = (before: Rehearsal, event: OutsideEvent): Rehearsal => afterEvent(setting, before, event, real)
-  let rehearsal = events.reduce(next, { ...opening(setting), leftOut: [] })
-  if (!setting.properties.some((one) => one.kind === "afterHealing" && one.faultsStay === true))
-    rehearsal = restarts(setting, rehearsal.situation).reduce(next, rehearsal)
+/** Runs events until a client can see the violation. `real` are the rounds that a real cluster has played so far. */
+export const rehearse = (setting: Setting, events: readonly OutsideEvent[], real: readonly Round[] = []): Rehearsal =>
+  concluded(setting, afterEvents(setting, beforeEvents(setting), events, real), real)
+
+export const beforeEvents = (setting: Setting): Rehearsal => ({ ...opening(setting), leftOut: [] })
+
+/** After the last event, all pauses end. The servers start again, unless the promise is about lasting faults. */
+export function concluded(setting: Setting, before: Rehearsal, real: readonly Round[] = []): Rehearsal {
+  const faultsStay = setting.properties.some((one) => one.kind === "afterHealing" && one.faultsStay === true)
+  const resumed = afterEvents(setting, before, pausesIn(before).paused.map(resume), real)
+  const rehearsal = faultsStay ? resumed : afterEvents(setting, resumed, restarts(setting, resumed.situation), real)
   const { state } = rehearsal.situation
   return judged(setting, rehearsal, (property) => brokenForGood(setting, property, state), real)
 }
 
-function afterEvent(setting: Setting, before: Rehearsal, event: OutsideEvent, real: readonly Round[]): Rehearsal {
+export const afterEvents = (
+  setting: Setting,
+  from: Rehearsal,
+  events: readonly OutsideEvent[],
+  real: readonly Round[],
+): Rehearsal => events.reduce((before, event) => afterEvent(setting, before, event, real), from)
+
+export function afterEvent(
+  setting: Setting,
+  before: Rehearsal,
+  event: OutsideEvent,
+  real: readonly Round[] = [],
+): Rehearsal {
   if (before.symptom !== undefined) return before
-  const after = enact(setting, before, event, real)
+  const after = enactWithPauses(setting, before, event, real)
   if (after === undefined) return { ...before, leftOut: [...before.leftOut, event] }
   const { state } = after.situation
   // The real cluster kills a broker that cannot register, so that is the last moment at which a client sees it.

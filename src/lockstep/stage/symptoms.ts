@@ -1,8 +1,8 @@
 import { sameData } from "../../engine/data.ts"
 import type { Where } from "../../engine/index.ts"
 import { indexOf, partitionName, topicOf } from "../../model/broker/index.ts"
-import type { PartitionView, Round, Write } from "../tape/tape.ts"
-import type { Symptom } from "./plan.ts"
+import type { PartitionView, Write } from "../tape/tape.ts"
+import type { StagedRound, Symptom } from "./plan.ts"
 
 /** One partition after the last round, and the writes to it since its topic was created. */
 interface Seen extends PartitionView {
@@ -13,16 +13,17 @@ interface Seen extends PartitionView {
 
 type Sign = (partition: Seen) => string | null
 
-function writesTo(rounds: readonly Round[], topic: string, index: number): Seen["writes"] {
+function writesTo(rounds: readonly StagedRound[], topic: string, index: number): Seen["writes"] {
   const created = rounds.findLastIndex(({ requests }) => requests?.[topic]?.is === "create")
   return rounds.slice(created + 1).flatMap(({ requests, answers }) => {
     const [request, answer = ""] = [requests?.[topic], answers?.[topic]]
-    return request?.is === "write" && (request.partition ?? 0) === index ? [{ ...request, answer }] : []
+    if (request?.is !== "write" || (request.partition ?? 0) !== index) return []
+    return [{ ...request, answer: rounds.map(({ late }) => late?.[request.record]).find(Boolean) ?? answer }]
   })
 }
 
 /** The last value that Kafka has accepted for a topic. */
-const minIsrOf = (rounds: readonly Round[], topic: string): number =>
+const minIsrOf = (rounds: readonly StagedRound[], topic: string): number =>
   rounds.reduce((known, { requests, answers }) => {
     const request = answers?.[topic] === "NONE" ? requests?.[topic] : undefined
     return request?.is === "create" || request?.is === "configure" ? (request.minInsyncReplicas ?? known) : known

@@ -5,7 +5,7 @@ import { type Mismatch, mismatchOf, type Seen, seenIn } from "./difference.ts"
 import { sendRequest } from "./requests.ts"
 import type { Scene } from "./scenes.ts"
 import { atRest, type Schedule } from "./schedules.ts"
-import { afterServerEvent } from "./servers.ts"
+import { afterServerEvent, withCheckpoints } from "./servers.ts"
 import { modelTopic, type Twin } from "./twin.ts"
 import { controllerIn, lockedOutIn, partitionViews } from "./view.ts"
 
@@ -41,7 +41,7 @@ export function attemptsAt(follower: Follower, scene: Scene): (schedule: Schedul
   return (schedule) => {
     const rest = isIdle ? asked : atRest(twin, begun, schedule)
     const locksOut = scene.hasQuorum ? lockedOutIn(twin, rest.state, paused.broker) : []
-    const situation = withoutLockedOut(twin, rest, scene)
+    const situation = withCheckpoints(twin, withoutLockedOut(twin, rest, scene), scene)
     // Another topic can be the cause of a real lock-out. `compareTape` checks that some topic is.
     const lockedOut = [...real.lockedOut, ...locksOut.filter((broker) => !real.lockedOut.includes(broker))]
     const model = { ...seenInModel(twin, situation, scene), lockedOut, answer: sent?.answerAt(rest.state) }

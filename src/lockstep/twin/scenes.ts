@@ -10,6 +10,8 @@ export interface Scene {
   readonly before: Topics
   /** The servers that are paused after this round. */
   readonly paused: Readonly<Record<ServerEvent["role"], readonly number[]>>
+  /** The running brokers that have a replica of any topic after this round. */
+  readonly hosts: readonly BrokerId[]
   /** Whether a majority of the quorum runs after this round. */
   readonly hasQuorum: boolean
   /** Whether the quorum may have a new leader. A tape does not say which of its servers leads. */
@@ -37,8 +39,13 @@ export function scenesOf({ cluster, rounds }: Tape): readonly Scene[] {
     const hasQuorum = hasMajority()
     const isFailover = server?.role === "quorum" && hasQuorum && (leaves(server) || !hadQuorum)
     const paused = { broker: pausedIn("broker"), quorum: pausedIn("quorum") }
-    return { index, round, before, paused, hasQuorum, isFailover, winner: winners[index] }
+    return { index, round, before, paused, hosts: hostsIn(round), hasQuorum, isFailover, winner: winners[index] }
   })
+}
+
+function hostsIn({ topics = {} }: Round): readonly BrokerId[] {
+  const views = Object.values(topics).flat()
+  return [...new Set(views.flatMap(({ logs }) => Object.keys(logs).map(Number)))]
 }
 
 function winnersOf(rounds: readonly Round[]): readonly (BrokerId | undefined)[] {

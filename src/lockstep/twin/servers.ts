@@ -1,6 +1,7 @@
 import { frozen } from "../../engine/data.ts"
 import { findStep, take } from "../../engine/walk.ts"
-import { type BrokerId, brokerProcess } from "../../model/broker/index.ts"
+import { invariant } from "../../errors.ts"
+import { type BrokerId, brokerProcess, replicaName } from "../../model/broker/index.ts"
 import { controllerProcess } from "../../model/kraft/names.ts"
 import { serverProcess } from "../../model/zookeeper/state.ts"
 import { withQuorum } from "../../survive/runs/controllers.ts"
@@ -48,9 +49,28 @@ function withPauses({ atRest, mode }: Twin, situation: Situation, { paused, hasQ
   return withCuts(healed, (process) => silent.includes(process))
 }
 
-/** The action's guard wants a broker with records. On a tape, these can be the records of other topics. */
-function startedEmpty({ model }: Twin, situation: Situation, broker: BrokerId): Situation | undefined {
-  const { state } = situation
-  const step = findStep(model, state, { action: "RestartBrokerWithoutDisk", choice: { broker } })
-  return step && state.brokers[broker]?.status === "crashed" ? { ...situation, state: take(state, step) } : undefined
+/** The model lets only a broker with records lose its disk. */
+const startedEmpty = (twin: Twin, situation: Situation, broker: BrokerId): Situation | undefined =>
+  situation.state.brokers[broker]?.status === "crashed"
+    ? forOtherTopics(twin, situation, "RestartBrokerWithoutDisk", broker)
+    : undefined
+
+/**
+ * A broker writes one file with the high watermarks of all replicas in use. So the replicas of other topics make it forget the
+ * high watermark of a log that it no longer uses.
+ */
+export function withCheckpoints(twin: Twin, situation: Situation, { hosts }: Scene): Situation {
+  const { checkpoints, replicas } = situation.state
+  const hasUnused = (broker: BrokerId): boolean =>
+    Object.keys(checkpoints[broker] ?? {}).some((partition) => !replicas[replicaName(broker, partition)]?.inUse)
+  return hosts
+    .filter(hasUnused)
+    .reduce((now, id) => forOtherTopics(twin, now, "CheckpointHighWatermarks", id), situation)
+}
+
+/** Takes a step whose guard would hold if the model had the other topics of the tape. */
+function forOtherTopics({ model }: Twin, situation: Situation, action: string, broker: BrokerId): Situation {
+  const step = findStep(model, situation.state, { action, choice: { broker } })
+  invariant(step, `no step ${action} of broker ${broker}`)
+  return { ...situation, state: take(situation.state, step) }
 }

@@ -125,6 +125,10 @@ test("a single copy is out of reach while its broker is down, and comes back wit
   expect(eventsFor(cluster, "lostDisk", 3)).toHaveLength(3)
 })
 
+test("with KRaft, a lost disk loses a single copy too, although its broker leads only after a periodic election", () => {
+  expect(eventsFor({ ...kraft, replicationFactor: 1, minInsyncReplicas: 1 }, "lostDisk", 3)).toHaveLength(3)
+})
+
 test.runIf(isThorough)(
   "the rules are those of the version: KRaft ignored unclean election until 3.9, and a lost disk is noticed from 4.1 on",
   () => {

@@ -10,6 +10,8 @@ export interface Settling {
   readonly reads?: boolean
   /** Whether everything that is down comes back. */
   readonly heals?: boolean
+  /** Whether the controller has time for the elections that it holds every five minutes. */
+  readonly elects?: boolean
   /** Actions that wait. */
   readonly without?: readonly string[]
   /** Single steps that wait. */
@@ -25,16 +27,17 @@ const settlingStepsMax = 20_000
 const readingStepsMax = 100
 
 /** What only an active controller does. Without a quorum there is none. */
-const needsQuorum = ["CommitMetadata", "ExpireLostSession", "HandleAlterPartition"]
+const needsQuorum = ["CommitMetadata", "ExpireLostSession", "HandleAlterPartition", "ElectPeriodically"]
 
 /** The cluster goes on by itself along one fair schedule, until it is at rest. */
 export function settled(trial: Trial, situation: Situation, settling: Settling = {}): Situation {
-  const { until, reads = false, heals = false, without = [], waits } = settling
+  const { until, reads = false, heals = false, elects = false, without = [], waits } = settling
   const { stepsMax = reads ? readingStepsMax : settlingStepsMax } = settling
   const { state: from, trail: before, hasQuorum, lagging } = situation
   const waiting = [...without, ...(reads ? [] : ["Consume"]), ...(hasQuorum ? [] : needsQuorum)]
+  const repairs = (name: string): boolean => heals || (elects && name === "ElectPeriodically")
   const actions = trial.model.actions.filter(
-    ({ name, kind }) => (kind === "protocol" || (heals && kind === "healing")) && !waiting.includes(name),
+    ({ name, kind }) => (kind === "protocol" || (kind === "healing" && repairs(name))) && !waiting.includes(name),
   )
   const lags = ({ action, choice }: EnabledStep<DataPlane>): boolean =>
     action === "HandleFetch" && lagging.includes((choice as { readonly follower: number }).follower)
@@ -43,9 +46,9 @@ export function settled(trial: Trial, situation: Situation, settling: Settling =
   return { ...situation, state, trail: { from, steps, before } }
 }
 
-/** The same after brokers have come back. In time, clients learn of them. */
+/** The same after brokers have come back. In time, one with a new disk may lead, and clients learn of them. */
 export function settledWithClients(trial: Trial, situation: Situation): Situation {
-  const rest = settled(trial, situation)
+  const rest = settled(trial, situation, { elects: true })
   const state = withExpiredMetadata(rest.state)
   return state === rest.state ? rest : settled(trial, { ...rest, state })
 }

@@ -13,7 +13,7 @@ says: "removed-replica: A replica stays eligible after a reassignment has remove
 model: kraft
 baseline: defaults-2026
 config:
-  kraft: { elrIndex: stale, lastLeaderOnMinIsrChange: cleared, lowerMinIsr: atNextChange, replicaDirectories: tracked }
+  kraft: { elrIndex: stale, lastLeaderOnMinIsrChange: cleared, replicaDirectories: tracked }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 2, startIndex: 1, exists: true } },
     acks: [ all ], consumer: idle }

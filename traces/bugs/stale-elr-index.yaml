@@ -69,10 +69,12 @@ steps:
     choice: { topic: orders, minInsyncReplicas: 1 }
     changes:
       brokers.2.minInsyncReplicas.orders: 2 → 1
+      replicas.2/orders-0.partitionEpoch: 2 → 3
       budgets.configsAltered: 1 → 0
       metadataLog.versions.0.offset: 5 → 6
       metadataLog.versions.0.metadata.topics.orders.minInsyncReplicas: 2 → 1
       metadataLog.versions.0.metadata.partitions.orders-0.elr: "[1] → []"
+      metadataLog.versions.0.metadata.partitions.orders-0.partitionEpoch: 2 → 3
       metadataLog.versions.0.metadata.staleElrs: "absent → [{broker: 1, partition: orders-0}]"
       metadataLog.committed: 5 → 6
       followers.2.position: 5 → 6

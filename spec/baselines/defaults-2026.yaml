@@ -97,7 +97,8 @@
   later:
     kafka.missedDeletion: { was: staysListed, now: staysListed }
     kafka.failedEvent: { was: dropped, now: dropped }
-    kafka.deletionInReassignment: { was: waits, now: waitsForStart }
+    kafka.deletionInReassignment: { was: waits, now: starts }
+    kafka.reassignmentInDeletion: { was: skipped, now: resumed }
     kafka.leaderlessReassignment: { was: elects, now: waits }
     kafka.endAtElection: { was: noticed, now: missed }
     kafka.cancellation: { was: accepted, now: accepted }

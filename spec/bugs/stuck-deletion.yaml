@@ -2,7 +2,7 @@ id: stuck-deletion
 number: CANDIDATE-31
 system: kafka
 says: >-
-  After a topic was deleted during a reassignment, the deletion of the next topic of that name never starts.
+  A topic that is deleted during a reassignment stays for ever if its leader and the controller fail.
 choice: {}
 mended:
   kafka.deletionInReassignment: proceeds
@@ -11,46 +11,50 @@ model: cluster
 config:
   zookeeper: { servers: 1 }
   kafka:
-    brokers: 2
+    brokers: 3
     clients: 0
     strayReplicas: deleted
+    reassignmentInDeletion: skipped
     topics:
       orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1 }
   start: settled
   inFlight: kept
-  prompt: [clients, zookeeper, control, checkpoints]
+  prompt: [clients, zookeeper, control, fetches, checkpoints]
   budgets:
     reassignments: 1
-    brokerCrashes: 1
-    topicsDeleted: 2
+    brokerCrashes: 0
+    topicsDeleted: 1
     serverCrashes: 0
-    sessionExpiries: 0
+    sessionExpiries: 1
+    brokersRemoved: 1
     cuts: 0
     slowFollowers: 0
     controllerMoves: 0
     records: 0
-    topicsCreated: 1
+    topicsCreated: 0
     configsAltered: 0
     preferredElections: 0
 property: deletions-complete
-length: 8
+length: 4
+runs: 2000
+strategy: actionPriorities
 affected: before 4.0.0
 fixed: 4.0.0
 fix: >-
   Kafka 4.0 has no ZooKeeper. With `proceeds` the controller gives up the reassignment, and deletes the topic.
 story:
   - >-
-    The leader of a partition fails, and the partition is moved to another broker.
+    The leader of a partition loses its session, and the partition is moved to another broker.
   - >-
-    The topic is deleted. The deletion waits for the reassignment, until the old leader returns. The controller then removes
-    the topic, but still counts its partition as being reassigned.
+    The topic is deleted. The controller fails before it sees the old leader return.
   - >-
-    A topic of the same name is created and deleted. This deletion waits for a reassignment that does not exist.
+    The next controller finds all brokers alive, and makes the deletion wait for the reassignment. But a topic that is being
+    deleted gets no leader, so the new replica never catches up.
 source:
   repo: apache/kafka
   commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
-  path: core/src/main/scala/kafka/controller/ControllerContext.scala
-  lines: [319, 336]
+  path: core/src/main/scala/kafka/controller/PartitionStateMachine.scala
+  lines: [70, 76]
 sure: medium
 because: >-
   The model predicts it from the code. Nobody has shown it on a running cluster.

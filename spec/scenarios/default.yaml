@@ -71,7 +71,9 @@ knownDefects:
   - deleted-topic-listed
   - stuck-deletion
   - unfinished-reassignment
+  - recreated-replica
   - dropped-event
+  - hidden-records
   - KAFKA-7362
   - KAFKA-14424
   - KAFKA-14808

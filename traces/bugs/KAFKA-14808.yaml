@@ -16,7 +16,7 @@ config:
   zookeeper: { servers: 1 }
   kafka: { brokers: 4, clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    deletionInReassignment: waitsForStart, leaderlessReassignment: waits, endAtElection: missed }
+    deletionInReassignment: starts, leaderlessReassignment: waits, endAtElection: missed }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, fetches, checkpoints ]

@@ -16,7 +16,7 @@
     target alone, and UpdateMetadata goes to all brokers.
 
     The reassignment starts again from the stored state when a broker of the target comes up, and when another
-    controller takes over. Replicas can only be added on live brokers. The topic cannot be deleted meanwhile.
+    controller takes over. Replicas can only be added on live brokers.
   source:
     repo: apache/kafka
     commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
@@ -71,6 +71,25 @@
   unnoticed:
     noticed: This is the safer rule.
   status: modelled
+
+- id: kafka.untracked-replica
+  says: >-
+    If a reassignment is complete at once, the controller never takes the replicas that it added offline, and never deletes them.
+  details: >-
+    Only a reassignment that waits gives its added replicas the state NewReplica, and every other state needs that one first.
+    A reassignment need not wait for a broker that a withdrawn one has left in the ISR. Such a replica stays in the ISR when
+    its broker dies, stays the leader if nobody can be elected, and holds up the deletion of its topic. The same holds for
+    replicas that are added to a partition that never had a leader. The next controller knows all replicas.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: core/src/main/scala/kafka/controller/KafkaController.scala
+    lines: [786, 805]
+  since: "2.4"
+  status: modelled
+  coarse: >-
+    Such a leader leads again in its old leader epoch when it returns. A controlled shutdown treats it like any replica.
+  hides: none found
 
 - id: kafka.reassignment-end
   says: >-

@@ -466,21 +466,45 @@
 
 - id: kafka.deletion-in-reassignment
   says: >-
-    The deletion of a topic that is being reassigned waits until a reassignment of the topic ends, or the broker of one of its
-    replicas starts.
+    The controller deletes a topic that is being reassigned, and still counts the reassignment as running.
   details: >-
-    This is `waitsForStart`. The topic gets no new leader meanwhile, and a reassignment without a leader never ends. After such
-    a deletion the controller still counts the partition as being reassigned. So the deletion of the next topic of that name
-    waits too. `waits` is a wrong model in which only the end of all reassignments releases a deletion. Under `proceeds` the
-    controller gives up the reassignment.
+    This is `starts`. The controller means to hold the deletion back, but that has no effect on a topic that is not queued
+    yet. Only a new controller waits, until a reassignment of the topic ends or the broker of a replica starts.
+
+    The topic gets no leader meanwhile, and a reassignment without a leader never ends. The reassignment outlives the topic,
+    and raises a leader epoch of the next topic of that name.
+
+    `waits` is a wrong model in which a deletion waits for all reassignments. Under `proceeds` the controller gives up the
+    reassignment.
   source:
     repo: apache/kafka
     commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
     path: core/src/main/scala/kafka/controller/KafkaController.scala
-    lines: [590, 602]
+    lines: [1786, 1808]
   choice: kafka.deletionInReassignment
   unnoticed:
     proceeds: This is the safer rule, and no release has it.
+  status: modelled
+  coarse: >-
+    A reassignment does not end once the deletion has started. The deletion removes no replica from the stored ISR. If a
+    partition that never had a leader is being reassigned and deleted, the start of a target broker fails with an exception in
+    Kafka. That also holds up other topics, and the model leaves it out.
+  hides: none found
+
+- id: kafka.reassignment-in-deletion
+  says: >-
+    When a target broker starts, the controller resumes a reassignment even if it is deleting the topic.
+  details: >-
+    This is `resumed`. All live replicas get LeaderAndIsr without a leader, and create their logs again. The controller counts
+    those that have confirmed the deletion as deleted, so their new logs stay. Under `skipped` it sends nothing.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: core/src/main/scala/kafka/controller/KafkaController.scala
+    lines: [590, 612]
+  choice: kafka.reassignmentInDeletion
+  unnoticed:
+    skipped: This is the safer rule, and no release has it.
   status: modelled
 
 - id: kafka.pending-deletions

@@ -51,9 +51,8 @@ test("a new partition is added, and the answer times out while an old one has no
   expect(metadataInZooKeeper(state).topics.orders?.assignment).toHaveLength(2)
 })
 
-test("the answer to a deletion waits for a reassignment, and not for a dead replica", () => {
-  expect(ask(moving, { is: "delete" }).answer).toBe("REQUEST_TIMED_OUT")
-  expect(ask(leaderless, { is: "delete" }).answer).toBe("NONE")
+test("the answer to a deletion waits neither for a reassignment nor for a dead replica", () => {
+  expect([moving, leaderless].map((state) => ask(state, { is: "delete" }).answer)).toEqual(["NONE", "NONE"])
 })
 
 test("a change of one setting keeps the other, and unclean elections can be forbidden again", () => {

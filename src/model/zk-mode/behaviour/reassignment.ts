@@ -35,8 +35,12 @@ export const reassignmentBehaviour = {
     "How the old replicas leave the ISR at the end of a reassignment. `twoWrites`: after the leader has been told to go on without them, as in all releases. `oneWrite`: in the write that begins that leader epoch.",
   ),
   deletionInReassignment: choice(
-    { waitsForStart: "current", waits: "wrong", proceeds: "unreleased" },
-    "What becomes of the deletion of a topic that is being reassigned. Such a topic gets no leader any more. `waitsForStart`: it waits until a reassignment of the topic ends or the broker of a replica starts, as in all releases. `waits`: it waits for all its reassignments, which is wrong. `proceeds`: the controller gives up the reassignment, and deletes old and new replicas.",
+    { starts: "current", waits: "wrong", proceeds: "unreleased" },
+    "What becomes of the deletion of a topic that is being reassigned. `starts`: it starts, and the controller still counts the reassignment as running, as in all releases. `waits`: it waits for the reassignment, although the topic gets no leader any more, which is wrong. `proceeds`: it starts, and the controller gives up the reassignment.",
+  ),
+  reassignmentInDeletion: choice(
+    { resumed: "current", skipped: "unreleased" },
+    "What the controller does when a target broker of a reassignment starts while the topic is being deleted. `resumed`: it sends the state to all replicas, so deleted ones get a new log, as in all releases. `skipped`: it leaves the reassignment alone.",
   ),
   leaderlessReassignment: choice(
     { waits: "current", elects: "unreleased" },

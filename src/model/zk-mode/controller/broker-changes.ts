@@ -1,5 +1,5 @@
 import type { Draft } from "immer"
-import type { BrokerId } from "../../broker/state.ts"
+import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import type { ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
 import { delaysBrokerList, sendMetadata, sendMetadataAfterFailure } from "./announcements.ts"
@@ -9,8 +9,9 @@ import { failsAt } from "./event-queue.ts"
 import { takeOffline } from "./offline-replicas.ts"
 import { resumeReassignments } from "./reassignment-start.ts"
 import type { Controller } from "./state.ts"
-import { hostsOf, resumeDeletions } from "./topic-deletion.ts"
+import { hostsOf, recreateDeletedReplicas, resumeDeletions } from "./topic-deletion.ts"
 import { resumeElections } from "./unelected.ts"
+import { isTracked } from "./untracked-replicas.ts"
 
 type Registered = Readonly<Record<BrokerId, number>>
 
@@ -87,10 +88,12 @@ export function bringOnline(kafka: ZkKafka, draft: Draft<ClusterState>, me: Brok
   if (!delaysBrokerList(kafka)) sendMetadata(kafka, draft, me, others)
   if (!withholdsStartupMetadata(kafka)) sendMetadata(kafka, draft, me, starting, activePartitions(controller))
   sendHostedReplicas(kafka, draft, me, starting)
-  if (!controller.failsReplicaChanges) sendLeaderAndIsr(draft, me, starting, startedPartitions(controller))
+  const isInformed = (broker: BrokerId, partition: PartitionName): boolean =>
+    isTracked(controller, partition, broker) || controller.states[partition]?.leader === broker
+  if (!controller.failsReplicaChanges) sendLeaderAndIsr(draft, me, starting, startedPartitions(controller), isInformed)
   if (failsAt(kafka, draft, me, "brokerStartup")) return
   resumeElections(controller, (_, state) => state === "offline")
-  resumeReassignments(controller, starting)
+  recreateDeletedReplicas(kafka, draft, me, resumeReassignments(controller, starting))
   const released = kafka.topics.filter((topic) => hostsOf(controller, topic).some((host) => starting.includes(host)))
   resumeDeletions(kafka, draft, me, { released })
 }

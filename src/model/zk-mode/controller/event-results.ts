@@ -55,8 +55,9 @@ export function handleReadResult(
       return
     }
   } else if (event === "deletions") {
-    for (const topic of childrenIn(found, paths.deletions)) controller.deletions[topic] ??= null
-    resumeDeletions(kafka, draft, me)
+    const released = childrenIn(found, paths.deletions).filter((topic) => controller.deletions[topic] === undefined)
+    for (const topic of released) controller.deletions[topic] = null
+    resumeDeletions(kafka, draft, me, { released })
   } else if (event === "isrChanges") {
     updateStates(controller, partitions, found)
     keepDeadMembers(controller, partitions)

@@ -4,6 +4,7 @@ import type { ZkKafka } from "../kafka.ts"
 import { activePartitions, replicasOf, startedPartitions } from "./context.ts"
 import type { Controller, Transition } from "./state.ts"
 import { isElection, neededTransitions, stateInNewEpoch, withoutReplicas } from "./transitions.ts"
+import { isTracked } from "./untracked-replicas.ts"
 
 /**
  * Notes brokers whose replicas go offline. After a failure the elections come first (KafkaController.onReplicasBecomeOffline).
@@ -39,6 +40,7 @@ function removal(kafka: ZkKafka, controller: Controller, partition: PartitionNam
   const stored = controller.states[partition]
   if (!stored?.isr.includes(broker) || !replicasOf(controller, partition).includes(broker)) return []
   if (stored.controllerEpoch > controller.epoch || controller.failsReplicaChanges) return []
+  if (!isTracked(controller, partition, broker)) return []
   const next = stateInNewEpoch(kafka, controller, stored, withoutReplicas(stored, [broker]))
   return [{ partition, next, expected: stored.version }]
 }

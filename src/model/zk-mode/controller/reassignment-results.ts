@@ -6,12 +6,13 @@ import type { Result } from "../../zookeeper/index.ts"
 import type { ZkBehaviour, ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
 import { sendPartitionStates } from "./announcements.ts"
-import { markFinished, setAssignment, setReassignmentStep } from "./assignments.ts"
-import { liveBrokers } from "./context.ts"
+import { assignmentOf, isComplete, markFinished, setAssignment, setReassignmentStep } from "./assignments.ts"
+import { liveBrokers, replicasOf } from "./context.ts"
 import { sendLeaderAndIsr, sendUpdateMetadata } from "./control-requests.ts"
 import type { ControllerTask, StoredPartition, Transition } from "./state.ts"
 import { resumeDeletions } from "./topic-deletion.ts"
 import { postponeElection, resumeElections } from "./unelected.ts"
+import { setTracked } from "./untracked-replicas.ts"
 
 /**
  * ZooKeeper has stored an assignment, and the controller takes it over. The last one ends the reassignment, and the
@@ -34,11 +35,13 @@ export function handleAssignmentWrite(
   }
   const written = result.results?.at(-1)
   if (written?.ok && written.version !== undefined) topic.version = written.version
+  const added = assignment.adding.filter((broker) => !replicasOf(controller, partition).includes(broker))
+  const stored = controller.states[partition]
+  setTracked(controller, partition, added, stored !== undefined && !isComplete(assignment, stored))
   setAssignment(controller, partition, assignment)
   setReassignmentStep(controller, partition, to)
   if (to !== null) {
-    if ((controller.states[partition]?.leader ?? null) === null)
-      postponeElection(kafka, controller, partition, "offline")
+    if ((stored?.leader ?? null) === null) postponeElection(kafka, controller, partition, "offline")
     recordAcceptedTarget(draft, partition, topic.topicId, targetReplicas(assignment))
     return
   }
@@ -76,6 +79,8 @@ export function handleReassignmentWrite(
   const before = controller.states[partition]
   controller.states[partition] = { ...next, isr: [...next.isr], version: (expected ?? -1) + 1 }
   setReassignmentStep(controller, partition, to)
+  const followers = assignmentOf(controller, partition).adding.filter((broker) => broker !== next.leader)
+  if (to.kind === "waiting") setTracked(controller, partition, followers, true)
   if (next.leader !== null) resumeElections(controller, (other) => other === partition)
   else if (before?.leader !== null) postponeElection(kafka, controller, partition, "online")
   if (forgetsRaisedEpoch(kafka.behaviour) && before !== undefined && isOnlyNewEpoch(before, next))

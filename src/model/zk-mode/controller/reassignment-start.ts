@@ -56,13 +56,14 @@ export function reassignmentsToResume(
 
 /**
  * A reassignment may wait for a broker that has just started. It is tried again
- * (KafkaController.maybeResumeReassignments).
+ * (KafkaController.maybeResumeReassignments). Returns the partitions of these reassignments.
  */
-export function resumeReassignments(controller: Draft<Controller>, started: readonly BrokerId[]): void {
-  for (const partition of Object.keys(controller.reassignments)) {
-    const target = targetReplicas(assignmentOf(controller, partition))
-    if (target.some((broker) => started.includes(broker))) controller.reassignments[partition] = { kind: "deciding" }
-  }
+export function resumeReassignments(controller: Draft<Controller>, started: readonly BrokerId[]): PartitionName[] {
+  const resumed = Object.keys(controller.reassignments).filter((partition) =>
+    targetReplicas(assignmentOf(controller, partition)).some((broker) => started.includes(broker)),
+  )
+  for (const partition of resumed) controller.reassignments[partition] = { kind: "deciding" }
+  return resumed
 }
 
 /** For the properties: records the requested target. */

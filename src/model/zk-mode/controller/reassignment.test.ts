@@ -101,26 +101,11 @@ describe("a reassignment", () => {
     expect(clusterHeals.broken(done)).toBeNull()
   })
 
-  test("delays the deletion of the topic", () => {
-    const requested = goOn(model, ask("DeleteTopic", under, { topic: "orders" }), { hold: fetches })
-    expect(node(requested)).toMatchObject({ assignment: [[3, 2, 1]] })
-    expect(hosts(requested)).toEqual([1, 2, 3])
-    const done = goOn(model, requested)
+  test("does not delay the deletion of the topic", () => {
+    const done = goOn(model, ask("DeleteTopic", under, { topic: "orders" }), { hold: fetches })
     expect(node(done)).toBeUndefined()
     expect(hosts(done)).toEqual([])
-    expect(clusterHeals.broken(done)).toBeNull()
-  })
-
-  test("delays it until the leader returns, if another controller continues it while the leader is down", () => {
-    const requested = goOn(model, ask("DeleteTopic", under, { topic: "orders" }), { hold: fetches })
-    const crashed = run(model, requested, ["CrashBroker", { broker: 1 }], ["ExpireLostSession", { client: "broker1" }])
-    const held = goOn(model, crashed)
-    expect(controllerOf(held)).not.toBe(1)
-    expect(storedState(held, partition)).toMatchObject({ leader: 1, leaderEpoch: 2 })
-    expect(node(held)).toMatchObject({ assignment: [[3, 2, 1]] })
-    const done = goOn(model, held, { healing: true })
-    expect(node(done)).toBeUndefined()
-    expect(clusterHeals.broken(done)).toBeNull()
+    expect(clusterHeals.broken(goOn(model, done))).toBeNull()
   })
 })
 

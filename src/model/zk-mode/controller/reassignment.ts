@@ -11,6 +11,7 @@ import { sendStopReplica } from "./control-requests.ts"
 import { failsAt, startTask } from "./event-queue.ts"
 import type { ReassignmentStep, StoredPartition, Transition } from "./state.ts"
 import { stateInNewEpoch, withoutReplicas } from "./transitions.ts"
+import { isTracked } from "./untracked-replicas.ts"
 
 /**
  * Continues reassignments until one of them needs ZooKeeper. Returns whether a task was started. Call this whenever the
@@ -52,10 +53,11 @@ function runStep(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, parti
       return decide(kafka, draft, me, partition)
     case "dropping":
     case "removing": {
-      const removal = stored && nextRemoval(kafka.behaviour, stored, step)
+      const replicas = step.replicas.filter((broker) => isTracked(controller, partition, broker))
+      const removal = stored && nextRemoval(kafka.behaviour, stored, { ...step, replicas })
       if (removal) return writeState(kafka, draft, me, partition, removal.after, removal.to)
-      sendStopReplica(draft, me, step.replicas, [partition], false)
-      sendStopReplica(draft, me, step.replicas, [partition], true)
+      sendStopReplica(draft, me, replicas, [partition], false)
+      sendStopReplica(draft, me, replicas, [partition], true)
       controller.reassignments[partition] = { kind: step.kind === "dropping" ? "deciding" : "storing" }
       return runStep(kafka, draft, me, partition)
     }

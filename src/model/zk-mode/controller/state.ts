@@ -168,6 +168,8 @@ export interface Controller {
    * PartitionStateMachine. One whose leader the reassignment has removed still counts as `online`.
    */
   readonly unelected?: Readonly<Record<PartitionName, "offline" | "online">>
+  /** Replicas that a reassignment has added without entering them into the state machine of replicas. */
+  readonly untracked?: Readonly<Record<PartitionName, readonly BrokerId[]>>
   /** Dead brokers whose replicas it has yet to take offline, one after the other. Only with `removesReplicasOneByOne`. */
   readonly goingOffline?: { readonly brokers: readonly BrokerId[]; readonly electsFirst: boolean }
 }

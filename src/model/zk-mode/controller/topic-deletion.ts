@@ -1,13 +1,14 @@
 import type { Draft } from "immer"
 import { partitionName, topicOf } from "../../broker/names.ts"
-import type { BrokerId, TopicName } from "../../broker/state.ts"
+import type { BrokerId, PartitionName, TopicName } from "../../broker/state.ts"
 import type { ZkBehaviour, ZkKafka } from "../kafka.ts"
 import type { ControlMessage } from "../messages.ts"
 import type { ClusterState } from "../state.ts"
 import { liveBrokers, replicasOf } from "./context.ts"
-import { sendStopReplica, sendUpdateMetadata } from "./control-requests.ts"
+import { sendLeaderAndIsr, sendStopReplica, sendUpdateMetadata } from "./control-requests.ts"
 import { enqueue } from "./event-queue.ts"
 import type { Controller } from "./state.ts"
+import { isTracked } from "./untracked-replicas.ts"
 
 /** The brokers that have a replica of a topic. */
 export const hostsOf = (controller: Draft<Controller>, topic: TopicName): BrokerId[] =>
@@ -18,9 +19,9 @@ const hasReassignment = ({ reassignments }: Draft<Controller>, topic: TopicName)
 
 /**
  * Continues all topic deletions. The controller tells all brokers that the topic is gone, and asks the live replicas to
- * delete their logs, again if their broker has restarted. A dead replica holds the deletion up. A topic with a
- * partition that is being reassigned waits, unless it is `released`. With `ifAllLive`, as at a new controller, a deletion does not start while
- * any of its brokers is dead (TopicDeletionManager, KafkaController.fetchTopicDeletionsInProgress).
+ * delete their logs, again if their broker has restarted. A dead replica holds the deletion up. A deletion that a new controller
+ * has found waits for a reassignment until it is `released`. With `ifAllLive`, as at a new controller, a deletion does not start
+ * while any of its brokers is dead (TopicDeletionManager, KafkaController.fetchTopicDeletionsInProgress).
  */
 export function resumeDeletions(
   kafka: ZkKafka,
@@ -44,9 +45,29 @@ export function resumeDeletions(
     sendUpdateMetadata(draft, me, live, partitions)
     for (const broker of controller.deletions[topic] ?? []) {
       const hosted = partitions.filter((partition) => replicasOf(controller, partition).includes(broker))
-      sendStopReplica(draft, me, [broker], hosted, true)
+      if (hosted.every((partition) => isTracked(controller, partition, broker)))
+        sendStopReplica(draft, me, [broker], hosted, true)
     }
     if (controller.deletions[topic]?.length === 0) enqueue(kafka, draft, me, "completeDeletion")
+  }
+}
+
+/**
+ * The controller also resumes a reassignment whose topic it is deleting. So live replicas that are deleted already get a new log
+ * without a leader, which nothing deletes (KafkaController.maybeResumeReassignments).
+ */
+export function recreateDeletedReplicas(
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
+  me: BrokerId,
+  resumed: readonly PartitionName[],
+): void {
+  const controller = draft.controllers[me]
+  for (const partition of resumed) {
+    const stored = controller?.states[partition]
+    if (!stored || !controller.deletions[topicOf(partition)] || skipsReassignment(kafka.behaviour)) continue
+    stored.leader = null
+    sendLeaderAndIsr(draft, me, liveBrokers(controller), [partition])
   }
 }
 
@@ -76,9 +97,12 @@ const hostsStateless = (controller: Draft<Controller>, topic: TopicName, broker:
     (replicas, index) => replicas.includes(broker) && controller.states[partitionName(topic, index)] === undefined,
   ) ?? false
 
-/** The start of a broker, and the end of any reassignment of the topic, release its deletion (resumeDeletionForTopics). */
+/**
+ * Kafka means to hold a new deletion back, but does so before it has queued the topic, which has no effect. The start of a
+ * broker and the end of any reassignment release the topic too (TopicDeletionManager.markTopicIneligibleForDeletion).
+ */
 const overridesReassignment = (behaviour: ZkBehaviour, isReleased: boolean): boolean =>
-  deletesInReassignment(behaviour) || (isReleased && behaviour.deletionInReassignment === "waitsForStart")
+  deletesInReassignment(behaviour) || (isReleased && behaviour.deletionInReassignment === "starts")
 
 /** A wrong model: a deletion does not wait for dead brokers. */
 const skipsDeadBrokers = ({ topicDeletion }: ZkBehaviour): boolean => topicDeletion === "liveReplicas"
@@ -86,6 +110,9 @@ const skipsDeadBrokers = ({ topicDeletion }: ZkBehaviour): boolean => topicDelet
 /** Older controllers never finished the deletion of a partition that had never had a leader. */
 const failsWithoutState = ({ statelessReplicas }: ZkBehaviour): boolean => statelessReplicas === "stuck"
 
-/** A fix that no release has: a deletion does not wait for a reassignment, which then goes no further. */
+/** A fix that no release has: a deletion never waits for a reassignment, and ends it. */
 export const deletesInReassignment = ({ deletionInReassignment }: ZkBehaviour): boolean =>
   deletionInReassignment === "proceeds"
+
+/** A fix that no release has: the controller resumes no reassignment of a topic that it is deleting. */
+const skipsReassignment = ({ reassignmentInDeletion }: ZkBehaviour): boolean => reassignmentInDeletion === "skipped"

@@ -7,6 +7,7 @@ import { markFinished } from "./assignments.ts"
 import { targetsOf } from "./reassignment-start.ts"
 import { deletesInReassignment } from "./topic-deletion.ts"
 import { resumeElections } from "./unelected.ts"
+import { setTracked } from "./untracked-replicas.ts"
 
 /**
  * The topic is gone from ZooKeeper, removed by the last write or by an earlier one whose response was lost. The controller forgets
@@ -27,6 +28,7 @@ export function forgetTopic(kafka: ZkKafka, draft: Draft<ClusterState>, me: Brok
   for (const partition of kafka.partitions.filter(isOfTopic)) {
     delete controller.states[partition]
     delete controller.unseenWrites?.[partition]
+    setTracked(controller, partition, kafka.brokers, true)
   }
   resumeElections(controller, isOfTopic)
   controller.notCreated &&= controller.notCreated.filter((partition) => !isOfTopic(partition))

@@ -4,6 +4,7 @@ import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import type { ZkKafka } from "../kafka.ts"
 import { isEligible, knownFor } from "./context.ts"
 import type { Controller, StoredPartition, Transition } from "./state.ts"
+import { isTracked } from "./untracked-replicas.ts"
 
 type LeaderAndIsr = Pick<StoredPartition, "leader" | "isr">
 
@@ -81,7 +82,7 @@ function nextLeaderAndIsr(
   const leaving = controller.leaving?.broker
   if (controller.unelected?.[partition]) return withoutReplicas(stored, leaving === undefined ? [] : [leaving])
   if (leader === null || !isLive(leader)) return withoutDeadLeader(kafka, controller, partition, stored, assignment)
-  const staying = isr.filter((broker) => stays(controller, broker))
+  const staying = isr.filter((broker) => stays(controller, partition, broker))
   if (leader !== leaving) return { leader, isr: staying.filter((broker) => broker !== leaving) }
   const isStopping = (broker: BrokerId) => controller.shuttingDown.includes(broker)
   return controlledShutdownElection(assignment, isr.filter(isLive), isLive, isStopping) ?? { leader, isr: staying }
@@ -101,8 +102,8 @@ function withoutDeadLeader(
   const isUnclean = controller.uncleanTopics?.includes(topicOf(partition)) ?? kafka.behaviour.uncleanElection === "on"
   const elected = offlineElection(assignment, isr, (broker) => isEligible(controller, broker), isUnclean)
   if (elected !== null) return elected
-  const staying = isr.filter((broker) => stays(controller, broker))
-  const keepsLeader = keepsDeadLeader(kafka) || (leader !== null && stays(controller, leader))
+  const staying = isr.filter((broker) => stays(controller, partition, broker))
+  const keepsLeader = keepsDeadLeader(kafka) || (leader !== null && stays(controller, partition, leader))
   const last = emptiesIsr(kafka, isUnclean) ? [] : isr.slice(-1)
   return { leader: keepsLeader ? leader : null, isr: staying.length > 0 ? staying : last }
 }
@@ -111,8 +112,10 @@ function withoutDeadLeader(
  * Whether a broker stays in the ISR without an election: it is alive, or it is a dead one that the controller leaves
  * alone.
  */
-const stays = ({ live, leftAlone }: Controller, broker: BrokerId): boolean =>
-  live[broker] !== undefined || leftAlone?.includes(broker) === true
+const stays = (controller: Controller, partition: PartitionName, broker: BrokerId): boolean =>
+  controller.live[broker] !== undefined ||
+  controller.leftAlone?.includes(broker) === true ||
+  !isTracked(controller, partition, broker)
 
 /** A fix that no release has: brokers that are no replicas neither lead nor stay in the ISR, if a replica is in it. */
 function withoutAbandoned(

@@ -48,16 +48,6 @@ test("a partition that never had a leader gets its first one at the next failure
   expect(leaderIn(after(stateless, { kill: 3 }))).toBe(2)
 })
 
-test.each([
-  ["waitsForStart", undefined],
-  ["waits", [3, 2]],
-])("under %s a deletion during a reassignment leaves %j once a replica returns", (deletionInReassignment, replicas) => {
-  const driver = adminDriver({ deletionInReassignment })
-  const held = driver.after(driver.created([2]), { kill: 4 }, { kill: 2 }, moveTo(3), { is: "delete" }, { start: 4 })
-  expect(held.controllers[1]?.deletions).toEqual({ orders: null })
-  expect(replicasIn(driver.after(held, { start: 2 }))).toEqual(replicas)
-})
-
 test("a running broker that is the whole ISR and no replica prevents an unclean election", () => {
   const led = after(created([2]), { kill: 2 }, moveTo(3), { is: "elect-unclean" })
   const cancelled = after(led, { is: "cancel" }, { start: 2 }, { is: "elect-unclean" })

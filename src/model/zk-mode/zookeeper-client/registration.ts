@@ -1,6 +1,7 @@
 import type { Draft } from "immer"
 import { brokerProcess, replicaName } from "../../broker/names.ts"
 import { advance } from "../../broker/replica/high-watermark.ts"
+import { commitsAtLowerMinIsr } from "../../broker/replica/leader.variants.ts"
 import type { BrokerId } from "../../broker/state.ts"
 import { type Result, request } from "../../zookeeper/index.ts"
 import { lookUpController } from "../controller/controller-election.ts"
@@ -158,10 +159,7 @@ export function readTopicConfigs(kafka: ZkKafka, draft: Draft<ClusterState>, bro
   ])
 }
 
-/**
- * Takes over the configuration of the topics. High watermarks may advance now; in Kafka they do so only at the next
- * append.
- */
+/** Takes over the configuration of the topics. */
 export function handleTopicConfigs(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
@@ -175,7 +173,8 @@ export function handleTopicConfigs(
     if (node?.ok) broker.minInsyncReplicas[topic] = (node.data as StoredSettings).minInsyncReplicas
   }
   refreshLogSettings(kafka, draft, id)
-  for (const partition of kafka.partitions) advance(kafka, draft, id, partition)
+  if (commitsAtLowerMinIsr(kafka.behaviour))
+    for (const partition of kafka.partitions) advance(kafka, draft, id, partition)
   const isUnclean = results.some((result) => result.ok && allowsUncleanElection(result))
   if (isUnclean && !delaysUncleanElection(kafka)) enqueue(kafka, draft, id, "uncleanElections")
 }

@@ -105,7 +105,7 @@ steps:
       servers.1.connections.broker2.dataWatches: "[/controller] → [/brokers/topics/orders, /controller]"
       servers.1.connections.broker2.childWatches: "[/config/changes] → [/admin/delete_topics, /brokers/ids, /brokers/topics, /config/changes…"
       …: and 18 more
-  - action: ReassignReplica # 4
+  - action: ReassignReplica # 3
     choice: { broker: 2, partition: orders-0, from: 2, to: 3 }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders.data.assignment: "[[2, 1]] → [[3, 1, 2]]"
@@ -149,7 +149,7 @@ steps:
       controllers.2.states.orders-0.version: 1 → 3
       controllers.2.reassignments: "{} → {orders-0: {kind: waiting}}"
       …: and 2 more
-  - action: DeleteTopic # 5
+  - action: DeleteTopic # 4
     choice: { broker: 2, topic: orders }
     changes:
       servers.1.snapshot.nodes./admin/delete_topics.pzxid: 1000005 → 1000028
@@ -170,7 +170,7 @@ steps:
       fetchChannels.broker3>broker2: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 2, lastFet…"
       controllers.2.deletions: "{} → {orders: [1]}"
       history.zkCompacted: 1000027 → 1000028
-  - action: RestartBroker # 3
+  - action: RestartBroker # 5
     choice: { broker: 1 }
     changes:
       zkClients.broker1.alive: false → true

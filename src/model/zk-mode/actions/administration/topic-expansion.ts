@@ -123,7 +123,7 @@ const expandByTool = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState> 
     },
   })
 
-export const registeredBrokers = (tree: Tree): BrokerId[] =>
+const registeredBrokers = (tree: Tree): BrokerId[] =>
   children(tree, paths.brokerIds)
     .map(Number)
     .sort((a, b) => a - b)

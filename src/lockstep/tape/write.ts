@@ -1,4 +1,3 @@
-import { writeFileSync } from "node:fs"
 import { invariant } from "../../errors.ts"
 import { changesBetween, ofTopic, type Topics } from "./changes.ts"
 import { tapeFormat } from "./lines.ts"
@@ -14,8 +13,6 @@ export function tapeText({ cluster, seed, rounds }: Tape): string {
   }
   return lines.map((line) => `${JSON.stringify(line)}\n`).join("")
 }
-
-export const writeTape = (file: string, tape: Tape): void => writeFileSync(file, tapeText(tape))
 
 function lineOf({ server, requests, answers, topics, controller, lockedOut }: Round, seen: Topics): object {
   const isAnswered = (topic: string): boolean => ofTopic(answers, topic) !== undefined

@@ -27,7 +27,7 @@ export function differenceLines({ topic, round, story, real, model }: Difference
 }
 
 /** What was compared, and how often it differed. */
-export function totalLines(comparisons: readonly Comparison[]): readonly string[] {
+function totalLines(comparisons: readonly Comparison[]): readonly string[] {
   const counts = sumOf(comparisons.map((comparison) => comparison.counts))
   const { topics, events, changing, distinct, ofServers, dropped, unseen } = counts
   const kinds = comparisons.flatMap(({ differences }) => differences.map(({ kind }) => kind))

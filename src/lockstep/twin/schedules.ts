@@ -18,7 +18,7 @@ export interface Schedule {
 }
 
 /** The recorder sends its requests itself, so the model's client does nothing, and gets no other request served. */
-export const clientActions = words(`
+const clientActions = words(`
   RetryProduce HandleProduceResponse ConnectionTimesOut RequestTimesOut RequestMetadata HandleMetadata
   HandleMetadataResponse HandleConsumerFetch HandleConsumerFetchResponse HandleConsumerListOffsets
   HandleConsumerListOffsetsResponse ValidatePosition HandleConsumerOffsetsForLeaderEpoch

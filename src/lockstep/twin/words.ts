@@ -14,7 +14,7 @@ function requestText({ is, ...details }: Request): string {
 }
 
 /** A partition in one line. Empty lists are left out. */
-export function viewText(view: PartitionView): string {
+function viewText(view: PartitionView): string {
   const { leader, epoch, logs, end } = view
   const lists = (["isr", "replicas", "adding", "removing", "elr"] as const).filter((field) => view[field].length > 0)
   return [

@@ -10,6 +10,7 @@ import {
   stillOpen,
 } from "../../lockstep/stage/plan.ts"
 import type { ClusterShape, PartitionView, Request, ServerEvent } from "../../lockstep/tape/tape.ts"
+import type { Seen } from "../../lockstep/twin/difference.ts"
 import { seenText } from "../../lockstep/twin/words.ts"
 import { partitionName } from "../../model/broker/index.ts"
 import type { Trace } from "../../trace/read.ts"
@@ -99,10 +100,13 @@ export function roundLines({ cue, round }: Played, before: Played | undefined, i
   ]
 }
 
+const sideText = ({ answer, ...seen }: Seen): string =>
+  `${answer === undefined ? "" : `answer ${answer} | `}${seenText(seen)}`
+
 export const deviationLines = ({ topic, fields, real, model }: Deviation): readonly string[] => [
   `  ${topic === "" ? "The cluster" : `The topic ${topic}`} differs in ${listed(fields)}:`,
-  `    Kafka: ${seenText(real)}`,
-  `    model: ${seenText(model)}`,
+  `    Kafka: ${sideText(real)}`,
+  `    model: ${sideText(model)}`,
 ]
 
 const stepOf = (staged: Staged): number | null =>

@@ -23,12 +23,14 @@ export function storyTrace(story: readonly Chapter[], ending: Ending): TraceData
   const config = withValue(run.trial.config, ["kafka", "remembersAcks1"], true) as TraceData["config"]
   const model = system.model(config)
   const properties = propertiesByName(system, config)
-  const steps = enabledAmong(model, run.steps).map(({ action, choice }) => ({ action, choice })) as TraceData["steps"]
+  // A record may prove lost only when its partition has a leader again.
+  const all = ending === "records" ? [...run.steps, ...run.healing] : run.steps
+  const steps = enabledAmong(model, all).map(({ action, choice }) => ({ action, choice })) as TraceData["steps"]
   const shared = { model: system.name, baseline: baselineFor(system.name, config), config, steps }
   for (const property of endings[ending].flatMap((name) => properties.filter((one) => one.name === name))) {
     const data = { ...shared, property: property.name, says: summary(story, run.brokers) }
-    const { kind } = judgeTrace({ data, system, config, model, property, file: "", notes: [], overrides: [] })
-    if (kind === "violated" || kind === "reached") return data
+    const judgement = judgeTrace({ data, system, config, model, property, file: "", notes: [], overrides: [] })
+    if ("step" in judgement) return { ...data, steps: steps.slice(0, Math.max(judgement.step, run.steps.length)) }
   }
   return undefined
 }

@@ -35,7 +35,7 @@ export function saveStories(answers: readonly Answer[], folder: string, { progra
     const trace = storyTrace(story, ending)
     const command =
       trace === undefined
-        ? "It has no trace, because it needs a slow replica or lost metadata."
+        ? "It has no trace, because its steps alone break no promise of the model."
         : staging(saveTrace(trace, folder, staging))
     return [...wrapped(`${title}:`, width, "  "), `    ${command}`]
   })

@@ -4,6 +4,7 @@ import { isUp } from "../../model/broker/liveness.ts"
 import { type DrawnArrow, together } from "../../picture/arrows.ts"
 import { drawStep } from "../../picture/picture.ts"
 import { storedPartition } from "./records.ts"
+import { settled } from "./settle.ts"
 import { partition, type Situation, type Trail, type Trial } from "./trial.ts"
 
 /** An event of a story, and how the partition is once the cluster has settled. */
@@ -22,6 +23,8 @@ export interface Chapter {
 export interface Retraced {
   readonly trial: Trial
   readonly steps: readonly Step[]
+  /** What follows once the faults have stopped. */
+  readonly healing: readonly Step[]
   /** The real ids of the model's brokers 1, 2, … */
   readonly brokers: readonly number[]
 }
@@ -55,6 +58,7 @@ export function chapterOf({ replicas, trial, situation }: Before, after: Situati
     retrace: () => ({
       trial,
       steps: trailsBetween(null, after.trail).flatMap(({ steps }) => steps),
+      healing: settled(trial, { ...after, lagging: [] }, { heals: true }).trail?.steps ?? [],
       brokers: trial.brokers.map(realId),
     }),
   }

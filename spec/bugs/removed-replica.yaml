@@ -47,7 +47,7 @@ story:
   - >-
     Broker 2 has the only replica, and a record is acknowledged. The partition is moved to broker 1, and broker 2 deletes its replica. It stays eligible, because the ISR is smaller than min.insync.replicas.
   - >-
-    Broker 2 shuts down in order, and the partition is given back to it. Then broker 1 shuts down too. The ISR is empty, and both are eligible.
+    Both brokers shut down in order, and the partition is given back to broker 2. The ISR is empty, and both are eligible.
   - >-
     Broker 2 starts again. It is a replica and eligible, so the controller makes it the leader, with an empty log.
 source:

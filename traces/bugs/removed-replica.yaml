@@ -1,6 +1,6 @@
 # removed-replica: A replica stays eligible after a reassignment has removed it, so it can lead with an empty log if its broker gets the partition back.
 # 1. Broker 2 has the only replica, and a record is acknowledged. The partition is moved to broker 1, and broker 2 deletes its replica. It stays eligible, because the ISR is smaller than min.insync.replicas.
-# 2. Broker 2 shuts down in order, and the partition is given back to it. Then broker 1 shuts down too. The ISR is empty, and both are eligible.
+# 2. Both brokers shut down in order, and the partition is given back to broker 2. The ISR is empty, and both are eligible.
 # 3. Broker 2 starts again. It is a replica and eligible, so the controller makes it the leader, with an empty log.
 # Fixed: None is known, because no issue reports it. In the model, only replicas of the partition are eligible.
 #
@@ -16,7 +16,7 @@ config:
   kraft: { elrIndex: stale, lastLeaderOnMinIsrChange: cleared, replicaDirectories: tracked }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 2, startIndex: 1, exists: true } },
-    acks: [ all ], consumer: idle }
+    acks: [ all ], consumer: idle, lowerMinIsr: atNextChange }
   start: settled
   inFlight: kept
   prompt: [ clients, control, fetches, checkpoints ]
@@ -104,12 +104,7 @@ steps:
       controller.sessions: "[2] → []"
       followers.2.position: 8 → none
       followers.2.stoppedCleanly: none → 2
-  - action: RestartBroker # 5
-    choice: { broker: 2 }
-    changes:
-      brokers.2.status: crashed → up
-      brokers.2.isStarting: absent → true
-  - action: ReassignReplica # 6
+  - action: ReassignReplica # 5
     choice: { partition: orders-0, from: 1, to: 2 }
     changes:
       budgets.reassignments: 1 → 0
@@ -121,6 +116,11 @@ steps:
       metadataLog.versions.0.metadata.partitions.orders-0.removing: "[] → [1]"
       metadataLog.versions.0.metadata.partitions.orders-0.partitionEpoch: 4 → 5
       metadataLog.committed: 10 → 11
+  - action: RestartBroker # 6
+    choice: { broker: 2 }
+    changes:
+      brokers.2.status: crashed → up
+      brokers.2.isStarting: absent → true
   - action: RegisterBroker # 7
     choice: { broker: 2 }
     changes:

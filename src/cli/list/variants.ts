@@ -29,7 +29,6 @@ export const addingSettings: readonly (readonly string[])[] = [
   ["budgets.diskFailures=1"],
   ["budgets.interruptedLoads=1"],
   ["budgets.secondBrokers=1"],
-  ["budgets.freeReassignments=1"],
   ["budgets.memberChanges=1"],
   ["budgets.memberChanges=1", "kraft.voterIdentity=number"],
   ["budgets.snapshotsDeleted=1"],

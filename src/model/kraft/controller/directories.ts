@@ -30,7 +30,7 @@ export const replicasOn = ({ topics, partitions }: Metadata, broker: BrokerId): 
  * Whether a decision elects a broker that was no replica before it. Kafka never gets that far: it looks up the directory of each
  * active candidate, and throws if there is none (ReplicationControlManager.LeaderAcceptor).
  */
-export const electsNonReplica = (rules: KraftBehaviour, before: Metadata, after: Metadata): boolean =>
+const electsNonReplica = (rules: KraftBehaviour, before: Metadata, after: Metadata): boolean =>
   Object.entries(after.partitions).some(
     ([partition, { leader }]) => leader !== null && before.partitions[partition]?.replicas.includes(leader) === false,
   ) && tracksDirectories(rules)

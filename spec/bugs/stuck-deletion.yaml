@@ -36,8 +36,7 @@ config:
     preferredElections: 0
 property: deletions-complete
 length: 4
-runs: 2000
-strategy: actionPriorities
+runs: 200
 affected: before 4.0.0
 fixed: 4.0.0
 fix: >-

@@ -1,5 +1,6 @@
 import type { BrokerId, DataPlane } from "../../model/broker/index.ts"
 import { isUp } from "../../model/broker/liveness.ts"
+import type { Trail } from "../../survive/runs/trial.ts"
 import { enact, expectedRounds, type Pauses, type Progress } from "../stage/enact.ts"
 import type { OutsideEvent } from "../stage/events.ts"
 import { observed } from "../stage/expectation.ts"
@@ -32,7 +33,7 @@ export function enactWithPauses(
     waits(step) || (event.action === "Resume" && readsSingleBatch(step, brokerOf(event)))
   const after = enact(setting, before, event, real, { never, ...(late && { late }) })
   if (after === undefined || (before.pauses === undefined && pauses.paused.length === 0)) return after
-  if (pauses.held.length > 0 && !hasWitness(after.situation.state, pauses)) return undefined
+  if (pauses.held.length > 0 && !isKill(event) && !hasWitness(after.situation.state, pauses)) return undefined
   const added = after.cues.slice(before.cues.length)
   const cues = added.map((cue) => timed(setting, before, { ...after, pauses }, event, cue))
   return { ...after, pauses, cues: [...before.cues, ...cues] }
@@ -76,16 +77,19 @@ function pausesAfter({ paused, held }: Pauses, event: OutsideEvent): Pauses {
 
 const brokersIn = ({ brokers }: DataPlane): readonly BrokerId[] => Object.keys(brokers).map(Number)
 
-/** A client needs one broker that answers, to see when the next event can follow. */
+/** A client needs one broker that answers, to see when the next event can follow. Only a kill is over at once. */
 const hasWitness = (state: DataPlane, { paused }: Pauses): boolean =>
   brokersIn(state).some((broker) => isUp(state, broker) && !paused.includes(broker))
+
+const hasTimerFired = (trail: Trail | null, since: Trail | null): boolean =>
+  trail !== null && trail !== since && (trail.steps.some(isTimer) || hasTimerFired(trail.before, since))
 
 /** Adds to a cue how to play it, and takes from its expectation the logs that a client cannot read. */
 function timed(setting: Setting, before: Progress, after: Progress, event: OutsideEvent, cue: Cue): Cue {
   const { state, trail } = after.situation
   const { paused, held } = pausesIn(after)
   const wasHeld = pausesIn(before).held.length > 0
-  const endsAtOnce = wasHeld && event.action === "Resume" && !trail?.steps.some(isTimer)
+  const endsAtOnce = wasHeld && event.action === "Resume" && !hasTimerFired(trail, before.situation.trail)
   const isInPause = held.length > 0 || endsAtOnce
   const timer = wasHeld ? timerOf(event) : undefined
   const move = timer === undefined ? cue.move : { requests: {} }
@@ -93,10 +97,11 @@ function timed(setting: Setting, before: Progress, after: Progress, event: Outsi
   if (cue.expected === undefined) return how
   const stopping = brokersIn(state).filter((broker) => isUp(state, broker) && !isServing(state, broker))
   const { topics, answers } = cue.expected
+  const isSeen = isInPause ? hasWitness(state, pausesIn(after)) : topics !== undefined
   const expected = {
     ...move,
     ...(answers && { answers }),
-    ...((isInPause || topics !== undefined) && observed(setting, state, [...paused, ...stopping])),
+    ...(isSeen && observed(setting, state, [...paused, ...stopping])),
     ...lateAnswers(expectedRounds(before.cues), state),
   }
   return { ...how, expected: isInPause ? withOpenWrite(expected) : expected }

@@ -93,6 +93,7 @@ export class Player {
 
   async #inPause({ move, expected, timer }: Cue): Promise<StagedRound> {
     const begun = await this.#begin(move)
+    if (!this.cluster.statuses.broker.includes("up")) return this.#withAnswers(begun)
     const roundWith = (observed: Observed): StagedRound => this.#withAnswers({ ...begun, ...this.#visible(observed) })
     const missing = (observed: Observed): readonly string[] =>
       expected === undefined ? [] : deviations(roundWith(observed), expected).flatMap(({ fields }) => fields)

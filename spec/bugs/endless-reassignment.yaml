@@ -53,3 +53,4 @@ source:
   path: metadata/src/main/java/org/apache/kafka/controller/ReplicationControlManager.java
   lines: [2264, 2299]
 sure: high
+real: { is: reproduced, release: kafka-4.4.0, by: quorate replay endless-reassignment --real }

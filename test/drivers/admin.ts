@@ -22,14 +22,14 @@ export function adminDriver(choices: object = {}) {
     return { state, answer: answered.timesOut?.(state) ? "REQUEST_TIMED_OUT" : answered.answer }
   }
 
-  function afterOne(state: ClusterState, event: Event): ClusterState {
+  function playOne(state: ClusterState, event: Event): ClusterState {
     if ("is" in event) return ask(state, event).state
     const [name, broker] = "kill" in event ? ["CrashBroker", event.kill] : ["RestartBroker", event.start]
     return goOn(model, run(model, state, [name, { broker }]))
   }
 
-  const after = (state: ClusterState, ...events: readonly Event[]): ClusterState => events.reduce(afterOne, state)
+  const play = (state: ClusterState, ...events: readonly Event[]): ClusterState => events.reduce(playOne, state)
   const created = (replicas: readonly number[], uncleanElection = false): ClusterState =>
-    after(model.initial, { is: "create", assignment: [replicas], minInsyncReplicas: 1, uncleanElection })
-  return { ask, after, created }
+    play(model.initial, { is: "create", assignment: [replicas], minInsyncReplicas: 1, uncleanElection })
+  return { ask, play, created }
 }

@@ -56,11 +56,14 @@ export const ensembleTapeText = ({ rounds, ...rest }: EnsembleTape): string =>
   [{ format, ...rest }, ...rounds].map((line) => `${JSON.stringify(line)}\n`).join("")
 
 /** The servers that run after some moves. */
-export const runningAfter = (moves: readonly EnsembleMove[]): readonly number[] =>
-  moves.reduce<readonly number[]>((running, { server }) => {
-    if (server === undefined) return running
-    return server.is === "start" ? [...running, server.id] : running.filter((id) => id !== server.id)
-  }, [])
+export function runningAfter(moves: readonly EnsembleMove[]): readonly number[] {
+  const running = new Set<number>()
+  for (const { server } of moves) {
+    if (server?.is === "start") running.add(server.id)
+    if (server?.is === "kill") running.delete(server.id)
+  }
+  return [...running]
+}
 
 /** The records among the names of nodes. */
 export const recordsAmong = (names: readonly string[] = []): number[] =>

@@ -3,7 +3,7 @@ import { applyStep, changed, type Model } from "../../../src/engine/index.ts"
 import { invariant, QuorateError } from "../../../src/errors.ts"
 import { zooKeeperConfig } from "../../../src/library-configs.ts"
 import { upTo } from "../../../src/model/up-to.ts"
-import { type Incoming } from "../../../src/model/zookeeper/client/client.ts"
+import type { Incoming } from "../../../src/model/zookeeper/client/client.ts"
 import { clientOf } from "../../../src/model/zookeeper/client/connection.ts"
 import {
   canConnect,

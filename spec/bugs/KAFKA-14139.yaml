@@ -56,3 +56,7 @@ source:
   path: metadata/src/main/java/org/apache/kafka/controller/ReplicationControlManager.java
   lines: [1159, 1175]
 sure: high
+real:
+  is: cannot be staged
+  because: "Step 10: in-sync-replicas-hold-acknowledged-records is broken only for a moment. The violation is gone once the cluster has come
+    to rest. The search for pauses that show it found none."

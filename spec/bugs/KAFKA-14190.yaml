@@ -55,3 +55,7 @@ source:
   path: core/src/main/scala/kafka/controller/KafkaController.scala
   lines: [1709, 1727]
 sure: high
+real:
+  is: cannot be staged
+  because: "Step 2: In the model of kafka-3.9.1, these events do not show writes-go-on. They need kafka.topicExpansion=writtenWithoutId (real:
+    asked)."

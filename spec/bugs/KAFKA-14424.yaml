@@ -55,3 +55,4 @@ source:
   path: core/src/main/scala/kafka/controller/KafkaController.scala
   lines: [1853, 1881]
 sure: high
+real: { is: reproduced, release: kafka-3.9.1, by: quorate replay KAFKA-14424 --real }

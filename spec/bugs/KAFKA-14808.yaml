@@ -52,3 +52,4 @@ source:
   path: core/src/main/scala/kafka/controller/KafkaController.scala
   lines: [830, 854]
 sure: high
+real: { is: reproduced, release: kafka-3.9.1, by: quorate replay KAFKA-14808 --real }

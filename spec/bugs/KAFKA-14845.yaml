@@ -49,3 +49,6 @@ source:
   document: https://github.com/apache/kafka/pull/13558
   section: The description and the test
 sure: high
+real:
+  is: cannot be staged
+  because: "Step 9: FailAuthentication broker 1, connection lost needs a hook inside a server."

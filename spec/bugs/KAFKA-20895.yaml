@@ -54,3 +54,6 @@ source:
   path: raft/src/main/java/org/apache/kafka/raft/FollowerState.java
   lines: [239, 254]
 sure: high
+real:
+  is: cannot be staged
+  because: "Step 1: StopLeading voter 1 is none of the events that replay can cause on real servers."

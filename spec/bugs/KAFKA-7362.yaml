@@ -50,3 +50,6 @@ source:
   path: core/src/main/scala/kafka/controller/KafkaController.scala
   lines: [1072, 1082]
 sure: high
+real:
+  is: cannot be staged
+  because: "Step 1: CutLink from zk1, to broker1, inFlight kept needs control of the network between the servers."

@@ -52,3 +52,6 @@ source:
 sure: medium
 because: >-
   Users have seen the two threads wait for each other. The lost answer was found by reading the code of the client library, and fits what they saw.
+real:
+  is: cannot be staged
+  because: "Step 1: FailToRenewSession broker 1 needs a hook inside a server."

@@ -53,3 +53,6 @@ source:
   path: core/src/main/scala/kafka/controller/KafkaController.scala
   lines: [1817, 1841]
 sure: high
+real:
+  is: cannot be staged
+  because: "Step 1: WriteReassignment partition orders-0, from 2, to 1 is none of the events that replay can cause on real servers."

@@ -40,3 +40,6 @@ source:
   path: src/java/main/org/apache/zookeeper/server/quorum/QuorumPeer.java
   lines: [446, 470]
 sure: high
+real:
+  is: cannot be staged
+  because: Only traces of the models kraft and cluster can be staged. This one is of zookeeper.

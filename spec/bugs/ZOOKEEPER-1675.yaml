@@ -39,3 +39,6 @@ source:
   path: zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/Leader.java
   lines: [1343, 1357]
 sure: high
+real:
+  is: cannot be staged
+  because: Only traces of the models kraft and cluster can be staged. This one is of zookeeper.

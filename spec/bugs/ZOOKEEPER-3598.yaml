@@ -34,3 +34,6 @@ source:
 sure: medium
 because: >-
   The thread must stall for a whole election. Nobody has shown that on a running ensemble.
+real:
+  is: cannot be staged
+  because: Only traces of the models kraft and cluster can be staged. This one is of zookeeper.

@@ -40,3 +40,6 @@ source:
 sure: medium
 because: >-
   In the issue, the truncated transaction removed an ephemeral node. Here, it is a write that no other server has.
+real:
+  is: cannot be staged
+  because: Only traces of the models kraft and cluster can be staged. This one is of zookeeper.

@@ -36,3 +36,6 @@ source:
   path: zookeeper-server/src/main/java/org/apache/zookeeper/server/ZKDatabase.java
   lines: [299, 315]
 sure: high
+real:
+  is: cannot be staged
+  because: Only traces of the models kraft and cluster can be staged. This one is of zookeeper.

@@ -51,3 +51,6 @@ source:
 sure: medium
 because: >-
   The code removes a partition only if a request names it as deleted. Only a KRaft controller, during a migration, sends requests that replace all topics. Nobody has shown this on a running cluster.
+real:
+  is: cannot be staged
+  because: "Step 2: The model shows bootstrap-answers-agree, but the admin client of replay cannot see that in a cluster at rest."

@@ -54,3 +54,6 @@ sure: medium
 because: >-
   The code only logs the error. The error itself needs a cause outside the model, such as a node that the controller
   cannot read.
+real:
+  is: cannot be staged
+  because: "Step 1: FailControllerEvent broker 1, at brokers needs a hook inside a server."

@@ -63,3 +63,7 @@ source:
 sure: high
 because: >-
   Seen with the class Partition of Kafka 4.4.0 by itself, and not in a whole cluster.
+real:
+  is: cannot be staged
+  because: "Step 11: ElectPreferredLeader partition orders-0 needs exact timing. If the cluster comes to rest before it,
+    acknowledged-records-survive is not broken. The search for pauses that show it found none."

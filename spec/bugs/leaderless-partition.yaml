@@ -52,3 +52,6 @@ source:
 sure: medium
 because: >-
   The two reports show this failure and these lines of the log, but no cause. The model predicts it from the code. Nobody has shown the lost answer on a running cluster.
+real:
+  is: cannot be staged
+  because: "Step 7: CutLink from zk1, to broker1, inFlight dropped needs control of the network between the servers."

@@ -35,3 +35,6 @@ source:
 sure: medium
 because: >-
   The model predicts it from the code. Nobody has shown it on a running ensemble.
+real:
+  is: cannot be staged
+  because: Only traces of the models kraft and cluster can be staged. This one is of zookeeper.

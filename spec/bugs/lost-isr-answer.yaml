@@ -63,3 +63,6 @@ sure: medium
 because: >-
   The model predicts it from the code. The report shows the symptom. After a minute without ZooKeeper, some leaders had
   a wrong epoch until their broker was restarted. Nobody has shown the lost answer on a running cluster.
+real:
+  is: cannot be staged
+  because: "Step 3: CutLink from zk1, to broker1, inFlight dropped needs control of the network between the servers."

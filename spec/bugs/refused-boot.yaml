@@ -47,3 +47,6 @@ source:
 sure: medium
 because: >-
   It follows from the code, that is, from the order in which a learner writes and from the check at the start. No issue reports it, and we have not made a real server do it.
+real:
+  is: cannot be staged
+  because: Only traces of the models kraft and cluster can be staged. This one is of zookeeper.

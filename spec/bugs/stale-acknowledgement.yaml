@@ -38,3 +38,6 @@ source:
 sure: low
 because: >-
   Found by this model, which follows the code. Nobody has shown it on a running ensemble. It needs a follower that reconnects to the same leader while a proposal is outstanding.
+real:
+  is: cannot be staged
+  because: Only traces of the models kraft and cluster can be staged. This one is of zookeeper.

@@ -54,6 +54,7 @@ source:
   commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
   path: metadata/src/main/java/org/apache/kafka/controller/PartitionChangeBuilder.java
   lines: [431, 440]
-sure: medium
+sure: high
 because: >-
-  The class PartitionChangeBuilder of Kafka 4.4.0 gives these answers. The periodic elections visit only partitions without a leader, or without the preferred one. Nobody has shown this on a running cluster.
+  Seen in a cluster of Kafka 4.4.0. The periodic elections visit only partitions without a leader, or without the preferred one.
+real: { is: reproduced, release: kafka-4.4.0, by: quorate replay stalled-reassignment --real }

@@ -57,3 +57,8 @@ source:
 sure: medium
 because: >-
   The model predicts it from the code. Nobody has shown it on a running cluster.
+real:
+  is: refused
+  release: kafka-3.9.1
+  because: >-
+    After the last step, Kafka creates a new topic of the same name, so the deletion has ended. The model answers TOPIC_ALREADY_EXISTS.

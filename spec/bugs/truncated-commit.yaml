@@ -42,3 +42,6 @@ source:
 sure: low
 because: >-
   Found by this model, which follows the code. Nobody has shown it on a running ensemble. The queue of the commit processor must be delayed while a follower reconnects.
+real:
+  is: cannot be staged
+  because: Only traces of the models kraft and cluster can be staged. This one is of zookeeper.

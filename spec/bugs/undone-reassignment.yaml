@@ -53,3 +53,6 @@ source:
 sure: medium
 because: >-
   The code reads the assignment in one thread and writes the whole of it later, without a version, while the controller works in another. Nobody has shown this on a running cluster.
+real:
+  is: cannot be staged
+  because: "Step 3: DeleteControllerNode is none of the events that replay can cause on real servers."

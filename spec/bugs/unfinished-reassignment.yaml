@@ -53,3 +53,4 @@ source:
   path: core/src/main/scala/kafka/controller/KafkaController.scala
   lines: [2304, 2315]
 sure: high
+real: { is: reproduced, release: kafka-3.9.1, by: quorate replay unfinished-reassignment --real }

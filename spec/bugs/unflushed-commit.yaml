@@ -58,3 +58,6 @@ sure: medium
 because: >-
   Seen with the Raft client of Kafka 4.4.0 by itself: it announced a record that was not on disk. No power failure was
   tried.
+real:
+  is: cannot be staged
+  because: "Step 2: RestartControllerWithoutTail voter 1 needs a change to the files of a server."

@@ -1,0 +1,21 @@
+import { join } from "node:path"
+import { systems } from "../properties/systems.ts"
+import { isObstacle } from "../src/lockstep/stage/plan.ts"
+import { planOrStandIn } from "../src/lockstep/stage/stand-in.ts"
+import { type Bug, readBugs } from "../src/spec/bugs.ts"
+import { packageRoot } from "../src/spec/package-root.ts"
+import { readTrace } from "../src/trace/read.ts"
+
+/** The defects that a current release has. With ZooKeeper that is Kafka 3.9, whose defects all have a correction in the model. */
+export const currentDefects = (): readonly Bug[] =>
+  readBugs(join(packageRoot, "spec/bugs")).filter(
+    ({ mended, fixed }) => mended !== undefined || fixed.startsWith("not yet"),
+  )
+
+/** What `quorate replay ID --real` decides before it starts a server: the release that it would run, or why it runs none. */
+export function stagingOf({ id }: Bug): { readonly release: string } | { readonly because: string } {
+  const file = `traces/bugs/${id}.yaml`
+  const { plan } = planOrStandIn({ ...readTrace(join(packageRoot, file), systems), file })
+  if (!isObstacle(plan)) return { release: plan.cluster.release }
+  return { because: plan.step === null ? plan.reason : `Step ${plan.step}: ${plan.reason}` }
+}

@@ -1,0 +1,32 @@
+import { readFileSync } from "node:fs"
+import { join } from "node:path"
+import { expect, test } from "vitest"
+import { currentDefects, stagingOf } from "../scripts/obstacles.ts"
+import { packageRoot } from "../src/spec/package-root.ts"
+import { isThorough } from "./thorough.ts"
+
+const defects = currentDefects()
+
+test("every defect of a current release says what real servers did with it", () => {
+  expect(defects.length).toBeGreaterThan(30)
+  expect(
+    defects.filter(({ real }) => real === undefined).map(({ id }) => id),
+    "npm run obstacles",
+  ).toEqual([])
+})
+
+test("a defect that was reproduced names its own command", () => {
+  const { scripts } = JSON.parse(readFileSync(join(packageRoot, "package.json"), "utf8"))
+  for (const { id, real } of defects) {
+    const commands = [`quorate replay ${id} --real`, ...(id in scripts ? [`npm run ${id}`] : [])]
+    if (real?.is === "reproduced") expect(commands).toContain(real.by)
+  }
+})
+
+const answeredByReplay = defects.filter(({ real }) => !(real?.is === "reproduced" && real.by.startsWith("npm")))
+
+test.runIf(isThorough).each(answeredByReplay)("$id says what replay --real decides without servers", (bug) => {
+  const { real } = bug
+  const said = real?.is === "cannot be staged" ? { because: real.because } : { release: real?.release }
+  expect(said, "npm run obstacles").toEqual(stagingOf(bug))
+})

@@ -30,7 +30,7 @@ export async function perform(
     const found = deviationsAt(cue, round)
     if (found.length === 0) continue
     const others = plan.along?.(rounds)
-    if (others === undefined || !fit(others, rounds)) return { answer: "differs", cue, deviations: found }
+    if (others === undefined || !agreeWith(others, rounds)) return { answer: "differs", cue, deviations: found }
     cues = others
   }
   const shown = plan.symptom(rounds)
@@ -44,7 +44,7 @@ const deviationsAt = ({ expected }: Cue, round: Round): readonly Deviation[] =>
 const isPlayed = ({ move }: Cue, round: Round): boolean =>
   sameData(move.server ?? move.requests, round.server ?? round.requests)
 
-const fit = (cues: readonly Cue[], rounds: readonly Round[]): boolean =>
+const agreeWith = (cues: readonly Cue[], rounds: readonly Round[]): boolean =>
   rounds.every((round, index) => {
     const cue = cues[index]
     return cue !== undefined && isPlayed(cue, round) && deviationsAt(cue, round).length === 0

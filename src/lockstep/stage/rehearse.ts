@@ -90,14 +90,16 @@ function judged(
   whereOf: (property: Property<DataPlane>) => Where | null,
   real: readonly Round[],
 ): Rehearsal {
-  return setting.properties.reduce((now, property) => {
+  let now = rehearsal
+  for (const property of setting.properties) {
     const where = now.symptom === undefined ? whereOf(property) : null
-    if (where === null) return now
+    if (where === null) continue
     const broken = property.name
     const shown = probed(setting, now, broken, where, real) ?? now
     const symptom = symptoms.get(broken)?.(where)
-    return symptom?.(expectedRounds(shown.cues)) ? { ...now, ...shown, broken, symptom } : { ...now, broken }
-  }, rehearsal)
+    now = symptom?.(expectedRounds(shown.cues)) ? { ...now, ...shown, broken, symptom } : { ...now, broken }
+  }
+  return now
 }
 
 /** A client sees some violations only when a request of its own is refused. */

@@ -11,14 +11,4 @@ export interface KnownDifference {
 }
 
 /** Any other difference fails the tests, and so does an entry that is no longer true. */
-export const knownDifferences: readonly KnownDifference[] = [
-  {
-    tape: "kafka-3.9.1-zookeeper-recreated-topic.jsonl",
-    topic: "t31",
-    round: 16,
-    is: "state after create: isr",
-    because:
-      "The topic is deleted during a reassignment while a replica is paused, and is created again with that broker as " +
-      "its leader. The model drops the followers from the ISR, and Kafka does not. The cause is not known.",
-  },
-]
+export const knownDifferences: readonly KnownDifference[] = []

@@ -51,9 +51,4 @@ source:
   path: core/src/main/scala/kafka/controller/KafkaController.scala
   lines: [590, 612]
 sure: high
-real:
-  is: refused
-  release: kafka-3.9.1
-  because: >-
-    Step 7: after the topic is created again, Kafka has the ISR 1,2 and the model has the ISR 1. With other events, real servers
-    do refuse the new topic (the topic `recreated` in spec/tapes/kafka-3.9.1-zookeeper-withdrawn-moves.jsonl).
+real: { is: reproduced, release: kafka-3.9.1, by: quorate replay recreated-replica --real }

@@ -54,11 +54,5 @@ source:
   commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
   path: core/src/main/scala/kafka/controller/PartitionStateMachine.scala
   lines: [70, 76]
-sure: medium
-because: >-
-  The model predicts it from the code. Nobody has shown it on a running cluster.
-real:
-  is: refused
-  release: kafka-3.9.1
-  because: >-
-    After the last step, Kafka creates a new topic of the same name, so the deletion has ended. The model answers TOPIC_ALREADY_EXISTS.
+sure: high
+real: { is: reproduced, release: kafka-3.9.1, by: quorate replay stuck-deletion --real }

@@ -76,6 +76,7 @@ export class Player {
   }
 
   async #untilRest({ move }: Cue): Promise<StagedRound> {
+    if (this.#silences.longestMs > (this.#times?.sessionMs ?? Number.POSITIVE_INFINITY)) throw overlongPause()
     this.#silences.clear()
     const isResume = move.server?.is === "resume"
     if (!isResume) await this.#stopped()
@@ -101,8 +102,7 @@ export class Player {
     const observed = await this.cluster.until(missing, stuckMs + (timer === undefined ? 0 : 1.5 * lagMs))
     const differs = missing(observed).length > 0
     if (timer !== undefined) this.#silences.clear()
-    if (differs && this.#silences.longestMs - stuckMs > 0.9 * lagMs)
-      throw new SpoiledRound("disturbed", "a pause took so long that the cluster noticed it.")
+    if (differs && this.#silences.longestMs - stuckMs > 0.9 * lagMs) throw overlongPause()
     return roundWith(observed)
   }
 
@@ -151,6 +151,9 @@ export class Player {
     return { ...others, topics: Object.fromEntries(shown) }
   }
 }
+
+const overlongPause = (): SpoiledRound =>
+  new SpoiledRound("disturbed", "a pause took so long that the cluster noticed it.")
 
 const answeredRecords = ({ requests = {}, answers = {} }: Round): readonly number[] =>
   Object.entries(requests).flatMap(([topic, request]) =>

@@ -24,7 +24,8 @@ export class Barrier {
   async pass({ told, controller }: Sight): Promise<boolean> {
     const brokers = [...told.keys()]
     const admin = controller ?? brokers[0]
-    if (admin === undefined) return true
+    // A dead controller keeps its role until its session ends, and nothing is decided meanwhile.
+    if (admin === undefined || !told.has(admin)) return true
     const value = `${++this.#count}`
     const resources = [{ ...allBrokers, configs: [{ name, value }] }]
     const answer = await ask(this.#kafka, admin, "IncrementalAlterConfigs", { resources })

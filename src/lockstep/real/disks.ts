@@ -16,6 +16,12 @@ export function recordsOn(kafka: KafkaCluster, broker: number, partition: string
   return unlessMissing(read) ?? []
 }
 
+/** The id of the topic that the log of a partition belongs to. Undefined until the broker has written it. */
+export function topicIdOn(kafka: KafkaCluster, broker: number, partition: string): string | undefined {
+  const text = unlessMissing(() => readFileSync(join(dataOf(kafka, broker), partition, "partition.metadata"), "utf8"))
+  return /^topic_id: (\S+)/m.exec(text ?? "")?.[1]
+}
+
 /** The high watermarks with which a broker would start again, by the name of the partition. */
 export function checkpointOf(kafka: KafkaCluster, broker: number): ReadonlyMap<string, number> {
   const text = unlessMissing(() => readFileSync(join(dataOf(kafka, broker), "replication-offset-checkpoint"), "utf8"))

@@ -31,9 +31,9 @@ test.each<Case>([
     { minIsr: 2 },
     ["the latest offset is NOT_LEADER_OR_FOLLOWER, and not 2"],
   ],
+  ["a log of a deleted topic", {}, { topicId: String }, ["the logs of the ISR [1,2] belong to different topics"]],
   ["an old checkpoint", {}, { saved: (broker) => 2 - broker }, ["the high watermark 1 is not on the disks of [2]"]],
 ])("the work left in %s", (_, view, circumstances, work) => {
-  expect(workLeft({ ...healthy, ...view }, { minIsr: 1, hasQuorum: true, saved: () => 1, ...circumstances })).toEqual(
-    work,
-  )
+  const usual = { minIsr: 1, hasQuorum: true, saved: () => 1, topicId: () => "a" }
+  expect(workLeft({ ...healthy, ...view }, { ...usual, ...circumstances })).toEqual(work)
 })

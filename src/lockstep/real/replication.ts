@@ -1,7 +1,7 @@
 import { lineOf } from "../../servers/releases.ts"
 import type { PartitionView } from "../tape/tape.ts"
 import { ask, resourceTypes } from "./ask.ts"
-import { checkpointOf } from "./disks.ts"
+import { checkpointOf, topicIdOn } from "./disks.ts"
 import type { Views } from "./look.ts"
 import { hasQuorum } from "./playable.ts"
 import type { Servers } from "./servers.ts"
@@ -14,6 +14,8 @@ export interface Circumstances {
   readonly hasQuorum: boolean
   /** The high watermark in the checkpoint of a broker. */
   readonly saved: (broker: number) => number
+  /** A log of a deleted topic can have the same name and the same records. Its broker does not fetch, and leaves the ISR. */
+  readonly topicId: (broker: number) => string | undefined
 }
 
 /** What leaders and followers should still do. It only decides how long a round waits, and never changes a view. */
@@ -25,7 +27,8 @@ export async function unfinishedReplication(servers: Servers, topics: Views): Pr
     views.flatMap((view, index) => {
       const partition = `${topic}-${index}`
       const saved = (broker: number): number => checkpoints.get(broker)?.get(partition) ?? 0
-      const left = workLeft(view, { minIsr: minIsrOf(topic), hasQuorum: hasQuorum(servers.statuses), saved })
+      const topicId = (broker: number): string | undefined => topicIdOn(servers.kafka, broker, partition)
+      const left = workLeft(view, { minIsr: minIsrOf(topic), hasQuorum: hasQuorum(servers.statuses), saved, topicId })
       return left.map((work) => `${partition} in epoch ${view.epoch}: ${work}`)
     }),
   )
@@ -39,9 +42,11 @@ export function workLeft(view: PartitionView, circumstances: Circumstances): rea
   const live = Object.keys(logs).map(Number)
   const lagging = live.filter((broker) => `${logs[broker]}` !== `${led}`)
   const unsaved = live.filter((broker) => typeof end === "number" && circumstances.saved(broker) !== end)
+  const topicIds = new Set(isr.flatMap((broker) => circumstances.topicId(broker) ?? []))
   return [
     circumstances.hasQuorum && `${live}` !== `${isr}` && `the ISR is [${isr}], and [${live}] are up`,
     lagging.length > 0 && `the logs of [${lagging}] differ from the leader's [${led}]`,
+    topicIds.size > 1 && `the logs of the ISR [${isr}] belong to different topics`,
     isEndBehind(view) && !mayEndWait(view, circumstances) && `the latest offset is ${end}, and not ${led.length}`,
     unsaved.length > 0 && `the high watermark ${end} is not on the disks of [${unsaved}]`,
   ].filter((work) => work !== false)

@@ -19,7 +19,9 @@ interface StateNode {
 export async function readZnodes(session: Session, up: readonly number[]): Promise<Stored | string> {
   await session.call({ f: "sync", path: "/" })
   const registered = sorted((await childrenOf(session, "/brokers/ids")).map(Number))
-  if (`${registered}` !== `${up}`) return `ZooKeeper has the brokers [${registered}], and [${up}] are up`
+  // A paused broker may keep its session. The metadata of the others shows when that has ended, so without any we wait here.
+  const isSteady = up.length > 0 ? up.every((broker) => registered.includes(broker)) : registered.length === 0
+  if (!isSteady) return `ZooKeeper has the brokers [${registered}], and [${up}] are up`
   const controller = (await jsonAt<{ readonly brokerid: number }>(session, "/controller"))?.brokerid
   if (controller === undefined && up.length > 0) return "no broker is the controller"
 

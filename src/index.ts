@@ -109,9 +109,15 @@ export {
 export { assertServer, testServer } from "./live/library.ts"
 export type { Progress as TestProgress, SavedCase, TestOptions } from "./live/options.ts"
 export type { Divergence, FeatureResult, RuleResult, TestReport } from "./live/report.ts"
-export { type KraftCluster, type KraftClusterConfig, kraftCluster } from "./model/kraft/index.ts"
+export type { AdminRequest, Answered } from "./model/broker/requests.ts"
+export {
+  administer as askKraftCluster,
+  type KraftCluster,
+  type KraftClusterConfig,
+  kraftCluster,
+} from "./model/kraft/index.ts"
 export { isQuorum, majority, overlap, tolerated } from "./model/quorum/index.ts"
-export { type ClusterConfig, type ClusterState, cluster } from "./model/zk-mode/index.ts"
+export { administer as askCluster, type ClusterConfig, type ClusterState, cluster } from "./model/zk-mode/index.ts"
 export { type ZooKeeperConfig, type ZooKeeperState, zooKeeper } from "./model/zookeeper/index.ts"
 export { assertScenario } from "./search/assert-scenario.ts"
 export type { Counterexample, MetDefect, SearchReport } from "./search/report.ts"

@@ -18,7 +18,13 @@ test.each([false, true])("nor do producers with several requests under way (pipe
 })
 
 test.each(["log", "raft", "voters"])("nor do clients of a cluster with KRaft of grain %s, in many runs", (grain) => {
-  for (const events of kraftHistories({ grain }, 100))
+  const histories = [...kraftHistories({ grain }, 100)]
+  // In a rare run no request gets an answer, and so there is nothing to judge.
+  const answered = histories.filter((events) =>
+    events.some((event) => /"type":"(ok|fail)"/.test(JSON.stringify(event))),
+  )
+  expect(answered.length).toBeGreaterThan(95)
+  for (const events of answered)
     expect(verdict(events), events.map((event) => JSON.stringify(event)).join("\n")).toBe("allowed")
 })
 

@@ -64,8 +64,10 @@ test("a partition has fewer replicas than min.insync.replicas after one is remov
 })
 
 test("min.insync.replicas falls while a record waits for a larger ISR", () => {
-  const more = { kafka: { acks: ["1"] } }
-  expect(verdictOf(orders(2, 2), { records: 1, brokersRemoved: 1, configsAltered: 1 }, more)).toBe("holds")
+  const budgets = { records: 1, brokersRemoved: 1, configsAltered: 1 }
+  const verdictWith = (kafka: Config) => verdictOf(orders(2, 2), budgets, { kafka: { acks: ["1"], ...kafka } })
+  // Kafka has the defect `hidden-records` here.
+  expect([verdictWith({}), verdictWith({ lowerMinIsr: "atOnce" })]).toEqual(["replicas-catch-up", "holds"])
 })
 
 test("a request for the same replicas as an earlier one waits for its commit", () => {

@@ -19,6 +19,17 @@ const withoutUnused = {
   },
 }
 
+/** esbuild keeps all of zod for `import { z }`, and only the parts in use for `import * as z`. */
+const usedPartsOfZod = {
+  name: "used-parts-of-zod",
+  setup({ onLoad }) {
+    onLoad({ filter: /\.ts$/ }, ({ path }) => ({
+      contents: readFileSync(path, "utf8").replace('import { z } from "zod"', 'import * as z from "zod"'),
+      loader: "ts",
+    }))
+  },
+}
+
 const isPrinted = process.argv.includes("--print")
 const { version } = JSON.parse(readFileSync(pathOf("package.json"), "utf8"))
 const { outputFiles } = await build({
@@ -32,7 +43,7 @@ const { outputFiles } = await build({
   loader: { ".css": "text" },
   define: { "process.env.NODE_ENV": '"production"' },
   banner: { js: `/* quorate ${version} (Apache-2.0), with preact, zod, immer and fast-check (MIT) */` },
-  plugins: [oneLanguage, withoutUnused],
+  plugins: [oneLanguage, withoutUnused, usedPartsOfZod],
   logLevel: "warning",
 })
 if (isPrinted) process.stdout.write(outputFiles[0].text)

@@ -4,6 +4,7 @@ import { withQuorum } from "../../survive/runs/controllers.ts"
 import { happen } from "../../survive/runs/happen.ts"
 import type { Situation } from "../../survive/runs/trial.ts"
 import type { Move, Round } from "../tape/tape.ts"
+import { finalAnswer } from "../twin/modelled.ts"
 import { sendRecord } from "../twin/requests.ts"
 import { atRest, delaysIn, type Schedule } from "../twin/schedules.ts"
 import type { OutsideEvent } from "./events.ts"
@@ -119,8 +120,7 @@ export function withRefusal(setting: Setting, { situation, cues }: Progress, mov
 function adminAnswers(setting: Setting, from: DataPlane, move: Move | undefined, atRest: DataPlane): Round["answers"] {
   const [topic, request] = Object.entries(move?.requests ?? {})[0] ?? []
   if (topic === undefined || request === undefined || request.is === "write") return undefined
-  const { answer, timesOut } = setting.administer(from, topic, request)
-  return { [topic]: timesOut?.(atRest) ? "REQUEST_TIMED_OUT" : answer }
+  return { [topic]: finalAnswer(setting.administer(from, topic, request), atRest) }
 }
 
 /** The real client sends the record to the leader that it saw last. */

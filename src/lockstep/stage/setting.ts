@@ -1,26 +1,19 @@
 import { isObject, sameData } from "../../engine/data.ts"
 import type { Property } from "../../engine/index.ts"
 import type { DataPlane } from "../../model/broker/index.ts"
-import type { AdminRequest, Answered } from "../../model/broker/requests.ts"
-import * as kraft from "../../model/kraft/index.ts"
-import * as zk from "../../model/zk-mode/index.ts"
 import { partAt } from "../../spec/check.ts"
 import { plainConfig } from "../../spec/plain-config.ts"
 import { withValue } from "../../spec/profiled-config.ts"
 import { propertiesByName } from "../../spec/system.ts"
 import { withRulesOf } from "../../survive/release.ts"
-import { type Trial, trial } from "../../survive/runs/trial.ts"
 import type { Trace } from "../../trace/read.ts"
 import type { ClusterShape } from "../tape/tape.ts"
-import type { Viewed } from "../twin/view.ts"
-
-export type KafkaConfig = kraft.KraftClusterConfig | zk.ClusterConfig
+import { type KafkaConfig, type Modelled, modeIn, modelledBy } from "../twin/modelled.ts"
 
 /** The cluster of a trace as a real release runs it. */
-export interface Setting extends Trial, Viewed {
+export interface Setting extends Modelled {
   readonly cluster: ClusterShape
   readonly config: KafkaConfig
-  readonly administer: (state: DataPlane, topic: string, request: AdminRequest) => Answered<DataPlane>
   /** The promise of the trace, or its parts. */
   readonly properties: readonly Property<DataPlane>[]
   readonly departures: readonly Departure[]
@@ -64,27 +57,14 @@ export function settingFor(trace: Trace, release: string): Setting {
   const { name } = trace.property
   const all = propertiesByName(trace.system, config) as readonly Property<DataPlane>[]
   const parts = all.filter((one) => one.kind === "afterHealing" && one.partOf?.name === name)
-  const administer = ("kraft" in config ? kraft.administer : zk.administer) as unknown as Administer
   return {
-    ...trialIn(config),
-    ...{ mode, config, behaviour: config.kafka },
+    ...modelledBy(config),
+    config,
     cluster: { release, mode, brokers, quorum: quorumOf(config) },
-    administer: (...request) => administer(config, ...request),
     properties: parts.length > 0 ? parts : all.filter((one) => one.name === name),
     departures: departures(own, real),
   }
 }
-
-type Administer = (config: KafkaConfig, ...request: Parameters<Setting["administer"]>) => Answered<DataPlane>
-
-function trialIn(config: KafkaConfig): Trial {
-  const sizes = { replicationFactor: config.kafka.brokers, metadata: metadataOf(config) }
-  return "kraft" in config
-    ? trial(sizes, config, kraft.kraftCluster, kraft.metadataInLog)
-    : trial(sizes, config, zk.cluster, zk.metadataInZooKeeper)
-}
-
-const metadataOf = (config: KafkaConfig) => ({ kind: "kraft" in config ? "kraft" : "zookeeper" }) as const
 
 function quorumOf(config: KafkaConfig): number {
   if ("zookeeper" in config) return config.zookeeper.servers
@@ -101,7 +81,7 @@ function configIn(trace: Trace, release: string): KafkaConfig {
     return value === undefined ? data : withValue(data, id.split("."), value)
   }, {})
   const config = plainConfig(trace.system.config).parse(written) as KafkaConfig
-  return withRulesOf({ profiles: { kafka: release }, metadata: metadataOf(config) }, config)
+  return withRulesOf({ profiles: { kafka: release }, metadata: { kind: modeIn(config) } }, config)
 }
 
 function departures(inTrace: unknown, inCluster: unknown, id = ""): readonly Departure[] {

@@ -13,6 +13,7 @@ import { send } from "../../model/network/channels.ts"
 import { linkName } from "../../model/network/state.ts"
 import type { Situation } from "../../survive/runs/trial.ts"
 import type { PartitionView, Request, Write } from "../tape/tape.ts"
+import { finalAnswer } from "./modelled.ts"
 import { modelTopic, type Twin } from "./twin.ts"
 import { errorName, partitionViews } from "./view.ts"
 
@@ -34,17 +35,17 @@ export function sendRequest(twin: Twin, { state, hasQuorum }: Situation, request
     return sendRecord(state, partitionName(modelTopic, partition), shown.before?.[partition]?.leader ?? null, request)
   }
   if (!hasQuorum) return { state, answerAt: () => "REQUEST_TIMED_OUT" }
-  const { answer, timesOut, state: decided } = withPlacement(twin, state, request, shown)
-  return { state: decided, answerAt: (atRest) => (timesOut?.(atRest) ? "REQUEST_TIMED_OUT" : answer) }
+  const answered = withPlacement(twin, state, request, shown)
+  return { state: answered.state, answerAt: (atRest) => finalAnswer(answered, atRest) }
 }
 
 /** Kafka places a new partition at random. If the model accepts the request too, it gets the real placement. */
 function withPlacement(twin: Twin, state: DataPlane, request: AdminRequest, { after }: Shown): Answered<DataPlane> {
-  const own = twin.administer(state, request)
+  const own = twin.administer(state, modelTopic, request)
   if (request.is !== "add-partition" || request.replicas !== undefined || own.answer !== "NONE") return own
   const index = partitionViews(twin, state, modelTopic)?.length ?? 0
   const replicas = after?.[index]?.replicas
-  return replicas === undefined ? own : twin.administer(state, { ...request, replicas })
+  return replicas === undefined ? own : twin.administer(state, modelTopic, { ...request, replicas })
 }
 
 /** Client 1 sends one record to a broker. Its own actions must not run, so that the response stays in its channel. */

@@ -44,7 +44,7 @@ function isPossible(setting: Setting, before: Progress, event: OutsideEvent): bo
   const { paused, held } = pausesIn(before)
   const [broker, timer] = [brokerOf(event), timerOf(event)]
   if (event.action === "Pause")
-    return hasQuorum && isServing(state, broker) && !paused.includes(broker) && controllerIn(setting, state) !== broker
+    return hasQuorum && staysUp(state, broker) && !paused.includes(broker) && controllerIn(setting, state) !== broker
   if (event.action === "Resume") return paused.includes(broker)
   // The timers of all held brokers run at once.
   if (timer !== undefined)
@@ -55,7 +55,8 @@ function isPossible(setting: Setting, before: Progress, event: OutsideEvent): bo
   return held.length === 0 || !/(Controller|Server)$/.test(event.action)
 }
 
-const isServing = (state: DataPlane, broker: BrokerId): boolean =>
+/** Whether a broker runs, and has not begun to stop. */
+const staysUp = (state: DataPlane, broker: BrokerId): boolean =>
   isUp(state, broker) && state.brokers[broker]?.shutdown === null
 
 /** When a paused leader resumes, a write that waits in its socket races with the metadata. */
@@ -95,7 +96,7 @@ function timed(setting: Setting, before: Progress, after: Progress, event: Outsi
   const move = timer === undefined ? cue.move : { requests: {} }
   const how = { step: cue.step, move, ...(isInPause && { isInPause }), ...(timer && { timer }) }
   if (cue.expected === undefined) return how
-  const stopping = brokersIn(state).filter((broker) => isUp(state, broker) && !isServing(state, broker))
+  const stopping = brokersIn(state).filter((broker) => isUp(state, broker) && !staysUp(state, broker))
   const { topics, answers } = cue.expected
   const isSeen = isInPause ? hasWitness(state, pausesIn(after)) : topics !== undefined
   const expected = {

@@ -20,6 +20,10 @@ export const upOf = (statuses: readonly Status[]): readonly number[] =>
 
 export const hasQuorum = ({ quorum }: Statuses): boolean => upOf(quorum).length > quorum.length / 2
 
+/** Whether anybody can describe the topics. With KRaft, only a broker can. */
+export const canDescribe = (statuses: Statuses, mode: ClusterShape["mode"]): boolean =>
+  hasQuorum(statuses) && (mode === "zookeeper" || statuses.broker.includes("up"))
+
 export function statusAfter({ is }: ServerEvent): Status {
   if (is === "kill" || is === "stop") return "down"
   return is === "pause" ? "paused" : "up"

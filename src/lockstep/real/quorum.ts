@@ -32,6 +32,3 @@ export interface Quorum {
 }
 
 export const sorted = (brokers: Iterable<number>): readonly number[] => [...brokers].sort((a, b) => a - b)
-
-/** The numbers 1 to `count`. */
-export const idsTo = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index + 1)

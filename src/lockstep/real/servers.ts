@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { QuorateError } from "../../errors.ts"
+import { upTo } from "../../model/up-to.ts"
 import { jarsOf } from "../../servers/jars.ts"
 import { KafkaCluster } from "../../servers/kafka-cluster.ts"
 import { usesZooKeeper } from "../../servers/kafka-settings.ts"
@@ -10,8 +11,8 @@ import { ZooKeeperEnsemble } from "../../servers/zookeeper-ensemble.ts"
 import type { ClusterShape, ServerEvent } from "../tape/tape.ts"
 import { SpoiledRound } from "./errors.ts"
 import { KraftQuorum } from "./kraft-quorum.ts"
-import { hasQuorum, type Status, type Statuses, statusAfter, upOf, whyImpossible } from "./playable.ts"
-import { idsTo, type Quorum } from "./quorum.ts"
+import { canDescribe, hasQuorum, type Status, type Statuses, statusAfter, upOf, whyImpossible } from "./playable.ts"
+import type { Quorum } from "./quorum.ts"
 import { type RealOptions, sessionMsOf, settingsFor } from "./settings.ts"
 import { ZooKeeperQuorum } from "./zookeeper-quorum.ts"
 
@@ -26,22 +27,22 @@ export class Servers {
   private constructor(shape: ClusterShape, kafka: KafkaCluster, quorum: Quorum) {
     this.kafka = kafka
     this.quorum = quorum
-    this.#statuses = { broker: idsTo(shape.brokers).map(() => "up"), quorum: idsTo(shape.quorum).map(() => "up") }
+    this.#statuses = { broker: upTo(shape.brokers).map(() => "up"), quorum: upTo(shape.quorum).map(() => "up") }
   }
 
   static async start(shape: ClusterShape, options: RealOptions): Promise<Servers> {
     const { release, mode } = shape
     checkRelease(release, mode)
-    if (![shape.brokers, shape.quorum].every((count) => idsTo(serversMax).includes(count)))
+    if (![shape.brokers, shape.quorum].every((count) => upTo(serversMax).includes(count)))
       throw new QuorateError(
         "USAGE",
         `A real cluster has 1 to ${serversMax} brokers, and as many servers in its quorum.`,
       )
     jarsOf(release, options.say)
     const settings = { ...settingsFor(sessionMsOf(shape, options)), ...options.settings }
-    const plan = { ...options, release, brokers: idsTo(shape.brokers), settings }
+    const plan = { ...options, release, brokers: upTo(shape.brokers), settings }
     if (mode === "kraft") {
-      const controllers = idsTo(shape.quorum).map((id) => shape.brokers + id)
+      const controllers = upTo(shape.quorum).map((id) => shape.brokers + id)
       const kafka = await KafkaCluster.start({ ...plan, controllers })
       return new Servers(shape, kafka, new KraftQuorum(kafka))
     }
@@ -63,9 +64,8 @@ export class Servers {
     return { broker: [...this.#statuses.broker], quorum: [...this.#statuses.quorum] }
   }
 
-  /** Whether anybody can describe the topics. With KRaft, only a broker can. */
   get canDescribe(): boolean {
-    return hasQuorum(this.#statuses) && (usesZooKeeper(this.kafka.plan) || this.up("broker").length > 0)
+    return canDescribe(this.#statuses, usesZooKeeper(this.kafka.plan) ? "zookeeper" : "kraft")
   }
 
   async quorumLeader(): Promise<number | undefined> {

@@ -1,12 +1,10 @@
-import { hasQuorum, statusesAfter, whyUnplayable } from "../real/playable.ts"
+import { canDescribe, statusesAfter, whyUnplayable } from "../real/playable.ts"
 import type { ClusterShape, Move } from "../tape/tape.ts"
 import { type Cue, type Obstacle, obstacle } from "./plan.ts"
 
-/** Whether a client can read the metadata after some moves. With KRaft, it needs a broker for that. */
-export function canBeDescribed(cluster: ClusterShape, moves: readonly Move[]): boolean {
-  const statuses = statusesAfter(cluster, moves)
-  return hasQuorum(statuses) && (cluster.mode === "zookeeper" || statuses.broker.includes("up"))
-}
+/** Whether a client can read the metadata after some moves. */
+export const canBeDescribed = (cluster: ClusterShape, moves: readonly Move[]): boolean =>
+  canDescribe(statusesAfter(cluster, moves), cluster.mode)
 
 /** The first cue that a real cluster cannot play. */
 export function unplayable(cluster: ClusterShape, cues: readonly Cue[]): Obstacle | undefined {

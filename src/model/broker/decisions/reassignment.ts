@@ -33,3 +33,7 @@ export function reassignTo(assignment: PartitionAssignment, target: readonly Bro
   const replicas = [...target, ...without(origin, target)]
   return { replicas, adding: without(replicas, origin), removing: without(replicas, target) }
 }
+
+/** Whether brokers can be the replicas of a partition: at least one, and none twice. */
+export const isReplicaList = (brokers: readonly BrokerId[]): boolean =>
+  brokers.length > 0 && new Set(brokers).size === brokers.length

@@ -1,4 +1,10 @@
-import { type AssignmentStart, assignmentFunction, type BrokerId, type Kafka } from "../../broker/index.ts"
+import {
+  type AssignmentStart,
+  assignmentFunction,
+  type BrokerId,
+  isReplicaList,
+  type Kafka,
+} from "../../broker/index.ts"
 import type { Metadata } from "../state.ts"
 import { isActive } from "./elections.ts"
 
@@ -28,9 +34,7 @@ export function placed(
 
 /** An administrator may name any registered brokers, also fenced ones, but each only once (validateManualPartitionAssignment). */
 export const areValidReplicas = ({ brokers }: Metadata, replicas: readonly BrokerId[]): boolean =>
-  replicas.length > 0 &&
-  new Set(replicas).size === replicas.length &&
-  replicas.every((broker) => brokers[broker] !== undefined)
+  isReplicaList(replicas) && replicas.every((broker) => brokers[broker] !== undefined)
 
 /** A new partition also needs an active broker to lead it, and as many replicas as the first partition. */
 export const isValidAssignment = (metadata: Metadata, assignment: Assignment, replicationFactor: number): boolean =>

@@ -5,10 +5,6 @@ import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import type { ZkKafka } from "../kafka.ts"
 import type { Controller, KnownTopic, ReassignmentStep, StoredPartition, StoredTopic } from "./state.ts"
 
-/** Whether brokers can be the replicas of a partition: at least one, and none twice. */
-export const isReplicaList = (brokers: readonly BrokerId[]): boolean =>
-  brokers.length > 0 && new Set(brokers).size === brokers.length
-
 /** The assignment of one partition of a topic. */
 export function assignmentIn(topic: StoredTopic, index: number): PartitionAssignment {
   const { adding = [], removing = [] } = topic.reassignments?.[index] ?? {}

@@ -3,13 +3,14 @@ import { type Action, action } from "../../../../engine/model.ts"
 import { type BrokerAndPartition, brokersAndPartitions } from "../../../broker/actions/participants.ts"
 import {
   isBeingReassigned,
+  isReplicaList,
   originReplicas,
   reassignTo,
   targetReplicas,
 } from "../../../broker/decisions/reassignment.ts"
 import { topicOf } from "../../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../../broker/state.ts"
-import { assignmentOf, isReplicaList } from "../../controller/assignments.ts"
+import { assignmentOf } from "../../controller/assignments.ts"
 import { recordRequest, startReassignment } from "../../controller/reassignment-start.ts"
 import type { Controller } from "../../controller/state.ts"
 import type { ZkKafka } from "../../kafka.ts"

@@ -1,7 +1,7 @@
 import type { Draft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
 import { topicConfig } from "../../../broker/config.ts"
-import { targetReplicas } from "../../../broker/decisions/reassignment.ts"
+import { isReplicaList, targetReplicas } from "../../../broker/decisions/reassignment.ts"
 import { assignmentFunction } from "../../../broker/initial.ts"
 import { brokerProcess } from "../../../broker/names.ts"
 import type { BrokerId, TopicName } from "../../../broker/state.ts"
@@ -15,7 +15,7 @@ import {
   type Tree,
   writeThroughLeader,
 } from "../../../zookeeper/index.ts"
-import { assignmentIn, isReplicaList } from "../../controller/assignments.ts"
+import { assignmentIn } from "../../controller/assignments.ts"
 import { liveBrokers } from "../../controller/context.ts"
 import { checksVersionOfTopic } from "../../controller/read-results.ts"
 import type { StoredTopic } from "../../controller/state.ts"

@@ -20,12 +20,13 @@ test.each([false, true])("nor do producers with several requests under way (pipe
 test.each(["log", "raft", "voters"])("nor do clients of a cluster with KRaft of grain %s, in many runs", (grain) => {
   const histories = [...kraftHistories({ grain }, 100)]
   // In a rare run no request gets an answer, and so there is nothing to judge.
-  const answered = histories.filter((events) =>
-    events.some((event) => /"type":"(ok|fail)"/.test(JSON.stringify(event))),
-  )
-  expect(answered.length).toBeGreaterThan(95)
-  for (const events of answered)
-    expect(verdict(events), events.map((event) => JSON.stringify(event)).join("\n")).toBe("allowed")
+  const isAnswered = (events: readonly object[]): boolean =>
+    events.some((event) => "type" in event && (event.type === "ok" || event.type === "fail"))
+  expect(histories.filter(isAnswered).length).toBeGreaterThan(95)
+  for (const events of histories)
+    expect(verdict(events), events.map((event) => JSON.stringify(event)).join("\n")).toBe(
+      isAnswered(events) ? "allowed" : "unreached",
+    )
 })
 
 test.each([

@@ -33,7 +33,7 @@ describe.each(strategies)("with the strategy %s, other orders of actions and imp
     const walk = isPlain ? new PlainWalk(model, []) : new RowWalk(newRowModel(model, []))
     const setup = { ...newRunSetup(model, [], { strategy }), walks: { next: () => walk } }
     const seeds = newRunSeeds(7)
-    return Array.from({ length: 30 }, (_, number) =>
+    return Array.from({ length: 60 }, (_, number) =>
       drawRun({ ...setup, depth: 20 }, seeds(number), noObserver as never)
         .steps.map(({ action, choice }) => `${action} ${JSON.stringify(choice)}`)
         .join(),

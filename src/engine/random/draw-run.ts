@@ -1,17 +1,18 @@
 import { affordable } from "../budgets.ts"
-import { heal } from "../healing.ts"
-import { type Broken, judgeEndings } from "../judge.ts"
+import type { Broken } from "../judge.ts"
 import type { EnabledStep, Step } from "../model.ts"
 import { replay } from "../replay.ts"
 import type { Violation } from "../report.ts"
-import type { Strategy } from "../strategies.ts"
+import { hasEvents, type Strategy } from "../strategies.ts"
 import { violationOf } from "../violation.ts"
 import { enabledSteps } from "../walk.ts"
 import type { WalkChooser } from "./choose-walk.ts"
 import { confirmRun, type Judged } from "./confirm-run.ts"
+import type { Focus } from "./event-kinds.ts"
 import { events } from "./events.ts"
 import { healWalk } from "./heal-walk.ts"
 import type { OnTried, RandomSource } from "./picker.ts"
+import { races } from "./races.ts"
 import { newPicker } from "./strategy.ts"
 import type { Walk } from "./walk.ts"
 
@@ -34,6 +35,7 @@ export interface RunContext<S extends object> extends Judged<S> {
   /** Steps of the last run, by which the next walk is chosen. */
   readonly lastRun: { steps: number }
   readonly strategy: Strategy
+  readonly focus?: Focus
   /** States in a run, the initial one included. */
   readonly depth: number
   readonly healEvery: number
@@ -53,25 +55,21 @@ export interface RunObserver<S extends object> {
 /**
  * Makes a random run, and judges each step. One run in `healEvery` is healed at its end, and then `afterHealing` is judged.
  * Such a run has a random length, because later steps often repair by chance what could not have healed on its own.
- * A run of `events` decides its length by itself.
+ * The steps of healing are judged like all others.
  */
 export function drawRun<S extends object>(
   context: RunContext<S>,
   random: RandomSource,
   observer: RunObserver<S>,
 ): DrawnRun<S> {
-  const { model, judge, depth, lastRun, strategy } = context
+  const { judge, depth, lastRun, strategy } = context
   const walk = context.walks.next(lastRun.steps)
   lastRun.steps = 0
-  const { actions } = affordable(model)
-  const pick =
-    strategy === "events"
-      ? events(actions, random, observer.onTried, judge.endings)
-      : newPicker(actions, strategy, random, observer.onTried)
-  const heals = judge.endings.length > 0 && random.nextInt(1, context.healEvery) === 1
-  const length = heals && strategy !== "events" ? random.nextInt(0, depth - 1) : depth - 1
-  const steps: EnabledStep<S>[] = []
   walk.begin()
+  const pick = pickerOf(context, walk, random, observer.onTried)
+  const heals = judge.endings.length > 0 && random.nextInt(1, context.healEvery) === 1
+  const length = heals && !hasEvents(strategy) ? random.nextInt(0, depth - 1) : depth - 1
+  const steps: EnabledStep<S>[] = []
   observer.onRun(walk)
   if (walk.isBroken) return { steps, violation: confirmRun(context, steps, { shortest: true }) }
   while (steps.length < length) {
@@ -79,7 +77,7 @@ export function drawRun<S extends object>(
       const broken = deadlockAfter(context, steps)
       if (broken !== null) return { steps, violation: violationOf(broken, steps, { shortest: null }) }
     }
-    const number = observer.shouldStop() ? undefined : pick(walk)
+    const number = observer.shouldStop() ? undefined : pick()
     if (number === undefined) break
     const step = walk.stepOf(number)
     walk.take(number)
@@ -88,32 +86,50 @@ export function drawRun<S extends object>(
     observer.onStep(step, walk)
     if (walk.isBroken) return { steps, violation: confirmRun(context, steps, { shortest: null }) }
   }
-  if (!heals) return { steps }
-  const unhealed = judgeWalkEndings(context, walk, observer)
-  if (unhealed === null) return { steps }
-  const { broken, healed } = unhealed
-  return { steps, violation: confirmRun(context, steps, { shortest: null, healed }, broken.property) }
+  return heals ? judgeHealing(context, walk, steps, observer) : { steps }
 }
 
-/** Settles the system in each way that is judged. The walk can go only one of them. */
-function judgeWalkEndings<S extends object>(
-  { model, judge, healingStepsMax }: RunContext<S>,
+function pickerOf<S extends object>(
+  { model, judge: { endings }, strategy, focus = {} }: RunContext<S>,
   walk: Walk<S>,
+  random: RandomSource,
+  onTried: OnTried<S>,
+): () => number | undefined {
+  const { actions } = affordable(model)
+  if (hasEvents(strategy)) {
+    const steps = { events, races }[strategy](walk, { actions, random, onTried, endings, focus })
+    return () => steps.next().value
+  }
+  const pick = newPicker(actions, strategy, random, onTried)
+  return () => pick(walk)
+}
+
+/** Settles the system in each way that is judged. A step that breaks a promise on the way becomes the last step of the run. */
+function judgeHealing<S extends object>(
+  context: RunContext<S>,
+  walk: Walk<S>,
+  steps: readonly EnabledStep<S>[],
   observer: RunObserver<S>,
-) {
-  const last = judge.endings.length > 1 ? walk.state() : undefined
-  let steps = 0
-  const unhealed = judgeEndings(judge, (ending) => {
-    const isFirst = ending === judge.endings[0]
-    const healed =
-      isFirst || last === undefined
-        ? healWalk(walk, healingStepsMax, ending)
-        : heal(model, last, healingStepsMax, ending)
-    steps += healed.steps.length
-    return healed
-  })
-  observer.onHealed(steps)
-  return unhealed
+): DrawnRun<S> {
+  const goBack = walk.mark()
+  let run: DrawnRun<S> = { steps }
+  let count = 0
+  for (const ending of context.judge.endings) {
+    if (count > 0) goBack()
+    const healed = healWalk(walk, context.healingStepsMax, ending)
+    count += healed.steps.length
+    if (walk.isBroken) {
+      const all = [...steps, ...healed.steps]
+      run = { steps: all, violation: confirmRun(context, all, { shortest: null }) }
+      break
+    }
+    const broken = ending.ofSettled(healed.state)
+    if (broken === null) continue
+    run = { steps, violation: confirmRun(context, steps, { shortest: null, healed }, broken.property) }
+    break
+  }
+  observer.onHealed(count)
+  return run
 }
 
 /** Whether no possible step changes the state. */

@@ -5,6 +5,7 @@ import type { Walk } from "./walk.ts"
 
 /** A kind of fault or request: the actions that spend one budget, or one action without a budget. */
 export interface EventKind {
+  readonly name: string
   readonly actions: readonly number[]
   /** The hash of its name. */
   readonly hash: number
@@ -17,8 +18,18 @@ export interface EventKind {
 /** The numbers of a model's actions, by their part in a run. */
 export interface Cast {
   readonly kinds: readonly EventKind[]
+  /** The request with the largest budget: the work that the system is for. */
+  readonly load: EventKind | undefined
   readonly protocol: readonly NamedAction[]
   readonly repairs: readonly number[]
+}
+
+/** What a search knows about the best use of some runs. */
+export interface Focus {
+  /** Budgets that the runs prefer. */
+  readonly favoured?: readonly string[]
+  /** The actions of a part that works by itself. In `races`, the rest of the protocol waits until the run heals. */
+  readonly part?: readonly string[]
 }
 
 /** A budget beyond this says "as often as you like", and not "more often than the others". */
@@ -41,12 +52,18 @@ export function castOf<S>(actions: readonly Action<S>[], walk: Walk<S>): Cast {
     byBudget.set(spends ?? name, [...(byBudget.get(spends ?? name) ?? []), number])
   }
   const kinds = [...byBudget].map(([budget, numbers]) => ({
+    name: budget,
     actions: numbers,
     hash: hashOf(budget),
     weight: weightOfBudget(budgetLeft(walk.state(), budget) || 1),
     isReady: numbers.some((number) => walk.many(number) > 0),
   }))
-  const cast = { kinds, protocol: ofKinds("protocol"), repairs: ofKinds("healing").map(({ number }) => number) }
+  const [load] = kinds
+    .filter(
+      (kind) => actions[kind.actions[0] as number]?.kind === "workload" && budgetLeft(walk.state(), kind.name) > 0,
+    )
+    .toSorted((a, b) => b.weight - a.weight)
+  const cast = { kinds, load, protocol: ofKinds("protocol"), repairs: ofKinds("healing").map(({ number }) => number) }
   casts.set(actions, cast)
   return cast
 }
@@ -54,11 +71,22 @@ export function castOf<S>(actions: readonly Action<S>[], walk: Walk<S>): Cast {
 /**
  * The kinds of one run: a few that are ready, and some that are not. Those are drawn more often, because they seldom get a turn.
  * Some runs take all kinds as equal, and more of them, so that two rare ones meet. Others keep to the heaviest.
+ * Most runs prefer the `favoured` kinds.
  */
-export function drawKinds({ kinds }: Cast, chance: Chance): readonly EventKind[] {
-  const power = chance.pick([0, 0, 2.5, 2.5, 5])
-  const order = chance.shuffled(kinds, ({ weight, isReady }) => weight ** power * (isReady ? 1 : 1.5 + power))
-  const count = chance.pick(power === 0 ? [3, 4, 6, 8] : [2, 3, 3, 4, 4, 5])
+export function drawKinds(
+  kinds: readonly EventKind[],
+  chance: Chance,
+  { favoured = [] }: Focus,
+  how?: "few",
+): readonly EventKind[] {
+  const power = chance.pick(how === "few" ? [0, 2.5, 5, 5] : [0, 0, 2.5, 2.5, 5])
+  const favour = chance.pick([1, 4, 4]) * (1 + power)
+  const order = chance.shuffled(
+    kinds,
+    ({ name, weight, isReady }) =>
+      weight ** power * (isReady ? 1 : 1.5 + power) * (favoured.includes(name) ? favour : 1),
+  )
+  const count = chance.pick(power === 0 ? [3, 4, 6, 8] : how === "few" ? [2, 2, 3, 4] : [2, 3, 3, 4, 4, 5])
   const last = order.filter(({ isReady }) => isReady)[count - 1]
   return last === undefined ? order : order.slice(0, order.indexOf(last) + 1)
 }

@@ -134,7 +134,7 @@ test.each([
   [{ healEvery: 0 }, "option healEvery"],
   [
     { strategy: "random" as never },
-    "option strategy: expected swarm, uniform, priorities, actionPriorities, events, found random",
+    "option strategy: expected swarm, uniform, priorities, actionPriorities, events, races, found random",
   ],
 ])("options that make no sense are refused: %j", (options, message) => {
   const refused = expect.objectContaining({ code: "USAGE", message: expect.stringContaining(message) })

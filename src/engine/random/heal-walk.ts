@@ -2,16 +2,16 @@ import { runSchedule } from "../fair-schedule.ts"
 import { type Ending, type Healed, isFairIn } from "../healing.ts"
 import type { Walk } from "./walk.ts"
 
-/** Like `heal`, from the current state of a walk. */
+/** Like `heal`, from the current state of a walk. It ends at a step that breaks a promise. */
 export function healWalk<S extends object>(walk: Walk<S>, stepsMax: number, ending: Ending = {}): Healed<S> {
   const isFair = isFairIn(ending)
   const possible = (): readonly number[] => [...walk.all(isFair)]
   function take(step: number): boolean {
     const changes = walk.changes(step)
-    if (changes) walk.takeUnjudged(step)
+    if (changes) walk.take(step)
     return changes
   }
-  const { steps, end } = runSchedule({ possible, keyOf: (step) => step, take }, stepsMax)
+  const { steps, end } = runSchedule({ possible, keyOf: (step) => step, take, isDone: () => walk.isBroken }, stepsMax)
   const settled = end === "settled" || possible().length === 0
   return { state: walk.state(), steps: steps.map((step) => walk.stepOf(step)), settled }
 }

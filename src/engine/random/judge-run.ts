@@ -1,4 +1,5 @@
 import { QuorateError } from "../../errors.ts"
+import { firstUnsafe } from "../first-unsafe.ts"
 import { heal } from "../healing.ts"
 import { type Broken, judgeEndings } from "../judge.ts"
 import type { Step } from "../model.ts"
@@ -30,6 +31,10 @@ export function judgeRun<S extends object>(setup: RunSetup<S>, steps: readonly S
   const last = states.at(-1) as S
   if (judge.deadlock !== undefined && judge.isStuck(enabledSteps(model, last), last))
     return upTo(steps.length, { property: judge.deadlock.name, where: {} })
+  for (const ending of judge.endings) {
+    const violation = firstUnsafe(model, judge, [...steps, ...heal(model, last, healingStepsMax, ending).steps])
+    if (violation !== undefined) return { steps: violation.steps, violation }
+  }
   const found = judgeEndings(judge, (ending) => heal(model, last, healingStepsMax, ending))
   if (found === null) return { steps }
   return { steps, violation: confirmRun(setup, steps, { shortest: null, healed: found.healed }, found.broken.property) }

@@ -65,7 +65,16 @@ export class PlainWalk<S extends object> implements Walk<S> {
   }
 
   begin(): void {
-    this.#state = this.#initial
+    this.#jumpTo(this.#initial)
+  }
+
+  mark(): () => void {
+    const state = this.#state
+    return () => this.#jumpTo(state)
+  }
+
+  #jumpTo(state: S): void {
+    this.#state = state
     this.#tracked.moveTo(this.#state)
     this.#stepJudge.begin()
     this.isBroken = this.#isStateBroken()
@@ -95,14 +104,10 @@ export class PlainWalk<S extends object> implements Walk<S> {
   }
 
   take(step: number): void {
-    this.takeUnjudged(step)
-    const isStepBroken = this.#stepJudge.isBroken(this.stepOf(step))
-    this.isBroken = this.#isStateBroken() || isStepBroken
-  }
-
-  takeUnjudged(step: number): void {
     this.#state = this.#after(step)
     this.#tracked.moveTo(this.#state)
+    const isStepBroken = this.#stepJudge.isBroken(this.stepOf(step))
+    this.isBroken = this.#isStateBroken() || isStepBroken
   }
 
   state(): S {

@@ -81,16 +81,22 @@ export class RowWalk<S extends object> implements Walk<S> {
   take(step: number): void {
     this.isBroken = false
     this.reached.length = 0
-    this.#write(step, () => this.#judgeStep())
+    this.#write(step)
     this.#judgeState()
   }
 
-  takeUnjudged(step: number): void {
-    this.#write(step, () => {})
+  mark(): () => void {
+    const [row, both, { low, high }] = [this.#row.slice(), this.#both.slice(), this]
+    return () => {
+      this.#row.fill(0).set(row)
+      this.#both.fill(0).set(both)
+      Object.assign(this, { low, high, isBroken: false })
+      this.#now += 1
+    }
   }
 
-  /** Writes what a step changes into the row. Calls `judge` while the states before and after the step are both there. */
-  #write(step: number, judge: () => void): void {
+  /** Writes what a step changes into the row. Judges the step while the states before and after it are both there. */
+  #write(step: number): void {
     const { effects } = this.#rowModel
     effects.find(this.#row, step)
     const { written, from: begin, to: end } = effects
@@ -111,7 +117,7 @@ export class RowWalk<S extends object> implements Walk<S> {
     }
     if (isJudged) {
       both[stepAt] = step
-      judge()
+      this.#judgeStep()
       for (let at = begin; at < end; at += 2)
         both[(written.all[at] as number) * beforeAt.times + beforeAt.plus] = written.all[at + 1] as number
     }

@@ -5,7 +5,7 @@ import { heal } from "../healing.ts"
 import { newJudge } from "../judge.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
-import type { Strategy } from "../strategies.ts"
+import { hasEvents, type Strategy } from "../strategies.ts"
 import { initialState } from "../walk.ts"
 import { sortedByName } from "./by-name.ts"
 import { type WalkChooser, walkChooserOf } from "./choose-walk.ts"
@@ -19,10 +19,11 @@ export interface RunOptions {
   /**
    * How runs pick their next step. `swarm`, the default, has bursts of faults, and switches off some actions in each run.
    * `priorities` delays some steps for long, `actionPriorities` all steps of some actions. With `uniform`, every possible step
-   * is equally likely. `events` lets the protocol settle between a few faults and requests, and holds back some steps.
+   * is equally likely. `events` lets the protocol settle between a few faults and requests, and holds back some steps. `races`
+   * draws the order of all steps, and interrupts the protocol again and again.
    */
   readonly strategy?: Strategy
-  /** Judge `afterHealing` at the end of one run in so many. By default, healing takes less than a fifth of the steps, and `events` heals every run. */
+  /** Judge `afterHealing` at the end of one run in so many. By default, healing takes less than a fifth of the steps, and `events` and `races` heal every run. */
   readonly healEvery?: number
   /** Steps after which healing ends, even if more could happen, and the state is judged as it is. 5,000 by default. */
   readonly healingStepsMax?: number
@@ -66,7 +67,7 @@ export function newRunSetup<S extends object>(
   const judge = newJudge(properties)
   const walks = walksOf(affordable(model), properties)
   const sortedModel = { ...model, actions: sortedByName(model.actions) }
-  const isCheap = judge.endings.length === 0 || resolved.strategy === "events"
+  const isCheap = judge.endings.length === 0 || hasEvents(resolved.strategy)
   const healEvery = options.healEvery ?? (isCheap ? 1 : usualHealEvery(sortedModel, resolved))
   return {
     ...resolved,

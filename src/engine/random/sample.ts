@@ -4,6 +4,7 @@ import type { Property } from "../property.ts"
 import type { RunRange, RunTally, Violation } from "../report.ts"
 import { plainWalks, walkChooserOf } from "./choose-walk.ts"
 import { drawRun } from "./draw-run.ts"
+import type { Focus } from "./event-kinds.ts"
 import { retrace } from "./retrace.ts"
 import { newRunCounter } from "./run-counter.ts"
 import { newRunSeeds } from "./run-seeds.ts"
@@ -14,6 +15,7 @@ export interface SampleOptions extends Pick<RunOptions, "strategy" | "depth">, R
   readonly shouldStop: () => boolean
   /** Whether many more runs of this model will follow, so that it pays to remember what its code does. */
   readonly isFrequent?: boolean
+  readonly focus?: Focus
 }
 
 /** Some runs up to the first violation, which is not shrunk. */
@@ -30,10 +32,10 @@ export const briefHealing = <S extends object>(model: Model<S>): number =>
 export function sample<S extends object>(
   model: Model<S>,
   properties: readonly Property<S>[],
-  { seed, from, to, shouldStop, isFrequent = false, ...options }: SampleOptions,
+  { seed, from, to, shouldStop, isFrequent = false, focus = {}, ...options }: SampleOptions,
 ): Sample {
   const brief = { ...options, healingStepsMax: briefHealing(model) }
-  const setup = newRunSetup(model, properties, brief, isFrequent ? walkChooserOf : plainWalks)
+  const setup = { ...newRunSetup(model, properties, brief, isFrequent ? walkChooserOf : plainWalks), focus }
   const watch = { shouldStop, onProgress: () => {}, statesSeenMax: Number.POSITIVE_INFINITY }
   const counter = newRunCounter(model, properties, watch)
   const seeds = newRunSeeds(seed)

@@ -8,7 +8,7 @@ import { swarm } from "./swarm.ts"
 /** The picker of one run. */
 export function newPicker<S>(
   actions: readonly Action<S>[],
-  strategy: Exclude<Strategy, "events">,
+  strategy: Exclude<Strategy, "events" | "races">,
   random: RandomSource,
   onTried: OnTried<S>,
 ): Picker {

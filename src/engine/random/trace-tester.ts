@@ -3,7 +3,7 @@ import { type Broken, type Judge, judgeEndings, judgeOf } from "../judge.ts"
 import type { EnabledStep, Model } from "../model.ts"
 import type { Property } from "../property.ts"
 import { exhaustive } from "../search/exhaustive.ts"
-import { enabledAmong, findStep, initialState, isEnabled } from "../walk.ts"
+import { enabledAmong, findStep, initialState, isEnabled, take } from "../walk.ts"
 import type { Successors } from "./successors.ts"
 
 /** A trace whose last step breaks the target property. `states` begins with the initial state. */
@@ -91,7 +91,18 @@ export function newTraceTester<S extends object>(setup: TraceTesterSetup<S>): Tr
       made += healed.steps.length
       return healed
     })
-    return found === null ? null : { kind: "target", ...found }
+    if (found === null) return null
+    return isUnsafe(state, found.healed.steps) ? { kind: "other" } : { kind: "target", ...found }
+  }
+
+  function isUnsafe(from: S, steps: readonly EnabledStep<S>[]): boolean {
+    if (setup.properties.length === 1) return false
+    let state = from
+    return steps.some((step) => {
+      const before = state
+      state = take(before, step)
+      return judge.ofStep(before, state, step) !== null
+    })
   }
 
   function test(wanted: readonly EnabledStep<S>[]): Trace<S> | null {

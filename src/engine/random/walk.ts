@@ -22,8 +22,8 @@ export interface Walk<S> extends PossibleSteps<number> {
   changes(step: number): boolean
   /** Takes a step and judges it. */
   take(step: number): void
-  /** Takes a step without judging it. After that, nothing is judged until the next `begin`. */
-  takeUnjudged(step: number): void
+  /** Returns a function that goes back to the present state, which must break no promise. */
+  mark(): () => void
   /** The state as plain data. */
   state(): S
 }

@@ -32,13 +32,20 @@ function seenOf<S>(walk: Walk<S>, reached: Set<string>) {
   return { low, high, isBroken, reached: [...reached].sort(), state: walk.state(), possible: possibleSteps(walk) }
 }
 
-/** Both walks heal as `heal` does, and begin again after that. */
+/** Both walks heal as `heal` does, up to a broken promise. They can go back and do it again, and begin again after that. */
 function expectSameHealing<S extends object>(model: Model<S>, walks: readonly Walk<S>[]): void {
-  for (const walk of walks) {
-    const healed = heal(model, walk.state(), 40)
-    expect(plainly(healWalk(walk, 40))).toEqual(plainly(healed))
+  const [onPlain, onRows] = walks.map((walk) => {
+    const [from, goBack, wasBroken] = [walk.state(), walk.mark(), walk.isBroken]
+    const healing = () => ({ ...plainly(healWalk(walk, 40)), isBroken: walk.isBroken, low: walk.low })
+    const healed = healing()
+    const { settled, ...expected } = plainly(heal(model, from, healed.isBroken ? healed.steps.length : 40))
+    expect(healed).toEqual({ ...healed, ...expected, ...(!healed.isBroken && { settled }) })
     expect(walk.state()).toEqual(healed.state)
-  }
+    goBack()
+    if (!wasBroken) expect(healing()).toEqual(healed)
+    return healed
+  })
+  expect(onRows).toEqual(onPlain)
   const [plain, rows] = walks.map((walk) => {
     walk.begin()
     return seenOf(walk, new Set())

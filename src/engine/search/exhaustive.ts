@@ -2,6 +2,8 @@ import { invariant, OtherThreadFailed, QuorateError } from "../../errors.ts"
 import { actionCoverage, affordable } from "../budgets.ts"
 import { checkProperties } from "../check-model.ts"
 import { checkOptions } from "../check-options.ts"
+import { firstUnsafe } from "../first-unsafe.ts"
+import { newJudge } from "../judge.ts"
 import type { RowModel } from "../memo/row-model.ts"
 import type { Model, Step } from "../model.ts"
 import type { AfterHealing, Property } from "../property.ts"
@@ -132,6 +134,10 @@ function lead<S extends object>(
     .sort((a, b) => a.steps.length - b.steps.length || order(a) - order(b))
     .slice(0, all ? undefined : 1)
     .map((breach) => confirm(model, breach))
+    // Healing runs ahead of the search, through states that it has not judged yet.
+    .map(
+      (one) => (!all && one.healing && firstUnsafe(model, newJudge(properties), [...one.steps, ...one.healing])) || one,
+    )
   command(thread, board, "stop")
   const more = {
     ...options,

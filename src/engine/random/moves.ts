@@ -1,0 +1,86 @@
+import type { JudgedEnding } from "../judge.ts"
+import type { Action } from "../model.ts"
+import { isEnabled, take } from "../walk.ts"
+import { type Chance, chanceOf } from "./chance.ts"
+import { type Cast, castOf, type Focus } from "./event-kinds.ts"
+import { type NoteTried, newNoteTried, type OnTried, type RandomSource } from "./picker.ts"
+import type { Walk } from "./walk.ts"
+
+/** The steps of a run, one by one. The walk takes each before the next one is drawn. */
+export type Steps = Generator<number, undefined>
+
+/** What a run of events or races begins with. */
+export interface Start<S> {
+  readonly actions: readonly Action<S>[]
+  readonly random: RandomSource
+  readonly onTried: OnTried<S>
+  readonly endings: readonly JudgedEnding<S>[]
+  readonly focus: Focus
+}
+
+/** Finds and draws the steps that are possible in the present state of a walk. */
+export class Moves<S extends object> {
+  readonly walk: Walk<S>
+  readonly cast: Cast
+  readonly chance: Chance
+  readonly #noteTried: NoteTried
+  readonly #endings: readonly JudgedEnding<S>[]
+
+  constructor(walk: Walk<S>, { actions, random, onTried, endings }: Start<S>) {
+    this.walk = walk
+    this.cast = castOf(actions, walk)
+    this.chance = chanceOf(random)
+    this.#noteTried = newNoteTried(actions, onTried)
+    this.#endings = endings
+  }
+
+  many(action: number): number {
+    const many = this.walk.many(action)
+    this.#noteTried(action, many)
+    return many
+  }
+
+  isPossible(actions: readonly number[]): boolean {
+    return actions.some((action) => this.many(action) > 0)
+  }
+
+  /** The possible steps of the protocol. */
+  pending(actions = this.cast.protocol): readonly number[] {
+    const steps: number[] = []
+    for (const { number } of actions)
+      for (let index = 0, many = this.many(number); index < many; index += 1) steps.push(this.walk.one(number, index))
+    return steps
+  }
+
+  /** Draws a step. One of the actions must be possible. */
+  stepOf(actions: readonly number[]): number {
+    const action = this.chance.pick(actions.filter((one) => this.many(one) > 0))
+    return this.walk.one(action, this.chance.below(this.many(action)))
+  }
+
+  /** Of a few drawn steps, one that gets in the way of another, as the cut of a link does that a message is on. */
+  stepAgainst(actions: readonly number[], others: readonly number[]): number {
+    const { walk } = this
+    const tried = new Set<number>()
+    for (let left = others.length > 0 ? 6 : 0; left > 0; left -= 1) {
+      const step = this.stepOf(actions)
+      if (tried.has(step)) continue
+      tried.add(step)
+      const after = take(walk.state(), walk.stepOf(step))
+      if (others.some((one) => !isEnabled(after, walk.stepOf(one)))) return step
+    }
+    return this.stepOf(actions)
+  }
+
+  /** A request of the usual work, with some probability. Most faults do harm only to work before or after them. */
+  load(probability: number): number | undefined {
+    const actions = this.cast.load?.actions ?? []
+    return this.chance.happens(probability) && this.isPossible(actions) ? this.stepOf(actions) : undefined
+  }
+
+  /** Later events may repair by chance what would not heal by itself. So a run ends at once in such a state, and is judged there. */
+  isUnhealed(): boolean {
+    const due = this.#endings.filter(({ faultsStay }) => faultsStay === true || !this.isPossible(this.cast.repairs))
+    return due.some((ending) => ending.ofSettled(this.walk.state()) !== null)
+  }
+}

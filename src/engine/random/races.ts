@@ -1,0 +1,98 @@
+import type { NamedAction } from "./by-name.ts"
+import type { Chance } from "./chance.ts"
+import { drawKinds, type EventKind } from "./event-kinds.ts"
+import { Moves, type Start, type Steps } from "./moves.ts"
+import { RaceOrder } from "./race-order.ts"
+import type { Walk } from "./walk.ts"
+
+/**
+ * A run in which the protocol seldom gets to finish. A few kinds of faults and requests come again and again, at any step, while
+ * some actions lag behind. So two candidates stand at once, and leaders are replaced several times before one of them commits.
+ */
+export const races = <S extends object>(walk: Walk<S>, start: Start<S>): Steps =>
+  new RaceRun(new Moves(walk, start), start).steps()
+
+/** What one run does more or less often than others. Most values are probabilities. */
+const drawHabits = ({ pick }: Chance) => ({
+  events: pick([6, 12, 24]),
+  /** An event comes right after another one, or before a step of the protocol. */
+  burst: pick([0, 0.3, 0.6]),
+  haste: pick([0, 0.04, 0.15]),
+  /** The shares of the actions and of the single steps that lag, and how often they wait for one more event. */
+  slowActions: pick([0, 0.2, 0.4]),
+  slowSteps: pick([0, 0.2]),
+  lag: pick([0.5, 0.8]),
+  /** An event is a request of the usual work. */
+  load: pick([0, 0.3, 0.5]),
+  /** The weight of a repair, where each kind of event has 1. */
+  repair: pick([0.5, 3, 20]),
+})
+
+/** Between two events, the protocol takes at most so many steps, and returns so often to a state that it was in. */
+const limits = { steps: 80, repeats: 6 } as const
+
+class RaceRun<S extends object> {
+  readonly #moves: Moves<S>
+  readonly #habits: ReturnType<typeof drawHabits>
+  readonly #kinds: readonly EventKind[]
+  readonly #protocol: readonly NamedAction[]
+  readonly #order: RaceOrder<S>
+
+  constructor(moves: Moves<S>, { actions, focus }: Start<S>) {
+    const { cast, chance, walk } = moves
+    const isInPart = (number: number): boolean => focus.part?.includes(actions[number]?.name ?? "") ?? true
+    const own = cast.kinds.filter((kind) => kind.actions.some(isInPart))
+    // An event from outside gives the part something to do.
+    const outside = chance.shuffled(
+      cast.kinds.filter((kind) => kind.isReady && !own.includes(kind)),
+      ({ weight }) => weight ** 2,
+    )
+    this.#moves = moves
+    this.#habits = { ...drawHabits(chance), ...(focus.part && { load: 0 }) }
+    this.#kinds = [...drawKinds(own, chance, focus, "few"), ...outside.slice(0, chance.below(3))]
+    this.#protocol = cast.protocol.filter(({ number }) => isInPart(number))
+    this.#order = new RaceOrder(walk, chance)
+  }
+
+  *steps(): Steps {
+    const [moves, protocol] = [this.#moves, this.#protocol]
+    const { chance } = moves
+    const { events, burst, haste, slowActions, slowSteps, lag, load } = this.#habits
+    const quick = chance.some(protocol, 1 - slowActions)
+    yield* this.#run(protocol, 0, haste)
+    for (let left = events; left > 0; left -= 1) {
+      const event = moves.load(load) ?? this.#event()
+      if (event !== undefined) yield event
+      if (chance.happens(burst)) continue
+      yield* chance.happens(lag) ? this.#run(quick, slowSteps, haste) : this.#run(protocol, 0, haste)
+    }
+    if (chance.happens(0.5)) yield* this.#run(protocol, 0, 0)
+  }
+
+  /** Runs some actions until they rest, or until the next event is due. */
+  *#run(actions: readonly NamedAction[], slowSteps: number, haste: number): Steps {
+    const { walk, chance } = this.#moves
+    const seen = new Set([walk.low])
+    for (
+      let count = 0;
+      count < Math.min(limits.steps, seen.size + limits.repeats) && !chance.happens(haste);
+      count += 1
+    ) {
+      const step = this.#order.next(this.#moves.pending(actions), slowSteps)
+      if (step === undefined) return
+      yield step
+      seen.add(walk.low)
+    }
+  }
+
+  #event(): number | undefined {
+    const moves = this.#moves
+    const { chance, cast } = moves
+    const kinds = this.#kinds.filter(({ actions }) => moves.isPossible(actions))
+    const { repair } = this.#habits
+    if (moves.isPossible(cast.repairs) && chance.happens(repair / (repair + kinds.length)))
+      return moves.stepOf(cast.repairs)
+    const [kind] = chance.shuffled(kinds, ({ weight, isReady }) => (isReady ? weight : 3 * weight))
+    return kind && moves.stepAgainst(kind.actions, chance.happens(0.3) ? moves.pending(this.#protocol) : [])
+  }
+}

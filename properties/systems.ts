@@ -2,6 +2,7 @@ import { settingsWithKraft, settingsWithZooKeeper } from "../src/model/broker/kn
 import { newerFeatures } from "../src/model/broker/newer-features.ts"
 import { sweepOf } from "../src/model/broker/sweep.ts"
 import { kraftCluster, kraftClusterConfig, kraftTransactions } from "../src/model/kraft/index.ts"
+import { quorumAlone } from "../src/model/kraft/model.ts"
 import { notesOnTiming } from "../src/model/network/timing.ts"
 import { asyncIsr, asyncIsrConfig, publishedConfig, publishedSpecs } from "../src/model/published/kafka/index.ts"
 import { kip966, kip966Config } from "../src/model/published/kip-966/index.ts"
@@ -37,6 +38,8 @@ import { unpromised } from "./zookeeper/unpromised.ts"
 const withAcks1 = <C extends { readonly kafka: { readonly acks: readonly string[] } }>(config: C): C =>
   config.kafka.acks.includes("1") ? { ...config, kafka: { ...config.kafka, remembersAcks1: true } } : config
 
+const javaClients = "Clients are taken to be correct, like Java's."
+
 /** The systems that this installation can check, with their properties. */
 export const systems: readonly System[] = [
   system({
@@ -52,6 +55,7 @@ export const systems: readonly System[] = [
     knownSettings: [...settingsWithZooKeeper, ...settingsBeforeKip890, ...zooKeeperSettings("zookeeper.servers")],
     newerFeatures,
     model: cluster,
+    assumes: javaClients,
     revision: () => 5,
     notes: notesOnTiming,
     watched: withAcks1,
@@ -86,7 +90,9 @@ export const systems: readonly System[] = [
     newerFeatures,
     startsWith: { because: "KRaft was not for production before 3.3; the model `cluster` has ZooKeeper" },
     model: kraftCluster,
+    assumes: javaClients,
     revision: () => 4,
+    quorum: quorumAlone,
     notes: notesOnTiming,
     watched: withAcks1,
     promptGroups: ["checkpoints", "clients", "elections", "control", "fetches"],
@@ -114,6 +120,11 @@ export const systems: readonly System[] = [
     model: zooKeeper,
     revision: (config) => (config?.zookeeper.grain === "server" ? 2 : 0),
     sweep: () => ({ work: { transactions: 1, writes: 1 } }),
+    // Elections in one step leave room for several leaders in a row.
+    quorum: (config) =>
+      config?.zookeeper.grain === "zab"
+        ? { work: { timeouts: 2 }, about: "with time-outs, and elections in one step" }
+        : undefined,
     ...byNeeds(({ zookeeper }) => [...zooKeeperPropertiesOf(zookeeper), ...unpromised], needsOfZooKeeper),
   }),
   system({
@@ -127,6 +138,7 @@ export const systems: readonly System[] = [
     startsWith: { because: "Kafka had no transactions before 0.11" },
     knownSettings: settingsOnOneLog,
     model: oneLogCluster,
+    assumes: javaClients,
     promptGroups: ["partitions", "answers", "verification", "coordinator"],
     sweep: oneLogSweep,
     ...byNeeds((config) => transactionProperties(oneLogTransactions(config)), needsOfTransactions),

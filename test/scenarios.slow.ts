@@ -27,6 +27,7 @@ const verdicts: Readonly<Record<string, string>> = {
   "published/transactions": "holds",
   "published/zab": "holds",
   smallest: "holds",
+  "split-brain": "violated",
   transactions: "passed",
   "transactions-kraft": "passed",
   "transactions-zookeeper": "passed",

@@ -2,13 +2,18 @@ import type { Model, Property } from "../../src/engine/index.ts"
 import type { KafkaConfig } from "../needs/cluster-facts.ts"
 import { clientsDoNotFail } from "./clients-do-not-fail.ts"
 import { consumersSkipNothing } from "./consumers-skip-nothing.ts"
+import { leadersKnowMinInsyncReplicas } from "./leaders-know-min-insync-replicas.ts"
+import { orderlyStopsHandOver } from "./orderly-stops-hand-over.ts"
 import { recordsKeepTheirOrder } from "./records-keep-their-order.ts"
+import { sequencesHaveNoGaps } from "./sequences-have-no-gaps.ts"
 import type { KafkaCluster } from "./stored-partitions.ts"
 import { promisesWhileFaultsStay } from "./while-faults-stay.ts"
 
 /** The same cluster with clients that write with acks=all until that works, and read as `consumer` says. */
 const probing = <C extends KafkaConfig>(config: C, consumer: "reads" | "idle"): C => ({
   ...config,
+  // Only its actions are used, so it need not settle first.
+  start: "cold",
   kafka: { ...config.kafka, producer: "retries", acks: ["all"], consumer },
 })
 
@@ -21,4 +26,7 @@ export const expectationsOf = <C extends KafkaConfig, S extends KafkaCluster>(
   consumersSkipNothing,
   recordsKeepTheirOrder,
   clientsDoNotFail,
+  sequencesHaveNoGaps,
+  orderlyStopsHandOver(config.budgets),
+  leadersKnowMinInsyncReplicas(config.kafka.topics),
 ]

@@ -130,8 +130,9 @@ function isInSync(state: KafkaCluster, stored: Stored, leader: BrokerId, broker:
   if (!replica || !leaderReplica || !stored.isr.includes(broker) || replica.leaderEpoch !== stored.leaderEpoch)
     return false
   if ((replica.leadership !== null) !== (broker === leader)) return false
-  if (replica.highWatermark !== leaderReplica.highWatermark || replica.log.length !== leaderReplica.log.length)
-    return false
+  // A high watermark is never below the start of its log. A former leader may have deleted records that the new one cannot commit yet.
+  const highWatermark = Math.max(leaderReplica.highWatermark, replica.logStart)
+  if (replica.highWatermark !== highWatermark || replica.log.length !== leaderReplica.log.length) return false
   if (leaderReplica.highWatermark < leaderReplica.log.length && !isBelowMinIsr(state, stored)) return false
   const end = isRewritten(state, stored) ? promisedBelow(state, stored) : replica.log.length
   const start = Math.max(replica.logStart, leaderReplica.logStart)

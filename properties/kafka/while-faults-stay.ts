@@ -75,7 +75,8 @@ export function promisesWhileFaultsStay<S extends KafkaCluster>(
     const model = models[consumers] ?? modelWith(consumers)
     models[consumers] = model
     // A search passes a view of the state, which steps cannot change.
-    const settled = JSON.parse(JSON.stringify(state)) as S
+    const isView = Object.getOwnPropertyDescriptor(state, "brokers")?.get !== undefined
+    const settled = !isView && Object.isFrozen(state) ? state : (JSON.parse(JSON.stringify(state)) as S)
     const started: NewClient[] = []
     const forgets = running === undefined
     const all = (forgets ? upTo(clients) : [running]).flatMap((client) =>

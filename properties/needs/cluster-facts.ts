@@ -66,14 +66,26 @@ function clusterOf<Config extends KafkaConfig>(config: Config): Cluster<Config> 
   }
 }
 
+/** Dozens of needs read the same configuration, one after another. */
+function ofLast(read: (config: KafkaConfig) => Cluster): typeof clusterOf {
+  let last: { readonly config: KafkaConfig; readonly cluster: Cluster } | undefined
+  return <Config extends KafkaConfig>(config: Config) => {
+    if (last?.config !== config) last = { config, cluster: read(config) }
+    return last.cluster as Cluster<Config>
+  }
+}
+
+const withSites = ofLast(clusterOf)
+const withoutSites = ofLast((config) => clusterOf({ ...config, sites: undefined }))
+
 /** A need of a cluster. */
 export const clusterNeed = <Config extends KafkaConfig = KafkaConfig>(
   says: string,
   isMet: (cluster: Cluster<Config>) => boolean,
-): Need<Config> => need(says, (config) => isMet(clusterOf(config)))
+): Need<Config> => need(says, (config) => isMet(withSites(config)))
 
 /** The need of a goal. It does not count on sites, whose faults may never hit the right process. */
 export const clusterGoalNeed = <Config extends KafkaConfig = KafkaConfig>(
   says: string,
   isMet: (cluster: Cluster<Config>) => boolean,
-): Need<Config> => need(says, (config) => isMet(clusterOf({ ...config, sites: undefined })))
+): Need<Config> => need(says, (config) => isMet(withoutSites(config)))

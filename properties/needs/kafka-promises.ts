@@ -15,6 +15,14 @@ const healingLinks = clusterNeed("links that heal", linksHeal)
 export const kafkaPromiseNeeds: Needs<KafkaConfig> = {
   "partitions-come-back": healingLinks,
   "leaders-know-their-isr": healingLinks,
+  "leaders-know-min-insync-replicas": clusterNeed(
+    "budgets.configsAltered, and links that heal",
+    (cluster) => cluster.has("configsAltered") && linksHeal(cluster),
+  ),
+  "orderly-stops-hand-over": clusterNeed(
+    "a controlled shutdown, in a cluster that starts at rest",
+    ({ has, startsAtRest }) => has("controlledShutdowns") && startsAtRest,
+  ),
   "clients-recover": clusterNeed(
     "a client, and enough replicas for acks=all after the faults have healed",
     (cluster) => cluster.kafka.clients > 0 && writesAgain(cluster),
@@ -36,6 +44,7 @@ export const kafkaPromiseNeeds: Needs<KafkaConfig> = {
     "one client, whose producer is idempotent or pipelines its requests",
     (cluster) => cluster.kafka.clients === 1 && (cluster.kafka.producer === "idempotent" || isPipelined(cluster)),
   ),
+  "sequences-have-no-gaps": clusterNeed("an idempotent producer", ({ kafka }) => kafka.producer === "idempotent"),
   "clients-do-not-fail": clusterNeed(
     "a client; if its producer is idempotent, no pipelining and no fault that loses records",
     (cluster) =>

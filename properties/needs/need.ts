@@ -23,10 +23,14 @@ export function byNeeds<Config, S extends object>(
   all: (config: Config) => readonly Property<S>[],
   needs: Needs<Config>,
 ): Divided<Config, S> {
-  const isMet = ({ name }: Property<S>, config: Config): boolean => needs[name]?.isMet(config) ?? true
+  function where(isMet: boolean, given: Config): readonly Property<S>[] {
+    // Needs remember what they have read of an object, and a caller may have changed its own since.
+    const config = { ...given }
+    return all(given).filter(({ name }) => (needs[name]?.isMet(config) ?? true) === isMet)
+  }
   return {
-    properties: (config) => all(config).filter((one) => isMet(one, config)),
-    unpromised: (config) => all(config).filter((one) => !isMet(one, config)),
+    properties: (config) => where(true, config),
+    unpromised: (config) => where(false, config),
     needOf: (name) => needs[name]?.says,
   }
 }

@@ -46,6 +46,25 @@ export const decisionsStand = (transactions: Transactions): Property<Transaction
     },
   })
 
+export const replacedCoordinatorsAreFenced = (transactions: Transactions): Property<Transactional> =>
+  alwaysForEach<Transactional, PartitionName>({
+    name: "replaced-coordinators-are-fenced",
+    says: "Once a partition has a coordinator's marker for a producer id, it gets none from an earlier coordinator",
+    cites: ["transactions.coordinator-fencing"],
+    each: () => transactions.partitions,
+    broken(state, partition) {
+      for (const { entries } of leaderLogs(transactions, state, partition)) {
+        const epochOf = new Map<number, number>()
+        for (const { producerId, coordinatorEpoch } of markersIn(entries)) {
+          const before = epochOf.get(producerId) ?? coordinatorEpoch
+          if (coordinatorEpoch < before) return { partition, coordinatorEpoch, before }
+          epochOf.set(producerId, coordinatorEpoch)
+        }
+      }
+      return null
+    },
+  })
+
 /** The first committed write of a partition that is open, and for which the coordinator will send no marker. */
 export function unlistedWrite(
   transactions: Transactions,

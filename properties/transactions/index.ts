@@ -1,7 +1,12 @@
 import type { Property } from "../../src/engine/index.ts"
 import type { Transactional } from "../../src/model/transactions/state.ts"
 import type { Transactions } from "../../src/model/transactions/transactions.ts"
-import { decisionsStand, noIllegalTransition, openTransactionsAreListed } from "./coordinator.ts"
+import {
+  decisionsStand,
+  noIllegalTransition,
+  openTransactionsAreListed,
+  replacedCoordinatorsAreFenced,
+} from "./coordinator.ts"
 import { oneInstancePerEpoch, producersFailForAReason, successorsFence, theFencedDoNoHarm } from "./fencing.ts"
 import { transactionGoals } from "./goals.ts"
 import { groupProperties } from "./group/index.ts"
@@ -17,6 +22,7 @@ export const transactionProperties = (transactions: Transactions): readonly Prop
   commitsSurvive(transactions),
   decisionsStand(transactions),
   openTransactionsAreListed(transactions),
+  replacedCoordinatorsAreFenced(transactions),
   successorsFence(transactions),
   oneInstancePerEpoch(transactions),
   theFencedDoNoHarm(transactions),

@@ -13,6 +13,7 @@ const missed = [
   "replicas-catch-up",
   "deletions-complete",
   "records-keep-their-order",
+  "leaders-know-min-insync-replicas",
 ]
 
 const ofCluster = wrongModels.filter(({ system }) => system === "cluster")

@@ -160,6 +160,49 @@ export const recordWrongModels: readonly WrongModel[] = [
     set: { "kafka.produceRequests": 2 },
   },
   {
+    property: "sequences-have-no-gaps",
+    system: "cluster",
+    wrong: "a leader that has lost a batch accepts the next one",
+    config: small(
+      1,
+      1,
+      { records: 3, brokerCrashes: 1, lostTails: 1 },
+      {
+        kafka: { brokers: 1, producer: "idempotent", consumer: "idle", topics: orders(1, 1) },
+        prompt: ["clients", "zookeeper", "control"],
+      },
+    ),
+    set: { "kafka.sequenceGap": "accepted" },
+    isRare: true,
+  },
+  {
+    property: "leaders-know-min-insync-replicas",
+    system: "cluster",
+    wrong: "a broker misses a change of the settings while it creates a log (KAFKA-8813)",
+    config: small(
+      2,
+      1,
+      { topicsCreated: 1, configsAltered: 1, slowLogCreations: 1 },
+      {
+        kafka: {
+          brokers: 2,
+          clients: 0,
+          topics: { orders: { replicationFactor: 2, minInsyncReplicas: 1, exists: false } },
+        },
+        prompt: ["clients", "zookeeper", "fetches", "checkpoints"],
+      },
+    ),
+    set: { "kafka.configInLogCreation": "missed" },
+    isRare: true,
+  },
+  {
+    property: "orderly-stops-hand-over",
+    system: "cluster",
+    wrong: "a broker shuts down without asking the controller",
+    config: small(2, 1, { controlledShutdowns: 1 }),
+    set: { "kafka.shutdownRequest": "skipped" },
+  },
+  {
     property: "clients-do-not-fail",
     system: "cluster",
     wrong: "a producer gives up a record because the leader has forgotten the producer (aiokafka, issue 510)",

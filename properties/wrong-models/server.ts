@@ -74,6 +74,21 @@ export const serverWrongModels: readonly WrongModel[] = [
     set: { "zookeeper.multiProgress": "firstChange" },
   },
   {
+    property: "epochs-are-promised-once",
+    system: "zookeeper",
+    wrong: "a learner follows a leader of an earlier epoch than it has accepted",
+    config: elected({ serverCrashes: 1, timeouts: 2 }, { election: "oracle" }),
+    set: { "zookeeper.earlierEpoch": "accepted" },
+    isRare: true,
+  },
+  {
+    property: "epochs-begin-with-a-majority",
+    system: "zookeeper",
+    wrong: "a leader begins its epoch without waiting for promises",
+    config: elected({ serverCrashes: 1 }, { election: "oracle" }),
+    set: { "zookeeper.epochAcknowledgements": "none" },
+  },
+  {
     property: "proposed-epochs-are-new",
     system: "zookeeper",
     wrong: "a leader whose own epoch is the largest proposes the epoch of a learner again",

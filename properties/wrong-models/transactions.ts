@@ -69,6 +69,14 @@ export const transactionWrongModels: readonly WrongModel[] = [
     isRare: true,
   },
   {
+    property: "replaced-coordinators-are-fenced",
+    system,
+    wrong: "a leader appends a late marker of a coordinator that was replaced",
+    config: { ...tiny({ coordinatorChanges: 1, lateMarkers: 1 }), prompt: ["answers", "partitions", "verification"] },
+    set: { "transactions.olderCoordinator": "obeyed" },
+    isRare: true,
+  },
+  {
     property: "open-transactions-are-listed",
     system,
     wrong: "a leader appends a late record without asking the coordinator",

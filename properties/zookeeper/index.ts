@@ -3,6 +3,7 @@ import type { ZooKeeperBehaviour, ZooKeeperState } from "../../src/model/zookeep
 import { acknowledgedWritesSurvive } from "./acknowledged-writes-survive.ts"
 import { appliedTransactionsAreLogged } from "./applied-transactions-are-logged.ts"
 import { clientsNeverGoBack } from "./clients-never-go-back.ts"
+import { epochsArePromisedOnce, epochsBeginWithAMajority } from "./discovery.ts"
 import { ephemeralsHaveASession } from "./ephemerals-have-a-session.ts"
 import { followersHaveTheirLeadersHistory } from "./followers-have-their-leaders-history.ts"
 import { followersServeWhatIsDecided } from "./followers-serve-what-is-decided.ts"
@@ -58,11 +59,12 @@ export const zooKeeperProperties: readonly Property<ZooKeeperState>[] = [
   anOldLeaderLingers,
 ]
 
-/** The same, with more goals for the finer levels of detail. */
+/** The same, with more promises and goals for the finer levels of detail. */
 export const zooKeeperPropertiesOf = ({
   grain,
 }: Pick<ZooKeeperBehaviour, "grain">): readonly Property<ZooKeeperState>[] => [
   ...zooKeeperProperties,
+  ...(grain === "atomic" ? [] : [epochsArePromisedOnce, epochsBeginWithAMajority]),
   ...(grain === "server" ? serverGoals : grain === "zab" ? zabGoals : []),
 ]
 

@@ -32,8 +32,7 @@ function badElection(before: ZooKeeperState, after: ZooKeeperState): Where | nul
     const rival = rivalOf(before, after, id, epoch)
     if (rival !== undefined) return { what: "two leaders in an epoch", leader: id, epoch, rival }
     const voters = [id, ...followersOf(after, id)]
-    if (!areEnough(after.servers, "majority", (one) => voters.includes(one)))
-      return { what: "a minority elects", leader: id, voters: voters.length }
+    if (!isMajority(after, voters)) return { what: "a minority elects", leader: id, voters: voters.length }
   }
   return null
 }
@@ -65,7 +64,14 @@ function followersOf({ servers, peers }: ZooKeeperState, leader: number): readon
 
 function badCommit(before: ZooKeeperState, after: ZooKeeperState): Where | null {
   for (const { zxid, holders } of newlyCommitted(before, after))
-    if (!areEnough(after.servers, "majority", (id) => holders.includes(id)))
-      return { what: "a minority commits", zxid, holders: holders.length }
+    if (!isMajority(after, holders)) return { what: "a minority commits", zxid, holders: holders.length }
   return null
+}
+
+/** Where all votes are equal, the promise counts for itself. With the model's arithmetic it would share its mistakes. */
+function isMajority({ servers }: ZooKeeperState, some: readonly number[]): boolean {
+  if (servers[1]?.seat !== undefined || servers[1]?.members !== undefined)
+    return areEnough(servers, "majority", (id) => some.includes(id))
+  const size = ensembleSize(servers)
+  return 2 * new Set(some.filter((id) => id <= size)).size > size
 }

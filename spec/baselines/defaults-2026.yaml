@@ -8,6 +8,8 @@
 
 - models: [cluster, kraft]
   later:
+    kafka.firstBatch: { was: anyNumber, now: anyNumber }
+    kafka.sequenceGap: { was: refused, now: refused }
     kafka.lowerMinIsr: { was: atOnce, now: atNextChange }
   frozen:
     kafka.brokers: 3
@@ -96,6 +98,7 @@
 
 - models: [cluster]
   later:
+    kafka.shutdownRequest: { was: sent, now: sent }
     kafka.missedDeletion: { was: staysListed, now: staysListed }
     kafka.failedEvent: { was: dropped, now: dropped }
     kafka.deletionInReassignment: { was: waits, now: starts }
@@ -190,6 +193,7 @@
 
 - models: [kraft]
   later:
+    kraft.offlineIsrMember: { was: accepted, now: accepted }
     kraft.elrIndex: { was: updated, now: stale }
     kraft.removedLastLeader: { was: tested, now: tested }
     kraft.lastOtherVoter: { was: unchecked, now: unchecked }
@@ -271,6 +275,7 @@
 
 - models: [cluster, zookeeper]
   later:
+    zookeeper.earlierEpoch: { was: refused, now: refused }
     zookeeper.logOnDisk: { was: sent, now: sent }
     zookeeper.laterAcceptedEpoch: { was: ignored, now: ignored }
   frozen:
@@ -453,6 +458,7 @@
 - models: [transactions]
   withTransactions: [cluster, kraft]
   later:
+    transactions.olderCoordinator: { was: fenced, now: fenced }
   frozen:
     transactions.transactionalId: app
     transactions.producers: [{ protocol: KIP-890 }, { protocol: KIP-890 }]

@@ -13,6 +13,7 @@ config:
   zookeeper: { grain: zab }
   budgets: { serverCrashes: 3, cuts: 0, writes: 0 }
 property: trees-converge
+onlyStalls: true
 length: 8
 runs: 200
 affected: from 3.4.0

@@ -88,8 +88,7 @@
 
 - id: transactions.marker-epochs
   says: >-
-    A leader refuses a marker with a lower producer epoch than it knows, or with a lower coordinator epoch than the last
-    marker of that producer id.
+    A leader refuses a marker with a lower producer epoch than it knows.
   details: >-
     A marker of `KIP-890` has a higher epoch than the records of its transaction. So the leader also refuses one with the
     epoch of the open transaction, unless that is the largest epoch. If no transaction is open, it appends such a marker
@@ -104,6 +103,19 @@
   choice: transactions.sameEpochMarker
   history:
     - { is: appended, until: 4.2.0, see: KAFKA-19446 }
+  status: modelled
+
+- id: transactions.coordinator-fencing
+  says: >-
+    A leader refuses a marker with a lower coordinator epoch than the last marker of that producer id.
+  details: >-
+    Under `obeyed` it appends the marker, which then ends whatever transaction its producer has open.
+  source:
+    repo: apache/kafka
+    commit: d79bd502ec7fa49335afa422f442af80ed0ab8f6
+    path: storage/src/main/java/org/apache/kafka/storage/internals/log/ProducerAppendInfo.java
+  also: [KIP-98]
+  choice: transactions.olderCoordinator
   status: modelled
 
 - id: transactions.repeated-marker

@@ -14,7 +14,7 @@ config:
   # How often each may happen in one run. A run draws a few kinds, those with a larger budget more often.
   # Healing (restarts, links that carry again) has no budget.
   budgets:
-    records: 6
+    records: 10
     brokerCrashes: 4
     preferredElections: 5
     sessionExpiries: 4
@@ -81,6 +81,7 @@ knownDefects:
   - KAFKA-9478
   - KAFKA-14139
   - KAFKA-14845
+  - KAFKA-15591
   # These need `transactions`.
   - unlisted-partition
   - torn-transaction
@@ -110,5 +111,5 @@ allowedLosses:
   serverDiskLosses: [all]
 
 run:
-  runs: 1000
+  runs: 920
   seed: 1

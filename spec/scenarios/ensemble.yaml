@@ -1,7 +1,7 @@
 # A ZooKeeper ensemble alone with the rules of the last release, under every kind of fault.
 # `quorate check ensemble --set servers=4` shows what one server more is worth.
 model: zookeeper
-about: Up to three ZooKeeper servers, an observer and two clients, with every kind of fault and request
+about: Up to five ZooKeeper servers, an observer and two clients, with every kind of fault and request
 
 config:
   servers: 3
@@ -11,9 +11,9 @@ config:
   inFlight: either
   # How often each may happen in one run. A run draws a few kinds, those with a larger budget more often.
   budgets:
-    serverCrashes: 5
-    transactions: 5
-    timeouts: 4
+    serverCrashes: 8
+    transactions: 6
+    timeouts: 6
     nodeChanges: 4
     writes: 3
     locks: 3
@@ -28,11 +28,15 @@ vary:
     - { zookeeper.grain: server, servers: 1, clients: 0, zookeeper.observers: 1 }
     - { zookeeper.grain: server, servers: 3, clients: 1, attachedTo: 1 }
     - { zookeeper.grain: server, servers: 2, clients: 0 }
+    - { zookeeper.grain: zab, servers: 4, clients: 0 }
     - { zookeeper.grain: atomic, servers: 1, clients: 2, attachedTo: 1 }
     - { zookeeper.grain: zab, servers: 3, clients: 2 }
     - { zookeeper.grain: server, servers: 3, clients: 0, zookeeper.observers: 1 }
     - { zookeeper.grain: server, servers: 3, clients: 0, newServers: 1 }
     - { zookeeper.grain: server, servers: 3, clients: 0, zookeeper.groups: [[1, 2, 3]], zookeeper.weights: { 3: 0 } }
+    - { zookeeper.grain: server, servers: 5, clients: 0 }
+    - { zookeeper.grain: atomic, servers: 4, clients: 1 }
+    - { zookeeper.grain: atomic, servers: 5, clients: 1 }
   limits:
     - {}
     - { zookeeper.snapCount: 2, zookeeper.commitLogCount: 1 }

@@ -1,7 +1,7 @@
 # A Kafka cluster without ZooKeeper with the rules of the last release, under every kind of fault.
 # Copy it, change what you like (`quorate check FILE`), or try a change first: `quorate check kraft --set kafka.brokers=4`.
 model: kraft
-about: Up to four KRaft controllers, three brokers and two topics, with every kind of fault, request and client
+about: Up to five KRaft controllers, three brokers and two topics, with every kind of fault, request and client
 
 config:
   kafka:
@@ -12,16 +12,18 @@ config:
   # How often each may happen in one run. A run draws a few kinds, those with a larger budget more often.
   # Healing (restarts, links that carry again) has no budget.
   budgets:
-    records: 6
-    brokerCrashes: 4
-    controllerCrashes: 4
-    preferredElections: 5
-    sessionExpiries: 4
+    records: 10
+    brokerCrashes: 5
+    controllerCrashes: 5
+    controllerStops: 4
+    preferredElections: 6
+    sessionExpiries: 5
     slowFollowers: 4
+    lostTails: 4
     cuts: 3
     reassignments: 3
     offsetLookups: 3
-    electionTimeouts: 3
+    electionTimeouts: 10
 otherBudgets: 2
 
 # Most bugs show in a tiny cluster, and far sooner. The search draws one line of each list, the earlier ones more often.
@@ -32,12 +34,16 @@ vary:
     - { kraft.grain: voters, kraft.controllers: 3, kraft.spareControllers: 0, kafka.brokers: 1,
         kafka.topics: { orders: { replicationFactor: 1, minInsyncReplicas: 1 } } }
     - { kraft.grain: log, kafka.brokers: 3, kafka.topics: { orders: { replicationFactor: 2, minInsyncReplicas: 1 } } }
+    - { kraft.grain: raft, kraft.controllers: 4, kafka.brokers: 1, kafka.clients: 0,
+        kafka.topics: { orders: { replicationFactor: 1, minInsyncReplicas: 1 } } }
     - { kraft.grain: log, kafka.brokers: 2, kafka.topics: { orders: { replicationFactor: 1, minInsyncReplicas: 1 } } }
     - { kraft.grain: voters, kraft.controllers: 2, kraft.spareControllers: 1, kafka.brokers: 1,
         kafka.topics: { orders: { replicationFactor: 1, minInsyncReplicas: 1 } } }
     - { kraft.grain: raft, kraft.controllers: 3, kafka.brokers: 1,
         kafka.topics: { orders: { replicationFactor: 1, minInsyncReplicas: 1 } } }
     - { kraft.grain: log, kafka.brokers: 2, kafka.topics: { orders: { replicationFactor: 2, minInsyncReplicas: 2 } } }
+    - { kraft.grain: voters, kraft.controllers: 5, kraft.spareControllers: 0, kafka.brokers: 1, kafka.clients: 0,
+        kafka.topics: { orders: { replicationFactor: 1, minInsyncReplicas: 1 } } }
     - { kraft.grain: log, kafka.brokers: 1, kafka.topics: { orders: { replicationFactor: 1, minInsyncReplicas: 1 } } }
     - { kraft.grain: log, kafka.brokers: 2, kafka.topics: { orders: { replicationFactor: 2, minInsyncReplicas: 1 },
         payments: { replicationFactor: 2, minInsyncReplicas: 1, exists: false } } }
@@ -58,10 +64,11 @@ vary:
   # A producer that retries without idempotence is left out. It stores records twice by design.
   clients:
     - { kafka.acks: [all], kafka.consumer: idle }
+    - { kafka.producer: idempotent, kafka.produceRequests: 5, kafka.pipelining: true, kafka.consumer: idle }
     - { kafka.acks: [all, "1"] }
-    - { kafka.producer: idempotent, kafka.consumer: idle }
-    - { kafka.producer: idempotent, kafka.produceRequests: 2, kafka.pipelining: true }
+    - { kafka.producer: idempotent }
     - { kafka.consumerReplica: follower, kafka.offsetReset: earliest }
+    - { kafka.producer: idempotent, kafka.produceRequests: 3, kafka.pipelining: true }
   features:
     - {}
     - { kafka.topics.orders.expandsTo: 2 }
@@ -76,6 +83,7 @@ knownDefects:
   - forgotten-isr-request
   - early-answer
   - stale-elr-index
+  - offline-isr-member
   - removed-last-leader
   - endless-reassignment
   - stalled-reassignment
@@ -85,6 +93,7 @@ knownDefects:
   - unflushed-commit
   - lingering-leader
   - unchecked-leader
+  - KAFKA-15591
   - KAFKA-20895
   # These need `transactions`.
   - unlisted-partition

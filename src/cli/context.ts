@@ -12,6 +12,8 @@ export interface Demonstration {
   readonly title: string
   /** How the bug came about. */
   readonly story: string
+  /** A scenario with a wrong rule, with which the tour ends. */
+  readonly mistake?: Pick<Demonstration, "scenario" | "title" | "story">
 }
 
 /** What every command works with. */

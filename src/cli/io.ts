@@ -25,6 +25,8 @@ export interface Io {
   readonly startSearch?: (job: SearchJob, threads: number) => void
   /** Starts the other threads of random runs, one for each port; absent if there are none. */
   readonly startRuns?: (job: RunsJob | PlanJob, ports: readonly MessagePort[]) => void
+  /** Tunes the compiler for the strategy `mixed`; absent if the process is not ours. */
+  readonly prepareRuns?: () => void
   /** How many threads the machine runs at once; one if absent. */
   readonly cores?: number
   /** The exit code will not change any more. Ends the program if nobody reads its results. */

@@ -43,14 +43,14 @@ export function withoutNeedlessSteps(
 
 /**
  * A violation belongs to a known defect if the correction of that defect removes it. Almost any correction derails a long trace,
- * so the trace loses its needless steps first. A violation of no defect is returned with all corrections.
+ * so the trace loses its needless steps first. A violation of no defect is returned with the corrections of all suspects.
  */
 export function blame(judging: Judging, found: Finding): Blamed {
   const { subjects, knownDefects } = judging
   const { corrected } = found.variation
-  const { property } = found.violation
+  const { property, healing } = found.violation
   const suspects = knownDefects
-    .filter(({ id }) => !corrected.includes(id))
+    .filter(({ id, onlyStalls }) => !corrected.includes(id) && !(onlyStalls && healing === undefined))
     .toSorted((a, b) => Number(b.property === property) - Number(a.property === property))
     .map(({ id }) => id)
   if (suspects.length === 0) return found
@@ -61,8 +61,13 @@ export function blame(judging: Judging, found: Finding): Blamed {
   const short = withoutNeedlessSteps(judging, found)
   const remaining = despite(short, suspects)
   if (remaining !== undefined) return remaining
-  const defect =
-    suspects.find((id) => despite(short, [id]) === undefined) ??
-    suspects.find((_, index) => despite(short, suspects.slice(0, index + 1)) === undefined)
-  return { ...short, ...(defect !== undefined && { defect }) }
+  const isRemovedBy = (ids: readonly string[]): boolean => despite(short, ids) === undefined
+  // Each try builds a model. So after the likeliest suspect, the others are halved.
+  let [cleared, enough] = isRemovedBy(suspects.slice(0, 1)) ? [0, 1] : [1, suspects.length]
+  while (cleared + 1 < enough) {
+    const middle = (cleared + enough) >> 1
+    if (isRemovedBy(suspects.slice(0, middle))) enough = middle
+    else cleared = middle
+  }
+  return { ...short, defect: suspects[enough - 1] as string }
 }

@@ -19,7 +19,7 @@ const openingJobs = 40
 
 /**
  * To meet a known defect costs as much as dozens of runs. So a job corrects those that the first three quarters of the jobs before it
- * have met, up to the end of the opening. Later, every other job corrects them all. Thus no job depends on its neighbours, and threads
+ * have met, up to the end of the opening. Later, half of the jobs correct them all. Thus no job depends on its neighbours, and threads
  * and shards change no result.
  */
 export function jobListOf(plan: Plan, { index, count }: Shard = { index: 1, count: 1 }): JobList {
@@ -38,8 +38,6 @@ export function jobListOf(plan: Plan, { index, count }: Shard = { index: 1, coun
     isOwn: (number) => number >= from && (number - from) % stride === 0,
     needs,
     correctedIn: (number, metIn) =>
-      number >= 2 * openingJobs && number % 2 === 0
-        ? ids
-        : ids.filter((id) => (metIn.get(id) ?? number) < needs(number)),
+      number >= 2 * openingJobs && number % 4 < 2 ? ids : ids.filter((id) => (metIn.get(id) ?? number) < needs(number)),
   }
 }

@@ -6,7 +6,10 @@ import { propertiesByName, type System } from "../spec/system.ts"
 
 /** Everything that decides what a search does. It is plain data, so that other threads can do a part of it. */
 export interface PlanData
-  extends Pick<Scenario, "config" | "propertyNames" | "variations" | "knownDefects" | "allowedLosses"> {
+  extends Pick<
+    Scenario,
+    "config" | "propertyNames" | "variations" | "knownDefects" | "unexcusedDefects" | "allowedLosses"
+  > {
   /** A goal to look for, instead of a broken promise. */
   readonly goal?: string | undefined
   readonly seed: number
@@ -28,12 +31,13 @@ export interface Plan extends PlanData {
 
 /** The properties that are judged in a variation. */
 export function propertiesOf(plan: Plan, config: unknown): readonly Property<object>[] {
-  const { system, propertyNames, knownDefects, goal, more = [] } = plan
+  const { system, propertyNames, knownDefects, unexcusedDefects = [], goal, more = [] } = plan
   if (goal !== undefined)
     return propertiesByName(system, config).flatMap((one) =>
       one.kind === "sometimes" && one.name === goal ? [asPromise(one)] : [],
     )
-  if (propertyNames === null) return [...promisedDespite(knownDefects, system, config), ...more]
+  if (propertyNames === null)
+    return [...promisedDespite([...knownDefects, ...unexcusedDefects], system, config), ...more]
   const notices = system
     .properties(config)
     .filter(isNotice)

@@ -9,7 +9,7 @@ import type { Plan } from "./plan.ts"
 import { withFewCorrections, withOwnBudgets } from "./shrink-cluster.ts"
 import { clusterOf, correctionsIn, type Finding, type Subject, type Subjects } from "./subjects.ts"
 import type { SweepReport } from "./sweep.ts"
-import type { SearchTally } from "./tally.ts"
+import type { SearchedCell, SearchTally } from "./tally.ts"
 
 /** A violation with all that it needs to replay. */
 export interface Counterexample extends Pick<Subject, "config" | "model" | "properties"> {
@@ -30,6 +30,10 @@ export interface SearchReport extends RandomReport {
   readonly clusters: number
   /** Null where the search was too short to begin the sweep. */
   readonly sweep: SweepReport | null
+  /** The sweep of the quorum alone, where the system has one. */
+  readonly quorumSweep?: SweepReport | null
+  /** The exhaustive search of the scenario as it is written. It has covered every run of so many `steps`. */
+  readonly shortSearch?: Pick<SearchedCell, "states" | "steps" | "isComplete"> | null
   readonly knownDefects: readonly MetDefect[]
   /** `violation`, with the cluster in which it happens. */
   readonly counterexample?: Counterexample

@@ -55,7 +55,7 @@ test("a frequent defect is soon corrected, and a rare one can be met to the end"
   const corrected = [...resultsOf(workUntil(), jobListOf(plan), never)].map(({ tally }) =>
     Object.keys(tally.clusters).join(),
   )
-  expect([5, 6, 201, 202].map((number) => corrected[number])).toEqual(["", "often", "often", "often,seldom"])
+  expect([5, 6, 203, 204].map((number) => corrected[number])).toEqual(["", "often", "often", "often,seldom"])
 })
 
 test("shards of a search without an end take turns", () => {

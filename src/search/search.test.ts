@@ -40,6 +40,12 @@ describe("known defects", () => {
     expect(actionsOf(counterexample?.violation)?.toSorted()).toEqual(actions.toSorted())
   })
 
+  test("one that only stalls excuses no promise about steps", () => {
+    const given = scenario()
+    const knownDefects = given.knownDefects.map((one) => ({ ...one, onlyStalls: true as const }))
+    expect(search({ ...given, knownDefects }).violation?.property).toBe("epochs-stay")
+  })
+
   test("a correction does not hide a third value of its rule", () => {
     expect(search(scenario({}, "rules.restart=losesValue", "nodes=2")).violation?.property).toBe("values-stay")
   })
@@ -97,6 +103,17 @@ test("the sweep says which pairs it has covered", () => {
   expect(sweepAfter(240)).toMatchObject({ kinds, searches: 1, complete: 1, pairsOf: 2, atLeast: null })
   expect(sweepAfter(480)).toMatchObject({ searches: 2, pairsOf: 2, about: "with one write" })
   expect(sweepAfter(700)).toMatchObject({ searches: 3, pairsOf: 3, triplesOf: 1 })
+})
+
+test("the default search finds what a short exhaustive search finds, however few runs the scenario has", () => {
+  const rare = always<{ nodes: Record<number, { isUp: boolean; epoch: number }> }>({
+    name: "rare",
+    says: "Only node 3 runs, in epoch 2",
+    broken: ({ nodes }) => (!nodes[1]?.isUp && !nodes[2]?.isUp && nodes[3]?.epoch === 2 ? {} : null),
+  })
+  const given = scenario({ run: { runs: 1 } })
+  expect(search(given, { properties: [rare], runs: 1 }).violation).toBeUndefined()
+  expect(search(given, { properties: [rare] }).violation).toMatchObject({ property: "rare", length: 4 })
 })
 
 test("a missed goal gets as many runs again, unless the number of runs is given", () => {

@@ -51,13 +51,22 @@ export const search = (scenario: Scenario, options: SearchOptions = {}): SearchR
   searchBy(planOf(scenario, options), options).report
 
 export function planOf(scenario: Scenario, options: SearchOptions): Plan {
-  const { system, config, variations, knownDefects, allowedLosses, propertyNames, run } = scenario
+  const {
+    system,
+    config,
+    variations,
+    knownDefects,
+    unexcusedDefects = [],
+    allowedLosses,
+    propertyNames,
+    run,
+  } = scenario
   const { runs = run.runs ?? 1_000, seed = run.seed ?? 1, depth = run.depth, isEndless = false } = options
   checkOptions({ runs, seed, depth })
   const more = options.properties as readonly Property<object>[] | undefined
   const insistsOnGoals = options.runs === undefined && !isEndless
   return {
-    ...{ system, config, variations, knownDefects, allowedLosses, propertyNames, more },
+    ...{ system, config, variations, knownDefects, unexcusedDefects, allowedLosses, propertyNames, more },
     ...{ runs, seed, depth, isEndless, insistsOnGoals },
   }
 }
@@ -88,10 +97,15 @@ export function searchBy(
     const found = tally.met[defect.id]
     return found === undefined ? [] : [metDefectOf(plan, subjects, defect, found)]
   })
+  const sweepOf = (of: "faults" | "quorum") =>
+    tally.cells.some((cell) => cell.of === of) ? newSweep(plan, subjects, of).reportOn(tally.cells) : null
+  const whole = tally.cells.find(({ of }) => of === "scenario")
   const report = {
     ...randomReportOf(plan, own, collected, { properties, isStopped, violation: counterexample?.violation }),
     clusters: Object.keys(tally.clusters).length,
-    sweep: tally.cells.length === 0 ? null : newSweep(plan, subjects).reportOn(tally.cells),
+    sweep: sweepOf("faults"),
+    quorumSweep: sweepOf("quorum"),
+    shortSearch: whole ? { states: whole.states, steps: whole.steps, isComplete: whole.isComplete } : null,
     knownDefects,
     ...(counterexample && { counterexample }),
   }

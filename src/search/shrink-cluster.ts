@@ -1,4 +1,6 @@
+import { firstUnsafe } from "../engine/first-unsafe.ts"
 import { sample, shorten } from "../engine/index.ts"
+import { newJudge } from "../engine/judge.ts"
 import { type Judging, movedTo, withoutNeedlessSteps } from "./blame.ts"
 import { finerSteps, withPromptMessages } from "./coarser.ts"
 import type { Plan } from "./plan.ts"
@@ -12,6 +14,22 @@ const limits = { runs: 24, clusters: 6, states: 10_000 } as const
  * faster and further. The finding has all corrections, so that it cannot turn into a known defect on the way.
  */
 export function shrinkFinding(plan: Plan, judging: Judging, found: Finding): Finding {
+  const shrunk = shrinkClusterAndSteps(plan, judging, found)
+  const unsafe = unsafeOnTheWay(judging.subjects, shrunk, found.variation.corrected)
+  return unsafe === undefined ? shrunk : shrinkClusterAndSteps(plan, judging, unsafe)
+}
+
+/** Shrinking judges one promise. A shrunk run that does not heal may break a graver one first. */
+function unsafeOnTheWay(subjects: Subjects, shrunk: Finding, corrected: readonly string[]): Finding | undefined {
+  const finding = shrunk.violation.healing && movedTo(subjects, shrunk, { corrected })
+  if (finding === undefined) return undefined
+  const { model, properties } = subjects(finding.variation) as Subject
+  const { steps, healing = [] } = finding.violation
+  const violation = firstUnsafe(model, newJudge(properties), [...steps, ...healing])
+  return violation && { ...finding, violation }
+}
+
+function shrinkClusterAndSteps(plan: Plan, judging: Judging, found: Finding): Finding {
   const { subjects } = judging
   const { corrected } = found.variation
   const narrow = withOwnBudgets(subjects, withoutNeedlessSteps(judging, found, limits.states))

@@ -96,3 +96,11 @@ export function budgetsIn(config: unknown): Readonly<Record<string, number>> {
 export function spendable({ config, model }: Subject): Readonly<Record<string, number>> {
   return Object.fromEntries(Object.entries(budgetsIn(config)).filter(([budget]) => canSpend(model, budget)))
 }
+
+/** A subject in which only some actions run. Its traces replay in the whole one. */
+export function withOnly(subject: Subject, names: readonly string[] | undefined): Subject {
+  const { model } = subject
+  return names === undefined
+    ? subject
+    : { ...subject, model: { ...model, actions: model.actions.filter(({ name }) => names.includes(name)) } }
+}

@@ -10,6 +10,8 @@ export interface SearchTally {
   readonly healed: { readonly runs: number; readonly steps: number }
   /** How often each action ran. */
   readonly taken: Readonly<Record<string, number>>
+  /** How often the runs spent each budget. */
+  readonly spent: Readonly<Record<string, number>>
   /** By action that a run tried: in how many jobs it was possible. */
   readonly possible: Readonly<Record<string, number>>
   /** By property: the runs that judged it or, for a goal, reached it. */
@@ -27,6 +29,8 @@ export interface SearchTally {
 }
 
 export interface SearchedCell {
+  /** One of the two sweeps, or the search of the scenario as it is written. */
+  readonly of: "faults" | "quorum" | "scenario"
   readonly number: number
   readonly states: number
   /** It has covered every run of so many steps. */
@@ -42,7 +46,7 @@ export interface NumberedFinding extends Finding {
 
 export const nothing: SearchTally = {
   ...{ runs: 0, steps: 0, depth: 0, healed: { runs: 0, steps: 0 } },
-  ...{ taken: {}, possible: {}, judged: {}, homes: {}, clusters: {}, cells: [], met: {}, broken: null },
+  ...{ taken: {}, spent: {}, possible: {}, judged: {}, homes: {}, clusters: {}, cells: [], met: {}, broken: null },
 }
 
 export function sum(a: SearchTally, b: SearchTally): SearchTally {
@@ -52,6 +56,7 @@ export function sum(a: SearchTally, b: SearchTally): SearchTally {
     depth: Math.max(a.depth, b.depth),
     healed: { runs: a.healed.runs + b.healed.runs, steps: a.healed.steps + b.healed.steps },
     taken: joined(a.taken, b.taken, plus),
+    spent: joined(a.spent, b.spent, plus),
     possible: joined(a.possible, b.possible, plus),
     judged: joined(a.judged, b.judged, plus),
     homes: { ...b.homes, ...a.homes },
@@ -82,12 +87,22 @@ export function tallyOfRuns({ model, properties }: Subject, variation: Variation
   const goals = properties.filter(({ kind }) => kind === "sometimes")
   const runsOf = (property: Property<object>): number =>
     made.reached[goals.indexOf(property)] ?? (property.kind === "afterHealing" ? healed.runs : runs)
+  const taken = Object.fromEntries(model.actions.map(({ name }, index) => [name, made.taken[index] ?? 0]))
   const tried = model.actions.filter(({ name }) => made.tried.includes(name))
   return {
     ...{ ...nothing, runs, steps, depth, healed, clusters: { [variation.drawn.join()]: runs } },
-    taken: Object.fromEntries(model.actions.map(({ name }, index) => [name, made.taken[index] ?? 0])),
+    taken,
+    spent: spentBy(model, taken),
     possible: Object.fromEntries(tried.map(({ name }) => [name, Number(made.possible.includes(name))])),
     judged: Object.fromEntries(properties.map((one) => [one.name, runsOf(one)])),
     homes: Object.fromEntries(properties.map(({ name }) => [name, variation])),
   }
+}
+
+/** How often each budget was spent, given how often each action ran. */
+export function spentBy({ actions }: Subject["model"], taken: SearchTally["taken"]): SearchTally["spent"] {
+  const spent = new Map<string, number>()
+  for (const { name, spends } of actions)
+    if (spends !== undefined) spent.set(spends, (spent.get(spends) ?? 0) + (taken[name] ?? 0))
+  return Object.fromEntries(spent)
 }

@@ -1,7 +1,7 @@
 import { sample, type Violation } from "../engine/index.ts"
 import { invariant } from "../errors.ts"
 import { blame, type Judging } from "./blame.ts"
-import { type Job, newJobs, type Runs } from "./jobs.ts"
+import { newJobs, type Runs, type Task } from "./jobs.ts"
 import type { Plan } from "./plan.ts"
 import { searchCell } from "./search-cell.ts"
 import type { Subject } from "./subjects.ts"
@@ -31,19 +31,19 @@ interface Attempt {
 /** Returns a function that does a job. When it meets a known defect, it corrects that one and goes on. */
 export function newWorker(plan: Plan, judging: Judging): (order: JobOrder) => JobResult {
   const { subjects, shouldStop } = judging
-  const jobAt = newJobs(plan, subjects)
+  const tasksOf = newJobs(plan, subjects)
 
-  function subjectOf(job: Job): Subject {
+  function subjectOf(job: Task): Subject {
     const subject = subjects(job.variation, "runs" in job)
     invariant(subject, "a job has settings that fit together")
     return subject
   }
 
   function makeRuns(job: Runs, from: number): Attempt {
-    const { variation, strategy, depth, seed, runs: to } = job
+    const { variation, strategy, depth, seed, runs: to, focus = {} } = job
     const subject = subjectOf(job)
     const isFrequent = plan.variations.length === 0 && variation.budgets === undefined
-    const options = { strategy, depth, seed, from, to, shouldStop, isFrequent }
+    const options = { strategy, depth, seed, from, to, shouldStop, isFrequent, focus }
     const { tally, violation } = sample(subject.model, subject.properties, options)
     const salt = saltOf(variation.drawn)
     const states = tally.states?.map((hash) => hash ^ salt)
@@ -56,20 +56,23 @@ export function newWorker(plan: Plan, judging: Judging): (order: JobOrder) => Jo
   }
 
   return ({ number, corrected }) => {
-    let job = jobAt(number, corrected)
     let tally = nothing
     const states: BigUint64Array[] = []
-    while (job !== undefined) {
-      const attempt = "runs" in job ? makeRuns(job, tally.runs) : sweepCell(job)
-      const { variation }: Job = job
+    const tasks = [...tasksOf(number, corrected)]
+    while (tasks[0] !== undefined) {
+      const variation = { ...tasks[0].variation, corrected: [...corrected, ...Object.keys(tally.met)] }
+      const task = { ...tasks[0], variation }
+      const attempt = "runs" in task ? makeRuns(task, tally.runs) : sweepCell(task)
       tally = sum(tally, attempt.tally)
       if (attempt.states !== undefined) states.push(attempt.states)
-      if (attempt.violation === undefined) break
+      if (attempt.violation === undefined) {
+        tasks.shift()
+        continue
+      }
       const { defect, ...finding } = blame(judging, { variation, violation: attempt.violation })
       const found = { ...finding, job: number }
       if (defect === undefined) return { number, tally: { ...tally, broken: found }, states }
       tally = sum(tally, { ...nothing, met: { [defect]: found } })
-      job = { ...job, variation: { ...variation, corrected: [...variation.corrected, defect] } }
     }
     return { number, tally, states }
   }

@@ -39,6 +39,10 @@ export const bugSchema = z.strictObject({
   choice: choices(
     "The rule choices that bring it back; all others are as they are today. Empty where it is there today.",
   ),
+  onlyStalls: z.literal(true).optional().meta({
+    description:
+      "The bug only keeps the system from healing. As a known defect, it excuses no promise about states or steps.",
+  }),
   mended: choices("The rule choices that remove it, where the current ones still have it.").optional(),
   rules: z.array(z.string().min(1)).min(1).meta({ description: "The entries of spec/rules that it is about." }),
   model: z.string().min(1).meta({ description: "The system: a name that `quorate list` shows." }),

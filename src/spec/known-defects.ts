@@ -9,7 +9,7 @@ import { refusal } from "./problem.ts"
 import type { System } from "./system.ts"
 
 /** A defect that a scenario expects, and that its configuration has. */
-export interface KnownDefect extends Pick<Bug, "id" | "says" | "property"> {
+export interface KnownDefect extends Pick<Bug, "id" | "says" | "property" | "onlyStalls"> {
   /** The rule choices that remove it. */
   readonly correction: readonly Override[]
 }
@@ -17,6 +17,15 @@ export interface KnownDefect extends Pick<Bug, "id" | "says" | "property"> {
 /** The settings that correct some defects. */
 export const correctionsOf = (defects: readonly KnownDefect[]): readonly Override[] =>
   defects.flatMap(({ correction }) => correction)
+
+/** Whether some settings name a rule of a defect, by itself or within a larger value. */
+export const isSetBy = ({ correction }: KnownDefect, set: readonly Override[]): boolean =>
+  correction.some((rule) =>
+    set.some(
+      ({ path, value }) =>
+        path.every((key, at) => key === rule.path[at]) && partAt(value, rule.path.slice(path.length)) !== undefined,
+    ),
+  )
 
 /** The properties of a configuration, and those that only its known defects keep from being promised. */
 export function promisedDespite(
@@ -75,6 +84,16 @@ export function readKnownDefects(
       const rule = path.join(".")
       return partAt(config, path) === (bug.choice[rule] ?? released.get(rule))
     })
-    return correction.length === 0 ? [] : [{ id: bug.id, says: bug.says, property: bug.property, correction }]
+    return correction.length === 0
+      ? []
+      : [
+          {
+            id: bug.id,
+            says: bug.says,
+            property: bug.property,
+            ...(bug.onlyStalls && { onlyStalls: true }),
+            correction,
+          },
+        ]
   })
 }

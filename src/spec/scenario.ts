@@ -4,9 +4,10 @@ import { type ErrorCode, QuorateError } from "../errors.ts"
 import { type AllowedLosses, allowedLossesSchema, checkAllowedLosses } from "./allowed-losses.ts"
 import { asMeant } from "./as-meant.ts"
 import { checkDocument, partAt } from "./check.ts"
+import { type Chosen, chosenIn } from "./chosen.ts"
 import { notesOnUnreleased, readConfiguration } from "./configuration.ts"
 import { readDocument, type SpecDocument } from "./document.ts"
-import { correctionsOf, type KnownDefect, promisedDespite, readKnownDefects } from "./known-defects.ts"
+import { correctionsOf, isSetBy, type KnownDefect, promisedDespite, readKnownDefects } from "./known-defects.ts"
 import { hintsFor } from "./known-settings.ts"
 import { suggestion } from "./nearest.ts"
 import { notesOnNoEffect } from "./no-effect.ts"
@@ -85,6 +86,10 @@ export interface Scenario {
   readonly propertyNames: readonly string[] | null
   readonly variations: Variations
   readonly knownDefects: readonly KnownDefect[]
+  /** Listed defects that end a check all the same, because the user has set their rule or asked for a strict check. */
+  readonly unexcusedDefects?: readonly KnownDefect[]
+  /** What the user has asked for by name. A check says so where it has not used one of these. */
+  readonly chosen?: Chosen
   readonly allowedLosses: AllowedLosses
   readonly run: RunSettings
 }
@@ -122,7 +127,9 @@ export function scenarioOf(
   const { vary = {}, allowedLosses = {}, properties: names = "all" } = written
   const propertyNames = names === "all" || names.includes("all") ? null : names
   const variations = readVariations(document, vary, system, configuration)
-  const knownDefects = readKnownDefects(document, written.knownDefects ?? [], { system, config, root })
+  const listed = readKnownDefects(document, written.knownDefects ?? [], { system, config, root })
+  const unexcusedDefects = listed.filter((defect) => isSetBy(defect, configuration.set))
+  const knownDefects = listed.filter((defect) => !unexcusedDefects.includes(defect))
   checkAllowedLosses(document, allowedLosses, system, config, variations)
   return {
     file: document.file,
@@ -137,17 +144,17 @@ export function scenarioOf(
         model,
         (path) => isChosen(path) && !hasEffectElsewhere(system, config, variations, path),
       ),
+      ...unexcusedDefects.map(({ id }) => `The known defect ${id} is not excused, because --set names its rule`),
       ...notesOnUnreleased(system, config),
       ...(system.notes?.(config, model) ?? []),
       ...notesOnSeed(partAt(document.data, ["run", "seed"]), written.run?.seed),
     ],
     model,
     properties:
-      propertyNames === null
-        ? promisedDespite(knownDefects, system, config)
-        : chosen(document, properties, propertyNames),
+      propertyNames === null ? promisedDespite(listed, system, config) : chosen(document, properties, propertyNames),
     allProperties: properties,
-    ...{ propertyNames, variations, knownDefects, allowedLosses },
+    ...{ propertyNames, variations, knownDefects, unexcusedDefects, allowedLosses },
+    chosen: chosenIn(system, configuration, model, variations),
     run: written.run ?? {},
   }
 }
@@ -169,6 +176,14 @@ export function withoutKnownHarm(scenario: Scenario): Scenario {
   const changed = override(system, config, [...correctionsOf(knownDefects), ...harmless])
   return changed === config ? scenario : { ...withConfig(scenario, changed), knownDefects: [], allowedLosses: {} }
 }
+
+/** A scenario that excuses neither a known defect nor an allowed loss. */
+export const withoutExcuses = ({ knownDefects, unexcusedDefects = [], ...scenario }: Scenario): Scenario => ({
+  ...scenario,
+  knownDefects: [],
+  unexcusedDefects: [...knownDefects, ...unexcusedDefects],
+  allowedLosses: {},
+})
 
 const notesOnSeed = (found: unknown, used: number | undefined): readonly string[] =>
   found === used ? [] : [`run.seed: ${found} has more than 32 bits, and gives the same runs as ${used}; write ${used}`]

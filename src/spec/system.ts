@@ -31,6 +31,16 @@ export interface NewerFeature {
   readonly see: string
 }
 
+/** The small searches that a sweep makes for each few faults. */
+export interface SweepSetup {
+  /** The budgets that every search has, beside its few faults. */
+  readonly work: Readonly<Record<string, number>>
+  /** One search for each of these. They are values by path, and must allow nothing that the configuration does not. */
+  readonly settings?: readonly Readonly<Record<string, unknown>>[]
+  /** What they leave of the system: "on one partition". */
+  readonly about?: string
+}
+
 /** A system that scenarios can be about: what can be configured, how it moves, and what it promises. */
 export interface SystemDefinition<Config, S extends object> {
   /** As in `model:` of a scenario: `cluster`, `zookeeper`. */
@@ -68,6 +78,8 @@ export interface SystemDefinition<Config, S extends object> {
    * where it is left out.
    */
   revision?(config: Config): number
+  /** What every pass takes for granted, in a sentence. */
+  readonly assumes?: string
   /** Sentences that say which runs a verdict covers in this configuration. */
   notes?(config: Config, model: Model<S>): readonly string[]
   /**
@@ -78,14 +90,9 @@ export interface SystemDefinition<Config, S extends object> {
   /** The groups of messages that `prompt` of a configuration can name. A counterexample makes as many prompt as it can. */
   readonly promptGroups?: readonly string[]
   /** How the sweep of `check` makes a configuration small enough for exhaustive searches. By default it takes it as it is. */
-  sweep?(config: Config): {
-    /** The budgets of the requests that every search has, beside its few faults. */
-    readonly work: Readonly<Record<string, number>>
-    /** One search for each of these. They are values by path, and must allow nothing that the configuration does not. */
-    readonly settings?: readonly Readonly<Record<string, unknown>>[]
-    /** What they leave of the system: "on one partition". */
-    readonly about?: string
-  }
+  sweep?(config: Config): SweepSetup
+  /** A second sweep, over changes of a quorum's leader. With `actions` it leaves out all others, and so do some runs. */
+  quorum?(config: Config): (SweepSetup & { readonly actions?: readonly string[] }) | undefined
   /** The promises that this configuration makes meaningful, and the goals that it does not rule out. */
   properties(config: Config): readonly Property<S>[]
   /** The other promises and goals. They are judged only where a scenario, a bug or an option names them. */

@@ -10,6 +10,7 @@ import {
   votersAgreeOnLeaders,
 } from "./leaders.ts"
 import {
+  commitsBindElections,
   commitsReachAMajority,
   committedMetadataStays,
   leadersHaveAllMetadata,
@@ -18,7 +19,7 @@ import {
   snapshotsCoverTheStart,
 } from "./logs.ts"
 import { removedLeadersLeave, votersOverlap } from "./members.ts"
-import { onlyVotersStand, rolesChangeAsAllowed } from "./roles.ts"
+import { onlyVotersStand, rolesChangeAsAllowed, votesStayInTheirEpoch } from "./roles.ts"
 
 /** What a quorum of several voters promises, and what must happen in some run of it. */
 export function quorumProperties(grain: "log" | "raft" | "voters"): readonly Property<KraftCluster>[] {
@@ -29,7 +30,9 @@ export function quorumProperties(grain: "log" | "raft" | "voters"): readonly Pro
     quorumEpochsNeverFall,
     onlyVotersStand,
     rolesChangeAsAllowed,
+    votesStayInTheirEpoch,
     commitsReachAMajority,
+    commitsBindElections,
     logsMatch,
     noRecordOfALaterEpoch,
     activeControllersLead,

@@ -3,7 +3,10 @@ import { always, alwaysNext } from "../../../src/engine/index.ts"
 import type { KraftCluster } from "../../../src/model/kraft/index.ts"
 import { committedVersion } from "../../../src/model/kraft/metadata-log.ts"
 import { hasListedDisk, listedKey } from "../../../src/model/kraft/quorum/directories.ts"
-import { isSameVersion, lastOf, logOf, majorityOf, votersOf } from "../../../src/model/kraft/quorum/voters.ts"
+import { isAsGood, isSameVersion, lastOf, logOf, votersOf } from "../../../src/model/kraft/quorum/voters.ts"
+
+/** The promises count for themselves. With the model's arithmetic they would share its mistakes. */
+const isMajority = (some: readonly number[], voters: readonly number[]): boolean => 2 * some.length > voters.length
 
 export const committedMetadataStays = alwaysNext<KraftCluster>({
   name: "committed-metadata-stays",
@@ -36,7 +39,29 @@ export const commitsReachAMajority = alwaysNext<KraftCluster>({
         ? logOf(after, id).some((version) => isSameVersion(version, committed))
         : (after.quorum[voter]?.ends[listedKey(lastOf(after, voter), id)] ?? -1) >= committed.offset,
     )
-    return holders.length >= majorityOf(voters) ? null : { offset: committed.offset, voters, holders }
+    return isMajority(holders, voters) ? null : { offset: committed.offset, voters, holders }
+  },
+})
+
+/** It is not enough that a majority has a record (figure 8 of the Raft paper). This fails an election before the record is lost. */
+export const commitsBindElections = alwaysNext<KraftCluster>({
+  name: "commits-bind-elections",
+  says: "Metadata is committed only when no voter that lacks it can win an election",
+  cites: ["kraft.quorum-commit", "kraft.vote"],
+  broken(before, after) {
+    const { voter } = after.controller
+    if (after.metadataLog.committed === before.metadataLog.committed || voter == null) return null
+    const committed = committedVersion(after)
+    const voters = votersOf(after, voter)
+    const able = voters.filter((id) => hasListedDisk(after, voter, id))
+    // The leader commits at a request. The answer can still be lost, so the records in it do not count.
+    const stateOf = (id: number): KraftCluster => (id === voter ? after : before)
+    for (const controller of able) {
+      if (logOf(stateOf(controller), controller).some((version) => isSameVersion(version, committed))) continue
+      const supporters = able.filter((id) => isAsGood(lastOf(before, controller), lastOf(stateOf(id), id)))
+      if (isMajority(supporters, voters)) return { offset: committed.offset, controller, supporters }
+    }
+    return null
   },
 })
 

@@ -25,6 +25,23 @@ export const rolesChangeAsAllowed = alwaysNext<KraftCluster>({
   },
 })
 
+/** A controller remembers only the vote of its present epoch. In an earlier one, it could vote a second time. */
+export const votesStayInTheirEpoch = alwaysNext<KraftCluster>({
+  name: "votes-stay-in-their-epoch",
+  says: "A controller grants no vote and no pre-vote to a candidate of an earlier epoch",
+  cites: ["kraft.vote"],
+  broken({ quorum: before }, { quorum: after }, { action, choice }) {
+    if (action !== "RequestVote") return null
+    const { from, to } = choice as { readonly from: VoterId; readonly to: VoterId }
+    const [was, is, asked] = [before[from], after[from], before[to]]
+    if (!was || !is || !asked || asked.epoch <= was.epoch) return null
+    const hasWon = is.role !== was.role && (is.role === "candidate" || is.role === "leader")
+    return hasWon || is.votes.includes(to)
+      ? { controller: to, epoch: asked.epoch, candidate: from, other: was.epoch }
+      : null
+  },
+})
+
 export const onlyVotersStand = alwaysNext<KraftCluster>({
   name: "only-voters-stand",
   says: "Only a voter stands for election, and a controller has votes only while it stands",

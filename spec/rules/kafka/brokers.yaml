@@ -498,7 +498,7 @@
     without deletion and leaves the ISR, and it gets no message about that.
 
     The answer lists the partitions that it still leads. The broker tries up to three times while any are left or
-    the controller cannot be reached. Then it stops in any case.
+    the controller cannot be reached. Then it stops in any case. Under `skipped` it stops without a request.
   source:
     repo: apache/kafka
     commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
@@ -506,6 +506,7 @@
     lines: [1354, 1405]
   also: [KIP-841]
   reference: Z12
+  choice: kafka.shutdownRequest
   status: modelled
   coarse: >-
     The session of a stopped broker ends some time later, not at once.

@@ -264,6 +264,37 @@
     retry is not sent if the leader could only refuse it for too few in-sync replicas.
   hides: none found
 
+- id: kafka.first-batch
+  says: >-
+    The first batch of a log may have any sequence number.
+  details: >-
+    Under `fromZero`, a log that never had a record refuses every number except 0. That is the fix of apache/kafka#23234.
+    It does not help a new producer in a log that has records of others.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: storage/src/main/java/org/apache/kafka/storage/internals/log/ProducerAppendInfo.java
+    lines: [88, 147]
+  also: [KAFKA-15591]
+  choice: kafka.firstBatch
+  unnoticed:
+    fromZero: This is the safer rule, and no release has it.
+  status: modelled
+
+- id: kafka.sequence-gap
+  says: >-
+    A leader refuses a batch that skips sequence numbers of a producer that it knows.
+  details: >-
+    So no batch overtakes an earlier one, and a producer learns that a batch is missing. Under `accepted` the leader appends it.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: storage/src/main/java/org/apache/kafka/storage/internals/log/ProducerAppendInfo.java
+    lines: [88, 147]
+  also: [KIP-98]
+  choice: kafka.sequenceGap
+  status: modelled
+
 - id: kafka.producer-sequence
   says: >-
     A leader appends the batches of an idempotent producer only in sequence, and does not append a batch again that

@@ -259,6 +259,24 @@
     An entry keeps its partition, although Kafka turns it into partition 0 when it removes a second entry of the same partition.
   hides: none found
 
+- id: kraft.offline-isr-member
+  says: >-
+    The controller lets a replica join the ISR even if it knows that the disk of that replica has failed.
+  details: >-
+    It checks the registration of each member, and not its log directory. Only an election does that. A failed disk changes no
+    partition whose ISR lacks the broker, so a request from before the failure still has the right partition epoch.
+    Under `refused` the controller answers INELIGIBLE_REPLICA.
+  source:
+    repo: apache/kafka
+    commit: d79bd502ec7fa49335afa422f442af80ed0ab8f6
+    path: metadata/src/main/java/org/apache/kafka/controller/ReplicationControlManager.java
+    lines: [1251, 1387]
+  also: [KIP-858]
+  choice: kraft.offlineIsrMember
+  unnoticed:
+    refused: This is the safer rule, and no release has it.
+  status: modelled
+
 - id: kraft.removed-last-leader
   says: >-
     A last known leader stays in that role when a reassignment removes its replica, and the controller throws if it tries to elect it.

@@ -23,7 +23,8 @@
     A controller votes once in an epoch, and only for a candidate whose log is at least as good as its own.
   details: >-
     A log is better if its last record has a later epoch, or the same one and a higher offset. A voter that
-    knows the leader of the epoch does not vote.
+    knows the leader of the epoch does not vote. Under `twice` it does not store its vote. Under `forAnyEpoch` it also
+    votes for a candidate of an earlier epoch.
   source:
     repo: apache/kafka
     commit: 1eb7644349cb07139d6a3c1ad1986979647cac99

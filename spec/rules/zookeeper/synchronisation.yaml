@@ -54,7 +54,7 @@
     A learner promises to follow an epoch only if that epoch is higher than any that it has accepted before.
   details: >-
     It answers with its current epoch and its last transaction. If the same epoch comes again, it answers without a
-    promise. If a lower epoch comes, it leaves the leader. With promises from a quorum, its own included, the
+    promise. With promises from a quorum, its own included, the
     leader enters the new epoch and begins to synchronise. Under `none`, which was never released, it does not wait
     for the promises.
   source:
@@ -65,6 +65,18 @@
   also: [ZOOKEEPER-1192]
   reference: D3, D4, D5, D6
   choice: zookeeper.epochAcknowledgements
+  status: modelled
+
+- id: zookeeper.earlier-epoch
+  says: >-
+    A learner leaves a leader that proposes an earlier epoch than the learner has accepted.
+  details: >-
+    Under `accepted`, which was never released, it returns to that epoch.
+  source:
+    repo: apache/zookeeper
+    commit: 53a78e36f99602162643303ab330377fc383b41f
+    path: zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/Learner.java
+  choice: zookeeper.earlierEpoch
   status: modelled
 
 - id: zookeeper.epoch-durable

@@ -5,7 +5,17 @@ import type { CheckRequest } from "./run-options.ts"
 /** What of a request is repeated in the commands that make the check again, or continue it. */
 export type Repeated = Pick<
   CheckRequest,
-  "overrides" | "properties" | "goal" | "run" | "search" | "deadlock" | "budget" | "isEndless" | "maxMemory" | "shard"
+  | "overrides"
+  | "properties"
+  | "goal"
+  | "run"
+  | "search"
+  | "deadlock"
+  | "strict"
+  | "budget"
+  | "isEndless"
+  | "maxMemory"
+  | "shard"
 >
 
 type Options = readonly (readonly [name: string, value: string | number | undefined])[]
@@ -43,7 +53,7 @@ export function continueCommand(checked: Checked, file: string, request: Repeate
 
 function commandWith(
   { scenario, report }: Checked,
-  { overrides, properties = [], goal, search, deadlock }: Repeated,
+  { overrides, properties = [], goal, search, deadlock, strict }: Repeated,
   program: string,
   { engine, runs, depth, strategy, maxStates }: Repeated["run"],
   more: Options,
@@ -63,6 +73,10 @@ function commandWith(
     ...more,
   ]
   const words = options.flatMap(([name, value]) => (value === undefined ? [] : [`--${name}`, String(value)]))
-  const flags = [...(search.all === true ? ["--all"] : []), ...(deadlock ? ["--deadlock"] : [])]
+  const flags = [
+    ...(search.all === true ? ["--all"] : []),
+    ...(deadlock ? ["--deadlock"] : []),
+    ...(strict ? ["--strict"] : []),
+  ]
   return commandLine(program, "check", scenario.file, ...words, ...flags)
 }

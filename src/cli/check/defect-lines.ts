@@ -22,9 +22,9 @@ export function defectLines(
     const trace = files[index] === undefined ? "" : `: ${commandLine(io.program, "replay", files[index])}`
     return `  ${bad("!")} ${id.padEnd(width)}  breaks ${property} in ${counted(length, "step")}${trace}`
   })
-  const more = files.length === 0 ? ` (${io.program} bugs ID explains one, --trace-dir saves the traces)` : ""
+  const more = files.length === 0 ? ` (${io.program} bugs ID explains one)` : ""
   const unmet = scenario.knownDefects.filter(({ id }) => !ids.includes(id)).map(({ id }) => id)
-  const title = `Known defects, met and then corrected${more}`
+  const title = `Known defects, met and then corrected in the model${more}`
   const isBrief = rows.length === 0 || (detail === "names" && files.length === 0)
   return [
     ...(isBrief ? nameLines(title, ids, io) : [...wrapped(title, io.width).map(strong), ...rows]),

@@ -26,7 +26,7 @@ export function detailLines(checked: Checked, io: Io): readonly string[] {
     "",
     ...noticeLines(checked, "full", io),
     ...fullCoverageLines(checked.report, io),
-    ...sweepLines(checked.searched?.report.sweep, true, io),
+    ...sweepLines(checked.searched?.report, true, io),
   ]
 }
 
@@ -35,12 +35,15 @@ export function propertyLines(reports: readonly PropertyReport[], checked: Check
   const paint = paintFor(io)
   return reports.flatMap((report) => {
     const says = checked.properties.find(({ name }) => name === report.name)?.says ?? ""
-    const [first = "", ...rest] = wrapped(`${report.name}: ${says}${outcome(report)}`, io.width - 2, "    ")
+    const defects = checked.met?.filter(({ violation }) => violation.property === report.name).map(({ id }) => id) ?? []
+    const except = defects.length === 0 ? "" : ` (broken by ${defects.join(", ")})`
+    const mark = defects.length > 0 && isFine(report.verdict) ? paint.bad("!") : markOf(report, checked, paint)
+    const [first = "", ...rest] = wrapped(`${report.name}: ${says}${outcome(report)}${except}`, io.width - 2, "    ")
     const where =
       report.where === undefined
         ? []
         : wrapped(`where: ${whereText(report.where, { isWhole: true })}`, io.width, "    ", "      ")
-    return [`  ${markOf(report, checked, paint)} ${first.trimStart()}`, ...rest, ...where]
+    return [`  ${mark} ${first.trimStart()}`, ...rest, ...where]
   })
 }
 

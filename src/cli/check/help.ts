@@ -8,6 +8,7 @@ What to check
   --property NAME           judge this promise only; may be repeated; none judges no promise, only explores
   --goal NAME               the shortest way to a situation (quorate list MODEL names them); judges no promise
   --deadlock                also judge states in which nothing more can happen
+  --strict                  excuse nothing: a known defect or an allowed loss is a violation, with exit code 1
 
 How
   --engine random           random runs: the default, unless the scenario says otherwise
@@ -22,9 +23,10 @@ How
 Random runs
   --runs N                  number of runs
   --seed N                  the same seed gives the same result
-  --strategy mixed          the default: runs of events in the clusters that the scenario allows, and a sweep of small
-                            exhaustive searches over pairs of faults. The others run the scenario's own cluster
+  --strategy mixed          the default: runs of events and races in the clusters that the scenario allows, and small
+                            exhaustive searches. The others run the scenario's own cluster
   --strategy events         a few faults and requests; the protocol settles between them, but some steps wait
+  --strategy races          the same faults come again and again, in the middle of the protocol
   --strategy swarm          faults come in bursts; the default for a model without budgets
   --strategy uniform        every possible step is equally likely
   --strategy priorities     some steps wait for long while others run

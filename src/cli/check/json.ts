@@ -23,6 +23,7 @@ export function checkJson(
     changed = [],
     met = [],
     searched,
+    unused,
   }: Checked,
   { traceFiles, defectFiles }: SavedTraces = { traceFiles: [], defectFiles: [] },
   explained: readonly (readonly Explanation[])[] = [],
@@ -56,6 +57,9 @@ export function checkJson(
     graph: isRandom ? null : report.graph,
     clusters: searched?.report.clusters ?? 1,
     sweep: searched?.report.sweep ?? null,
+    quorumSweep: searched?.report.quorumSweep ?? null,
+    shortSearch: searched?.report.shortSearch ?? null,
+    unused: unused ?? null,
     knownDefects: met.map(({ id, says, settings, violation }, index) => ({
       ...{ id, says, settings },
       ...violationJson(violation, defectFiles[index]),

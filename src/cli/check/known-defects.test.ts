@@ -12,6 +12,7 @@ describe.each([
   ["mixed", [], "passed"],
   ["swarm", ["--strategy", "swarm"], "passed"],
   ["events", ["--strategy", "events"], "passed"],
+  ["races", ["--strategy", "races"], "passed"],
   ["exhaustive", ["--engine", "exhaustive", "--set", "nodes=2"], "holds"],
 ])("%s", (name, words, verdict) => {
   test("lists a known defect with a trace that replays, and goes on", () => {
@@ -24,6 +25,34 @@ describe.each([
     expect(run("replay", traceFile, "--set", "rules.restart=keepsEpoch").code).toBe(0)
   })
 
+  test("counts it in the first line, and does not say that nothing broke", () => {
+    const { out } = check({}, ...words)
+    expect(out.split("\n")[0]).toMatch(/store.yaml, but 1 known defect broke promises$/)
+    expect(out).not.toContain("none of these runs")
+    expect(check({}, ...words, "--verbose").out).toContain("! epochs-stay: No epoch falls (broken by forgotten-epoch)")
+  })
+
+  test.each([
+    [{ allowedLosses: {}, config: { budgets: { wipes: 0 } } }, ["--strict"], "epochs-stay"],
+    [{ config: { rules: { restart: "keepsEpoch" } } }, ["--strict"], "values-stay"],
+    [{}, ["--set", "rules.restart=forgetsEpoch"], "epochs-stay"],
+    [{}, ["--set", "rules={restart: forgetsEpoch}"], "epochs-stay"],
+  ])("excuses nothing of %j with %j", (keys, more, property) => {
+    const { code, out } = check(keys, ...words, ...more, "--json")
+    expect([code, JSON.parse(out).violation.property]).toEqual([1, property])
+  })
+
+  test("names a changed rule on which no step depended, and a budget that was never spent", () => {
+    const withBudgets = (budgets: object) => {
+      const config = { rules: { restart: "keepsEpoch" }, budgets }
+      return check({ config, properties: ["epochs-stay"] }, ...words, "--json")
+    }
+    const { out, err } = withBudgets({ crashes: 0, writes: 0, wipes: 1 })
+    expect(JSON.parse(out).unused).toMatchObject({ rules: ["rules.restart=keepsEpoch"], budgets: ["wipes"] })
+    expect(err).toMatch(/! No step depended on rules.restart=keepsEpoch.*! No .* budgets.wipes/s)
+    expect(JSON.parse(withBudgets({ wipes: 1 }).out).unused).toMatchObject({ rules: [], budgets: [] })
+  })
+
   test("reports anything else as violated", () => {
     const { code, out } = check({}, ...words, "--set", "rules.acknowledgement=atOnce", "--json")
     expect([code, JSON.parse(out).violation]).toMatchObject([1, { property: "values-stay", length: 2 }])
@@ -33,9 +62,15 @@ describe.each([
 test("a pass says what was swept, which defects it met, and after which faults it judged less", () => {
   const text = check({ vary }, "--runs", "480").out.replace(/\s+/g, " ")
   expect(text).toContain("480 runs in 3 clusters")
-  expect(text).toContain("Swept: every pair of crashes and wipes with one write, to the end (2 exhaustive searches")
+  expect(text).toContain("Swept: every pair of crashes and wipes with one write, to the end (2 searches")
   expect(text).toContain("! forgotten-epoch breaks epochs-stay in 3 steps")
   expect(text).toContain("Allowed to break some promises: wipes")
+})
+
+test("a pass says so if many runs saw few states", () => {
+  const tiny = { otherBudgets: 0, config: { nodes: 1, budgets: { writes: 1 } } }
+  expect(check(tiny, "--runs", "1000").out).toContain("! 1,000 runs saw only 4 different states")
+  expect(check({}).out).not.toContain("saw only")
 })
 
 test("a violation is named before it is shrunk, and its trace has its own cluster", () => {
@@ -52,12 +87,15 @@ test("--budget is used up, unless --runs is given", () => {
   expect(runsWith()).toBeGreaterThan(20)
 })
 
-test.each([[[]], [["--set", "rules.copying=toFirstLife"]]])("merged shards give the report of one check: %j", (set) => {
-  const words = [...set, "--runs", "600", "--json"]
-  const files = [1, 2, 3].map((n) => fileIn(root, `${n}.json`, check({ vary }, ...words, "--shard", `${n}/3`).out))
-  const reportIn = ({ out }: { out: string }) => ({ ...JSON.parse(out), seconds: 0 })
-  expect(reportIn(run("merge", ...files, "--json"))).toEqual(reportIn(check({ vary }, ...words)))
-})
+test.each([[[]], [["--strict"]], [["--set", "rules.copying=toFirstLife"]]])(
+  "merged shards give the report of one check: %j",
+  (set) => {
+    const words = [...set, "--runs", "600", "--json"]
+    const files = [1, 2, 3].map((n) => fileIn(root, `${n}.json`, check({ vary }, ...words, "--shard", `${n}/3`).out))
+    const reportIn = ({ out }: { out: string }) => ({ ...JSON.parse(out), seconds: 0 })
+    expect(reportIn(run("merge", ...files, "--json"))).toEqual(reportIn(check({ vary }, ...words)))
+  },
+)
 
 test.each([
   [{ knownDefects: ["forgoten-epoch"] }, /store.yaml:\d+:\d+: knownDefects.0: .* did you mean forgotten-epoch\?/],

@@ -1,5 +1,5 @@
 import type { Explanation } from "../../corpus/explain-violation.ts"
-import type { Report, Verdict, Violation } from "../../engine/index.ts"
+import type { Violation } from "../../engine/index.ts"
 import { counted, wrapped } from "../../trace/text.ts"
 import { type Io, paintFor } from "../io.ts"
 import { commandLine } from "../print/command-line.ts"
@@ -8,12 +8,14 @@ import { againCommand, continueCommand, type Repeated, searchCommand } from "./c
 import { allowedLossLines, defectLines } from "./defect-lines.ts"
 import { detailLines } from "./details.ts"
 import { violationsOf } from "./json.ts"
+import { meaningOf } from "./meaning.ts"
 import type { Detail } from "./name-lines.ts"
 import { overviewLines } from "./overview.ts"
 import type { Checked } from "./run.ts"
 import type { SavedTraces } from "./save-traces.ts"
 import { canContinue, savedLines } from "./saved-lines.ts"
 import { boundLines, headLines, knownLines, otherPromises, sizeLines } from "./summary.ts"
+import { unusedLines } from "./unused.ts"
 
 /** What a check came to: the story of each violation, or what was covered without one; and how to go on. */
 export function checkLines(
@@ -27,7 +29,9 @@ export function checkLines(
     reportLines(checked, saved, explained, { ...request, detail }, io)
   if (request.verbose || request.shown.changes) return linesIn("full")
   const lines = linesIn("sentences")
-  return lines.length > screenLines && checked.report.violation === undefined ? linesIn("names") : lines
+  if (lines.length <= screenLines || checked.report.violation !== undefined) return lines
+  const brief = linesIn("names")
+  return brief.length <= screenLines ? brief : brief.filter((line) => line !== "")
 }
 
 const screenLines = 24
@@ -49,6 +53,7 @@ function reportLines(
     ...headLines(checked, io),
     ...shardLines(request, io),
     ...(isViolated ? [] : sizeLines(checked, io)),
+    ...unusedLines(checked, checked.unused, io),
     ...violations.flatMap((violation, index) => [
       "",
       ...violationLines(checked, violation, request.shown, io),
@@ -141,55 +146,9 @@ function moreLines({ steps, changes }: Shown, traceFiles: readonly string[], io:
   return flags.length === 0 ? [] : wrapped(`See more: ${flags.join(", ")}`, io.width, "", "  ")
 }
 
-const meanings = {
-  holds: "Holds: every reachable state was visited, and none breaks a promise.",
-  "holds-to-bound":
-    "Holds to the bound that you set: every state within it was visited, and none breaks a promise. Beyond it nothing is known.",
-  passed:
-    "Passed: none of these runs broke a promise. This is no proof: more runs, or another seed, may still find something.",
-  violated: "Violated: these steps break a promise.",
-  reached: "Reached: these steps lead there.",
-  undecided:
-    "Undecided: nothing was broken, but the run ended too early to decide. Try smaller sizes or higher limits.",
-  unreached:
-    "Unreached: nothing was broken, but the runs did not reach every goal, so a pass would mean little. Try more --runs or a larger --depth.",
-} as const satisfies Record<Verdict | "reached", string>
-
 /** Whether random runs passed that met many states again. There are so few then that a search can visit them all. */
 const isSearchable = ({ verdict, report, scenario }: Checked): boolean =>
   verdict === "passed" &&
   scenario.variations.length === 0 &&
   report.engine === "random" &&
   report.states.distinct < 0.8 * report.steps
-
-const unreachable = "Unreached: every reachable state was visited, and no step leads to the goal."
-
-const notFound = "Unreached: no way to the goal was found within these limits. Try more --runs or a larger --depth."
-
-const notInSearch =
-  "Unreached: nothing was broken, but the search did not reach every goal, so its result means little. Try larger budgets, or a larger --depth if you set one."
-
-const nothingJudged =
-  "Unreached: nothing was judged, since no run took a step, or there was no promise to judge. Try more --runs or a larger --depth, or name promises with --property."
-
-/** Whether an unreached verdict comes from a goal, and not from runs that judged nothing. */
-const isJudged = (verdict: Checked["verdict"], { properties }: Pick<Report, "properties">): boolean =>
-  verdict !== "unreached" || properties.some((property) => property.verdict === "unreached")
-
-/** What a verdict means, with what is proved where not all is, and the odds where states were told apart by their hashes. */
-function meaningOf({ verdict, report, isGoalSearch }: Checked): string {
-  if (isGoalSearch && report.verdict === "holds") return unreachable
-  if (isGoalSearch && verdict === "unreached") return notFound
-  if (report.engine === "random") return isJudged(verdict, report) ? meanings[verdict] : nothingJudged
-  const { provedDepth, fingerprints, properties } = report
-  const isHealingOpen = properties.some((one) => one.kind === "afterHealing" && one.verdict === "undecided")
-  const proved =
-    verdict === "undecided" && provedDepth !== undefined
-      ? ` Proved so far: nothing breaks on any path of up to ${counted(provedDepth, "state")}${isHealingOpen ? ", except for promises about what comes after healing" : ""}.`
-      : ""
-  const odds =
-    fingerprints === undefined
-      ? ""
-      : ` Memory ran out, so states were compared by 64-bit hashes. The probability that two different states had the same hash, and something was missed, is ${fingerprints.odds.toExponential(1)}.`
-  return `${verdict === "unreached" ? notInSearch : meanings[verdict]}${proved}${odds}`
-}

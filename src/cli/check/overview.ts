@@ -17,7 +17,7 @@ export function overviewLines(checked: Checked, detail: Detail, io: Io): readonl
     ...(checked.isGoalSearch ? [] : judgedLines(checked, io)),
     ...nameLines("Not promised in this scenario", namesOf(unjudged), io, minorLinesMax[detail]),
     ...coveredLines(checked.report, io),
-    ...sweepLines(checked.searched?.report.sweep, false, io),
+    ...sweepLines(checked.searched?.report, false, io),
     ...noticeLines(checked, detail, io),
   ]
 }
@@ -32,7 +32,10 @@ function judgedLines(checked: Checked, io: Io): readonly string[] {
   const [promises, goals] = [promisesOf(checked), goalsOf(checked)]
   const open = promises.filter(({ verdict }) => !isFine(verdict))
   const missed = goals.filter(({ verdict }) => !isFine(verdict))
-  const tallies = [...tally(promises, "promise", "held"), ...tally(goals, "goal", "reached")]
+  const tallies = [
+    ...tally(promises, "promise", checked.met?.length ? "held apart from known defects" : "held"),
+    ...tally(goals, "goal", "reached"),
+  ]
   const isExplained = checked.verdict === "unreached" && missed.length <= explainedMax
   return [
     `Judged: ${tallies.join(", ") || "nothing"}`,

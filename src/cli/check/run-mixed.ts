@@ -19,6 +19,7 @@ export function runMixed(scenario: Scenario, { io, settings, request, watch, sha
     ...(goal !== undefined && { goal, knownDefects: [] }),
   }
   if (shard !== undefined) rangeOf(shard, plan.runs)
+  io.prepareRuns?.()
   const crew = newJobCrew(io, request, plan)
   const searched = searchBy(plan, watch, {
     ...{ crew, shard, results: shards && mapped(shards, resultIn) },

@@ -39,6 +39,7 @@ const checkOptions = {
   all: { type: "boolean" },
   verify: { type: "boolean" },
   deadlock: { type: "boolean" },
+  strict: { type: "boolean" },
   ...mergeOptions,
 } as const
 
@@ -65,6 +66,8 @@ export interface CheckRequest {
   readonly traceDir: string | undefined
   /** Whether states in which nothing more can happen are judged too. */
   readonly deadlock: boolean
+  /** Whether known defects and allowed losses are violations. */
+  readonly strict: boolean
   readonly json: boolean
   /** What to print of traces in place of their stories. */
   readonly form: PrintedForm
@@ -119,6 +122,7 @@ export function checkRequest(args: readonly string[]): CheckRequest | "help" {
     shard: shardIn(values.shard),
     traceDir: values["trace-dir"],
     deadlock: values.deadlock === true,
+    strict: values.strict === true,
     json: values.json === true,
     form: printedForm(values),
     html: pageFile(values.html),

@@ -1,5 +1,5 @@
 import type { Report, Verdict } from "../../engine/index.ts"
-import type { RunSettings, Scenario } from "../../spec/scenario.ts"
+import { type RunSettings, type Scenario, withoutExcuses } from "../../spec/scenario.ts"
 import type { Io } from "../io.ts"
 import { runBeyondDefects } from "./beyond-defects.ts"
 import { isNone } from "./chosen-properties.ts"
@@ -8,6 +8,7 @@ import type { Outcome } from "./outcome.ts"
 import { runMixed } from "./run-mixed.ts"
 import type { CheckRequest } from "./run-options.ts"
 import type { ShardJson } from "./shard-json.ts"
+import { type Unused, unusedIn } from "./unused.ts"
 import { newCheckWatch, type Stopped } from "./watch.ts"
 
 /** A finished check: the scenario, the settings, and the result. */
@@ -18,6 +19,8 @@ export interface Checked extends Outcome {
   /** Whether it looked for a goal, and judged no promise. */
   readonly isGoalSearch: boolean
   readonly stopped: Stopped | undefined
+  /** Absent after a violation, in a shard, and where the check has decided nothing. */
+  readonly unused?: Unused | undefined
   readonly seconds: number
 }
 
@@ -29,13 +32,8 @@ interface Merged {
 }
 
 /** Checks a scenario as the settings say, within the limits on time and memory, until the user interrupts it. */
-export function run(
-  io: Io,
-  scenario: Scenario,
-  settings: RunSettings,
-  request: CheckRequest,
-  merged?: Merged,
-): Checked {
+export function run(io: Io, given: Scenario, settings: RunSettings, request: CheckRequest, merged?: Merged): Checked {
+  const scenario = request.strict ? withoutExcuses(given) : given
   const watch = newCheckWatch(io, settings, request)
   const running = { io, settings, request, watch, shards: merged?.shards }
   const isMixed = settings.engine !== "exhaustive" && settings.strategy === "mixed"
@@ -45,7 +43,9 @@ export function run(
   const report = wasCut ? withTimeOver(outcome.report) : outcome.report
   const isGoalSearch = request.goal !== undefined
   const verdict = isGoalSearch ? goalVerdict(report, stopped !== undefined) : verdictOf(report, stopped, request)
-  return { ...outcome, settings, report, verdict, isGoalSearch, stopped, seconds: watch.end() }
+  const isPass = report.violation === undefined && verdict !== "undecided" && request.shard === undefined
+  const unused = isPass && !isNone(request.properties) ? unusedIn(outcome, io.isInterrupted) : undefined
+  return { ...outcome, unused, settings, report, verdict, isGoalSearch, stopped, seconds: watch.end() }
 }
 
 /** The report of shards that `--budget` has stopped. Without a step they have decided nothing. */

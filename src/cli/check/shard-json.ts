@@ -44,6 +44,7 @@ export const shardSchema = z.object({
     property: names.nullable(),
     goal: z.string().nullable(),
     deadlock: z.boolean(),
+    strict: z.boolean().optional(),
     /** Whether it went on until its `--budget` was over. */
     endless: z.boolean(),
   }),
@@ -80,7 +81,7 @@ export interface ShardOrigin {
 /** The field `shard` for a finished check, if it was a shard. */
 export function shardJson(
   { report, settings, stopped, searched }: Checked,
-  { shard, overrides, run, properties, goal, deadlock, isEndless }: CheckRequest,
+  { shard, overrides, run, properties, goal, deadlock, strict, isEndless }: CheckRequest,
   { scenario, text, version }: ShardOrigin,
 ): ShardJson | undefined {
   if (shard === undefined || report.engine !== "random") return undefined
@@ -99,6 +100,7 @@ export function shardJson(
         property: properties ?? null,
         goal: goal ?? null,
         deadlock,
+        strict,
         endless: isEndless && searched !== undefined,
       },
     },

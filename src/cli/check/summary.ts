@@ -6,12 +6,14 @@ import { isFine, promisesOf } from "./results.ts"
 import type { Checked } from "./run.ts"
 
 /** The verdict, and of what. */
-export function headLines({ scenario, verdict, searched, changed = [] }: Checked, io: Io): readonly string[] {
+export function headLines({ scenario, verdict, searched, changed = [], met = [] }: Checked, io: Io): readonly string[] {
   const paint = paintFor(io)
   const profile = profileIn(scenario.system, scenario.config)
   const mark = isFine(verdict) ? paint.good("✓") : paint.bad("✗")
+  const except =
+    met.length === 0 || verdict === "violated" ? "" : `, but ${counted(met.length, "known defect")} broke promises`
   return [
-    `${mark} ${paint.strong(verdict)}: ${scenario.file}`,
+    `${mark} ${paint.strong(verdict)}: ${scenario.file}${except}`,
     ...wrapped(scenario.about, io.width, "  "),
     ...(profile === null ? [] : [`  With the rules of ${profile}`]),
     ...scenario.notes.flatMap((note) => wrapped(note, io.width, "  ")),

@@ -28,12 +28,18 @@ export const kip101: Demonstration = {
   title: "KIP-101: how Kafka lost records until 0.11",
   story:
     "A follower learns one fetch late how far the high watermark has moved. When another broker became the leader, followers cut their logs down to the high watermark that they knew.",
+  mistake: {
+    scenario: "split-brain",
+    title: "Split brain: why a controller votes only once",
+    story:
+      "Any two majorities share a controller, so an epoch has one leader. Here one rule is changed: a controller does not store its vote.",
+  },
 }
 
 const introduction =
   "Quorate checks the rules by which Kafka and ZooKeeper keep data safe. It runs a model of the cluster through every order of events, faults included, and looks for one that breaks a promise, such as: an acknowledged record is never lost."
 
-/** `quorate demo`: what the default cluster survives, a search that finds nothing, a famous bug, and the same steps under the current rule. */
+/** `quorate demo`: what the default cluster survives, a search that finds nothing, a famous bug, the same steps under the current rule, and a split brain. */
 export function demo(args: readonly string[], context: Context): number {
   const { io, demonstration } = context
   const { values, positionals } = parse("demo", args, {})
@@ -42,7 +48,7 @@ export function demo(args: readonly string[], context: Context): number {
     throw new QuorateError("USAGE", `demo: expected no more words, found ${positionals.join(" ")}`)
   if (values.json === true)
     throw new QuorateError("USAGE", "demo: --json is for check and replay; the demo is for people")
-  const { current, former, about, title, story } = demonstration
+  const { scenario, current, former, about, title, story, mistake } = demonstration
   const section = (heading: string, lines: readonly string[]): void => {
     for (const line of ["", paintFor(io).strong(heading), ...lines]) io.out(line)
   }
@@ -56,22 +62,27 @@ export function demo(args: readonly string[], context: Context): number {
     "2. Why four ZooKeeper servers are no better than three",
     quorumLines([3, 4, 5]).map((line) => `  ${line}`),
   )
-  const sound = checked(current, context)
+  const sound = checked([scenario, "--set", current], context)
   if (sound.stopped === "interrupted") return exitInterrupted
   section(`3. ${about}: every order of events`, resultLines(sound, io))
-  const broken = checked(former, context)
+  const broken = checked([scenario, "--set", former], context)
   if (broken.stopped === "interrupted") return exitInterrupted
   section(`4. ${title}`, [...wrapped(story, io.width, "  "), ...resultLines(broken, io)])
   const { violation } = broken.report
   const isHarmless = violation !== undefined && sayHarmless(sound, broken, violation, section, io)
+  if (mistake !== undefined) {
+    const wrong = checked([mistake.scenario], context)
+    if (wrong.stopped === "interrupted") return exitInterrupted
+    section(`6. ${mistake.title}`, [...wrapped(mistake.story, io.width, "  "), ...resultLines(wrong, io)])
+  }
   section("What to type next", nextLines(context))
   if (exitCodes[sound.verdict] !== 0) return exitCodes[sound.verdict]
   return isHarmless ? 0 : exitCodes.undecided
 }
 
-/** Checks the scenario with one of its rules. */
-function checked(set: string, context: Context): Checked {
-  const request = checkRequest([context.demonstration.scenario, "--set", set])
+/** Runs `check` with these words. */
+function checked(words: readonly string[], context: Context): Checked {
+  const request = checkRequest(words)
   if (request === "help") throw new QuorateError("USAGE", "demo: expected a scenario, found a call for help")
   const scenario = readOne(request.scenarios[0] ?? "", request, context)
   return run(context.io, scenario, settingsFor(scenario, request), request)

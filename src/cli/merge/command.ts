@@ -23,11 +23,11 @@ export function merge(args: readonly string[], context: Context): number {
   const [first] = shards
   if (first === undefined) throw new QuorateError("USAGE", "merge: expected the reports of all shards, found none")
   const { source } = first
-  const { model, property, goal, deadlock, endless: isEndless, ...settings } = first.check
+  const { model, property, goal, deadlock, strict = false, endless: isEndless, ...settings } = first.check
   const request: CheckRequest = {
     ...own,
     ...{ scenarios: [source.file], overrides: setOptions(source.set), run: source.run },
-    ...{ properties: property ?? undefined, goal: goal ?? undefined, deadlock, isEndless },
+    ...{ properties: property ?? undefined, goal: goal ?? undefined, deadlock, strict, isEndless },
   }
   const scenario = scenarioOf(parseText(source.text, source.file), systems, request.overrides, root)
   if (modelDigest(scenario) !== model)

@@ -16,3 +16,13 @@ export function compileQuickly(): void {
 export function compileLate(): void {
   if (process.versions.node.startsWith("20.")) setFlagsFromString("--interrupt-budget=500000")
 }
+
+/**
+ * For the search of `check`. Its time is spread over a thousand functions, and each new cluster brings objects of new shapes. So
+ * optimised code is often thrown away, and with the defaults the compiler takes a quarter of the CPU time.
+ */
+export function compileForRuns(): void {
+  compileQuickly()
+  compileLate()
+  setFlagsFromString("--always-sparkplug")
+}

@@ -4,6 +4,7 @@ import { invariant } from "../../errors.ts"
 import type { Exit } from "../exit.ts"
 import type { Io } from "../io.ts"
 import { checkpointFile } from "./checkpoint-file.ts"
+import { compileForRuns } from "./compiler.ts"
 import { newMemoryWatch } from "./memory-watch.ts"
 import type { WorkerInput, WorkerMessage } from "./messages.ts"
 
@@ -25,6 +26,7 @@ const io: Io = {
   checkpoint: (file, every) => checkpointFile(file, every, now),
   startSearch: (job, threads) => send({ kind: "search", job, threads }),
   startRuns: (job, ports) => port.postMessage({ kind: "runs", job, ports } satisfies WorkerMessage, ports),
+  prepareRuns: compileForRuns,
   cores: availableParallelism(),
   settled: (code) => send({ kind: "settled", code }),
   isTerminal: input.isTerminal,

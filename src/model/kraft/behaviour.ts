@@ -29,6 +29,10 @@ export const kraftBehaviour = z.strictObject({
     { ifActive: "current", always: "older" },
     "When the last known leader is elected, if no other replica is eligible. `ifActive`: once it may lead. `always`: also while it is fenced (4.0, KAFKA-19522).",
   ),
+  offlineIsrMember: choice(
+    { accepted: "current", refused: "unreleased" },
+    "Whether a replica can join the ISR after its broker has reported that its disk has failed. `accepted`: it can, as in all releases. That can end a reassignment, and remove the last working replica. `refused`: the controller answers INELIGIBLE_REPLICA.",
+  ),
   removedLastLeader: choice(
     { tested: "current", skipped: "older" },
     "What an election does with a last known leader that is no replica any more. `tested`: the controller throws if that broker is active, so that another broker cannot register. `skipped`: the election leaves that broker out (before 4.1.1, where a cancellation noted no last leader).",

@@ -34,7 +34,7 @@ import type { KraftClusterConfig } from "./config.ts"
 import { kraftFrom } from "./kraft.ts"
 import { metadataInLog } from "./metadata-in-log.ts"
 import { controllerProcess } from "./names.ts"
-import { controllerLinks, startedQuorum } from "./quorum/index.ts"
+import { controllerLinks, startedQuorum, votersActions } from "./quorum/index.ts"
 import { changesStaticVoters, withoutRunningSpares } from "./quorum/static-voters.ts"
 import type { VoterId } from "./quorum/voters.ts"
 import { kraftSchedule } from "./schedule.ts"
@@ -112,6 +112,21 @@ export function kraftCluster(config: KraftClusterConfig): Model<KraftCluster> {
   )
   const initial = startState(config.start, beforeInput(cold), startBroker)
   return withTiming({ ...cold, initial }, prompt, config.late)
+}
+
+/**
+ * How `check` searches the controllers alone. Single votes show races within an election. Elections in one step leave room for
+ * several leaders in a row. Undefined where the quorum is one process.
+ */
+export function quorumAlone(config: KraftClusterConfig) {
+  const voters = controllersOf(config)
+  if (voters.length === 0) return undefined
+  return {
+    actions: votersActions(kraftFrom(config), voters, listed(config.budgets)).map(({ name }) => name),
+    about: "with early elections among the controllers alone",
+    work: { electionTimeouts: 2 },
+    settings: [{ prompt: config.prompt }, { prompt: [...new Set([...config.prompt, "elections"])] }],
+  }
 }
 
 /** The controllers of the quorum, voters first. None where it is one process. */

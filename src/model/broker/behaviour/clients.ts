@@ -34,6 +34,14 @@ export const clientsBehaviour = {
     { onePartition: "current", allPartitions: "wrong" },
     "Which records an idempotent producer numbers again after it has raised its epoch. `onePartition`: those of the partition that had a gap. `allPartitions`: every record that it sends again, which is wrong (librdkafka, issue 4953). This matters only if `produceRequests` is above 1.",
   ),
+  firstBatch: choice(
+    { anyNumber: "current", fromZero: "unreleased" },
+    "Which sequence number the first batch of a log may have. `anyNumber`: any, so a producer's second batch can overtake its first (KAFKA-15591). `fromZero`: only 0. Only with `producer: idempotent`.",
+  ),
+  sequenceGap: choice(
+    { refused: "current", accepted: "wrong" },
+    "What a leader does with a batch that skips sequence numbers. `refused`: it answers OUT_OF_ORDER_SEQUENCE_NUMBER. `accepted`: it appends the batch, which is wrong: the batch overtakes an earlier one, or hides its loss. Only with `producer: idempotent`.",
+  ),
   producerState: choice(
     { kept: "current", refused: "older", forgotten: "wrong" },
     "What a broker knows of an idempotent producer once retention has deleted the producer's records. `kept`: the numbers of its last records. `refused`: nothing, and it answers UNKNOWN_PRODUCER_ID unless the next number is 0. `forgotten`: nothing, and it takes any number, which no release did.",

@@ -14,7 +14,11 @@ const logOf = (...numbers: readonly (readonly [epoch: number, sequence: number] 
   )
 
 const check = (log: readonly Entry[], epoch: number, sequence: number) =>
-  checkSequence({ log }, { id: "client1", epoch, sequence }, { producerState: "kept" })
+  checkSequence(
+    { log },
+    { id: "client1", epoch, sequence },
+    { producerState: "kept", sequenceGap: "refused", firstBatch: "anyNumber" },
+  )
 
 describe("a numbered record", () => {
   const log = logOf([0, 0], null, [0, 1])
@@ -57,7 +61,7 @@ describe("a numbered record", () => {
       checkSequence(
         { log: [null, null], deletedBatches },
         { id: "client1", epoch: 0, sequence },
-        { producerState: "kept" },
+        { producerState: "kept", sequenceGap: "refused", firstBatch: "anyNumber" },
       )
     expect(checked(1)).toEqual({ duplicateOf: 1 })
     expect(checked(2)).toEqual({ append: true })
@@ -66,7 +70,11 @@ describe("a numbered record", () => {
 
   test("of an unknown producer had to start at 0 before KAFKA-7190", () => {
     const refused = (sequence: number) =>
-      checkSequence({ log: [null] }, { id: "client1", epoch: 0, sequence }, { producerState: "refused" })
+      checkSequence(
+        { log: [null] },
+        { id: "client1", epoch: 0, sequence },
+        { producerState: "refused", sequenceGap: "refused", firstBatch: "anyNumber" },
+      )
     expect(refused(1)).toEqual({ error: "UNKNOWN_PRODUCER_ID" })
     expect(refused(0)).toEqual({ append: true })
   })

@@ -26,15 +26,18 @@ type Log = Pick<Replica, "log" | "deletedBatches">
 export function checkSequence(
   replica: Log,
   { id, epoch, sequence }: ProducerStamp,
-  behaviour: Pick<Behaviour, "producerState">,
+  behaviour: Pick<Behaviour, "producerState" | "sequenceGap" | "firstBatch">,
 ): SequenceCheck {
   const { lastEpoch, batches } = stateOf(replica, id)
+  if (replica.log.length === 0 && sequence !== 0 && beginsAtZero(behaviour))
+    return { error: "OUT_OF_ORDER_SEQUENCE_NUMBER" }
   if (lastEpoch === null)
     return refusesUnknownProducers(behaviour) && sequence !== 0 ? { error: "UNKNOWN_PRODUCER_ID" } : { append: true }
   const same = lastEpoch === epoch ? batches.find((batch) => batch.sequence === sequence) : undefined
   if (same !== undefined) return { duplicateOf: same.offset }
   if (epoch < lastEpoch) return { error: "INVALID_PRODUCER_EPOCH" }
   const expected = epoch === lastEpoch ? (batches[0]?.sequence ?? -1) + 1 : 0
+  if (sequence > expected && acceptsGaps(behaviour)) return { append: true }
   return sequence === expected ? { append: true } : { error: "OUT_OF_ORDER_SEQUENCE_NUMBER" }
 }
 
@@ -64,3 +67,9 @@ export const lastBatches = (batches: readonly DeletedBatch[]): DeletedBatch[] =>
 /** Older brokers took only sequence number 0 from a producer that they did not know. */
 const refusesUnknownProducers = ({ producerState }: Pick<Behaviour, "producerState">): boolean =>
   producerState === "refused"
+
+/** Wrong: a later batch can overtake one that was lost. */
+const acceptsGaps = ({ sequenceGap }: Pick<Behaviour, "sequenceGap">): boolean => sequenceGap === "accepted"
+
+/** A fix that no release has (KAFKA-15591): a log that never had a record takes only sequence number 0. */
+const beginsAtZero = ({ firstBatch }: Pick<Behaviour, "firstBatch">): boolean => firstBatch === "fromZero"

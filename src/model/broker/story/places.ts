@@ -60,6 +60,13 @@ const places: Places = {
     "Broker {broker} has r{record} twice in {partition}, at the offsets {offsets}.",
     "Broker {broker} has r{record} after r{after} in {partition}.",
   ],
+  "sequences-have-no-gaps": [
+    "Broker {broker} has r{record} in {partition} with the sequence number {sequence}, and lacks number {expected}.",
+  ],
+  "leaders-know-min-insync-replicas": [
+    "Broker {broker} leads {partition} with min.insync.replicas {used}, although the topic has {configured}.",
+  ],
+  "orderly-stops-hand-over": ["Broker {broker} stops as the leader of {partition}, whose ISR is {isr}."],
   "records-keep-their-order": ["Broker {broker} has r{record} after r{after} in {partition}."],
   "deleted-topics-stay-deleted": [
     "Broker {broker} has r{record} of a deleted topic in its log of the new {partition}.",

@@ -29,7 +29,13 @@ export function alterPartitionActions(kraft: Kraft): Action<KraftCluster>[] {
 
   const handleAlterPartition = action<KraftCluster, Choice>("HandleAlterPartition", {
     kind: "protocol",
-    cites: ["kraft.alter-partition", "kraft.isr-member-epochs", "kraft.follower-readings", "kraft.commit"],
+    cites: [
+      "kraft.alter-partition",
+      "kraft.isr-member-epochs",
+      "kraft.offline-isr-member",
+      "kraft.follower-readings",
+      "kraft.commit",
+    ],
     choices,
     guard: (state, { broker }) =>
       kraft.isActive(state) &&

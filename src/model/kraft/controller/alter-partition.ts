@@ -1,7 +1,7 @@
 import { type BrokerId, type PartitionName, topicOf } from "../../broker/index.ts"
 import type { AlterPartitionError, IsrChange } from "../../broker/messages.ts"
 import type { Metadata } from "../state.ts"
-import { acceptsInactiveMembers } from "./alter-partition.variants.ts"
+import { acceptsInactiveMembers, refusesOfflineMember } from "./alter-partition.variants.ts"
 import { isActive, type Rules, withChange } from "./elections.ts"
 
 interface Request {
@@ -37,6 +37,7 @@ function checkIsrChange(
   const hasRestarted = (member: BrokerId): boolean =>
     brokerEpochs[member] !== undefined && brokerEpochs[member] !== brokers[member]?.epoch
   if (isr.some(hasRestarted)) return "INELIGIBLE_REPLICA"
+  if (refusesOfflineMember(rules, { brokers, topics, partitions }, partition, isr)) return "INELIGIBLE_REPLICA"
   if (acceptsInactiveMembers(rules)) return null
   return isr.every((member) => isActive({ brokers }, member)) ? null : "INELIGIBLE_REPLICA"
 }

@@ -1,6 +1,8 @@
 import { type BrokerId, type DataPlane, type PartitionName, replicaName } from "../../broker/index.ts"
 import type { IsrChange } from "../../broker/messages.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
+import type { Metadata } from "../state.ts"
+import { hasOnlineDirectory } from "./directories.ts"
 
 /** Before 3.3 (KIP-841, KAFKA-13916), the controller accepted an ISR with a broker that was fenced or shutting down. */
 export const acceptsInactiveMembers = (rules: KraftBehaviour): boolean => rules.isrEligibility === "unchecked"
@@ -24,3 +26,15 @@ export function withEpochsReadLate(
 /** A fix that no release has: a leader uses the controller's answer only once it has read the metadata before that change. */
 export const waitsForMetadata = (rules: KraftBehaviour, position: number, committedAt: number): boolean =>
   rules.isrAnswers === "afterMetadata" && position < committedAt - 1
+
+/** A fix that no release has: a replica that could not lead, because its disk has failed, does not join the ISR either. */
+export const refusesOfflineMember = (
+  rules: KraftBehaviour,
+  metadata: Metadata,
+  partition: PartitionName,
+  isr: readonly BrokerId[],
+): boolean =>
+  isr.some(
+    (member) =>
+      !metadata.partitions[partition]?.isr.includes(member) && !hasOnlineDirectory(metadata, member, partition),
+  ) && rules.offlineIsrMember === "refused"

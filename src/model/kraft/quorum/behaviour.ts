@@ -11,8 +11,8 @@ export const quorumBehaviour = {
     "How a follower answers a pre-vote after its leader has resigned. `granted`: as if it had no leader. `refused`: with no, since it has fetched from that leader, as in all releases since 4.0 (KAFKA-20895). Not with `grain: log`.",
   ),
   votes: choice(
-    { forGoodLogs: "current", forAnyLog: "wrong" },
-    "Which candidate gets a controller's vote. `forGoodLogs`: one whose log is at least as good as its own. `forAnyLog`: the first that asks, which is wrong. Not with `grain: log`.",
+    { forGoodLogs: "current", forAnyLog: "wrong", twice: "wrong", forAnyEpoch: "wrong" },
+    "Which candidate gets a controller's vote. `forGoodLogs`: one whose log is at least as good as its own. `forAnyLog`: the first that asks, which is wrong. `twice`: each one with such a log, because the controller does not store its vote, which is wrong. `forAnyEpoch`: also one of an earlier epoch, which is wrong. Not with `grain: log`.",
   ),
   restartedLeader: choice(
     { resigned: "current", unattached: "wrong", leads: "wrong" },

@@ -3,7 +3,7 @@ import { connected } from "../../network/channels.ts"
 import type { Kraft } from "../kraft.ts"
 import type { KraftCluster } from "../state.ts"
 import { change, enterEpoch, follow, lead } from "./leadership.ts"
-import { skipsPreVote, votesForAnyLog } from "./vote.variants.ts"
+import { skipsPreVote, votesForAnyEpoch, votesForAnyLog, votesTwice } from "./vote.variants.ts"
 import {
   controllerName,
   isAsGood,
@@ -41,7 +41,7 @@ export function exchangeVote(kraft: Kraft, draft: Draft<KraftCluster>, from: Vot
   const { epoch, role } = voterIn(draft, from)
   const isHeard = connected(draft.links, controllerName(from), controllerName(to))
   const { epoch: known, leader } = voterIn(draft, to)
-  if (known > epoch) {
+  if (known > epoch && !votesForAnyEpoch(kraft)) {
     if (isHeard && leader !== null && leader !== from) follow(draft, from, leader, known)
     else if (isHeard) enterEpoch(draft, from, known)
     return
@@ -49,7 +49,7 @@ export function exchangeVote(kraft: Kraft, draft: Draft<KraftCluster>, from: Vot
   if (known < epoch) enterEpoch(draft, to, epoch)
   const isGranted = grants(kraft, draft, to, from, role === "prospective")
   const asked = draft.quorum[to] as Draft<Voter>
-  if (isGranted && role === "candidate") asked.votedFor = from
+  if (isGranted && role === "candidate" && !votesTwice(kraft)) asked.votedFor = from
   if (!isHeard) return
   const asking = draft.quorum[from] as Draft<Voter>
   if (isGranted) asking.votes.push(to)

@@ -73,6 +73,9 @@ export const places: Places = {
   "committed-metadata-stays": [
     "The new leader, controller {controller}, lacks the committed metadata at offset {offset}.",
   ],
+  "commits-bind-elections": [
+    "Offset {offset} is committed, although controller {controller} lacks it and can get the votes of {supporters}.",
+  ],
   "commits-reach-a-majority": ["Offset {offset} is committed, although of the voters {voters} only {holders} has it."],
   "metadata-logs-match": [
     "Two controllers have different metadata at offset {offset}, although their offsets and epochs match.",
@@ -83,6 +86,9 @@ export const places: Places = {
   "snapshots-cover-the-start": ["Controller {controller} has neither the start of its log nor a snapshot of it."],
   "quorum-leaders-have-all-metadata": ["Controller {controller} leads, but lacks {lacks}."],
   "controllers-agree-on-leaders": ["Controllers {leader} and {other} are both taken for the leader of epoch {epoch}."],
+  "votes-stay-in-their-epoch": [
+    "Controller {controller} is in epoch {epoch}, and votes for controller {candidate} in epoch {other}.",
+  ],
   "quorum-epochs-never-fall": ["Controller {controller} goes back from epoch {before} to {epoch}."],
   "active-controllers-lead": [
     "Controller {controller} is active, but has not committed a record as the leader of epoch {epoch}.",

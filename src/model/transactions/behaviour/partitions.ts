@@ -14,6 +14,10 @@ export const partitionChoices = {
     { zero: "current", any: "older" },
     "The sequence number that a leader accepts from a producer with KIP-890 of which its log has nothing. With KIP-98 it accepts any.",
   ),
+  olderCoordinator: choice(
+    { fenced: "current", obeyed: "wrong" },
+    "What a leader does with a marker of an older coordinator than the last one of that producer id. `fenced`: it refuses the marker. `obeyed`: it appends the marker, which is wrong: that can end a later transaction.",
+  ),
   sameEpochMarker: choice(
     { refusedWhileOpen: "current", appended: "older", refused: "wrong" },
     "What a leader does with a marker of KIP-890 that has the epoch which it already knows of that producer. `refusedWhileOpen`: it refuses the marker if a transaction is open, and else appends it (KIP-1228).",

@@ -45,7 +45,8 @@ export function checkMarker(rules: Rules, known: ProducerState | null, marker: M
     if (isLate ? !appendsLateMarker(rules) : refusesRepeatedMarker(rules)) return { error: "INVALID_PRODUCER_EPOCH" }
   }
   if (lastMarker === null) return "append"
-  if (marker.coordinatorEpoch < lastMarker.coordinatorEpoch) return { error: "TRANSACTION_COORDINATOR_FENCED" }
+  if (marker.coordinatorEpoch < lastMarker.coordinatorEpoch && !obeysOlderCoordinator(rules))
+    return { error: "TRANSACTION_COORDINATOR_FENCED" }
   return isRecognised(marker, lastMarker) ? { duplicateOf: lastMarker.offset } : "append"
 }
 
@@ -80,3 +81,6 @@ const appendsLateMarker = (rules: Rules): boolean => rules.sameEpochMarker === "
 
 /** KAFKA-19999. */
 const refusesRepeatedMarker = (rules: Rules): boolean => rules.sameEpochMarker === "refused"
+
+/** Wrong: the marker of a replaced coordinator can end a later transaction. */
+const obeysOlderCoordinator = (rules: Rules): boolean => rules.olderCoordinator === "obeyed"

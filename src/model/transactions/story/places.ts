@@ -11,6 +11,8 @@ const places: Readonly<Record<string, string>> = {
   "commits-survive: missing": "The commit of t{transaction} has succeeded, but {partition} lacks a record of it.",
   "commits-become-visible":
     "The commit of t{transaction} has succeeded. Of its records {sent} for {partition}, consumers get {read}.",
+  "replaced-coordinators-are-fenced":
+    "{partition} has a marker of coordinator epoch {coordinatorEpoch} after one of epoch {before}.",
   "decisions-stand":
     "{partition} has the {marker} marker of a transaction that the coordinator has decided to {decided}.",
   "open-transactions-are-listed":

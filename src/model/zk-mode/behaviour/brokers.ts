@@ -18,6 +18,10 @@ export const brokersBehaviour = {
     { compared: "current", ignored: "older" },
     "What a broker with data does when it starts and ZooKeeper has no cluster, or another one. `compared`: it refuses to start, because its data name another cluster. `ignored`: it joins with its old data (before 2.4, KAFKA-7335).",
   ),
+  shutdownRequest: choice(
+    { sent: "current", skipped: "wrong" },
+    "Whether a broker that shuts down asks the controller to move its partitions first. `sent`: it does. `skipped`: it just stops, which is wrong: its partitions have no leader until its session ends.",
+  ),
   shutdownLookup: choice(
     { metadata: "current", zooKeeper: "older" },
     "Where a broker that shuts down looks up the controller. `metadata`: in its own metadata. `zooKeeper`: in ZooKeeper, so it does not stop while it has no connection (before 3.0, KAFKA-9189).",

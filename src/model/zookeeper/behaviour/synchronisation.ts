@@ -18,6 +18,10 @@ export const synchronisationBehaviour = {
     { durable: "current", fromLog: "older" },
     "What a restarted server knows of epochs. `durable`: its accepted and its current epoch, from files on its disk. `fromLog`: only the epoch of its last transaction.",
   ),
+  earlierEpoch: choice(
+    { refused: "current", accepted: "wrong" },
+    "What a learner does if its leader proposes an earlier epoch than it has accepted. `refused`: it leaves that leader. `accepted`: it returns to that epoch, which is wrong. Not with `grain: atomic`.",
+  ),
   historyCheck: choice(
     { checked: "current", unchecked: "wrong" },
     "What a leader does with a follower whose history is longer than its own. `checked`: it closes the connection. `unchecked`: it accepts the follower.",

@@ -6,6 +6,7 @@ import { serverProcess, type ZooKeeperDraft } from "../state.ts"
 import { loseConnection, sendToLeader, sendToLearner } from "./connections.ts"
 import { writeLeadersSnapshot } from "./database.ts"
 import {
+  acceptsEarlierEpoch,
   acceptsLongerHistory,
   epochTooLow,
   keepUnwrittenEpoch,
@@ -92,7 +93,7 @@ function proposeEpoch(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number)
 /** A learner accepts the epoch of its leader, or leaves the leader if it has accepted a later one. */
 export function handleLeaderInfo(draft: ZooKeeperDraft, ensemble: Ensemble, id: number, epoch: number): void {
   const server = serverOf(draft, id)
-  if (epoch < server.acceptedEpoch) {
+  if (epoch < server.acceptedEpoch && !acceptsEarlierEpoch(ensemble)) {
     returnToLooking(draft, ensemble, id)
     return
   }

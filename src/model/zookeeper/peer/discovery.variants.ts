@@ -26,3 +26,6 @@ export function keepUnwrittenEpoch(draft: ZooKeeperDraft, id: number, epoch: num
   peerOf(draft, id).acceptedOnDisk ??= server.acceptedEpoch
   server.acceptedEpoch = epoch
 }
+
+/** Wrong: a learner breaks its promise to a later leader. */
+export const acceptsEarlierEpoch = ({ behaviour }: Ensemble): boolean => behaviour.earlierEpoch === "accepted"

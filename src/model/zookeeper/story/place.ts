@@ -42,6 +42,12 @@ const byPromise: Readonly<Record<string, Sentence>> = {
   "messages-are-legal": ({ server, where }) => `${server} receives ${where.what}`,
   "servers-start-from-their-disks": ({ server, where }) => `${server} refuses to start, because ${where.what}`,
   "proposals-are-settled": ({ server, zxid }) => `${server} never commits its proposal ${zxid}`,
+  "epochs-are-promised-once": ({ server, where }) =>
+    `${server} accepts epoch ${where.epoch}, although it has promised to follow epoch ${where.before}`,
+  "epochs-begin-with-a-majority": ({ server, where, called }) =>
+    where.learner === undefined
+      ? `${server} proposes or begins its epoch without a majority`
+      : `${server} counts the promise of ${called} ${where.learner}, which has a longer history`,
   "proposed-epochs-are-new": ({ server, where, called }) =>
     `${server} proposes epoch ${where.epoch}, which is not new to ${called} ${where.learner}`,
   "leaders-are-joined-when-heard": ({ server, where, called }) =>

@@ -51,6 +51,8 @@ const handleProduce = (kafka: Kafka): Action<DataPlane> =>
     [
       "kafka.produce",
       "kafka.producer-sequence",
+      "kafka.first-batch",
+      "kafka.sequence-gap",
       "kafka.producer-state",
       "kafka.min-insync-replicas",
       "kafka.min-insync-replicas-limit",

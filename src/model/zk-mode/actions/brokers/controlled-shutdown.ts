@@ -37,7 +37,8 @@ export function controlledShutdownActions(kafka: ZkKafka): Action<ClusterState>[
     effect(draft, { broker }) {
       const stopping = draft.brokers[broker]
       if (stopping) stopping.shutdown = { attempts: attemptsMax, asked: null }
-      if (!waitsForZooKeeper(kafka, draft, broker)) sendControlledShutdown(draft, broker)
+      if (skipsRequest(kafka)) stopCleanly(kafka, draft, broker)
+      else if (!waitsForZooKeeper(kafka, draft, broker)) sendControlledShutdown(draft, broker)
     },
   })
 
@@ -138,3 +139,6 @@ const waitsForZooKeeper = ({ behaviour }: ZkKafka, state: Visible<ClusterState>,
   behaviour.shutdownLookup === "zooKeeper" &&
   (state.brokers[broker]?.shutdown?.attempts ?? 0) > 0 &&
   !canRequest(state, brokerProcess(broker))
+
+/** Wrong: a broker stops while it still leads. */
+const skipsRequest = ({ behaviour }: ZkKafka): boolean => behaviour.shutdownRequest === "skipped"

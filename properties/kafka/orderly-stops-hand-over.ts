@@ -1,0 +1,24 @@
+import { type AlwaysNext, alwaysNext } from "../../src/engine/index.ts"
+import { type KafkaCluster, storedPartitions, upBrokers } from "./stored-partitions.ts"
+
+/** A rolling restart relies on this. After other faults a broker may give up on the controller, so only writes may have come before. */
+export const orderlyStopsHandOver = (budgets: Readonly<Record<string, number | undefined>>): AlwaysNext<KafkaCluster> =>
+  alwaysNext<KafkaCluster>({
+    name: "orderly-stops-hand-over",
+    says: "If nothing else has happened, a broker that shuts down first hands each partition that it leads to another member of the ISR",
+    cites: ["kafka.controlled-shutdown"],
+    broken(before, after) {
+      if (before.brokers === after.brokers) return null
+      const spent = (name: string): number => (budgets[name] ?? 0) - (after.budgets[name] ?? 0)
+      if (spent("controlledShutdowns") !== 1) return null
+      const up = upBrokers(after)
+      const broker = upBrokers(before).find((one) => !up.includes(one))
+      const isOther = (name: string): boolean =>
+        name !== "controlledShutdowns" && name !== "records" && spent(name) !== 0
+      if (broker === undefined || Object.keys(after.budgets).some(isOther)) return null
+      const led = storedPartitions(after).find(
+        ({ leader, isr }) => leader === broker && isr.some((one) => up.includes(one)),
+      )
+      return led === undefined ? null : { partition: led.partition, broker, isr: led.isr }
+    },
+  })

@@ -1,0 +1,32 @@
+import { always, type Where } from "../../src/engine/index.ts"
+import type { Entry } from "../../src/model/broker/index.ts"
+import { copyOf, type KafkaCluster, storedPartitions } from "./stored-partitions.ts"
+
+/** This holds even after records were lost: the refusal of the next batch is how a producer learns of that. */
+export const sequencesHaveNoGaps = always<KafkaCluster>({
+  name: "sequences-have-no-gaps",
+  says: "In the log of a leader, no batch of an idempotent producer skips a sequence number",
+  cites: ["kafka.sequence-gap"],
+  broken(state) {
+    for (const stored of storedPartitions(state))
+      for (const broker of stored.replicas) {
+        const replica = copyOf(state, stored, broker)
+        const gap = replica?.leadership ? gapIn(replica.log) : null
+        if (gap !== null) return { partition: stored.partition, broker, ...gap }
+      }
+    return null
+  },
+})
+
+function gapIn(log: readonly (Entry | null)[]): Where | null {
+  const lastOf = new Map<string, Entry["producer"]>()
+  for (const entry of log) {
+    if (entry?.producer === undefined) continue
+    const { id, epoch, sequence } = entry.producer
+    const last = lastOf.get(id)
+    const expected = last?.epoch === epoch ? last.sequence + 1 : 0
+    if (last !== undefined && sequence > expected) return { record: entry.value, sequence, expected }
+    lastOf.set(id, entry.producer)
+  }
+  return null
+}

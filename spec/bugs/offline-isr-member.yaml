@@ -1,0 +1,61 @@
+id: offline-isr-member
+number: CANDIDATE-63
+system: kraft
+says: >-
+  A replica whose disk is known to have failed joins the ISR, which ends a reassignment and deletes the last working replica.
+also: [KIP-858]
+choice: {}
+mended:
+  kraft.offlineIsrMember: refused
+rules: [kraft.offline-isr-member, kraft.replica-directories, kraft.reassignment]
+model: kraft
+config:
+  kafka:
+    brokers: 2
+    clients: 0
+    topics:
+      orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0 }
+  start: settled
+  inFlight: kept
+  prompt: [clients, control, checkpoints]
+  budgets:
+    controllerFailovers: 0
+    sessionExpiries: 0
+    cuts: 0
+    brokerCrashes: 1
+    diskFailures: 1
+    slowFollowers: 0
+    records: 0
+    topicsCreated: 0
+    topicsDeleted: 0
+    configsAltered: 0
+    preferredElections: 0
+    reassignments: 1
+property: partitions-get-leaders
+length: 5
+affected: from 3.7.0
+fixed: not yet
+matrix:
+  - profiles: [kafka-3.7, kafka-3.8, kafka-3.9, kafka-4.0]
+    because: >-
+      There, the working replica is deleted too. But without eligible leader replicas, broker 2 stays in the ISR and leads after its restart.
+fix: >-
+  None is known. In the model, the controller refuses a new member of the ISR whose log directory is offline.
+story:
+  - >-
+    An administrator moves a partition from broker 1 to broker 2. Broker 2 catches up, but its last fetch is delayed. Then its disk fails, and it reports that to the controller.
+  - >-
+    Broker 1 receives the fetch, and adds broker 2 to the ISR. The controller accepts that, and ends the reassignment. It cannot elect broker 2, and broker 1 deletes its replica.
+  - >-
+    Broker 2 crashes and returns, so it is not eligible. The last known leader is no replica any more, and the partition stays without a leader.
+source:
+  repo: apache/kafka
+  commit: d79bd502ec7fa49335afa422f442af80ed0ab8f6
+  path: metadata/src/main/java/org/apache/kafka/controller/ReplicationControlManager.java
+  lines: [1251, 1387]
+sure: medium
+because: >-
+  Read in the source: ineligibleReplicasForIsr does not look at log directories. It was not tried on real servers.
+real:
+  is: cannot be staged
+  because: "Step 2: FailDisk broker 2, partition orders-0 needs a change to the files of a server."

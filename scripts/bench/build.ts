@@ -1,4 +1,4 @@
-import { copyFileSync, symlinkSync } from "node:fs"
+import { cpSync, symlinkSync } from "node:fs"
 import { join } from "node:path"
 import { packageRoot } from "../../src/spec/package-root.ts"
 import { build } from "./others/checker.ts"
@@ -11,8 +11,13 @@ export function buildOurs(directory: string): string {
   const dist = join(directory, "dist")
   const measured = ["scripts/bench/blind/one.ts", "scripts/bench/judge/yardstick.ts", "scripts/bench/two-phase.ts"]
   build(packageRoot, process.execPath, ["scripts/bundle.js", dist, ...measured])
-  copyFileSync(join(packageRoot, "package.json"), join(directory, "package.json"))
-  for (const folder of ["node_modules", "spec"])
-    symlinkSync(join(packageRoot, folder), join(directory, folder), "junction")
+  linkPackage(directory)
   return dist
+}
+
+/** Gives built code in `directory` its packages and its data. The data is copied, so that it stays as it was at the build. */
+export function linkPackage(directory: string): void {
+  for (const name of ["package.json", "spec", "traces"])
+    cpSync(join(packageRoot, name), join(directory, name), { recursive: true })
+  symlinkSync(join(packageRoot, "node_modules"), join(directory, "node_modules"), "junction")
 }

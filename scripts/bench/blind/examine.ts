@@ -2,6 +2,7 @@ import { systems } from "../../../properties/systems.ts"
 import { movedTo, withoutNeedlessSteps } from "../../../src/search/blame.ts"
 import { withPromptMessages } from "../../../src/search/coarser.ts"
 import { jobListOf } from "../../../src/search/job-list.ts"
+import type { Plan } from "../../../src/search/plan.ts"
 import { resultsOf } from "../../../src/search/schedule.ts"
 import { planOf } from "../../../src/search/search.ts"
 import { newSubjects } from "../../../src/search/subjects.ts"
@@ -11,7 +12,7 @@ import { partAt } from "../../../src/spec/check.ts"
 import { ruleChoices } from "../../../src/spec/choices.ts"
 import { scenarioFile } from "../../../src/spec/find-scenario.ts"
 import { correctionOf } from "../../../src/spec/known-defects.ts"
-import { override, overridesOf } from "../../../src/spec/overrides.ts"
+import { type Override, override, overridesOf, parseOverride } from "../../../src/spec/overrides.ts"
 import { readScenario, systemOf } from "../../../src/spec/scenario.ts"
 
 /** The general scenario of each model. */
@@ -53,14 +54,31 @@ function rulesOf(bug: Bug): Readonly<Record<string, string>> {
   return { ...Object.fromEntries(beside), ...bug.choice }
 }
 
-/** Does the jobs of `check --budget` on one thread, until some steps break a promise that they do not break without the bug. */
-export function examine(bug: Bug, seed: number, secondsMax: number): Examined {
+/** The search of `check --budget` for a bug of the catalogue. */
+export function examineBug(bug: Bug, seed: number, secondsMax: number): Examined {
   const file = scenarioFile((hasTransactions(bug) ? transactionScenarios : generalScenarios)[bug.model] ?? "").path
   const scenario = readScenario(file, systems, { overrides: overridesOf(rulesOf(bug)) })
-  const { system, config } = scenario
-  const knownDefects = scenario.knownDefects.filter(({ id }) => id !== bug.id)
-  const plan = planOf({ ...scenario, knownDefects }, { seed, isEndless: true })
-  const withoutBug = newSubjects({ ...plan, config: override(system, config, correctionOf(bug, system, config)) })
+  const listed = [...scenario.knownDefects, ...(scenario.unexcusedDefects ?? [])]
+  const [knownDefects, unexcusedDefects] = [
+    listed.filter(({ id }) => id !== bug.id),
+    listed.filter(({ id }) => id === bug.id),
+  ]
+  const plan = planOf({ ...scenario, knownDefects, unexcusedDefects }, { seed, isEndless: true })
+  return examine(plan, correctionOf(bug, plan.system, plan.config), secondsMax)
+}
+
+/** The search of `check SCENARIO --set RULE=VALUE`, with default options. */
+export function examineChoice(name: string, set: string, seed: number): Examined {
+  const wrong = parseOverride(set)
+  const plan = planOf(readScenario(scenarioFile(name).path, systems, { overrides: [wrong] }), { seed })
+  const value = ruleChoices(plan.system).find(({ id }) => id === wrong.path.join("."))?.values[0]
+  return examine(plan, [{ ...wrong, value }], Number.POSITIVE_INFINITY)
+}
+
+/** Does the jobs of a plan on one thread, until some steps break a promise that they do not break with the correction. */
+function examine(plan: Plan, correction: readonly Override[], secondsMax: number): Examined {
+  const { system, config, knownDefects } = plan
+  const withoutBug = newSubjects({ ...plan, config: override(system, config, correction) })
   const shouldStop = (): boolean => cpuSeconds() >= secondsMax
   const judging = { subjects: newSubjects(plan), knownDefects, shouldStop }
   const work = newWorker(plan, judging)

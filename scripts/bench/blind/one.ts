@@ -1,13 +1,21 @@
 import { join } from "node:path"
-import { compileQuickly } from "../../../src/cli/process/compiler.ts"
+import { compileForRuns } from "../../../src/cli/process/compiler.ts"
 import { invariant } from "../../../src/errors.ts"
 import { readEntryOf } from "../../../src/spec/bugs.ts"
 import { packageRoot } from "../../../src/spec/package-root.ts"
-import { examine } from "./examine.ts"
+import { type Examined, examineBug, examineChoice } from "./examine.ts"
 
-/** Searches for one bug, in a process of its own so that its CPU time includes the start: `one.js ID SEED SECONDS`. */
-const [id = "", seed, seconds] = process.argv.slice(2)
-const bug = readEntryOf(id, join(packageRoot, "spec/bugs"))
-invariant(typeof bug !== "string" && "document" in bug, `${id} is a bug of the catalogue`)
-compileQuickly()
-process.stdout.write(JSON.stringify(examine(bug, Number(seed), Number(seconds))))
+/**
+ * Searches for one mistake, in a process of its own so that its CPU time includes the start: `one.js BUG SEED SECONDS`, or
+ * `one.js RULE=VALUE SEED SCENARIO`.
+ */
+const [id = "", seed, last = ""] = process.argv.slice(2)
+
+function ofBug(): Examined {
+  const bug = readEntryOf(id, join(packageRoot, "spec/bugs"))
+  invariant(typeof bug !== "string" && "document" in bug, `${id} is a bug of the catalogue`)
+  return examineBug(bug, Number(seed), Number(last))
+}
+
+compileForRuns()
+process.stdout.write(JSON.stringify(id.includes("=") ? examineChoice(last, id, Number(seed)) : ofBug()))

@@ -1,0 +1,31 @@
+import { readdirSync, readFileSync } from "node:fs"
+import { join } from "node:path"
+import { packageRoot } from "../../../src/spec/package-root.ts"
+import { type Mutant, mutantsIn } from "./mutate.ts"
+
+export const modelFolder = join(packageRoot, "src/model")
+
+/** The general scenarios that run the rules of a folder. The first folder that fits counts. */
+const scenariosByFolder: Readonly<Record<string, readonly string[]>> = {
+  "broker/": ["kraft", "default"],
+  "kraft/": ["kraft"],
+  "zk-mode/": ["default"],
+  "zookeeper/": ["ensemble"],
+  "quorum/": ["ensemble"],
+  "transactions/replicated/": ["transactions-kraft"],
+  "transactions/": ["transactions"],
+}
+
+export const scenariosOf = (file: string): readonly string[] =>
+  Object.entries(scenariosByFolder).find(([folder]) => file.startsWith(folder))?.[1] ?? []
+
+/** Tests, the words of stories, the rules of old releases, and the code that configures a model and puts it together. */
+const withoutRules =
+  /\.(test|slow|variants)\.ts$|story|behaviour|config|known-settings|\/(index|model|names|ids|paths|participants|schedule|support|sweep|symmetry)\.ts$|^(broker|kraft|zk-mode)\/requests\.ts$/
+
+/** The mutants of the current rules of all models. Their files are relative to `modelFolder`. */
+export const allMutants = (): readonly Mutant[] =>
+  readdirSync(modelFolder, { recursive: true, encoding: "utf8" })
+    .map((file) => file.replaceAll("\\", "/"))
+    .filter((file) => file.endsWith(".ts") && scenariosOf(file).length > 0 && !withoutRules.test(file))
+    .flatMap((file) => mutantsIn(file, readFileSync(join(modelFolder, file), "utf8")))

@@ -1,0 +1,63 @@
+import { readFileSync } from "node:fs"
+import { parse } from "yaml"
+import type { Mutant } from "./mutate.ts"
+import type { Effect } from "./worker.ts"
+
+/** A mutant, its effect on a check with default options, and whether any search broke a promise with it. */
+export interface Judged {
+  readonly mutant: Mutant
+  readonly effect: Effect
+  readonly isHarmful: boolean
+}
+
+/** By the id of a mutant: why it does no harm. */
+const readHarmless = (): Readonly<Record<string, string>> =>
+  parse(readFileSync(new URL("harmless.yaml", import.meta.url), "utf8"))
+
+const row = (...cells: readonly (string | number)[]): string => `| ${cells.join(" | ")} |`
+const folderOf = ({ mutant }: Judged): string => mutant.file.split("/")[0] ?? ""
+
+function countsOf(name: string, some: readonly Judged[]): string {
+  const count = (effect: Effect): number => some.filter((one) => one.effect === effect).length
+  const harmful = some.filter(({ isHarmful }) => isHarmful).length
+  const share = harmful === 0 ? "" : ` (${Math.round((100 * count("found")) / harmful)} %)`
+  return row(name, some.length, count("crashes"), harmful, `${count("found")}${share}`)
+}
+
+function survivorOf(
+  { mutant: { id, file, says }, effect, isHarmful }: Judged,
+  harmless: ReturnType<typeof readHarmless>,
+): string {
+  const code = (says.length > 80 ? `${says.slice(0, 79)}…` : says).replaceAll("`", "'").replaceAll("|", "\\|")
+  const reason = isHarmful
+    ? `**harmful**, but ${effect}`
+    : harmless[id] === undefined
+      ? effect
+      : `does no harm: ${harmless[id]}`
+  return row(`\`${file}\``, `${code.replace(": ", ": `")}\``, reason)
+}
+
+/** The counts by folder, and each survivor with its reason. */
+export function tablesOf(all: readonly Judged[]): string {
+  const harmless = readHarmless()
+  const survivors = all.filter(({ effect }) => effect !== "found" && effect !== "crashes")
+  return [
+    row("Rules", "Mutants", "Crash the model", "Harmful", "Found with default options"),
+    "|---|--:|--:|--:|--:|",
+    ...[...new Set(all.map(folderOf))].sort().map((folder) =>
+      countsOf(
+        `\`${folder}\``,
+        all.filter((one) => folderOf(one) === folder),
+      ),
+    ),
+    countsOf("All", all),
+    "",
+    `<details><summary>The ${survivors.length} survivors</summary>`,
+    "",
+    row("File", "Mutant", "Reason"),
+    "|---|---|---|",
+    ...survivors.map((one) => survivorOf(one, harmless)).sort(),
+    "",
+    "</details>",
+  ].join("\n")
+}

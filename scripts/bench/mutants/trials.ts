@@ -1,0 +1,109 @@
+import { readdirSync } from "node:fs"
+import { join } from "node:path"
+import { systems } from "../../../properties/systems.ts"
+import { retrace, sample } from "../../../src/engine/index.ts"
+import { movedTo } from "../../../src/search/blame.ts"
+import { jobListOf } from "../../../src/search/job-list.ts"
+import { planOf } from "../../../src/search/search.ts"
+import { newSubjects } from "../../../src/search/subjects.ts"
+import { newWorker } from "../../../src/search/work.ts"
+import { readOpenBugs } from "../../../src/spec/bugs.ts"
+import { partAt } from "../../../src/spec/check.ts"
+import { ruleChoicesIn } from "../../../src/spec/choices.ts"
+import { scenarioFile } from "../../../src/spec/find-scenario.ts"
+import { correctionOf } from "../../../src/spec/known-defects.ts"
+import { override, overridesOf } from "../../../src/spec/overrides.ts"
+import { packageRoot } from "../../../src/spec/package-root.ts"
+import { readScenario } from "../../../src/spec/scenario.ts"
+import { propertiesByName } from "../../../src/spec/system.ts"
+import { readTrace, type Trace } from "../../../src/trace/read.ts"
+
+/** What one trial has shown. */
+export interface Tried {
+  /** The same for trials that visited the same states. */
+  readonly digest: string
+  /** The known defects that it met. */
+  readonly met: readonly string[]
+  /** The broken promise, and a function that says whether the same steps break it with the rules as they are then. */
+  readonly broken?: { readonly property: string; isBrokenAgain(): boolean } | undefined
+}
+
+/** A search as a list of trials. Each builds its own models, so it depends on others only through the defects that they met. */
+export interface Trials {
+  readonly length: number
+  correctedIn(number: number, metIn: ReadonlyMap<string, number>): readonly string[]
+  run(number: number, corrected: readonly string[]): Tried
+}
+
+const shouldStop = (): boolean => false
+
+const digestOf = (states: readonly (BigUint64Array | null)[]): bigint =>
+  states.reduce((all, some) => some?.reduce((sum, hash) => sum ^ hash, all) ?? all, 0n)
+
+/** The jobs of `check NAME --seed SEED`. */
+export function trialsOfCheck(name: string, seed: number): Trials {
+  const plan = planOf(readScenario(scenarioFile(name).path, systems), { seed })
+  const { length, correctedIn } = jobListOf(plan)
+  let subjects = newSubjects(plan)
+  const work = newWorker(plan, { subjects: (...all) => subjects(...all), knownDefects: plan.knownDefects, shouldStop })
+
+  function run(number: number, corrected: readonly string[]): Tried {
+    subjects = newSubjects(plan)
+    const { tally, states } = work({ number, corrected })
+    const { broken, cells, met, healed } = tally
+    return {
+      digest: `${digestOf(states)} ${healed.steps} ${cells[0]?.states}`,
+      met: Object.keys(met),
+      broken:
+        broken === null
+          ? undefined
+          : {
+              property: broken.violation.property,
+              isBrokenAgain: () => movedTo(newSubjects(plan), broken, {}) !== undefined,
+            },
+    }
+  }
+  return { length, correctedIn, run }
+}
+
+/** Each stored trace has a scenario that was tuned for one rule. A trial follows the trace with the right rules, and makes some runs. */
+export function trialsOfTraces(): Trials {
+  const folder = join(packageRoot, "traces")
+  const files = readdirSync(folder, { recursive: true, encoding: "utf8" })
+    .filter((file) => file.endsWith(".yaml") && !file.includes("published"))
+    .sort()
+  const defects = readOpenBugs(join(packageRoot, "spec/bugs"))
+  const traces: Trace[] = []
+
+  function withRightRules({ system, config }: Trace): unknown {
+    const current = ruleChoicesIn(system, config)
+      .filter(({ path, labels }) => ["older", "wrong"].includes(labels?.[String(partAt(config, path))] ?? ""))
+      .map(({ id, values: [first = ""] }) => [id, first])
+    const released = override(system, config, overridesOf(Object.fromEntries(current)))
+    return override(
+      system,
+      released,
+      defects.flatMap((bug) => correctionOf(bug, system, released)),
+    )
+  }
+
+  function run(number: number): Tried {
+    const trace = traces[number] ?? readTrace(join(folder, files[number] as string), systems)
+    traces[number] = trace
+    const { system, data } = trace
+    const config = withRightRules(trace)
+    const model = system.model(config)
+    const promises = () => propertiesByName(system, config).filter(({ kind }) => kind !== "sometimes")
+    const runs = sample(model, system.properties(config), { seed: 1, from: 0, to: 8, strategy: "events", shouldStop })
+    const violation = retrace(model, promises(), { property: data.property, steps: data.steps }) ?? runs.violation
+    return {
+      digest: String(digestOf([runs.tally.states])),
+      met: [],
+      broken: violation && {
+        property: violation.property,
+        isBrokenAgain: () => retrace(system.model(config), promises(), violation) !== undefined,
+      },
+    }
+  }
+  return { length: files.length, correctedIn: () => [], run }
+}

@@ -89,6 +89,13 @@ export const serverWrongModels: readonly WrongModel[] = [
     set: { "zookeeper.epochAcknowledgements": "none" },
   },
   {
+    property: "acknowledged-epochs-are-stored",
+    system: "zookeeper",
+    wrong: "a follower stores its epoch only when it starts to serve (ZOOKEEPER-1282)",
+    config: elected({ serverCrashes: 1 }),
+    set: { "zookeeper.newLeaderEpoch": "atUpToDate" },
+  },
+  {
     property: "proposed-epochs-are-new",
     system: "zookeeper",
     wrong: "a leader whose own epoch is the largest proposes the epoch of a learner again",

@@ -1,4 +1,4 @@
-import { alwaysNext, type Where } from "../../src/engine/property.ts"
+import { always, alwaysNext, type Where } from "../../src/engine/property.ts"
 import { linkName } from "../../src/model/network/state.ts"
 import { areEnough, serverProcess, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
 
@@ -41,6 +41,21 @@ export const epochsBeginWithAMajority = alwaysNext<ZooKeeperState>({
       if (is.proposedEpoch !== was.proposedEpoch && !areEnough(after.servers, "majority", isConnected))
         return { leader }
       if (is.phase === "synchronisation" && !areEnough(after.servers, "majority", hasPromised)) return { leader }
+    }
+    return null
+  },
+})
+
+/** The next election compares current epochs first. With its old one, the server could lose to a history that its leader has replaced. */
+export const acknowledgedEpochsAreStored = always<ZooKeeperState>({
+  name: "acknowledged-epochs-are-stored",
+  says: "A server acknowledges a new leader only after it has stored that epoch as its current one",
+  cites: ["zookeeper.epoch-durable"],
+  broken({ peers, servers }) {
+    for (const server of Object.keys(peers).map(Number)) {
+      if (peers[server]?.synchronisation?.newLeader?.length !== 0) continue
+      const { acceptedEpoch: epoch, currentEpoch: before } = servers[server] ?? {}
+      if (epoch !== before) return { server, epoch, before }
     }
     return null
   },

@@ -3,7 +3,7 @@ import type { ZooKeeperBehaviour, ZooKeeperState } from "../../src/model/zookeep
 import { acknowledgedWritesSurvive } from "./acknowledged-writes-survive.ts"
 import { appliedTransactionsAreLogged } from "./applied-transactions-are-logged.ts"
 import { clientsNeverGoBack } from "./clients-never-go-back.ts"
-import { epochsArePromisedOnce, epochsBeginWithAMajority } from "./discovery.ts"
+import { acknowledgedEpochsAreStored, epochsArePromisedOnce, epochsBeginWithAMajority } from "./discovery.ts"
 import { ephemeralsHaveASession } from "./ephemerals-have-a-session.ts"
 import { followersHaveTheirLeadersHistory } from "./followers-have-their-leaders-history.ts"
 import { followersServeWhatIsDecided } from "./followers-serve-what-is-decided.ts"
@@ -64,7 +64,7 @@ export const zooKeeperPropertiesOf = ({
   grain,
 }: Pick<ZooKeeperBehaviour, "grain">): readonly Property<ZooKeeperState>[] => [
   ...zooKeeperProperties,
-  ...(grain === "atomic" ? [] : [epochsArePromisedOnce, epochsBeginWithAMajority]),
+  ...(grain === "atomic" ? [] : [epochsArePromisedOnce, epochsBeginWithAMajority, acknowledgedEpochsAreStored]),
   ...(grain === "server" ? serverGoals : grain === "zab" ? zabGoals : []),
 ]
 

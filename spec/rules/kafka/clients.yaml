@@ -268,8 +268,8 @@
   says: >-
     The first batch of a log may have any sequence number.
   details: >-
-    Under `fromZero`, a log that never had a record refuses every number except 0. That is the fix of apache/kafka#23234.
-    It does not help a new producer in a log that has records of others.
+    Under `fromZero`, a log that never had a record refuses every number except 0.
+    That does not help a new producer in a log that has records of others.
   source:
     repo: apache/kafka
     commit: 1eb7644349cb07139d6a3c1ad1986979647cac99

@@ -48,6 +48,8 @@ const byPromise: Readonly<Record<string, Sentence>> = {
     where.learner === undefined
       ? `${server} proposes or begins its epoch without a majority`
       : `${server} counts the promise of ${called} ${where.learner}, which has a longer history`,
+  "acknowledged-epochs-are-stored": ({ server, where }) =>
+    `${server} acknowledges the leader of epoch ${where.epoch}, but its current epoch is still ${where.before}`,
   "proposed-epochs-are-new": ({ server, where, called }) =>
     `${server} proposes epoch ${where.epoch}, which is not new to ${called} ${where.learner}`,
   "leaders-are-joined-when-heard": ({ server, where, called }) =>

@@ -1,0 +1,86 @@
+# Broken: A server acknowledges a new leader only after it has stored that epoch as its current one. Wrong here: a follower stores its epoch only when it starts to serve (ZOOKEEPER-1282)
+# by 7 steps.
+# See it happen: quorate replay traces/zookeeper/acknowledged-epochs-are-stored.yaml
+
+property: acknowledged-epochs-are-stored
+says: "A server acknowledges a new leader only after it has stored that epoch as its current one. Wrong here: a follower stores its epoch only when it starts to serve (ZOOKEEPER-1282)"
+model: zookeeper
+baseline: defaults-2026
+config:
+  clients: 0
+  zookeeper: { grain: server, election: oracleWithEpoch, lateAnswers: dropped, newLeaderEpoch: atUpToDate,
+    newLeaderSteps: atOnce, snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten,
+    bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  budgets: { writes: 0 }
+found: { by: random, seed: 1, path: "0:0:0", runs: 18, steps: 100, shrunkFrom: 10, shortest: true }
+where: { server: 1, epoch: 2, before: 1 }
+steps:
+  - action: CrashServer # 1
+    choice: { server: 3 }
+    changes:
+      servers.3.up: true → false
+      servers.3.role: leading → looking
+      servers.3.tree.nodes./.pzxid: 1000002 → 0
+      servers.3.tree.nodes./.creates: 2 → 0
+      servers.3.tree.nodes./shared: "{data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000… → absent"
+      servers.3.tree.nodes./nodes: "{data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000… → absent"
+      servers.3.lastProcessed: 1000002 → 0
+      peers.{1,2}.connection: open → lost
+      peers.3.state: leading → looking
+      peers.3.phase: broadcast → election
+      peers.3.election.round: 1 → 0
+      peers.3.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
+      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
+      peers.3.proposedEpoch: 1 → none
+      peers.3.lastProposed: 1000002 → 0
+      peers.3.lastCommitted: 1000000 → 0
+      budgets.serverCrashes: 1 → 0
+  - action: LearnerLeaves # 2
+    choice: { server: 1 }
+    changes:
+      servers.1.role: following → looking
+      servers.1.leader: 3 → none
+      peers.1.state: following → looking
+      peers.1.phase: broadcast → election
+      peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.1.leader: 3 → none
+      peers.1.connection: lost → none
+  - action: LearnerLeaves # 3
+    choice: { server: 2 }
+    changes:
+      servers.2.role: following → looking
+      servers.2.leader: 3 → none
+      peers.2.state: following → looking
+      peers.2.phase: broadcast → election
+      peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.2.leader: 3 → none
+      peers.2.connection: lost → none
+  - action: ElectZooKeeperLeader # 4
+    choice: { leader: 2, voters: [ 1, 2 ] }
+    changes:
+      servers.{1,2}.acceptedEpoch: 1 → 2
+      servers.2.currentEpoch: 1 → 2
+      peers.1.state: looking → following
+      peers.{1,2}.phase: election → synchronisation
+      peers.1.leader: none → 2
+      peers.1.connection: none → open
+      peers.2.state: looking → leading
+      peers.2.learners.1: "absent → {phase: promised, acceptedEpoch: 1, lastZxid: 1000002, hasPromised: t…"
+      peers.2.proposedEpoch: none → 2
+  - action: SynchroniseLearner # 5
+    choice: { leader: 2, learner: 1 }
+    changes:
+      peers.2.learners.1.phase: promised → synchronising
+      quorumChannels.zk2>zk1: "+ {kind: DIFF, zxid: 1000002}  + {kind: NEWLEADER, epoch: 2}"
+  - action: HandleSynchronisation # 6
+    choice: { server: 1 }
+    changes:
+      peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
+      quorumChannels.zk2>zk1: "− {kind: DIFF, zxid: 1000002}"
+  - action: HandleNewLeader # 7
+    choice: { server: 1 }
+    changes:
+      peers.1.synchronisation.newLeader: none → []
+      quorumChannels.zk1>zk2: "[] → [{kind: ACK, zxid: 2000000}]"
+      quorumChannels.zk2>zk1: "[{kind: NEWLEADER, epoch: 2}] → []"

@@ -76,9 +76,10 @@ export const resignedLeadersAreForgotten = alwaysNext<KraftCluster>({
     if (action !== "RequestVote") return null
     const { from, to } = choice as { readonly from: number; readonly to: number }
     const [asking, asked] = [before.quorum[from], before.quorum[to]]
-    const isRefused = after.quorum[from]?.refusals.includes(to) === true && asking?.refusals.includes(to) !== true
+    if (asking?.role !== "prospective") return null
+    const isRefused = after.quorum[from]?.refusals.includes(to) === true && !asking.refusals.includes(to)
     const { leader = null, epoch } = asked ?? {}
-    const knowsIt = leader !== null && before.quorum[leader]?.told.includes(to) === true && epoch === asking?.epoch
+    const knowsIt = leader !== null && before.quorum[leader]?.told.includes(to) === true && epoch === asking.epoch
     const isAsGoodAsMine = isAsGood(lastOf(before, from), lastOf(before, to))
     return isRefused && knowsIt && isAsGoodAsMine ? { from, to, leader } : null
   },

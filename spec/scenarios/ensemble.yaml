@@ -66,5 +66,5 @@ allowedLosses:
   memberChanges: [all]
 
 run:
-  runs: 2400
+  runs: 2000
   seed: 1

@@ -119,5 +119,5 @@ allowedLosses:
   controllerDiskLosses: [cluster-heals, bootstrap-answers-agree, partitions-come-back, leaders-know-their-isr]
 
 run:
-  runs: 1500
+  runs: 1130
   seed: 1

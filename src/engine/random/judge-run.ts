@@ -1,6 +1,6 @@
 import { QuorateError } from "../../errors.ts"
 import { firstUnsafe } from "../first-unsafe.ts"
-import { heal } from "../healing.ts"
+import { type Ending, type Healed, heal } from "../healing.ts"
 import { type Broken, judgeEndings } from "../judge.ts"
 import type { Step } from "../model.ts"
 import { replay } from "../replay.ts"
@@ -31,11 +31,14 @@ export function judgeRun<S extends object>(setup: RunSetup<S>, steps: readonly S
   const last = states.at(-1) as S
   if (judge.deadlock !== undefined && judge.isStuck(enabledSteps(model, last), last))
     return upTo(steps.length, { property: judge.deadlock.name, where: {} })
+  const healings = new Map<Ending, Healed<S>>()
   for (const ending of judge.endings) {
-    const violation = firstUnsafe(model, judge, [...steps, ...heal(model, last, healingStepsMax, ending).steps])
+    const healed = heal(model, last, healingStepsMax, ending)
+    healings.set(ending, healed)
+    const violation = firstUnsafe(model, judge, [...steps, ...healed.steps])
     if (violation !== undefined) return { steps: violation.steps, violation }
   }
-  const found = judgeEndings(judge, (ending) => heal(model, last, healingStepsMax, ending))
+  const found = judgeEndings(judge, (ending) => healings.get(ending) as Healed<S>)
   if (found === null) return { steps }
   return { steps, violation: confirmRun(setup, steps, { shortest: null, healed: found.healed }, found.broken.property) }
 }

@@ -1,15 +1,22 @@
 import { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
+import type { ClusterPlan } from "../../src/servers/kafka-settings.ts"
 import type { KafkaRelease } from "../../src/servers/releases.ts"
 import type { Settings } from "../../src/servers/server-processes.ts"
 
 /** Real Kafka with its usual time limits, to pass `quorate test`. 3.9.1 runs with ZooKeeper. */
-export function startHealthyKafka(release: KafkaRelease, size: 1 | 3, settings: Settings = {}): Promise<KafkaCluster> {
+export function startHealthyKafka(
+  release: KafkaRelease,
+  size: 1 | 3,
+  settings: Settings = {},
+  more: Partial<ClusterPlan> = {},
+): Promise<KafkaCluster> {
   const brokers = size === 1 ? [1] : [1, 2, 3]
   const inSync = Math.min(size, 2)
   return KafkaCluster.start({
     release,
     brokers,
     controllers: release === "kafka-3.9.1" ? [] : [1],
+    ...more,
     settings: {
       "default.replication.factor": size,
       "min.insync.replicas": inSync,

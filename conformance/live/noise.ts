@@ -18,6 +18,7 @@ function oddValues({ type, isNullable }: Field<unknown>, value: unknown): readon
     int32: large,
     uint32: [0],
     int64: [...large, 2 ** 62],
+    float64: [0, Number.NaN],
     bigint: [-1n, 0n, 2n ** 63n - 1n],
     bool: [!value],
     uuid: ["0".repeat(32), "f".repeat(32)],

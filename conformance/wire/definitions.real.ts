@@ -57,8 +57,8 @@ function ours(fields: Fields, version: number): readonly unknown[] {
 /** Of all other APIs, each version is described. */
 const inPart = ["AddPartitionsToTxn", "ElectLeaders", "AlterPartitionReassignments"]
 
-describe.each(["kafka-3.9.1", "kafka-4.4.0"] as const)("the schemas of %s", (release) => {
-  const folder = join(jarsOf(release).folder, "common/message")
+describe.each(["kafka-3.9.1", "kafka-4.4.0"] as const)("the schemas of %s", async (release) => {
+  const folder = join((await jarsOf(release)).folder, "common/message")
   const read = (name: string): Schema =>
     JSON.parse(readFileSync(join(folder, `${name}.json`), "utf8").replaceAll(/^\s*\/\/.*$/gm, ""))
 

@@ -9,9 +9,9 @@ export interface RuleResult extends Rule {
 
 export interface FeatureResult {
   readonly name: string
-  /** `not checked`: no answer was compared with any of its rules. */
+  /** `not checked`: no answer was compared with any of its guarantees, or a setting or a right stands in the way of one. */
   readonly status: "passed" | "diverges" | "not offered" | "not checked"
-  /** What the server lacks, or why nothing was checked. */
+  /** What the server lacks, or what stands in the way. */
   readonly reason?: string
   readonly rules: readonly RuleResult[]
 }

@@ -17,6 +17,28 @@ export class NoAnswer extends Error {
 /** The server has no version of an API that can carry this request. The rest of the command is left out. */
 export class NotOffered extends Error {}
 
+/** A setting, a limit or a missing right stands in the way of a request, so its answer says nothing about the server. */
+export class Hindered extends Error {
+  /** The request has changed nothing, so the run can go on with its next command. */
+  readonly isHarmless: boolean
+  /** The server does not show the setting. The answer may be wrong after all. */
+  readonly isGuess: boolean
+
+  constructor(reason: string, { isHarmless = false, isGuess = false } = {}) {
+    super(reason)
+    this.isHarmless = isHarmless
+    this.isGuess = isGuess
+  }
+}
+
+/** An answer that breaks a rule. */
+export interface Breach {
+  readonly rule: string
+  readonly answer: Fields
+  /** It might have become right with more time. */
+  readonly mayLag: boolean
+}
+
 /** The test ends before a request has its answer, so there is nothing to judge. */
 export class Stopped extends Error {}
 
@@ -33,6 +55,8 @@ export interface Reply {
 export interface Client {
   /** Sends a request of the model. */
   send(f: string, request: Fields, age: number): Promise<Reply>
+  /** The setting, if any, under which a correct server gives this answer. */
+  excuse?(breach: Breach): Hindered | undefined
   /** Removes what the run has created, as far as it can. Never throws. */
   close(): Promise<void>
 }
@@ -42,6 +66,12 @@ export interface Server<Offer = unknown> {
   /** "3 brokers" */
   readonly about: string
   readonly offer: Offer
+  /** The setting or the right that keeps the test from a whole feature. */
+  bars?(feature: string): string | undefined
+  /** The same for a feature that the clients of the second phase would use. */
+  barsTogether?(feature: string): string | undefined
+  /** How the test has adapted to the server. */
+  notes?(): readonly string[]
   /** Once `isOver`, a client that waits for the server may throw `Stopped`. It avoids the API versions in `without`. */
   newClient(isOver: () => boolean, without: readonly string[]): Client
   /** The clients of the second phase. */
@@ -67,4 +97,5 @@ export interface Reach {
   readonly access: Access
   readonly allowAdvertised: boolean
   readonly allowShared: boolean
+  readonly shouldStop?: () => boolean
 }

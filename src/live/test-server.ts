@@ -37,6 +37,7 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
       access,
       allowAdvertised: options.allowAdvertised === true,
       allowShared: options.allowShared === true,
+      shouldStop,
     },
     chroot,
   )
@@ -44,7 +45,9 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
   const search = new Search(
     { model, server },
     {
-      features: model.features.filter(({ name, lacks }) => wanted.includes(name) && !lacks?.(server.offer)),
+      features: model.features.filter(
+        ({ name, lacks }) => wanted.includes(name) && !lacks?.(server.offer) && !server.bars?.(name),
+      ),
       seed,
       runs: options.runs ?? (options.budget === undefined ? defaults.runs : Number.POSITIVE_INFINITY),
       budget: (options.budget ?? ((options.runs ?? replay) ? Number.POSITIVE_INFINITY : defaults.budget)) * 1000,
@@ -71,7 +74,7 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
     await (replay === undefined ? search.explore() : search.replay(replay))
     phase = "together"
     const stop = search.stoppedBy && { stoppedBy: search.stoppedBy }
-    results = await together.run(server, { ...stop, ...resultsOf(strictRowsOf(system), server.offer, search, known) })
+    results = await together.run(server, { ...stop, ...resultsOf(strictRowsOf(system), server, search, known) })
   } finally {
     phase = "cleanup"
     leftovers = await server.close()
@@ -83,7 +86,7 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
     system,
     url,
     server: server.about,
-    verdict: verdictOf(results, replay === undefined ? wanted : [], together.isUndecided),
+    verdict: verdictOf(results, replay === undefined ? wanted : [], together.isUndecided || search.hindered.size > 0),
     seed,
     runs: tally.runs,
     requests: tally.requests + together.requests,
@@ -91,10 +94,11 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
     ...results,
     versions: server.versions(),
     notSeen: (replay?.map(({ id }) => id) ?? known).filter(
-      (id) => !search.skipped.includes(id) && !results.divergences.some((one) => one.id === id),
+      (id) =>
+        !search.skipped.includes(id) && !search.hindered.has(id) && !results.divergences.some((one) => one.id === id),
     ),
     leftovers,
-    notes: [...notes, ...notesOn(search, replay !== undefined), ...together.notes],
+    notes: [...notes, ...(server.notes?.() ?? []), ...notesOn(search, replay !== undefined), ...together.notes],
   }
 }
 

@@ -32,6 +32,11 @@ const numbers = {
     write: (b: Buffer, value: number) => b.writeBigInt64BE(BigInt(value)),
     read: (b: Buffer, at: number) => Number(b.readBigInt64BE(at)),
   },
+  float64: {
+    size: 8,
+    write: (b: Buffer, value: number) => b.writeDoubleBE(value),
+    read: (b: Buffer, at: number) => b.readDoubleBE(at),
+  },
 } as const
 
 export type NumberType = keyof typeof numbers

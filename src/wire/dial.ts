@@ -66,7 +66,10 @@ const networkReasons: Readonly<Record<string, string>> = {
 }
 
 function networkTrouble({ code = "", message }: NodeJS.ErrnoException): Trouble {
-  return new Trouble("unreachable", networkReasons[code] ?? `the connection failed (${code || message})`)
+  return new Trouble(
+    ["EPIPE", "ECONNRESET"].includes(code) ? "closedByServer" : "unreachable",
+    networkReasons[code] ?? `the connection failed (${code || message})`,
+  )
 }
 
 /** With TLS 1.3, a server refuses a client only after the handshake. So these errors can come later too. */

@@ -7,7 +7,7 @@ import type { Rule } from "../model/rule.ts"
 import { allowedText, answerText, printable } from "../model/text.ts"
 import type { SavedCase } from "../options.ts"
 import type { Line } from "../report.ts"
-import { type Client, NoAnswer, NotOffered, type Reply, type Server, Stopped } from "../server.ts"
+import { type Client, Hindered, NoAnswer, NotOffered, type Reply, type Server, Stopped } from "../server.ts"
 
 const answered = protocolRules["requests-are-answered"]
 
@@ -34,6 +34,8 @@ export interface Watcher {
   onCheck?(rule: Rule, isKept: boolean): void
   /** `via` is an API with its version. */
   onMessage?(via: string, isAnswered: boolean): void
+  /** These rules could not be checked. */
+  onHindrance?(hindrance: Hindered, rules: readonly Rule[]): void
   /** A call has sent requests. */
   onCall?(call: Call, endedRun: boolean): void
 }
@@ -85,7 +87,7 @@ class Run {
       this.#calls.push(call)
       const steps = commands.get(call.command)?.play(state, call)
       if (steps !== undefined) await this.#follow(steps, call.age)
-      if (this.#lines.length > before) this.#watcher.onCall?.(call, this.#isSpoiled)
+      if (this.#lines.length > before || this.#isSpoiled) this.#watcher.onCall?.(call, this.#isSpoiled)
     }
     return this.#findings
   }
@@ -108,6 +110,7 @@ class Run {
   async #exchange(exchange: Exchange, age: number): Promise<Fields | undefined> {
     try {
       const { answer, via, checks, surplus = [] } = await this.#settled(exchange, age)
+      if (this.#isExcused(exchange, answer, checks)) return undefined
       const lineAbout = (check?: Check): Line => ({
         request: printable(exchange.says),
         answer: answerText(exchange, answer, check?.expectation),
@@ -130,6 +133,11 @@ class Run {
       return answer
     } catch (error) {
       if (error instanceof NoAnswer) this.#unanswered(exchange, error)
+      else if (error instanceof Hindered)
+        this.#hindered(
+          error,
+          exchange.expect.map(([rule]) => rule),
+        )
       else if (!(error instanceof NotOffered || error instanceof Stopped)) throw error
       return undefined
     }
@@ -150,6 +158,19 @@ class Run {
       if (this.#isOver()) throw new Stopped()
       await sleep(pause)
     }
+  }
+
+  #isExcused(exchange: Exchange, answer: Fields, checks: readonly Check[]): boolean {
+    const [rule] = checks.find(({ isKept }) => !isKept)?.expectation ?? []
+    const excuse = rule && this.#client.excuse?.({ rule: rule.name, answer, mayLag: mayLagIn(exchange, rule) })
+    if (rule === undefined || excuse === undefined) return false
+    this.#hindered(excuse, [rule])
+    return true
+  }
+
+  #hindered(hindrance: Hindered, rules: readonly Rule[]): void {
+    this.#watcher.onHindrance?.(hindrance, rules)
+    this.#isSpoiled = !hindrance.isHarmless
   }
 
   #checkEnd({ request }: Line, via: string, bytes: number): void {

@@ -1,13 +1,16 @@
+import { counted } from "../../trace/text.ts"
 import type { Feature } from "../model/feature.ts"
-import type { Divergence, FeatureResult, TestReport } from "../report.ts"
+import type { Divergence, FeatureResult, RuleResult, TestReport } from "../report.ts"
+import type { Server } from "../server.ts"
 import type { Search } from "./search.ts"
+import type { Hindrance } from "./tally.ts"
 
 type Row = Pick<Feature<unknown, unknown>, "name" | "rules" | "lacks">
 
 /** The rows of the report, and the divergences in their order. */
 export function resultsOf(
   rows: readonly Row[],
-  offer: unknown,
+  server: Pick<Server, "offer" | "bars">,
   { tally, findings }: Search,
   known: readonly string[],
 ): Pick<TestReport, "features" | "divergences"> {
@@ -25,21 +28,45 @@ export function resultsOf(
   )
   const features = rows.map(({ name, rules: all, lacks }): FeatureResult => {
     const rules = Object.values(all).map((rule) => tally.resultOf(rule))
-    const reason = lacks?.(offer)
+    const reason = lacks?.(server.offer)
     if (divergences.some(({ feature }) => feature === name)) return { name, status: "diverges", rules }
     if ([...findings.values()].some(({ unchecked }) => unchecked !== undefined && unchecked.name in all))
       return { name, status: "diverges", reason: "a request got no answer", rules }
     if (reason !== undefined) return { name, status: "not offered", reason, rules }
-    return { name, status: rules.some(({ checks }) => checks > 0) ? "passed" : "not checked", rules }
+    const obstacle = server.bars?.(name) ?? obstacleTo(rules, [...tally.hindrances.values()])
+    if (obstacle !== undefined) return { name, status: "not checked", reason: obstacle, rules }
+    return { name, status: weightiest(rules).some(({ checks }) => checks > 0) ? "passed" : "not checked", rules }
   })
   return { features, divergences }
 }
 
+/** Conventions alone do not show that a feature works, unless it has nothing else. */
+function weightiest(rules: readonly RuleResult[]): readonly RuleResult[] {
+  const guarantees = rules.filter(({ kind }) => kind === "guarantee")
+  return guarantees.length > 0 ? guarantees : rules
+}
+
+/** The hindrance that leaves a guarantee open, or that has ended the runs before they reached half of the guarantees. */
+function obstacleTo(all: readonly RuleResult[], hindrances: readonly Hindrance[]): string | undefined {
+  const rules = weightiest(all)
+  const isThin = 2 * rules.filter(({ checks }) => checks > 0).length < rules.length
+  return hindrances.find((one) =>
+    rules.some(({ name, checks }) => one.rules.has(name) && (checks === 0 || one.isGuess || isThin)),
+  )?.reason
+}
+
 /** What a reader must know about the runs. Saved cases run as they are, so a replay shrinks nothing. */
-export function notesOn({ tally, findings, suspects, skipped }: Search, isReplay: boolean): readonly string[] {
+export function notesOn(
+  { tally, findings, suspects, skipped, hindered }: Search,
+  isReplay: boolean,
+): readonly string[] {
   const long = [...findings.values()].filter(({ isShrunk }) => !isReplay && isShrunk !== true).map(({ id }) => id)
   const open = [...new Set(suspects)].map((request) => `"${request}"`)
   return [
+    ...[...tally.hindrances.values()].map(
+      ({ requests, reason }) => `Left out ${counted(requests, "request")}: ${reason}`,
+    ),
+    hindered.size > 0 && `So these cases did not run in full: ${[...hindered].join(", ")}`,
     skipped.length > 0 && `Not run, because the server does not offer a feature that they need: ${skipped.join(", ")}`,
     tally.deadVersions.length > 0 && `Later runs avoided versions that got no answer: ${tally.deadVersions.join(", ")}`,
     tally.spoilers.length > 0 && `Later runs left out commands that ended most runs: ${tally.spoilers.join(", ")}`,

@@ -15,7 +15,7 @@ const requestsOf = (search: Search, id: string) => search.findings.get(id)?.line
 test("a right server passes, each rule is counted, and each run cleans up", async () => {
   const server = counterServer()
   const search = await explore(server)
-  const results = resultsOf(counters.features, undefined, search, [])
+  const results = resultsOf(counters.features, { offer: undefined }, search, [])
   expect([search.tally.runs, server.open.size, verdictOf(results, ["counters"], false)]).toEqual([40, 0, "passed"])
   const counts = results.features.flatMap(({ rules }) => rules.map(({ checks }) => checks))
   expect(counts.reduce((a, b) => a + b)).toBe(search.tally.requests)
@@ -48,7 +48,7 @@ test.each([1, 2, 3, 4])(
 test("a write that always goes wrong is left out, and hides no read", async () => {
   const search = await explore(counterServer((f, value) => (f === "peek" ? value : value + 1)))
   expect([[...search.findings.keys()].sort(), search.tally.spoilers]).toEqual([["adds", "reads"], ["add"]])
-  const results = (known: string[]) => resultsOf(counters.features, undefined, search, known)
+  const results = (known: string[]) => resultsOf(counters.features, { offer: undefined }, search, known)
   expect([["adds"], ["adds", "reads"]].map((known) => verdictOf(results(known), [], false))).toEqual([
     "violated",
     "passed",
@@ -92,14 +92,14 @@ test("a server that dies is one finding, and ends the test", async () => {
   expect(notesOn(search, false).join()).toMatch(
     /Not shrunk.*requests-are-answered.*may have stopped the server.*"add \d to/,
   )
-  expect(resultsOf(counters.features, undefined, search, []).features[0]?.status).toBe("diverges")
+  expect(resultsOf(counters.features, { offer: undefined }, search, []).features[0]?.status).toBe("diverges")
 })
 
 test("an interrupt leaves the verdict open, and nothing behind", async () => {
   let requests = 0
   const server = counterServer((_, value) => ++requests && value)
   const search = await explore(server, { shouldStop: () => requests > 30 })
-  const results = { ...resultsOf(counters.features, undefined, search, []), stoppedBy: "interrupt" as const }
+  const results = { ...resultsOf(counters.features, { offer: undefined }, search, []), stoppedBy: "interrupt" as const }
   expect([search.stoppedBy, server.open.size, verdictOf(results, [], false)]).toEqual(["interrupt", 0, "undecided"])
   expect(requests).toBeLessThan(40)
 })
@@ -114,6 +114,6 @@ test("a bug of ours is thrown after all runs have cleaned up", async () => {
 })
 
 test("a feature that no run has checked gives no pass", async () => {
-  const results = resultsOf(counters.features, undefined, await explore(undefined, { runs: 0 }), [])
+  const results = resultsOf(counters.features, { offer: undefined }, await explore(undefined, { runs: 0 }), [])
   expect([results.features[0]?.status, verdictOf(results, ["counters"], false)]).toEqual(["not checked", "unreached"])
 })

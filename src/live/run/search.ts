@@ -31,6 +31,8 @@ export class Search {
   readonly suspects: string[] = []
   /** The ids of saved cases that need a feature which the server does not offer. */
   readonly skipped: string[] = []
+  /** The ids of saved cases that a setting or a right kept from running to their end. */
+  readonly hindered = new Set<string>()
   stoppedBy: TestReport["stoppedBy"]
   readonly #target: Target
   readonly #plan: Plan
@@ -83,9 +85,11 @@ export class Search {
     await Promise.all(Array.from({ length: this.#plan.parallel }, guarded))
     await Promise.all(more)
     if (this.#errors.length > 0) throw this.#errors[0]
+    // A server that has died can look like one that limits connections.
+    if (this.tally.hindrances.size > 0 && !(await this.#target.server.isAlive())) this.stoppedBy = "server"
   }
 
-  async #run(next: Case): Promise<void> {
+  async #run(next: Case & { readonly id?: string }): Promise<void> {
     const { tally } = this
     const findings = await play(this.#target, next, {
       patience: (rule) => (this.findings.has(rule) ? briefly : this.#plan.patience),
@@ -95,6 +99,10 @@ export class Search {
       },
       onCheck: (rule, isKept) => tally.check(rule, isKept),
       onMessage: (via, isAnswered) => tally.message(via, isAnswered),
+      onHindrance: (hindrance, rules) => {
+        tally.hinder(hindrance, rules)
+        if (next.id !== undefined) this.hindered.add(next.id)
+      },
       onCall: (call, endedRun) => tally.call(call, endedRun),
     })
     tally.runs += 1

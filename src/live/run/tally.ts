@@ -1,6 +1,8 @@
+import { cached } from "../../collections.ts"
 import type { Call } from "../model/feature.ts"
 import type { Rule } from "../model/rule.ts"
 import type { RuleResult } from "../report.ts"
+import type { Hindered } from "../server.ts"
 
 interface Count {
   all: number
@@ -12,10 +14,19 @@ function count(counts: Map<string, Count>, name: string, isBad: boolean): void {
   counts.set(name, { all: all + 1, bad: bad + Number(isBad) })
 }
 
+/** How often a setting or a right stood in the way, and of which rules. */
+export interface Hindrance {
+  readonly reason: string
+  readonly isGuess: boolean
+  readonly rules: Set<string>
+  requests: number
+}
+
 /** Counts what the runs of a test have really done. */
 export class Tally {
   runs = 0
   requests = 0
+  readonly hindrances = new Map<string, Hindrance>()
   readonly #rules = new Map<string, Count>()
   readonly #messages = new Map<string, Count>()
   readonly #commands = new Map<string, Count>()
@@ -30,6 +41,12 @@ export class Tally {
 
   call({ command }: Call, endedRun: boolean): void {
     count(this.#commands, command, endedRun)
+  }
+
+  hinder({ message: reason, isGuess }: Hindered, rules: readonly Rule[]): void {
+    const known = cached(this.hindrances, reason, () => ({ reason, isGuess, rules: new Set<string>(), requests: 0 }))
+    known.requests += 1
+    for (const { name } of rules) known.rules.add(name)
   }
 
   resultOf(rule: Rule): RuleResult {

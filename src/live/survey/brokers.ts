@@ -10,7 +10,6 @@ import { asTrouble, Trouble } from "../../wire/trouble.ts"
 import { addressesOf } from "../kafka/client/addresses.ts"
 import { addressText } from "../url.ts"
 import { type Config, configsOf } from "./configs.ts"
-import { mayHideTopics } from "./topics.ts"
 import { notAuthorized, read, type Visit } from "./visit.ts"
 
 type Running = Answers["Metadata"]["brokers"]
@@ -87,7 +86,6 @@ function noteUnread(visit: Visit, unread: Running, reasons: ReadonlyMap<number, 
   for (const [why, brokers] of groupedBy(unread, ({ nodeId }) => reasons.get(nodeId) ?? notAsked)) {
     const ids = brokers.map(({ nodeId }) => nodeId).sort((a, b) => a - b)
     const names = `${ids.length === 1 ? "broker" : "brokers"} ${list(ids.map(String), 8)}`
-    visit.note(`the settings of ${names} were not read (${why}). ${assumed}`)
-    if (why === notAuthorized) visit.note(mayHideTopics)
+    visit.note(`the settings of ${names} were not read (${why}). ${assumed}`, hasOthers ? undefined : "unset")
   }
 }

@@ -9,8 +9,9 @@ export async function votersOf(visit: Visit): Promise<readonly Observed[]> {
   if (typeof quorum !== "string") return voters(visit, quorum)
   const says = `the state of the controllers could not be read (${quorum})`
   // A broker passes this request on to the leader of the quorum. Any other failure may mean that there is none.
-  if ([notAuthorized, notOffered("DescribeQuorum")].includes(quorum)) visit.note(`${says}. All are assumed to run`)
-  else visit.doubts.push(says)
+  if ([notAuthorized, notOffered("DescribeQuorum")].includes(quorum))
+    visit.note(`${says}. All are assumed to run`, "voters")
+  else visit.note(says, "unseen")
   return []
 }
 
@@ -41,7 +42,7 @@ function voters(visit: Visit, { currentVoters, leaderId }: QuorumMetadata): read
   )
   return [...all].map(([id, progress]) => {
     const isUp = keepsUp(progress, all.get(leaderId) ?? progress)
-    if (isUp === undefined) visit.doubts.push(`controller ${id} lags, and the cluster does not show whether it runs`)
+    if (isUp === undefined) visit.note(`controller ${id} lags, and the cluster does not show whether it runs`, "unseen")
     return { id, role: "controller", ...visit.place, ...(isUp !== undefined && { isUp }) }
   })
 }

@@ -55,8 +55,8 @@ function cluster(changes: Handlers = {}, plan: Plan = {}): Promise<FakeBroker> {
 }
 
 const notesOf = async (url: string, options = {}): Promise<string> => {
-  const { notes = [], doubts = [] } = await survey(url, { ...quick, ...options })
-  return [...notes.map(({ says }) => says), ...doubts.map((says) => `doubt: ${says}`)].join("\n")
+  const { notes = [] } = await survey(url, { ...quick, ...options })
+  return notes.map(({ says, gap }) => (gap ? `doubt: ${says}` : says)).join("\n")
 }
 
 test("a running cluster gets the answer that the output of Kafka's tools gets, and is not changed", async () => {

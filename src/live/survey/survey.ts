@@ -5,6 +5,7 @@ import { readAccess } from "../../wire/client-properties/read-access.ts"
 import type { Address } from "../../wire/dial.ts"
 import { bootstrap, type Greeting } from "../../wire/kafka/bootstrap.ts"
 import type { OpenOptions } from "../../wire/kafka/connection.ts"
+import { visibilityOn } from "../../wire/kafka/hidden-topics.ts"
 import { asTrouble, Trouble } from "../../wire/trouble.ts"
 import { refuseStrangers } from "../kafka/client/addresses.ts"
 import { defaults } from "../options.ts"
@@ -30,16 +31,18 @@ export async function survey(url: string, options: LiveOptions): Promise<Describ
     refuseStrangers(greetings)
     const { address, connection, metadata } = first
     const visit = new Visit(connection, `kafka://${addressText(address)}`)
+    const { gap } = await visibilityOn(connection)
+    if (gap !== undefined) visit.note(gap, "unseen")
     const ofTopics = await topicsOf(visit, metadata.topics, options.minInsyncReplicas === undefined)
     const brokers = await brokersOf(visit, metadata.brokers, ofTopics.topics)
     refuseHuge(visit, brokers, "brokers")
     const ways = { ...opening, given: addresses, greetings, allowAdvertised: options.allowAdvertised === true }
     const configs = await settingsOfBrokers(visit, metadata.brokers, ways)
     if (configs.size + ofTopics.topics.length === 0)
-      visit.doubts.push("the cluster shows no topic and no settings of a broker, so the table is for the defaults")
+      visit.note("the cluster shows no topic and no settings of a broker, so the table is for the defaults", "anything")
     const rest = await processesOf(visit, brokers, configs, options)
     for (const says of [...failures, ...notes]) visit.note(says)
-    return { ...rest, ...ofTopics, notes: visit.notes, doubts: visit.doubts }
+    return { ...rest, ...ofTopics, notes: visit.notes }
   } finally {
     for (const { connection } of greetings) connection.close()
   }

@@ -4,7 +4,7 @@ import type { ConfiguredTopic, ObservedPartition, Setting } from "../../survive/
 import { isWhole, topicSettings } from "../../survive/files/tools/seen-topics.ts"
 import type { Answers, PartitionMetadata } from "../../wire/kafka/messages.ts"
 import { type Config, configsOf, isInherited, settingFrom } from "./configs.ts"
-import { notAuthorized, read, type Visit } from "./visit.ts"
+import { read, type Visit } from "./visit.ts"
 
 type Listed = Answers["Metadata"]["topics"][number]
 
@@ -19,7 +19,7 @@ export async function topicsOf(visit: Visit, listed: readonly Listed[], needsMin
   const { connection, place } = visit
   const sorted = listed.toSorted((a, b) => (a.name < b.name ? -1 : 1))
   const [sound, broken] = [sorted.filter(isSound), sorted.filter((topic) => !isSound(topic))]
-  if (broken.length > 0) visit.doubts.push(`the cluster gave no valid partitions for ${list(namesOf(broken), 3)}`)
+  if (broken.length > 0) visit.note(`the cluster gave no valid partitions for ${list(namesOf(broken), 3)}`, "unseen")
   const configs = await configsOf(connection, "topic", namesOf(sound), topicSettings)
   noteUnread(visit, configs, needsMinimum)
   const detailed = await withEligibleLeaders(visit, sound)
@@ -69,13 +69,10 @@ function noteUnread(visit: Visit, configs: ReadonlyMap<string, readonly Config[]
   for (const [why, topics] of groupedBy(unread, (one) => one.why)) {
     const names = topics.map(({ name }) => name)
     const says = `the settings of ${list(names, 3)} could not be read (${why})`
-    if (isDoubt) visit.doubts.push(`${says}. The defaults are assumed; --min-isr N sets min.insync.replicas`)
+    if (isDoubt) visit.note(`${says}. The defaults are assumed; --min-isr N sets min.insync.replicas`, "topic settings")
     else visit.note(says)
   }
-  if (unread.some(({ why }) => why === notAuthorized)) visit.note(mayHideTopics)
 }
-
-export const mayHideTopics = "this user lacks rights. Kafka also hides each topic that the user may not describe"
 
 /** Metadata lacks the eligible leader replicas (KIP-966). Only a partition with a short ISR can have any. */
 async function withEligibleLeaders(

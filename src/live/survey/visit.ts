@@ -1,4 +1,4 @@
-import type { Note, Place } from "../../survive/files/setting.ts"
+import type { Gap, Note, Place } from "../../survive/files/setting.ts"
 import type { Connection } from "../../wire/kafka/connection.ts"
 import { errorName } from "../../wire/kafka/errors.ts"
 import type { Answers, Requests } from "../../wire/kafka/messages.ts"
@@ -31,15 +31,13 @@ export class Visit {
   /** The URL of that broker. It has no lines. */
   readonly place: Place
   readonly notes: Note[] = []
-  /** Gaps with which no requirement counts as met. */
-  readonly doubts: string[] = []
 
   constructor(connection: Connection, url: string) {
     this.connection = connection
     this.place = { file: url, line: 0 }
   }
 
-  note(says: string): void {
-    this.notes.push({ ...this.place, says })
+  note(says: string, gap?: Gap): void {
+    this.notes.push({ ...this.place, says, gap })
   }
 }

@@ -60,6 +60,8 @@ export class Together {
     } = this.#options
     if (!this.#isChosen) return withoutHistory(this.#promises, "not chosen")
     if (first.stoppedBy === "server" || shouldStop()) return withoutHistory(this.#promises, "the test had stopped")
+    const bar = server.bars?.(concurrency)
+    if (bar !== undefined) return withoutHistory(this.#promises, bar)
     const history = this.#history
     const timeout = (this.#options.timeout ?? defaults.timeout) * 1000
     const workload = server.together({
@@ -67,7 +69,7 @@ export class Together {
       seed,
       timeout,
       hasFaults: fault !== undefined,
-      mayUse: (feature) => this.#mayUse(feature, first),
+      mayUse: (feature) => this.#mayUse(feature, first, server.barsTogether?.(feature)),
       hasBroken: (rule) => first.divergences.some(({ id }) => id === rule),
       note: (text) => this.notes.push(text),
     })
@@ -90,8 +92,8 @@ export class Together {
     throw this.#error
   }
 
-  #mayUse(feature: string, first: Findings): boolean {
-    const reason = reasonAgainst(feature, first, this.#options.features)
+  #mayUse(feature: string, first: Findings, bar: string | undefined): boolean {
+    const reason = reasonAgainst(feature, first, this.#options.features) ?? bar
     if (reason !== undefined)
       this.notes.push(`The concurrent clients left out the feature ${feature}, because ${reason}.`)
     return reason === undefined

@@ -41,7 +41,7 @@ export function resultsOf(
   const parsed = lines.map((line) => JSON.parse(line))
   const report = judged(lines, isLate)
   const undecided = typeof report === "string" ? report : undefined
-  const { violation, others = [] } = typeof report === "string" ? ({} as Partial<HistoryReport>) : report
+  const { violation, others = [], leftOut = [] } = typeof report === "string" ? ({} as Partial<HistoryReport>) : report
   const violations = violation === undefined ? [] : [violation, ...others]
   const found = [...violations.flatMap((one) => foundIn(one, promises)), ...outageIn(course)]
   const byRule = groupedBy(found, ({ rule }) => rule.name)
@@ -62,7 +62,8 @@ export function resultsOf(
     feature: concurrency,
     isKnown: known.includes(id),
   }))
-  const reason = undecided ?? course.unfinished ?? tooLittleIn(operations, promises)
+  const reason =
+    undecided ?? course.unfinished ?? leftOut.find(({ isDoubt }) => isDoubt)?.why ?? tooLittleIn(operations, promises)
   const status =
     found.length > 0
       ? { status: "diverges" as const }
@@ -85,7 +86,9 @@ function judged(lines: readonly string[], isLate: () => boolean): HistoryReport 
     const report = judgeHistory(historyOf(lines), {
       shouldStop: () => isLate() && process.cpuUsage(start).user > microseconds,
     })
-    return report.verdict === "undecided"
+    // The phase knows by itself if it did not get to its final reads.
+    return report.verdict === "undecided" &&
+      (report.stoppedAt !== undefined || !report.leftOut.some(({ isDoubt }) => isDoubt))
       ? "the judge is undecided. Record the history, and give it to quorate judge"
       : report
   } catch (error) {
@@ -100,8 +103,10 @@ const prefixes = new RegExp(`${ownPrefix}[\\da-f]+-`, "g")
 const shortly = (text: string): string => printable(text.replaceAll(prefixes, "…"))
 
 function foundIn({ promise, operation, matters, allowed }: HistoryViolation, { rules }: Promises): readonly Found[] {
+  // The one consumer with final polls follows a final fetch. If it stops early, it has skipped the rest.
+  const name = promise?.name === "consumers-reach-the-end" ? "polls-skip-nothing" : promise?.name
   // The last rule is the widest.
-  const rule = rules[promise?.name ?? ""] ?? Object.values(rules).at(-1)
+  const rule = rules[name ?? ""] ?? Object.values(rules).at(-1)
   const before = matters.filter(({ lines }) => lines[0] !== operation.lines[0])
   const lineOf = ({ process, request, answer }: ToldOperation) => ({
     request: shortly(`client ${process} ${request}`),

@@ -44,7 +44,8 @@ export function tableLines(tested: Tested, look: Look): readonly string[] {
   )
   const body = rows.flatMap(({ feature, remark, isBad }, at) => {
     const paint = isBad ? bad : feature.status === "passed" ? good : String
-    const [first = "", ...rest] = withRemark(lines[at] ?? "", remark, look)
+    const isRepeated = feature.status === "not checked" && remark !== "" && remark === rows[at - 1]?.remark
+    const [first = "", ...rest] = withRemark(lines[at] ?? "", isRepeated ? "for the same reason" : remark, look)
     return [first.replace(/[✓✗] \w+/, paint), ...rest]
   })
   return [faint(head), ...body]

@@ -34,6 +34,11 @@ export class Connection {
   readonly offered: Offered
   readonly #channel: Channel
   readonly #timeout: number
+  readonly #openedAt = performance.now()
+  #lifetime = Number.POSITIVE_INFINITY
+  #usedAt = this.#openedAt
+  #mutedUntil = 0
+  #lastCall: Promise<unknown> = Promise.resolve()
 
   private constructor({ channel, offered }: Negotiated, timeout: number) {
     this.offered = offered
@@ -46,7 +51,7 @@ export class Connection {
     const negotiated = await negotiate(address, { timeout, tls: access.tls })
     const connection = new Connection(negotiated, timeout)
     try {
-      if (access.sasl !== undefined) await logIn(negotiated, access.sasl, timeout)
+      if (access.sasl !== undefined) connection.#lifetime = await logIn(negotiated, access.sasl, timeout)
     } catch (error) {
       connection.close()
       throw error
@@ -61,6 +66,26 @@ export class Connection {
   /** Why the connection has ended, and so why a call got no answer. */
   get trouble(): Trouble | undefined {
     return this.#channel.socket.trouble
+  }
+
+  /** The share of the login's lifetime that has passed. From 1 on, a broker closes the connection at the next request (KIP-368). */
+  get loginAge(): number {
+    return (performance.now() - this.#openedAt) / this.#lifetime
+  }
+
+  /** Milliseconds since the last answer. */
+  get idleTime(): number {
+    return performance.now() - this.#usedAt
+  }
+
+  /** Milliseconds for which the broker will read no request, because the client has exceeded a quota (KIP-219). */
+  get throttleTime(): number {
+    return Math.max(0, this.#mutedUntil - performance.now())
+  }
+
+  /** Closes once the open requests have their answers. */
+  retire(): void {
+    void Promise.allSettled([this.#lastCall]).then(() => this.close())
   }
 
   close(): void {
@@ -85,7 +110,12 @@ export class Connection {
     if (version === undefined) return "UNSUPPORTED_VERSION"
     if (!this.isOpen) return "BROKER_NOT_AVAILABLE"
     try {
-      return await this.#channel.ask(api, version, request, options.timeout ?? this.#timeout, options.onSurplus)
+      const asked = this.#channel.ask(api, version, request, options.timeout ?? this.#timeout, options.onSurplus)
+      this.#lastCall = asked
+      const answer = await asked
+      this.#usedAt = performance.now()
+      this.#mutedUntil = Math.max(this.#mutedUntil, this.#usedAt + throttleTimeIn(answer))
+      return answer
     } catch (error) {
       return asTrouble(error).kind === "timedOut" ? "REQUEST_TIMED_OUT" : "NETWORK_EXCEPTION"
     }
@@ -99,3 +129,6 @@ export class Connection {
     return true
   }
 }
+
+export const throttleTimeIn = (answer: object): number =>
+  "throttleTimeMs" in answer ? Number(answer.throttleTimeMs) : 0

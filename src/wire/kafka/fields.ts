@@ -65,6 +65,7 @@ export const int16 = new Field({ kind: "int16" }, 0)
 export const uint16 = new Field({ kind: "uint16" }, 0)
 export const int32 = new Field({ kind: "int32" }, 0)
 export const int64 = new Field({ kind: "int64" }, 0)
+export const float64 = new Field({ kind: "float64" }, 0)
 /** An `int64` that may use all its bits, as a producer id does. */
 export const bigint = new Field({ kind: "bigint" }, -1n)
 export const bool = new Field({ kind: "bool" }, false)

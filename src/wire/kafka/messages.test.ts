@@ -16,6 +16,7 @@ const simpleValues = {
   uint16: fc.nat(2 ** 16 - 1),
   int32: ofBits(32),
   uint32: fc.nat(2 ** 32 - 1),
+  float64: fc.double({ noNaN: true }),
   int64: fc.maxSafeInteger(),
   bigint: fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n),
   bool: fc.boolean(),

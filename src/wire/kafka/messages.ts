@@ -8,6 +8,7 @@ import { handshakeApis } from "./apis/handshake.ts"
 import { logApis } from "./apis/logs.ts"
 import { metadataApis } from "./apis/metadata.ts"
 import { offsetApis } from "./apis/offsets.ts"
+import { rightsApis } from "./apis/rights.ts"
 import { topicApis } from "./apis/topics.ts"
 import { transactionApis } from "./apis/transactions.ts"
 import { type Encoding, type Reading, readStruct, type Struct, writeStruct } from "./codec.ts"
@@ -24,6 +25,7 @@ export const apis = {
   ...groupAdminApis,
   ...clusterApis,
   ...adminApis,
+  ...rightsApis,
 }
 
 export type Api = keyof typeof apis

@@ -44,6 +44,10 @@ const errors: { readonly [code: number]: string } = {
   [-114]: "InvalidACL",
   [-118]: "SessionMoved",
   [-119]: "NotReadOnly",
+  [-120]: "EphemeralOnLocalSession",
+  [-124]: "SessionClosedRequireAuth",
+  [-125]: "QuotaExceeded",
+  [-127]: "ThrottledOp",
 }
 
 const errorName = (code: number): string => errors[code] ?? `Error${code}`

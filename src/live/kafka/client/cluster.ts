@@ -10,14 +10,30 @@ import { type Calls, callsOn } from "./calls.ts"
 import { contact } from "./contact.ts"
 import type { Link } from "./link.ts"
 import { removeAll } from "./removal.ts"
+import { excuseFor, lacksConsumer } from "./terms/excuses.ts"
+import { learnTerms } from "./terms/learn.ts"
+import { barToTesting, barToUsingTogether } from "./terms/terms.ts"
 
 export async function connectToKafka(addresses: readonly Address[], reach: Reach): Promise<Server<Offer>> {
   const brokers = new Brokers(await contact(addresses, reach), reach)
-  const { ids } = brokers
+  await learnTerms(brokers, reach.shouldStop ?? (() => false))
+  const { ids, terms, throttled } = brokers
   return {
     about: ids.length === 1 ? "1 broker" : `${ids.length} brokers`,
-    offer: brokers.offer,
-    newClient: (isOver, without) => clientOn(brokers.newLink(isOver, without)),
+    offer: {
+      ...brokers.offer,
+      partitions: terms.form.partitions,
+      isConsumerProtocolOff: terms.settings.shown("group.coordinator.rebalance.protocols", lacksConsumer) !== undefined,
+    },
+    bars: (feature) => barToTesting(terms, feature),
+    barsTogether: (feature) => barToUsingTogether(terms, feature),
+    notes: () => [
+      ...terms.notes,
+      ...(throttled.size === 0
+        ? []
+        : [`Quotas slowed the test down. They throttled ${[...throttled].sort().join(", ")}`]),
+    ],
+    newClient: (isOver, without) => brokers.turns.queue(() => clientOn(brokers.newLink(isOver, without)), isOver),
     together: (assignment) => new KafkaWorkload(brokers, assignment),
     async isAlive() {
       const tries = await Promise.allSettled(ids.map(async (broker) => (await brokers.connect(broker)).close()))
@@ -49,6 +65,7 @@ function clientOn(link: Link): Client {
         throw error instanceof NoAnswer ? new NoAnswer(error.message, link.lastSent) : error
       }
     },
+    excuse: (breach) => excuseFor(link, breach),
     close: () => link.close(),
   }
 }

@@ -1,10 +1,14 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import type { Connection } from "../../../wire/kafka/connection.ts"
+import { throttleTimeIn } from "../../../wire/kafka/connection.ts"
 import { type Answers, type Api, only, type Requests } from "../../../wire/kafka/messages.ts"
-import { NoAnswer, NotOffered, Stopped } from "../../server.ts"
+import type { Answer as Found } from "../../model/exchange.ts"
+import { Hindered, NotOffered, Stopped } from "../../server.ts"
 import type { Brokers } from "./brokers.ts"
+import { Lines } from "./lines.ts"
 import { isNotYet, refusal } from "./refusal.ts"
 import { undo } from "./removal.ts"
+import { errorsIn, lawfulCause } from "./terms/refusals.ts"
 
 export interface Sending {
   /** The request cannot be put into a version outside these. */
@@ -18,6 +22,11 @@ export interface Sending {
   readonly isAside?: boolean | undefined
 }
 
+type Coordinator = Found<{ readonly nodeId: number }>
+
+/** Milliseconds for which anything lives, however a hidden setting limits it. */
+const shortestLifetime = 2000
+
 const keyTypes = { group: 0, transaction: 1 } as const
 
 /** The connections of one run, and the names that it may write to. */
@@ -29,7 +38,7 @@ export class Link {
   /** The id of the topic, and the leader of each partition, when the topic was last seen. */
   seen: { readonly topicId: string; readonly leaders: readonly number[] } | undefined
   /** The times of records count from this moment. It lies so far back that none is in the future. */
-  readonly began = Date.now() - 600_000
+  readonly began = Date.now() - 5000
   /** The topic may hold a batch that old versions of Fetch cannot carry. */
   hasZstd = false
   /** The `age` of the current call. */
@@ -42,8 +51,10 @@ export class Link {
   surplus: [message: string, bytes: number][] = []
   /** Work for the end of the run, such as aborting a transaction. It is done from the last to the first. */
   readonly cleanups: (() => Promise<unknown>)[] = []
-  readonly #connections = new Map<string, Connection>()
-  readonly #coordinators = new Map<string, number>()
+  readonly lines: Lines
+  /** When something that the run relies on may expire, by the name of the setting. */
+  readonly #expiries = new Map<string, { readonly end: number; readonly isGuess: boolean }>()
+  readonly #coordinators = new Map<string, Coordinator>()
 
   #isOver: () => boolean
 
@@ -52,6 +63,28 @@ export class Link {
     this.#isOver = isOver
     this.brokers = brokers
     this.topic = topic
+    this.lines = new Lines(brokers, () => this.#isOver())
+  }
+
+  /** The run relies on something that a broker may drop after so many milliseconds. By default, that is the value of the setting. */
+  relyOn(setting: string, lifetime = this.brokers.terms.settings.least(setting)): void {
+    const isGuess = this.brokers.terms.settings.areHidden && !Number.isFinite(lifetime)
+    const end = performance.now() + (isGuess ? shortestLifetime : lifetime)
+    if (end < (this.#expiries.get(setting)?.end ?? Infinity)) this.#expiries.set(setting, { end, isGuess })
+  }
+
+  /** Set once something that the run relies on may have expired. */
+  get expiry(): Hindered | undefined {
+    const [setting, { isGuess = false } = {}] = [...this.#expiries].find(([, { end }]) => end < performance.now()) ?? []
+    if (setting === undefined) return undefined
+    const effect = "is shorter than a run"
+    return isGuess ? this.brokers.terms.settings.blame(setting, Boolean, effect) : new Hindered(`${setting} ${effect}`)
+  }
+
+  /** Throws `Hindered` if the cluster is known not to allow something. */
+  require(activity: keyof Brokers["terms"]["bars"]): void {
+    const bar = this.brokers.terms.bars[activity]
+    if (bar !== undefined) throw new Hindered(bar, { isHarmless: true })
   }
 
   /** A name that belongs to this run, such as a transactional id. */
@@ -61,6 +94,7 @@ export class Link {
 
   /** The id of a group of this run. The group is removed afterwards. */
   group(name: string | number): string {
+    this.require("groups")
     this.brokers.created.groups.add(this.named(name))
     return this.named(name)
   }
@@ -82,7 +116,7 @@ export class Link {
     throw new NotOffered(api)
   }
 
-  /** Sends a request once. Throws `NoAnswer`, `NotOffered` or `Stopped`. */
+  /** Sends a request, and again only if a quota has refused it. Throws `Hindered`, `NoAnswer`, `NotOffered` or `Stopped`. */
   async call<A extends Api>(broker: number, api: A, request: Requests[A], sending: Sending = {}): Promise<Answers[A]> {
     if (this.#isOver()) throw new Stopped()
     const version = this.version(api, sending)
@@ -93,7 +127,15 @@ export class Link {
       timeout: this.brokers.timeout + (sending.waits ?? 0),
       onSurplus: (bytes) => this.surplus.push([`${api} v${version}`, bytes]),
     })
-    if (typeof answer === "string") throw new NoAnswer(`${api} v${version}: ${connection.trouble?.message ?? answer}`)
+    if (typeof answer === "string") throw this.lines.silence(connection, `${api} v${version}`)
+    const pause = throttleTimeIn(answer)
+    if (pause > 0) this.brokers.noteThrottling(api, pause)
+    for (const refused of errorsIn(answer)) {
+      if (refused.error === "THROTTLING_QUOTA_EXCEEDED")
+        return this.#callAgain(pause, () => this.call(broker, api, request, sending))
+      const cause = lawfulCause(api, refused)
+      if (cause !== undefined) throw new Hindered(cause)
+    }
     return answer
   }
 
@@ -104,21 +146,16 @@ export class Link {
     if (isAside !== true) this.via = this.lastSent
   }
 
-  async connection(broker: number, channel = ""): Promise<Connection> {
-    const key = `${broker} ${channel}`
-    const known = this.#connections.get(key)
-    if (known?.isOpen === true) return known
-    const connection = await this.brokers.connect(broker)
-    this.#connections.set(key, connection)
-    return connection
+  connection(broker: number, channel = ""): Promise<Connection> {
+    return this.lines.to(broker, channel)
   }
 
   /** Asks again until the answer is good or the time is over, and returns the last answer. */
   async until<Answer>(ask: () => Promise<Answer>, isGood: (answer: Answer) => boolean): Promise<Answer> {
-    const end = performance.now() + 2 * this.brokers.timeout
+    const end = performance.now() + 2 * this.brokers.timeout - this.lines.waited
     for (let pause = 5; ; pause = Math.min(2 * pause, 200)) {
       const answer = await ask()
-      if (isGood(answer) || performance.now() > end) return answer
+      if (isGood(answer) || performance.now() > end + this.lines.waited) return answer
       await sleep(pause)
     }
   }
@@ -131,9 +168,9 @@ export class Link {
   ): Promise<Answer | { readonly error: string }> {
     const name = `${type} ${key}`
     const ask = async (): Promise<Answer | { readonly error: string }> => {
-      const found = this.#coordinators.get(name) ?? (await this.#findCoordinator(keyTypes[type], key))
-      if (typeof found !== "number") return found
-      const answer = await send(found)
+      const found = this.#coordinators.get(name) ?? (await this.findCoordinator(type, key))
+      if (found.error !== undefined) return { error: found.error }
+      const answer = await send(found.nodeId)
       if (isNotYet(answer)) this.#coordinators.delete(name)
       else this.#coordinators.set(name, found)
       return answer
@@ -144,21 +181,30 @@ export class Link {
   /** Undoes the run as far as the server allows, and closes the connections. */
   async close(): Promise<void> {
     const end = performance.now() + this.brokers.timeout / 2
-    this.#isOver = () => performance.now() > end
+    this.#isOver = () => performance.now() > end + this.lines.waited
+    this.lines.waited = 0
     this.age = 0
     await undo(this)
     this.disconnect()
   }
 
   disconnect(): void {
-    for (const connection of this.#connections.values()) connection.close()
+    this.lines.close()
   }
 
-  async #findCoordinator(keyType: number, key: string): Promise<number | { readonly error: string }> {
-    const request = { key, coordinatorKeys: [key], keyType }
+  async findCoordinator(type: keyof typeof keyTypes, key: string): Promise<Coordinator> {
+    const request = { key, coordinatorKeys: [key], keyType: keyTypes[type] }
     const answer = await this.call(this.brokers.first, "FindCoordinator", request, { isAside: true })
     const { errorCode, nodeId } =
       this.version("FindCoordinator", { isAside: true }) < 4 ? answer : only(answer.coordinators)
-    return refusal(errorCode) ?? nodeId
+    return refusal(errorCode) ?? { nodeId }
+  }
+
+  /** The connection waits for the pause. Kafka rounds a short one down to 0, so each try also counts a little. */
+  async #callAgain<Answer>(pause: number, call: () => Promise<Answer>): Promise<Answer> {
+    const more = Math.max(0, 50 - pause)
+    this.lines.waited += more
+    await sleep(more)
+    return call()
   }
 }

@@ -1,6 +1,6 @@
 import { Garbled } from "../../../wire/garbled.ts"
 import { only } from "../../../wire/kafka/messages.ts"
-import { NoAnswer, NotOffered, Stopped } from "../../server.ts"
+import { Hindered, NoAnswer, NotOffered, Stopped } from "../../server.ts"
 import type { Brokers } from "./brokers.ts"
 import type { Link } from "./link.ts"
 import { refusal } from "./refusal.ts"
@@ -18,7 +18,7 @@ async function attempt<Result>({ brokers }: Link, work: () => Promise<Result>): 
     return await work()
   } catch (error) {
     if (error instanceof NoAnswer || error instanceof Garbled) brokers.isRemovalStuck = true
-    else if (!(error instanceof NotOffered || error instanceof Stopped)) throw error
+    else if (![Hindered, NotOffered, Stopped].some((kind) => error instanceof kind)) throw error
     return undefined
   }
 }
@@ -39,6 +39,7 @@ async function deleteTopics(link: Link, names: readonly string[]): Promise<void>
 async function deleteGroups(link: Link, names: readonly string[]): Promise<void> {
   // This throws before we look for coordinators in vain.
   link.version("DeleteGroups")
+  link.require("groups")
   for (const name of names) {
     const { error } = await link.atCoordinator("group", name, async (broker) => {
       const { results } = await link.call(broker, "DeleteGroups", { groupsNames: [name] }, aside)
@@ -80,7 +81,7 @@ async function listed(link: Link): Promise<{ readonly topics: string[]; readonly
 export async function removeAll(brokers: Brokers): Promise<readonly string[]> {
   const { created, offer, timeout } = brokers
   const start = performance.now()
-  const link = brokers.newLink(() => performance.now() > start + timeout)
+  const link: Link = brokers.newLink(() => performance.now() > start + timeout + link.lines.waited)
   let left = { topics: [...created.topics], groups: [...created.groups] }
   const round = async (): Promise<void> => {
     await remove(link, brokers.prefix)
@@ -90,7 +91,9 @@ export async function removeAll(brokers: Brokers): Promise<readonly string[]> {
   }
   // A broker may list a deleted topic for a moment, and a group is empty only once its members have timed out.
   const isDone = (): boolean =>
-    (left.topics.length === 0 || offer.versions.DeleteTopics === undefined) &&
+    (left.topics.length === 0 ||
+      offer.versions.DeleteTopics === undefined ||
+      brokers.terms.bars.deletion !== undefined) &&
     (left.groups.length === 0 || offer.versions.DeleteGroups === undefined)
   await attempt(link, () => link.until(round, isDone))
   link.disconnect()

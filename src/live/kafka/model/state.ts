@@ -9,6 +9,9 @@ export interface Offer {
   readonly versions: { readonly [api: string]: readonly [first: number, last: number] | undefined }
   /** The levels of features such as `transaction.version`. */
   readonly levels: { readonly [feature: string]: number | undefined }
+  /** The number of partitions that a policy demands of a new topic. */
+  readonly partitions?: number | undefined
+  readonly isConsumerProtocolOff?: boolean
 }
 
 /** For `lacks` of a feature: those of some APIs that a cluster does not offer. */
@@ -85,10 +88,10 @@ export function append(
   partition.end = batch + records.length
 }
 
-/** Plain records with the values r1, r2 and so on. Their times are a second apart. */
+/** Plain records with the values r1, r2 and so on. Their times are 10 ms apart. */
 export function newRecords(state: State, count: number): readonly KafkaRecord[] {
   return Array.from({ length: count }, () => {
     state.records += 1
-    return { key: null, value: `r${state.records}`, headers: [], time: 1000 * state.records }
+    return { key: null, value: `r${state.records}`, headers: [], time: 10 * state.records }
   })
 }

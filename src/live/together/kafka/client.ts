@@ -1,5 +1,7 @@
+import { setTimeout as sleep } from "node:timers/promises"
 import { Garbled } from "../../../wire/garbled.ts"
 import type { Connection } from "../../../wire/kafka/connection.ts"
+import { throttleTimeIn } from "../../../wire/kafka/connection.ts"
 import { errorName } from "../../../wire/kafka/errors.ts"
 import { type Api, namedVersions } from "../../../wire/kafka/messages.ts"
 import type { History, Outcome } from "../history.ts"
@@ -11,6 +13,7 @@ export type Result<Observed> = Outcome<Omit<Observed, "errorCode">>
 /** Opens connections to brokers. Undefined if nobody answers. */
 export interface Cluster {
   connect(broker: number): Promise<Connection | undefined>
+  onThrottled?(api: Api, pause: number): void
 }
 
 /** One process of a history. It never repeats a request. */
@@ -66,6 +69,10 @@ export class KafkaClient {
       return connection.sendOnly(call.api, call.request, options) ? { type: "info" } : failure("BROKER_NOT_AVAILABLE")
     const answer = await connection.call(call.api, call.request, options)
     if (typeof answer === "string") return failure(answer)
+    const pause = throttleTimeIn(answer)
+    if (pause > 0) this.#cluster.onThrottled?.(call.api, pause)
+    // Above its quota, a fetch gets no records.
+    if (pause > 0 && call.api === "Fetch") return failure("THROTTLING_QUOTA_EXCEEDED")
     try {
       const { errorCode, ...observed } = call.read(answer)
       return errorCode === 0 ? { type: "ok", ...observed } : failure(errorName(errorCode))
@@ -76,10 +83,12 @@ export class KafkaClient {
     }
   }
 
-  /** One connection to each server, opened again if it broke. */
+  /** One connection to each server, opened again if it broke or its login ends soon. It waits while a quota mutes it. */
   async #connect(server: number): Promise<Connection | undefined> {
     const known = this.#connections.get(server)
-    if (known?.isOpen) return known
+    while (known?.isOpen && known.throttleTime > 0) await sleep(Math.min(50, known.throttleTime))
+    if (known?.isOpen && known.loginAge < 0.5) return known
+    known?.retire()
     const connection = this.#isClosed ? undefined : await this.#cluster.connect(server)
     if (connection !== undefined) this.#connections.set(server, connection)
     if (this.#isClosed) connection?.close()

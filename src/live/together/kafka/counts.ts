@@ -2,7 +2,7 @@ import type { PromiseName } from "../../../judge/kafka/promises.ts"
 import { type Line, type Operation, succeeded } from "../operations.ts"
 
 /** No client of this phase joins a group. */
-export type Judged = Exclude<PromiseName, "one-owner-per-generation">
+export type Judged = Exclude<PromiseName, "one-owner-per-generation" | "consumers-reach-the-end">
 
 type Records = readonly (readonly [offset: number, value: string, epoch: number])[]
 

@@ -1,7 +1,7 @@
 import { invariant } from "../../../errors.ts"
 import type { Brokers } from "../../kafka/client/brokers.ts"
 import type { Leader } from "../../options.ts"
-import { NoAnswer } from "../../server.ts"
+import { Hindered, NoAnswer } from "../../server.ts"
 import type { Deadline } from "../deadline.ts"
 import type { Assignment, Workload } from "../workload.ts"
 import { split } from "./calls/call.ts"
@@ -57,6 +57,7 @@ export class KafkaWorkload implements Workload {
       },
       // All producers must agree on the protocol, or fencing can fail.
       hasKip890: transactions && level >= 2 && mayUse("transactions-kip-890"),
+      transactionTimeout: this.#brokers.terms.transactionTimeout,
       connect: (process: string) => this.#connect(process),
       group: (name: string) => link.group(name),
       transactionalId: (name: string) => link.named(name),
@@ -111,10 +112,14 @@ export class KafkaWorkload implements Workload {
   #connect(process: string): Router {
     const connect = (broker: number) =>
       this.#brokers.connect(broker).catch((error: unknown) => {
-        if (error instanceof NoAnswer) return undefined
+        if (error instanceof NoAnswer || error instanceof Hindered) return undefined
         throw error
       })
-    const router = new Router(new KafkaClient({ connect }, this.#assignment.history, process), this.#brokers.ids)
+    const onThrottled = this.#brokers.noteThrottling.bind(this.#brokers)
+    const router = new Router(
+      new KafkaClient({ connect, onThrottled }, this.#assignment.history, process),
+      this.#brokers.ids,
+    )
     this.#routers.push(router)
     return router
   }

@@ -1,8 +1,9 @@
 import type { Brokers } from "../../kafka/client/brokers.ts"
+import type { TopicForm } from "../../kafka/client/terms/terms.ts"
 import type { Deadline } from "../deadline.ts"
 import type { Outcome } from "../history.ts"
 import { type Partition, split } from "./calls/call.ts"
-import { createTopic, type Leaders, metadata, type Replication, topicSettings } from "./calls/topics.ts"
+import { createTopic, type Leaders, metadata, topicSettings } from "./calls/topics.ts"
 import type { Router } from "./router.ts"
 import type { Partitions } from "./workload/clients.ts"
 
@@ -31,7 +32,7 @@ export async function createTopics(brokers: Brokers, router: Router, deadline: D
     const { topic } = brokers.newLink()
     brokers.created.topics.add(topic)
     const canCreate = brokers.offer.versions.CreateTopics !== undefined
-    if (canCreate) await create(router, topic, Math.min(3, brokers.ids.length), deadline)
+    if (canCreate) await create(router, topic, brokers.terms.form, deadline)
     const { partitions } = await deadline.insist(
       `the leaders of ${topic}`,
       async (): Promise<Outcome<Leaders["topics"][number]>> => {
@@ -54,21 +55,24 @@ export async function createTopics(brokers: Brokers, router: Router, deadline: D
 }
 
 /** With ZooKeeper, only the controller creates topics. So each try goes to the next broker. */
-async function create(router: Router, topic: string, replicationFactor: number, deadline: Deadline): Promise<void> {
-  let wish: Replication | undefined = {
-    replicationFactor,
-    configs: {
-      "min.insync.replicas": `${Math.min(2, replicationFactor)}`,
-      "unclean.leader.election.enable": "false",
-      "cleanup.policy": "delete",
-      "retention.ms": "86400000",
-      "retention.bytes": "-1",
-    },
+async function create(router: Router, topic: string, form: TopicForm, deadline: Deadline): Promise<void> {
+  const durable = {
+    "min.insync.replicas": `${Math.min(2, form.replicationFactor)}`,
+    "unclean.leader.election.enable": "false",
+    "cleanup.policy": "delete",
+    "retention.ms": "86400000",
+    "retention.bytes": "-1",
   }
+  const partitions = Math.max(form.partitions ?? 0, needed)
+  const wishes = [
+    createTopic(topic, partitions, { ...form, configs: { ...durable, ...form.configs } }),
+    createTopic(topic, partitions, form),
+    createTopic(topic, form.partitions ?? 2, form),
+  ]
   await deadline.insist(`the topic ${topic}`, async (): Promise<Outcome<unknown>> => {
-    const answer = await router.client.send(router.anyBroker(), createTopic(topic, needed, wish))
+    const answer = await router.client.send(router.anyBroker(), wishes[0] ?? createTopic(topic, needed))
     if (answer.type === "ok" || answer.error === "TOPIC_ALREADY_EXISTS") return { type: "ok" }
-    if (refusals.includes(answer.error ?? "")) wish = undefined
+    if (refusals.includes(answer.error ?? "")) wishes.shift()
     return answer
   })
 }

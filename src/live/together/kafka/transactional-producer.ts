@@ -24,13 +24,15 @@ import type { Router } from "./router.ts"
 export class TransactionalProducer {
   readonly #router: Router
   readonly #hasKip890: boolean
+  readonly #timeout: number | undefined
   readonly #sequences = new Map<Partition, number>()
   readonly #added = new Set<Partition>()
   #instance: Instance
   #isReady = false
   #hasBegun = false
 
-  constructor(router: Router, transactionalId: string, hasKip890: boolean) {
+  constructor(router: Router, transactionalId: string, hasKip890: boolean, timeout?: number) {
+    this.#timeout = timeout
     this.#router = router
     this.#hasKip890 = hasKip890
     this.#instance = { transactionalId, producerId: -1n, producerEpoch: -1 }
@@ -51,7 +53,7 @@ export class TransactionalProducer {
   }
 
   async #init(): Promise<Outcome<unknown>> {
-    const answer = await this.#ask("record", initProducer(this.#instance.transactionalId))
+    const answer = await this.#ask("record", initProducer(this.#instance.transactionalId, this.#timeout))
     if (answer.type === "ok") this.#become(answer.producer)
     this.#isReady = answer.type === "ok"
     return answer

@@ -7,6 +7,7 @@ import { addressText } from "../../url.ts"
 import type { Offer } from "../model/state.ts"
 import { type Dialer, hangUp } from "./dialer.ts"
 import type { Roots } from "./roots.ts"
+import { lawfulCauses, sessionKindOf } from "./terms.ts"
 
 /** The nodes that ZooKeeper and ClickHouse Keeper make for themselves. */
 const systemNodes = ["zookeeper", "keeper"]
@@ -38,7 +39,8 @@ async function knock(dialer: Dialer, server: number): Promise<void> {
 }
 
 async function refuseShared(roots: Roots, path: string, allowShared: boolean): Promise<void> {
-  await roots.call({ f: "sync", path })
+  const first = await roots.call({ f: "sync", path })
+  if (first.error === "SessionClosedRequireAuth") throw new Trouble("denied", `${lawfulCauses.get(first.error)}`)
   const { error, children = [] } = await roots.call({ f: "children", path })
   if (error === "NoNode" && path !== "/")
     throw new QuorateError("USAGE", `the node ${path} of the URL does not exist. Create it first`)
@@ -61,20 +63,29 @@ async function refuseShared(roots: Roots, path: string, allowShared: boolean): P
 async function findOffer(dialer: Dialer, roots: Roots): Promise<Offer> {
   const path = roots.newName()
   const { error } = await roots.create(path)
-  if (error !== undefined) throw new QuorateError("USAGE", `the server refuses to create the node ${path}: ${error}`)
-  const isOffered = async (request: Request): Promise<boolean> => {
+  if (error !== undefined)
+    throw new QuorateError(
+      "USAGE",
+      `the server refuses to create the node ${path}: ${[error, lawfulCauses.get(error)].filter(Boolean).join(", because ")}`,
+    )
+  const isOffered = async (request: Request, isWatch = false): Promise<boolean> => {
     const { connection } = await dialer.newSession(0)
     const reply = await connection.send(request).catch(asTrouble)
     await hangUp(connection)
     // An answer that cannot be read is a finding of the runs.
-    return reply instanceof Trouble ? reply.kind === "garbled" : reply.error !== "Unimplemented"
+    if (reply instanceof Trouble) return reply.kind === "garbled"
+    // WatchManagerOptimized has no persistent watches, and throws.
+    const isOptimized = isWatch && reply.error === "MarshallingError"
+    dialer.hasOptimizedWatches ||= isOptimized
+    return reply.error !== "Unimplemented" && !isOptimized
   }
   const [create2, getChildren2, setWatches, addWatch] = await Promise.all([
     isOffered(requests.operation({ f: "create", path: `${path}/a`, value: "" }, { create2: true })),
     isOffered(requests.operation({ f: "children", path }, { getChildren2: true })),
     isOffered(requests.setWatches(0, { data: [], exists: [`${path}/b`], children: [] })),
-    isOffered(requests.addWatch(`${path}/b`, false)),
+    isOffered(requests.addWatch(`${path}/b`, false), true),
   ])
+  dialer.sessions = await sessionKindOf(dialer, path)
   await roots.remove(path)
   return { servers: dialer.addresses.length, create2, getChildren2, setWatches, addWatch }
 }

@@ -3,9 +3,14 @@ import { asTrouble, Trouble } from "../../../wire/trouble.ts"
 import { Connection, type Listener, newTicket, type Ticket } from "../../../wire/zookeeper/connection.ts"
 import { requests } from "../../../wire/zookeeper/requests.ts"
 import type { Address, Reach } from "../../server.ts"
+import { Turns } from "../../turns.ts"
+import type { SessionKind } from "./terms.ts"
 
 /** Milliseconds. A server may shorten it. */
 const sessionTimeout = 30_000
+
+/** A run has up to four connections, and by default ZooKeeper takes 60 from one host (`maxClientCnxns`). */
+const mostRuns = 12
 
 export interface Greeted {
   readonly connection: Connection
@@ -16,6 +21,11 @@ export interface Greeted {
 export class Dialer {
   readonly addresses: readonly Address[]
   readonly reach: Reach
+  readonly turns = new Turns(mostRuns)
+  sessions: SessionKind = "global"
+  hasOptimizedWatches = false
+  /** A server has closed a connection that asked for a new session. */
+  isCrowded = false
 
   constructor(addresses: readonly Address[], reach: Reach) {
     this.addresses = addresses
@@ -42,6 +52,8 @@ export class Dialer {
       const greeted = await this.greet(...greeting).catch(asTrouble)
       if (!(greeted instanceof Trouble)) return greeted
       if (greeted.kind !== "closedByServer" || performance.now() > end) throw greeted
+      this.isCrowded ||= greeting[1] === undefined
+      if (this.isCrowded) this.turns.halve()
       await sleep(pause)
     }
   }

@@ -1,7 +1,6 @@
 import { asTrouble, Trouble } from "../../../wire/trouble.ts"
 import type { VersionUse } from "../../report.ts"
-import type { Reach } from "../../server.ts"
-import { type Address, type Client, type Server, Stopped } from "../../server.ts"
+import type { Address, Client, Reach, Server } from "../../server.ts"
 import type { Assignment, Workload } from "../../together/workload.ts"
 import { ZooKeeperWorkload } from "../../together/zookeeper/index.ts"
 import type { Offer } from "../model/state.ts"
@@ -9,9 +8,7 @@ import { firstContact } from "./contact.ts"
 import { Dialer } from "./dialer.ts"
 import { Roots } from "./roots.ts"
 import { RunClient } from "./run-client.ts"
-
-/** A run has up to four connections, and by default ZooKeeper takes 60 from one host (`maxClientCnxns`). */
-const mostRuns = 12
+import { crowded, staysLocal } from "./terms.ts"
 
 export async function connectToZooKeeper(
   addresses: readonly Address[],
@@ -29,9 +26,6 @@ class Ensemble implements Server<Offer> {
   readonly #roots: Roots
   readonly offer: Offer
   readonly #used = new Set<string>()
-  /** The runs that wait for their turn. */
-  readonly #waiting: (() => void)[] = []
-  #runs = 0
 
   constructor(dialer: Dialer, roots: Roots, offer: Offer) {
     this.#dialer = dialer
@@ -44,23 +38,22 @@ class Ensemble implements Server<Offer> {
   }
 
   newClient(isOver: () => boolean): Client {
-    const client = new RunClient(this.#dialer, this.#roots, this.offer)
-    const turn = new Promise<void>((resolve) => (++this.#runs > mostRuns ? this.#waiting.push(resolve) : resolve()))
-    return {
-      send: async (f, request, age) => {
-        await turn
-        if (isOver()) throw new Stopped()
-        const sent = await client.send(f, request, age)
-        if (sent.via !== undefined) this.#used.add(sent.via)
-        return sent
-      },
-      close: async () => {
-        await turn
-        await client.close()
-        this.#runs -= 1
-        this.#waiting.shift()?.()
-      },
-    }
+    return this.#dialer.turns.queue(() => new RunClient(this.#dialer, this.#roots, this.offer, this.#used), isOver)
+  }
+
+  bars(feature: string): string | undefined {
+    if (feature === "concurrency" && this.#dialer.sessions !== "global")
+      return "the judge does not know the sessions of localSessionsEnabled"
+    const needsGlobal = ["ephemeral", "sessions", "resumed-watches"].includes(feature)
+    return needsGlobal && this.#dialer.sessions === "local" ? staysLocal : undefined
+  }
+
+  notes(): readonly string[] {
+    const { isCrowded, sessions } = this.#dialer
+    return [
+      isCrowded && `The test ran fewer runs at once, because ${crowded}`,
+      sessions === "upgradable" && "The servers have localSessionsEnabled. The runs made their sessions global first.",
+    ].filter((note) => note !== false)
   }
 
   together(assignment: Assignment): Workload {

@@ -5,6 +5,7 @@ import { type Reply, type Request, requests } from "../../../wire/zookeeper/requ
 import { without } from "../model/events.ts"
 import type { Operations } from "../model/operations.ts"
 import { type Dialer, type Greeted, hangUp } from "./dialer.ts"
+import { upgradeAt } from "./terms.ts"
 import { inRun } from "./translate.ts"
 
 /** A strange server can send events without end. */
@@ -23,6 +24,7 @@ export class Line {
   #greeted: Greeted | undefined
   #server = 0
   #isClosed = false
+  #cutAt = Number.POSITIVE_INFINITY
   #lastZxid = 0
   #events: string[] = []
   #eventsBeforeAnswer = 0
@@ -46,6 +48,12 @@ export class Line {
   async open(server: number): Promise<void> {
     this.#server = server
     this.#greeted = await this.#dialer.newSession(server, this.#listener)
+    if (this.#dialer.sessions === "upgradable") await this.send(upgradeAt(this.#root))
+  }
+
+  /** It was cut for so long that the server may have ended it. Its last ping was up to a sixth of the timeout before the cut. */
+  get mayHaveExpired(): boolean {
+    return !this.#isClosed && performance.now() - this.#cutAt > (2 * (this.ticket?.timeout ?? 0)) / 3
   }
 
   async send(request: Request): Promise<Reply> {
@@ -79,12 +87,13 @@ export class Line {
 
   cut(): void {
     this.#greeted?.connection.close()
+    this.#cutAt = performance.now()
     this.zxidAtCut = this.#lastZxid
   }
 
   async resume(server: number): Promise<Greeted | "expired"> {
     const greeted = await this.#dialer.insist(server, this.ticket, this.#lastZxid, this.#listener)
-    if (greeted !== "expired") [this.#server, this.#greeted] = [server, greeted]
+    if (greeted !== "expired") [this.#server, this.#greeted, this.#cutAt] = [server, greeted, Number.POSITIVE_INFINITY]
     return greeted
   }
 

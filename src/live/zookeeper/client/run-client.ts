@@ -4,17 +4,21 @@ import type { Ticket } from "../../../wire/zookeeper/connection.ts"
 import { type Forms, opcodeOf } from "../../../wire/zookeeper/operations.ts"
 import { type Reply, requests } from "../../../wire/zookeeper/requests.ts"
 import type { Fields } from "../../model/pattern.ts"
-import { type Client, NoAnswer } from "../../server.ts"
+import { type Breach, type Client, Hindered, NoAnswer } from "../../server.ts"
 import type { Operation, Operations } from "../model/operations.ts"
 import type { Offer } from "../model/state.ts"
 import { type Dialer, hangUp } from "./dialer.ts"
 import { Line } from "./line.ts"
 import type { Roots } from "./roots.ts"
+import { crowded, lawfulCauses, staysLocal } from "./terms.ts"
 import { onServer, saidIn, wireOperation } from "./translate.ts"
 
 type Other = Exclude<keyof Operations, Operation["f"]>
 
 type Calls = { readonly [f in Other]: (request: Operations[f]["request"]) => Promise<Fields> }
+
+/** In characters. ZooKeeper does not show its limits on the size of a request. */
+const smallRequest = 4096
 
 /** Turns the requests of the model into the protocol, below a root of its own. */
 export class RunClient implements Client {
@@ -22,11 +26,14 @@ export class RunClient implements Client {
   readonly #roots: Roots
   readonly #offer: Offer
   readonly #root: string
+  /** The opcodes that all runs have used. */
+  readonly #used: Set<string>
   readonly #lines = new Map<number, Line>()
   /** The zxid of the last write that succeeded. */
   #lastWrite = 0
 
-  constructor(dialer: Dialer, roots: Roots, offer: Offer) {
+  constructor(dialer: Dialer, roots: Roots, offer: Offer, used: Set<string>) {
+    this.#used = used
     this.#dialer = dialer
     this.#roots = roots
     this.#offer = offer
@@ -35,11 +42,34 @@ export class RunClient implements Client {
 
   async send(f: string, request: Fields, age: number): ReturnType<Client["send"]> {
     try {
-      if ("operation" in request) return await this.#operate(request as Operations["get"]["request"], age)
-      return { answer: await this.#calls[f as Other](request as never) }
+      const sent =
+        "operation" in request
+          ? await this.#operate(request as Operations["get"]["request"], age)
+          : { answer: await this.#calls[f as Other](request as never) }
+      const cause = lawfulCauses.get(sent.answer.error)
+      if (cause !== undefined) throw new Hindered(cause)
+      if (sent.via !== undefined) this.#used.add(sent.via)
+      return sent
     } catch (error) {
-      throw new NoAnswer(asTrouble(error).message)
+      const { kind, message } = asTrouble(error)
+      if (kind === "closedByServer" && JSON.stringify(request).length > smallRequest)
+        throw new Hindered(
+          "a server closes the connection at a large request, as jute.maxbuffer and largeRequestMaxBytes make it do",
+        )
+      const isTurnedAway = kind === "closedByServer" && this.#dialer.isCrowded && /^(connect|resume)/.test(f)
+      throw isTurnedAway ? new Hindered(crowded) : new NoAnswer(message)
     }
+  }
+
+  excuse({ rule, answer }: Breach): Hindered | undefined {
+    // Neither another server nor the leader knows a local session.
+    if (this.#dialer.sessions === "local" && (answer.error === "SessionExpired" || rule === "close-takes-a-zxid"))
+      return new Hindered(staysLocal)
+    const deletions = ((answer.events ?? []) as readonly string[]).filter((event) => event.startsWith("NodeDeleted"))
+    if (rule === "watches-fire-once" && this.#dialer.hasOptimizedWatches && new Set(deletions).size < deletions.length)
+      return new Hindered("watchManagerName=WatchManagerOptimized reports a deletion to each kind of watch")
+    const isLate = [...this.#lines.values()].some((line) => line.mayHaveExpired)
+    return isLate ? new Hindered("a session stayed away for about its maxSessionTimeout") : undefined
   }
 
   async close(): Promise<void> {
@@ -126,7 +156,8 @@ export class RunClient implements Client {
     const password = hasPassword ? ticket.password : Buffer.from(ticket.password.map((byte) => ~byte))
     const greeted = await this.#dialer.greet(server, { ...ticket, password }).catch(asTrouble)
     if (greeted === "expired") return { error: "SessionExpired" }
-    if (greeted instanceof Trouble && greeted.kind === "closedByServer") return { error: "ConnectionLoss" }
+    if (greeted instanceof Trouble && greeted.kind === "closedByServer" && !this.#dialer.isCrowded)
+      return { error: "ConnectionLoss" }
     if (greeted instanceof Trouble) throw greeted
     await hangUp(greeted.connection)
     return { sameSession: greeted.ticket.id === ticket.id }

@@ -8,7 +8,7 @@ import type { Group, Roster } from "./group.ts"
 import { joinRound } from "./join.ts"
 import { labelOf } from "./labels.ts"
 import { heartbeat, leave, sync } from "./member.ts"
-import { closeOpening } from "./openings.ts"
+import { ageOf, closeOpening } from "./openings.ts"
 
 function describe(link: Link, group: Group): Promise<Answer<ClassicOperations["describeGroup"]["answer"]>> {
   return group.ask(link, async (broker) => {
@@ -38,7 +38,12 @@ export function classicCalls(link: Link, roster: Roster): Calls<keyof ClassicOpe
       link.cleanups.push(() => closeOpening(opening))
       roster.add(group, opening.group)
       link.note("JoinGroup", opening.link.version("JoinGroup"))
-      return opening.round
+      const round = await opening.round
+      // A quota stretches the time in which Kafka may drop the new group: see `found`.
+      const { throttling } = opening.link.lines
+      if (round.error === "UNKNOWN_MEMBER_ID" && throttling !== undefined) throw throttling
+      link.relyOn("group.max.session.timeout.ms", link.brokers.terms.sessionTimeout - ageOf(opening))
+      return round
     },
     joinGroup: (request) => joinRound(link, roster.get(request.group), request),
     syncGroup: (request) => sync(link, roster.get(request.group), request),

@@ -5,8 +5,8 @@ import type { Consumer, ConsumerOperations } from "../../model/operations/groups
 import type { Calls } from "../calls.ts"
 import type { Link } from "../link.ts"
 import { refusal } from "../refusal.ts"
+import { usualTimeout } from "../terms/terms.ts"
 import type { Group, Roster } from "./group.ts"
-import { sessionTimeoutMs } from "./join.ts"
 
 interface Assignment {
   readonly topicPartitions: readonly { readonly topicId: string; readonly partitions: readonly number[] }[]
@@ -19,6 +19,7 @@ const partitionsOf = ({ topicPartitions }: Assignment): readonly number[] =>
 async function heartbeat(link: Link, group: Group, consumer: Consumer): Promise<Answer<Consumer>> {
   const { name, epoch, partitions } = consumer
   const isNew = epoch === 0
+  link.relyOn("group.consumer.session.timeout.ms")
   // From version 1 on, a member chooses its own id (KIP-1082).
   if (isNew && link.version("ConsumerGroupHeartbeat") >= 1)
     group.memberIds.set(name, randomBytes(16).toString("base64url"))
@@ -30,7 +31,7 @@ async function heartbeat(link: Link, group: Group, consumer: Consumer): Promise<
     topicPartitions: epoch < 0 ? null : owned,
     // librdkafka sends the empty pattern too, and its mock cluster dies without it.
     ...(isNew && {
-      rebalanceTimeoutMs: sessionTimeoutMs,
+      rebalanceTimeoutMs: usualTimeout,
       subscribedTopicNames: [link.topic],
       subscribedTopicRegex: "",
     }),

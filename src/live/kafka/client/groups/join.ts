@@ -3,15 +3,14 @@ import type { Answer } from "../../../model/exchange.ts"
 import { type ClassicOperations, type Joiner, metadataOf, type Round } from "../../model/operations/groups.ts"
 import type { Link } from "../link.ts"
 import { refusal } from "../refusal.ts"
+import type { Terms } from "../terms/terms.ts"
 import type { Group } from "./group.ts"
 import { labelled, labelOf } from "./labels.ts"
 import { allUnlessRefused, heartbeat, leave, protocolType } from "./member.ts"
 
-/** Milliseconds after which a member is removed. No run takes so long. */
-export const sessionTimeoutMs = 60_000
-
-/** Milliseconds that the first join of a group waits for more members, by default (group.initial.rebalance.delay.ms). */
-const initialDelay = 3000
+/** Milliseconds that the first join of a group may wait for more members. No join waits beyond its rebalance timeout. */
+const initialDelay = ({ settings, sessionTimeout }: Terms): number =>
+  settings.areHidden ? sessionTimeout : Math.max(3000, ...settings.numbers("group.initial.rebalance.delay.ms"))
 
 interface Joined extends Pick<Round, "idRequired"> {
   readonly name: string
@@ -21,8 +20,10 @@ interface Joined extends Pick<Round, "idRequired"> {
 /** Joins as a client does: again with the id that the first answer gives. */
 function join(link: Link, group: Group, member: Joiner, channel: number): Promise<Answer<Joined>> {
   const { name, instance, rebalanceTimeout } = member
+  const { terms } = link.brokers
+  const sessionTimeoutMs = terms.sessionTimeout
   const minVersion = instance === undefined ? Number(rebalanceTimeout !== undefined) : 5
-  const sending = { minVersion, channel: `member ${channel}`, waits: initialDelay }
+  const sending = { minVersion, channel: `member ${channel}`, waits: initialDelay(terms) }
   const needsId = !group.memberIds.has(name) && instance === undefined && link.version("JoinGroup", sending) >= 4
   const send = async (broker: number): Promise<Answers["JoinGroup"]> => {
     const request = {
@@ -80,6 +81,11 @@ export async function joinRound(
   { member, others, generation }: Omit<ClassicOperations["joinGroup"]["request"], "group">,
 ): Promise<Answer<Round>> {
   group.isClassic = true
+  // A broker may keep a new connection waiting, and that must not count as the time of the rebalance.
+  await group.ask(link, async (broker) => {
+    for (let channel = 0; channel <= others.length; channel += 1) await link.connection(broker, `member ${channel}`)
+    return {}
+  })
   const first = join(link, group, member, 0)
   const [watcher] = others
   if (watcher === undefined) return roundOf(group, [first])

@@ -2,6 +2,7 @@ import { Garbled } from "../../../../wire/garbled.ts"
 import { uuid } from "../../../../wire/kafka/fields.ts"
 import { only } from "../../../../wire/kafka/messages.ts"
 import type { Answer } from "../../../model/exchange.ts"
+import { largeMetadata } from "../../model/groups/offsets.ts"
 import type { OffsetOperations } from "../../model/operations/offsets.ts"
 import type { Calls } from "../calls.ts"
 import type { Link } from "../link.ts"
@@ -28,6 +29,12 @@ async function commit(
   broker: number,
   { offsets, member }: OffsetOperations["commitOffsets"]["request"],
 ): Promise<Answer<object>> {
+  if (offsets.some(({ metadata }) => metadata.length >= largeMetadata)) link.require("largeRecords")
+  const { settings } = link.brokers.terms
+  link.relyOn(
+    "offsets.retention.minutes",
+    60_000 * (settings.areHidden ? 1 : settings.least("offsets.retention.minutes")),
+  )
   const partitions = offsets.map(({ partition, offset, metadata, leaderEpoch }) => ({
     partitionIndex: partition,
     committedOffset: offset,

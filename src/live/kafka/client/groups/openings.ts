@@ -3,15 +3,18 @@ import { founder, type Round } from "../../model/operations/groups.ts"
 import type { Brokers } from "../brokers.ts"
 import type { Link } from "../link.ts"
 import { Group } from "./group.ts"
-import { joinRound, sessionTimeoutMs } from "./join.ts"
+import { joinRound } from "./join.ts"
 
 /** A new group that its first member has begun to join. It has a link of its own, which removes it. */
 export interface Opening {
   readonly link: Link
   readonly group: Group
   readonly round: Promise<Answer<Round>>
-  readonly start: number
+  /** When the join got its answer. The session of the member begins then. */
+  joinedAt?: number
 }
+
+export const ageOf = ({ joinedAt }: Opening): number => (joinedAt === undefined ? 0 : performance.now() - joinedAt)
 
 /** Enough for the runs of three seconds. */
 const ahead = 12
@@ -34,7 +37,7 @@ export class Openings {
   }
 
   take(without: readonly string[]): Opening {
-    const isOld = ({ start }: Opening): boolean => performance.now() - start > sessionTimeoutMs / 3
+    const isOld = (one: Opening): boolean => ageOf(one) > this.#brokers.terms.sessionTimeout / 3
     this.#expired.push(...this.#spare.splice(0, this.#spare.filter(isOld).length))
     const spare = this.#spare.shift()
     if (spare !== undefined) {
@@ -54,17 +57,21 @@ export class Openings {
   }
 
   #refill(without: readonly string[]): void {
-    while (!this.#isOver && this.#spare.length < ahead) this.#spare.push(this.#open(without))
+    while (!this.#isOver && !this.#brokers.isCrowded && this.#spare.length < ahead)
+      this.#spare.push(this.#open(without))
   }
 
   #open(without: readonly string[]): Opening {
     const link = this.#brokers.newLink(() => this.#isOver, without)
     const group = new Group(link.group("g"))
     link.cleanups.push(() => group.empty(link))
-    const round = found(link, group)
-    // The run that takes it receives the error.
-    round.catch(() => {})
-    return { link, group, round, start: performance.now() }
+    const opening: Opening = { link, group, round: found(link, group) }
+    // The run that takes it receives any error.
+    void Promise.allSettled([opening.round]).then(() => {
+      opening.joinedAt = performance.now()
+      link.disconnect()
+    })
+    return opening
   }
 }
 

@@ -2,7 +2,7 @@ import { errorName } from "../../../../wire/kafka/errors.ts"
 import { type Answers, namedVersions, type Requests } from "../../../../wire/kafka/messages.ts"
 import { magicOf } from "../../../../wire/kafka/records.ts"
 import type { Answer } from "../../../model/exchange.ts"
-import { NotOffered } from "../../../server.ts"
+import { Hindered, NotOffered } from "../../../server.ts"
 import type { Fetch, Fetched, Position } from "../../model/operations/logs.ts"
 import type { Calls } from "../calls.ts"
 import type { Link, Sending } from "../link.ts"
@@ -40,8 +40,18 @@ export function requestFor(link: Link, positions: readonly Position[], how: How)
 /** The errors of a broker whose settings keep it from converting its batches for an old version. */
 const noConversion = ["UNSUPPORTED_VERSION", "UNSUPPORTED_COMPRESSION_TYPE"]
 
+/** Above its quota, a fetch gets an answer without partitions. Version 0 does not say why. */
+export function refuseThrottled(link: Link, { responses, throttleTimeMs }: Answers["Fetch"], version: number): void {
+  if (responses.length > 0) return
+  const isLimited =
+    version === 0 &&
+    ["consumer_byte_rate", "request_percentage"].some((quota) => link.brokers.terms.settings.blame(quota, Boolean, ""))
+  if (throttleTimeMs > 0 || isLimited) throw new Hindered("a quota emptied the answer to a fetch", { isHarmless: true })
+}
+
 export function resultIn(link: Link, answer: Answers["Fetch"], fetch: Fetch, version: number): Answer<Fetched> {
   if (answer.errorCode !== 0) return { error: errorName(answer.errorCode) }
+  refuseThrottled(link, answer, version)
   const parts = answer.responses.flatMap(({ partitions }) => partitions)
   const part = partFor(fetch.partition, parts, ({ partitionIndex }) => partitionIndex)
   const refused = refusal(part.errorCode)

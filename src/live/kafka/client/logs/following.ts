@@ -4,7 +4,7 @@ import type { Answer } from "../../../model/exchange.ts"
 import type { Fetched } from "../../model/operations/logs.ts"
 import type { Calls } from "../calls.ts"
 import type { Link } from "../link.ts"
-import { fetchOne, requestFor, resultIn, versionsFor } from "./fetch.ts"
+import { fetchOne, refuseThrottled, requestFor, resultIn, versionsFor } from "./fetch.ts"
 
 /** Milliseconds that a fetch is ahead of the next request, so that it most likely waits at the broker. */
 const headStart = 20
@@ -48,6 +48,7 @@ export function sessionCalls(link: Link): Calls<"fetchInSession"> {
         const closing = { sessionId, sessionEpoch: -1 }
         link.cleanups.push(() => link.call(leader, "Fetch", closing, { isAside: true }))
       }
+      refuseThrottled(link, answer, link.version("Fetch", sending))
       // An answer in a session leaves out the partitions that have no news.
       const hasNews = answer.responses.some(({ partitions }) => partitions.length > 0)
       if (answer.errorCode === 0 && !hasNews) return { hasSession, records: [] }

@@ -3,7 +3,6 @@ import { uuid } from "../../../../wire/kafka/fields.ts"
 import { type Answers, type Api, apis, clientId, only } from "../../../../wire/kafka/messages.ts"
 import { commonVersions } from "../../../../wire/kafka/negotiation.ts"
 import type { Answer } from "../../../model/exchange.ts"
-import { NoAnswer } from "../../../server.ts"
 import type { TopicOperations } from "../../model/operations/topics.ts"
 import type { Calls } from "../calls.ts"
 import type { Link, Sending } from "../link.ts"
@@ -62,10 +61,9 @@ export function metadataCalls(link: Link): Calls<"metadata" | "apiVersions"> {
         // A broker may close the connection after its refusal.
         const connection = await link.brokers.connect(id)
         const answer = await connection.call("ApiVersions", software, { version: futureVersion })
-        const reason = connection.trouble?.message
         connection.close()
         link.via = `ApiVersions v${futureVersion}`
-        if (typeof answer === "string") throw new NoAnswer(`${link.via}: ${reason ?? answer}`)
+        if (typeof answer === "string") throw link.lines.silence(connection, link.via)
         return refusal(answer.errorCode) ?? { differing: [] }
       }
       const answer = await link.call(id, "ApiVersions", software)

@@ -2,12 +2,12 @@ import { type Answers, only, type Requests } from "../../../../wire/kafka/messag
 import { newBatch } from "../../../../wire/kafka/records/batch.ts"
 import { magicOf, writeBatches } from "../../../../wire/kafka/records.ts"
 import type { Answer } from "../../../model/exchange.ts"
-import { NoAnswer, NotOffered } from "../../../server.ts"
+import { NotOffered } from "../../../server.ts"
 import type { Batch, Produce } from "../../model/operations/logs.ts"
 import type { Calls } from "../calls.ts"
 import type { Link, Sending } from "../link.ts"
 import { isNotYet, refusal } from "../refusal.ts"
-import { wireRecord } from "./records.ts"
+import { isLarge, wireRecord } from "./records.ts"
 import { atLeaders, newestFor, partFor, topicIdOf } from "./routing.ts"
 
 type Result = Answer<{ readonly offset: number }>
@@ -46,6 +46,8 @@ function bytesOf(link: Link, { records }: Batch, how: How, version: number): Buf
 }
 
 function requestFor(link: Link, batches: readonly Batch[], how: How, version: number): Requests["Produce"] {
+  link.require("records")
+  if (batches.some(({ records }) => records.some(isLarge))) link.require("largeRecords")
   link.hasZstd ||= how.compression === "zstd"
   const partitionData = batches.map((batch) => ({
     index: batch.partition,
@@ -94,7 +96,7 @@ async function sendOnly(link: Link, broker: number, write: Produce): Promise<{ r
   const next = await connection.call("ApiVersions", {}, { maxVersion: 2 })
   const answered = connection.trouble?.kind === "answeredSendOnly"
   if (typeof next === "string" && !answered)
-    throw new NoAnswer(`the request after Produce v${version}: ${connection.trouble?.message ?? next}`)
+    throw link.lines.silence(connection, `the request after Produce v${version}`)
   return { answered }
 }
 

@@ -22,6 +22,8 @@ function textOf(bytes: Buffer | null): string | null {
   return bytesOf(text).equals(bytes) ? text : `${bytes.length} bytes that were not written`
 }
 
+export const isLarge = ({ value }: KafkaRecord): boolean => value?.endsWith(" bytes)") === true
+
 export const timestampOf = ({ began }: Link, time: number | null): number => (time === null ? -1 : began + time)
 
 export const timeOf = ({ began }: Link, timestamp: number): number | null => (timestamp < 0 ? null : timestamp - began)

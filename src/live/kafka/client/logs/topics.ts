@@ -1,10 +1,11 @@
+import type { Answers } from "../../../../wire/kafka/messages.ts"
 import { only } from "../../../../wire/kafka/messages.ts"
 import type { Answer } from "../../../model/exchange.ts"
-import { NotOffered } from "../../../server.ts"
 import type { TopicOperations } from "../../model/operations/topics.ts"
 import type { Calls } from "../calls.ts"
 import type { Link } from "../link.ts"
 import { refusal } from "../refusal.ts"
+import type { TopicForm } from "../terms/terms.ts"
 import { describe, topicName, withoutCreating } from "./metadata.ts"
 import { awaitServed } from "./new-topic.ts"
 
@@ -16,10 +17,16 @@ async function controller(link: Link): Promise<number> {
   return ids.includes(controllerId) ? controllerId : first
 }
 
-async function create(link: Link, request: TopicOperations["tryTopic"]["request"]): Promise<Answer<object>> {
-  const { ids, timeout } = link.brokers
-  const { other, partitions, replicationFactor = Math.min(3, ids.length), validateOnly = false } = request
-  const topics = [{ name: topicName(link, other), numPartitions: partitions, replicationFactor }]
+type NewTopic = TopicOperations["tryTopic"]["request"] & Partial<Pick<TopicForm, "configs">>
+
+export async function sendCreate(link: Link, request: NewTopic): Promise<Answers["CreateTopics"]["topics"][number]> {
+  const {
+    terms: { form },
+    timeout,
+  } = link.brokers
+  const { other, partitions, replicationFactor = form.replicationFactor, validateOnly = false } = request
+  const configs = Object.entries(request.configs ?? form.configs).map(([name, value]) => ({ name, value }))
+  const topics = [{ name: topicName(link, other), numPartitions: partitions, replicationFactor, configs }]
   const sending = { minVersion: validateOnly ? 1 : 0 }
   const answer = await link.call(
     await controller(link),
@@ -27,8 +34,11 @@ async function create(link: Link, request: TopicOperations["tryTopic"]["request"
     { topics, validateOnly, timeoutMs: timeout },
     sending,
   )
-  return refusal(only(answer.topics).errorCode) ?? {}
+  return only(answer.topics)
 }
+
+const create = async (link: Link, request: NewTopic): Promise<Answer<object>> =>
+  refusal((await sendCreate(link, request)).errorCode) ?? {}
 
 /** The error of a broker that still knows the deleted topic. */
 async function awaitGone(link: Link): Promise<Answer<object>> {
@@ -44,6 +54,7 @@ async function awaitGone(link: Link): Promise<Answer<object>> {
 
 export const topicCalls = (link: Link): Calls<"createTopic" | "tryTopic" | "deleteTopic" | "addPartitions"> => ({
   async createTopic({ partitions }) {
+    link.require("deletion")
     link.hasZstd = false
     topicName(link)
     if (link.brokers.offer.versions.CreateTopics === undefined) return awaitServed(link, 1, true)
@@ -64,7 +75,6 @@ export const topicCalls = (link: Link): Calls<"createTopic" | "tryTopic" | "dele
     const request = { topics: [{ name }], topicNames: [name], timeoutMs: link.brokers.timeout }
     const { responses } = await link.call(await controller(link), "DeleteTopics", request)
     const refused = refusal(only(responses).errorCode)
-    if (refused?.error === "TOPIC_DELETION_DISABLED") throw new NotOffered("DeleteTopics")
     return refused ?? (other === undefined ? awaitGone(link) : {})
   },
 

@@ -10,9 +10,6 @@ import { isNotYet, refusal } from "../refusal.ts"
 
 export type ProducerCalls = Calls<keyof ProducerOperations>
 
-/** The default of the Java client, in milliseconds. */
-const usualTimeout = 60_000
-
 /** The versions that tell a broker which protocol a producer follows. */
 function versionsOf(api: Api, { protocol }: Instance): Sending {
   const last = firstProtocol[api] ?? 0
@@ -25,6 +22,7 @@ function identityIn(answer: { errorCode: number; producerId: bigint; producerEpo
 
 /** Each call sends its request, and keeps nothing. */
 export function producerRequests(link: Link): ProducerCalls {
+  const { terms } = link.brokers
   const { produce } = produceCalls(link)
   const sender = ({ name, producerId, epoch }: Instance) => ({
     transactionalId: link.named(name),
@@ -35,7 +33,17 @@ export function producerRequests(link: Link): ProducerCalls {
     link.atCoordinator("transaction", link.named(name), send) as Promise<Answer<Given>>
 
   return {
-    initProducer({ name, timeout: transactionTimeoutMs = usualTimeout }) {
+    initProducer({ name, timeout: transactionTimeoutMs = terms.transactionTimeout }) {
+      // A partition dates a producer by the time of its last record.
+      link.relyOn(
+        "producer.id.expiration.ms",
+        link.began - Date.now() + terms.settings.least("producer.id.expiration.ms"),
+      )
+      if (name !== undefined) {
+        link.require("transactions")
+        link.relyOn("transaction.max.timeout.ms", transactionTimeoutMs)
+        link.relyOn("transactional.id.expiration.ms")
+      }
       const transactionalId = name === undefined ? null : link.named(name)
       const request = { transactionalId, transactionTimeoutMs, producerId: -1n, producerEpoch: -1 }
       const send = async (broker: number) => identityIn(await link.call(broker, "InitProducerId", request))

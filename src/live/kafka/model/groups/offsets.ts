@@ -69,9 +69,12 @@ const recreateCommittedTopic = command(1, { group }, function* (state: State, { 
   yield* readOffsets(state, { group })
 })
 
+/** In characters. Old versions can carry little more. */
+export const largeMetadata = 32_000
+
 const commitLargeMetadata = command(1, { group }, function* (state: State, { group }) {
   if (state.partitions === undefined) return
-  const offsets = [{ ...nextOffset(state, group, 0), metadata: "x".repeat(32_000) }]
+  const offsets = [{ ...nextOffset(state, group, 0), metadata: "x".repeat(largeMetadata) }]
   yield* refusedCommit(state, { group, offsets }, [
     [rules["commit-metadata-is-limited"], { error: "OFFSET_METADATA_TOO_LARGE" }],
   ])

@@ -95,11 +95,11 @@ export const invalidTopicCommands = {
     )
   }),
 
-  "validate-a-topic": command(1, {}, function* () {
+  "validate-a-topic": command(1, {}, function* ({ offer }: State) {
     const rule = rules["validation-creates-no-topic"]
     yield* ask(
       "tryTopic",
-      { other: "validated", partitions: 1, validateOnly: true },
+      { other: "validated", partitions: offer.partitions ?? 2, validateOnly: true },
       { says: "create another topic with validateOnly", expect: [[rule, {}]] },
     )
     yield* describeMissing(0, "validated", rule)

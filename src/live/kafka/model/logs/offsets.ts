@@ -97,10 +97,10 @@ export const offsetsFeature: Feature<State, Offer> = {
       if (latest !== undefined) yield* find(partition, "largest time", rules["largest-time-finds-its-record"], latest)
     }),
 
-    // Other records have whole seconds, so no two times are the same.
+    // Other records have multiples of 10, so no two times are the same.
     "produce-out-of-time-order": onPartition(3, { count: recordCount }, (partition, { count }, state) => {
       const records = newRecords(state, count).map((record, at) =>
-        at === 1 ? record : { ...record, time: (record.time ?? 0) - 2500 },
+        at === 1 ? record : { ...record, time: (record.time ?? 0) - 25 },
       )
       return write(partition, records, {}, `, with the times ${records.map(({ time }) => time).join(", ")}`)
     }),

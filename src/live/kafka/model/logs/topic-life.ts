@@ -40,8 +40,9 @@ export function grow(state: State, { partitions = 0 }: Answer<Served>): void {
   state.partitions = Array.from({ length }, (_, index) => old[index] ?? newPartition(index))
 }
 
-export function* createTopic(state: State, partitions: number): Steps {
+export function* createTopic(state: State, wanted: number): Steps {
   const { oldTopicId, offer } = state
+  const partitions = offer.partitions ?? wanted
   const served = { partitions: somePartitions(partitions) }
   // Old servers give a topic no id.
   const withId = { ...served, topicId: new Such("of any kind", "first", () => true) }

@@ -134,8 +134,10 @@ function* addAll({ state: { partitions = [] }, producer }: Transactor): Steps {
   yield* awaitMarkers(partitions, 0)
 }
 
+export const longestTimeout = 2 ** 31 - 1
+
 function* askForLongTimeout(): Steps {
-  const request = { name: "t0", timeout: 2 ** 31 - 1 }
+  const request = { name: "t0", timeout: longestTimeout }
   yield* ask("initProducer", request, {
     says: `init the transactional producer t0 with a timeout of ${request.timeout} ms`,
     expect: [[transactionRules["timeouts-have-a-maximum"], { error: "INVALID_TRANSACTION_TIMEOUT" }]],

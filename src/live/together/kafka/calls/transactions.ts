@@ -20,12 +20,12 @@ function withProducer({
 }
 
 /** It never names the present epoch. A fenced producer that does can abort the transaction of its successor. */
-export function initProducer(transactionalId?: string) {
+export function initProducer(transactionalId?: string, transactionTimeoutMs = 60_000) {
   return call({
     f: "init-producer",
     seen: { transactionalId },
     api: "InitProducerId",
-    request: { transactionalId: transactionalId ?? null, transactionTimeoutMs: 60_000 },
+    request: { transactionalId: transactionalId ?? null, transactionTimeoutMs },
     read: withProducer,
     uncertain: uncertainWithAll,
   })

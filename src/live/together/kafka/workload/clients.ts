@@ -16,6 +16,8 @@ export interface Stage {
   readonly partitions: Partitions
   readonly uses: Uses
   readonly hasKip890: boolean
+  /** In milliseconds. */
+  readonly transactionTimeout?: number
   /** Makes a new process of the history. */
   connect(process: string): Router
   /** The id of a group of the test. */
@@ -44,7 +46,12 @@ export function startClients(stage: Stage, seed: number, isOver: () => boolean):
   let count = 0
   const on = (some: readonly Partition[]): Work => ({ seed: seed * 10 + count++, partitions: some, uses, isOver })
   const producer = (router: Router, name: string): TransactionalProducer => {
-    const one = new TransactionalProducer(router, stage.transactionalId(name), stage.hasKip890)
+    const one = new TransactionalProducer(
+      router,
+      stage.transactionalId(name),
+      stage.hasKip890,
+      stage.transactionTimeout,
+    )
     producers.push(one)
     return one
   }

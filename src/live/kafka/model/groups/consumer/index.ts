@@ -50,6 +50,8 @@ function lacks(offer: Offer): string | undefined {
   const { versions, levels } = offer
   const isOff = levels["metadata.version"] !== undefined || versions.ConsumerGroupHeartbeat?.[1] === 0
   const missing = needs("FindCoordinator", "ConsumerGroupHeartbeat")(offer)
+  if (missing === undefined && offer.isConsumerProtocolOff === true)
+    return "consumer in group.coordinator.rebalance.protocols"
   return missing ?? (isOff && !levels["group.version"] ? "group.version 1" : undefined)
 }
 

@@ -1,0 +1,63 @@
+import { below, Settings } from "./settings.ts"
+
+/** How the test asks for a topic. */
+export interface TopicForm {
+  /** Set if the server's policy refuses the numbers that the test would choose. */
+  readonly partitions?: number
+  readonly replicationFactor: number
+  readonly configs: Readonly<Record<string, string>>
+}
+
+type Activity = "creation" | "deletion" | "records" | "largeRecords" | "groups" | "transactions"
+
+/** What a cluster allows this user. `learnTerms` fills it in before the first run. */
+export interface Terms {
+  settings: Settings
+  form: TopicForm
+  /** The settings of a new topic that do not suit the test, and that it may not replace. */
+  unsuited: Settings
+  /** In milliseconds. */
+  sessionTimeout: number
+  transactionTimeout: number
+  /** What the test cannot do, each with the setting or the right that stands in the way. */
+  readonly bars: { [activity in Activity]?: string | undefined }
+  readonly notes: Set<string>
+}
+
+/** Milliseconds after which a member or a transaction expires. No run takes so long. */
+export const usualTimeout = 60_000
+
+export const usualTerms = (brokers: number): Terms => ({
+  settings: new Settings(),
+  form: { replicationFactor: Math.min(3, brokers), configs: {} },
+  unsuited: new Settings(),
+  sessionTimeout: usualTimeout,
+  transactionTimeout: usualTimeout,
+  bars: {},
+  notes: new Set(),
+})
+
+const activities: Readonly<Record<string, readonly Activity[]>> = {
+  protocol: [],
+  metadata: [],
+  topics: [],
+  transactions: ["records", "transactions"],
+  "transactions-kip-890": ["records", "transactions"],
+  "committed-offsets": ["groups"],
+  "classic-groups": ["groups"],
+  "consumer-groups": ["groups"],
+}
+
+/** What keeps any client from using a feature. */
+const barToUsing = ({ bars }: Terms, feature: string): string | undefined =>
+  bars.creation ?? (activities[feature] ?? ["records"]).map((activity) => bars[activity]).find(Boolean)
+
+/** Each run of the first phase has a topic of its own. The second phase needs only one, so it may leave that. */
+export const barToTesting = (terms: Terms, feature: string): string | undefined =>
+  barToUsing(terms, feature) ?? (feature === "concurrency" ? undefined : terms.bars.deletion)
+
+export function barToUsingTogether(terms: Terms, feature: string): string | undefined {
+  const isOfProducers = ["idempotence", "transactions"].includes(feature)
+  const expiry = isOfProducers ? terms.settings.shown("producer.id.expiration.ms", below(30_000)) : undefined
+  return barToUsing(terms, feature) ?? (expiry && `${expiry} lets a broker forget a producer`)
+}

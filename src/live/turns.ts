@@ -1,0 +1,45 @@
+import { type Client, Stopped } from "./server.ts"
+
+/** Lets only so many runs use a server at once, because it may limit the connections of a host. */
+export class Turns {
+  #most: number
+  #running = 0
+  readonly #waiting: (() => void)[] = []
+
+  constructor(most: number) {
+    this.#most = most
+  }
+
+  /** The server has refused a connection. */
+  halve(): void {
+    this.#most = Math.max(1, Math.min(this.#most, Math.floor(this.#running / 2)))
+  }
+
+  /** A client that is made when its turn has come. */
+  queue(make: () => Client, isOver: () => boolean): Client {
+    let client: Client | undefined
+    const turn = new Promise<void>((resolve) => this.#waiting.push(resolve))
+    this.#admit()
+    return {
+      send: async (...request) => {
+        await turn
+        if (isOver()) throw new Stopped()
+        client ??= make()
+        return client.send(...request)
+      },
+      excuse: (breach) => client?.excuse?.(breach),
+      close: async () => {
+        await turn
+        await client?.close()
+        this.#running -= 1
+        this.#admit()
+      },
+    }
+  }
+
+  #admit(): void {
+    if (this.#running >= this.#most || this.#waiting.length === 0) return
+    this.#running += 1
+    this.#waiting.shift()?.()
+  }
+}

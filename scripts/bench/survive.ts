@@ -48,12 +48,38 @@ function mixed(topics: number): string {
   return lines.join("")
 }
 
+/** Topics of ten partitions on 30 brokers. Uneven ones have 2 to 5 copies, and one follower in twenty is out of the ISR. */
+function gated(count: number, isUneven: boolean): string {
+  const placement = fc.tuple(
+    fc.shuffledSubarray([...upTo(30)], { minLength: 5, maxLength: 5 }),
+    fc.array(fc.nat(19), { minLength: 5, maxLength: 5 }),
+  )
+  const drawn = fc.sample(placement, { seed: 1, numRuns: count, unbiased: true })
+  const lines = upTo(count / 10).map((topic) => {
+    const own = drawn.slice(10 * topic - 10, 10 * topic).map(([order, lags]) => {
+      const replicas = order.slice(0, isUneven ? 2 + (topic % 4) : 3)
+      return `${replicas}/${replicas.filter((_, at) => !isUneven || at === 0 || lags[at] !== 0)}`
+    })
+    return described(`events-${topic}`, "min.insync.replicas=2", ...own)
+  })
+  return lines.join("")
+}
+
+const gates = [5_000, 50_000].flatMap((count) =>
+  [false, true].map((isUneven) => ({
+    name: `${count.toLocaleString("en")} ${isUneven ? "uneven" : "uniform"} partitions`,
+    text: () => gated(count, isUneven),
+    args: ["--require", "any broker"],
+  })),
+)
+
 const workloads: readonly { readonly name: string; readonly text?: () => string; readonly args?: readonly string[] }[] =
   [
     { name: "the default cluster" },
     { name: "500 topics", text: () => alike(500) },
     { name: "5,000 topics", text: () => alike(5_000) },
     { name: "5,000 mixed topics", text: () => mixed(5_000), args: ["--racks", "3", "--controllers", "3"] },
+    ...gates,
   ]
 
 /** Lets a process print the most memory that it has used, in kilobytes. */
@@ -76,7 +102,7 @@ export function surviveTable(dist: string, directory: string, rounds: number): r
       const start = performance.now()
       const words = ["--import", peak, join(dist, "src/cli/bin.js"), "survive", ...args]
       const { status, stderr } = spawnSync(process.execPath, words, { encoding: "utf8" })
-      if (status !== 0) throw new Error(`survive ${args.join(" ")} ended with ${status}: ${stderr}`)
+      if (status !== 0 && status !== 1) throw new Error(`survive ${args.join(" ")} ended with ${status}: ${stderr}`)
       seconds.push((performance.now() - start) / 1_000)
       megabytes.push(Math.max(...stderr.trim().split("\n").map(Number)) / 1_024)
     }

@@ -109,6 +109,8 @@ export interface FailureTable {
 export interface Finding {
   readonly says: string
   readonly isBad: boolean
+  /** Neither a tick nor a cross would be true. */
+  readonly isOpen?: boolean
   readonly story: number | null
 }
 

@@ -105,10 +105,10 @@ function Failures({ heads, table, shown, onChoose }: Choice & { heads: readonly 
   )
 }
 
-function FindingItem({ finding: { says, isBad, story }, shown, onChoose }: Choice & { finding: Finding }) {
+function FindingItem({ finding: { says, isBad, isOpen, story }, shown, onChoose }: Choice & { finding: Finding }) {
   return (
-    <li class={isBad ? "bad" : "good"}>
-      <span class="mark">{isBad ? "✗" : "✓"}</span>
+    <li class={isOpen ? undefined : isBad ? "bad" : "good"}>
+      <span class="mark">{isOpen ? "?" : isBad ? "✗" : "✓"}</span>
       {story === null ? (
         <span>{says}</span>
       ) : (

@@ -1,4 +1,5 @@
 import { type Change, changesOf } from "./changes.ts"
+import type { Failure } from "./failures.ts"
 import { type Kind, kindsOf, namesOf } from "./kinds.ts"
 import type { Layout } from "./layout.ts"
 import { losesRecords } from "./losses.ts"
@@ -48,8 +49,12 @@ export function adviceFor(whole: Layout, kind: Kind, events: number): Advice | n
     const change = changes.find((one) => !losesRecords(one.changed, one.kind, events))
     if (change !== undefined) return adviceOf(change, true)
   }
+  // A missing address costs nothing to add, so it comes before more brokers.
+  const rank = ({ says }: Failure): number =>
+    Number(!(says.includes("ZooKeeper") && layout.servers.some(({ unknownSeats }) => unknownSeats)))
+  const ordered = [...failures.entries()].sort(([, a], [, b]) => rank(a) - rank(b))
   for (const part of parts.filter((one) => one !== "transactions" || layout.usesTransactions))
-    for (const [index, failure] of failures.entries()) {
+    for (const [index, failure] of ordered) {
       if (rows[index]?.outcome[part] !== false || !isFirst(failure.says)) continue
       const change = changes.find((one) => isSafe(rowOf(one.changed, one.kind, failure).outcome, part, failure.says))
       if (change !== undefined) return adviceOf(change, false)

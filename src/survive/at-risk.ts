@@ -1,7 +1,7 @@
 import { cached } from "../collections.ts"
 import { type Failure, nothing, theseFail, thisRack } from "./failures.ts"
 import { type Layout, nameOf, racksOf, type Topic } from "./layout.ts"
-import { type Placement, placementOf } from "./placements.ts"
+import { firstLike, type Placement, placementOf } from "./placements.ts"
 import { sharedGroupsOf } from "./rows.ts"
 import type { Fate } from "./runs/outcome.ts"
 import { tried } from "./tried.ts"
@@ -57,7 +57,7 @@ function weaknessesOf(layout: Layout, placement: Placement): readonly Weakness[]
     const isFirstInRack = placement.copies.findIndex((copy) => copy.broker.rack === rack) === position
     const servers = isFirstInRack ? racks.get(rack) : undefined
     return [
-      ...worse("broker", position, theseFail([broker])),
+      ...worse("broker", position, theseFail([firstLike(placement, broker)])),
       ...(servers === undefined ? [] : worse("rack", position, thisRack("fail", rack, servers))),
     ]
   })

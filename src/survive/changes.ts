@@ -27,6 +27,14 @@ export function changesOf(layout: Layout, settings: TopicSettings): readonly Cha
       "persistent storage",
       () => ({ ...layout, servers: layout.servers.map(({ isEphemeral: _, ...server }) => server) }),
     ),
+    ...when(
+      layout.servers.some(({ unknownSeats }) => unknownSeats),
+      "all ZooKeeper servers in zookeeper.connect",
+      () => ({
+        ...layout,
+        servers: layout.servers.map(({ unknownSeats: _, ...server }) => server),
+      }),
+    ),
     ...when(uncleanElection, "unclean.leader.election.enable=false", () =>
       withSettings(layout, { uncleanElection: false }),
     ),
@@ -94,7 +102,7 @@ function added(layout: Layout, kind: Server["kind"], count: number): readonly Se
   const inRack = (rack: string): number => all.filter((one) => one.rack === rack).length
   for (const next of upTo(count)) {
     const [rack] = [...racksOf(layout).keys()].sort((a, b) => inRack(a) - inRack(b))
-    all.push({ kind, id: last + next, rack, isEphemeral: all[0]?.isEphemeral })
+    all.push({ kind, id: last + next, rack, isEphemeral: all[0]?.isEphemeral, unknownSeats: all[0]?.unknownSeats })
   }
   return all.slice(all.length - count)
 }

@@ -1,7 +1,18 @@
 import { groupedBy } from "../collections.ts"
 import { counted } from "../trace/text.ts"
-import { brokersOf, isQuorumIn, kindNames, type Layout, nameOf, racksOf, type Server, votersOf } from "./layout.ts"
-import { rackTraitsOf, traitsOf } from "./placements.ts"
+import {
+  brokersOf,
+  hasDistinctSeats,
+  isQuorumIn,
+  kindNames,
+  type Layout,
+  nameOf,
+  racksOf,
+  type Server,
+  votersOf,
+} from "./layout.ts"
+import type { Placement } from "./placements.ts"
+import { firstLike, rackTraitsOf, traitsOf } from "./placements.ts"
 import type { Incident } from "./runs/run.ts"
 import { selections } from "./selections.ts"
 
@@ -10,6 +21,8 @@ export interface Scope {
   readonly layout: Layout
   readonly replicas: readonly Server[]
   readonly down: readonly Server[]
+  /** With it, followers in the same state stand for each other. */
+  readonly placement?: Placement | undefined
 }
 
 /** Something that can happen to a cluster in several ways, such as the failure of one broker, whichever it is. */
@@ -122,7 +135,7 @@ export const hastyRestart: Failure = {
 
 /** A broker that lags catches up when it is restarted. So it comes last, which is the worst order. */
 function restartsOf(scope: Scope, comesBack: (server: Server) => Incident): readonly (readonly Incident[])[] {
-  const brokers = poolsOf(scope, "broker").flatMap((pool) => pool.slice(0, 1))
+  const brokers = poolsOf({ ...scope, placement: undefined }, "broker").flatMap((pool) => pool.slice(0, 1))
   const restarts = brokers.map((last, index) => [
     ...brokers.slice(0, index).flatMap((before) => [shutdownOf(before), comesBack(before)]),
     shutdownOf(last),
@@ -139,7 +152,7 @@ function restartsOf(scope: Scope, comesBack: (server: Server) => Incident): read
 export const both = (says: string, first: Failure, second: Failure): Failure => ({
   says,
   cases: (scope) =>
-    first.cases(scope).flatMap((before) => {
+    first.cases(second.named?.length ? { ...scope, placement: undefined } : scope).flatMap((before) => {
       const down = before.reduce(downAfter, scope.down)
       return second.cases({ ...scope, down }).map((after) => [...before, ...after])
     }),
@@ -149,15 +162,13 @@ export const both = (says: string, first: Failure, second: Failure): Failure => 
 const downAfter = (down: readonly Server[], { does, servers }: Incident): readonly Server[] =>
   does.startsWith("comeBack") ? down.filter((one) => !servers.includes(one)) : [...down, ...servers]
 
-/** The running processes of a kind. Those of one pool can stand for each other. Each replica has a pool of its own. */
-function poolsOf({ layout, replicas, down }: Scope, kind: Server["kind"]): readonly (readonly Server[])[] {
+/** The running processes of a kind. Those of one pool can stand for each other. Replicas have pools of their own. */
+function poolsOf({ layout, replicas, down, placement }: Scope, kind: Server["kind"]): readonly (readonly Server[])[] {
   const { metadata } = layout
   const running = (kind === "broker" ? brokersOf(layout) : votersOf(layout)).filter((one) => !down.includes(one))
   // ZooKeeper's servers differ in whether they lead, and in their groups. The last one leads at first.
   const isUnique = ({ seat }: Server): boolean =>
-    metadata.kind === "zookeeper" &&
-    kind === "zookeeper" &&
-    (metadata.groups !== undefined || seat === metadata.servers)
+    metadata.kind === "zookeeper" && kind === "zookeeper" && (hasDistinctSeats(layout) || seat === metadata.servers)
   // The rack of a voter matters if a rack fails too. A quorum of dozens would have too many choices for that.
   const isSmall = votersOf(layout).length <= 9
   const rackOf = ({ seat, rack }: Server): string | undefined => (isSmall && seat !== undefined ? rack : "")
@@ -165,7 +176,11 @@ function poolsOf({ layout, replicas, down }: Scope, kind: Server["kind"]): reado
     running.filter((one) => !replicas.includes(one)),
     (one) => (isUnique(one) ? one : `${one.kind} ${traitsOf(one)} ${rackOf(one)}`),
   )
-  return [...replicas.filter((one) => running.includes(one)).map((one) => [one]), ...others.values()]
+  const copies = groupedBy(
+    replicas.filter((one) => running.includes(one)),
+    (one) => (placement ? firstLike(placement, one) : one),
+  )
+  return [...copies.values(), ...others.values()]
 }
 
 /**

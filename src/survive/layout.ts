@@ -15,6 +15,8 @@ export interface Server {
   readonly isEphemeral?: boolean | undefined
   /** Whether it is down before anything fails. */
   readonly isDown?: boolean | undefined
+  /** The seats of the ZooKeeper servers that a broker has no address of. */
+  readonly unknownSeats?: readonly number[] | undefined
 }
 
 export interface Topic extends TopicSettings {
@@ -39,8 +41,6 @@ export interface Layout {
   readonly transactions: Topic | null
   /** Whether the input configures or lists transactions. Only then does a requirement count them. */
   readonly usesTransactions: boolean
-  /** Reasons for which no requirement can be said to be met, because the input leaves too much open. */
-  readonly doubts?: readonly string[]
 }
 
 /** What operators call each kind of process. */
@@ -53,6 +53,11 @@ export const brokersOf = ({ servers }: Pick<Layout, "servers">): readonly Server
 
 export const votersOf = ({ servers }: Pick<Layout, "servers">): readonly Server[] =>
   servers.filter(({ seat }) => seat !== undefined)
+
+/** Whether it matters which of ZooKeeper's servers fail, and not only how many. */
+export const hasDistinctSeats = ({ metadata, servers }: Layout): boolean =>
+  metadata.kind === "zookeeper" &&
+  (metadata.groups !== undefined || servers.some((one) => one.unknownSeats !== undefined))
 
 /** The processes of each rack. It is empty if the racks are not known. */
 export function racksOf(layout: Pick<Layout, "servers">): ReadonlyMap<string, readonly Server[]> {

@@ -34,22 +34,29 @@ type Found = { readonly [K in LossKind]?: readonly Chapter[] | undefined }
 /** Looks for a shortest story of each kind of loss, for each kind of topic, with up to so many events. */
 export function lossesOf(layout: Layout, kinds: readonly Kind[], events: number): readonly Loss[] {
   const starts = kinds.flatMap((kind) => startsOf(layout, kind))
-  const searched = starts
-    .filter(({ isInSync }) => isInSync)
-    .map((one) => ({ ...one, ...search(one.run, events, lossKinds) }))
-  // There are many ways to be out of sync. They are searched only to keep a tick true.
-  for (const start of starts.filter(({ isInSync }) => !isInSync)) {
-    const open = lossKinds.filter((kind) => searched.every((one) => one[kind] === undefined))
-    searched.push({ ...start, ...search(start.run, events, open) })
-  }
   const own = new Set(layout.topics)
+  // Kafka writes to its own topics with acks=all.
+  const topicsOf = ({ topics }: Start, kind: LossKind): Kind["topics"] =>
+    topics.filter((topic) => kind !== "acks1" || own.has(topic))
+  const searched: (Start & Found)[] = []
+  // There are many ways to be out of sync. Each is searched only as far as it can add a topic, or a shorter story.
+  const limitFor = (start: Start, kind: LossKind): number => {
+    const losing = searched.filter((one) => one[kind] !== undefined)
+    const known = new Set(losing.flatMap(({ topics }) => topics))
+    const lengths = losing.flatMap((one) => (one.isPresent ? (one[kind]?.length ?? []) : []))
+    if (start.topics.some((topic) => !known.has(topic))) return events
+    if (kind === "power" || kind === "acks1") return Number(start.isPresent && lengths.length === 0)
+    return start.isPresent ? Math.min(events + 1, ...lengths) - 1 : 0
+  }
+  const rank = ({ isPresent, run }: Start): number =>
+    isPresent ? run.placement.copies.filter(({ state }) => state === "inSync").length : 0
+  for (const start of starts.toSorted((a, b) => rank(a) - rank(b)))
+    searched.push({ ...start, ...search(start.run, (kind) => limitFor(start, kind)) })
   return lossKinds.map((kind) => {
-    // Kafka writes to its own topics with acks=all.
-    const relevant = searched.map((one) => ({
-      story: one[kind],
-      topics: one.topics.filter((topic) => kind !== "acks1" || own.has(topic)),
-    }))
-    const losing = relevant.filter(({ story, topics }) => story !== undefined && topics.length > 0)
+    const relevant = searched.map((one) => ({ ...one, story: one[kind], topics: topicsOf(one, kind) }))
+    const losing = relevant
+      .filter(({ story, topics }) => story !== undefined && topics.length > 0)
+      .sort((a, b) => Number(b.isPresent) - Number(a.isPresent) || (a.story?.length ?? 0) - (b.story?.length ?? 0))
     const labels = (some: typeof relevant): readonly string[] => labelsOf(some.flatMap(({ topics }) => topics))
     return { kind, story: losing[0]?.story ?? null, topics: labels(losing), covers: labels(relevant) }
   })
@@ -57,7 +64,9 @@ export function lossesOf(layout: Layout, kinds: readonly Kind[], events: number)
 
 /** Whether brokers that fail and come back can lose a record, without any failed disk. */
 export const losesRecords = (layout: Layout, kind: Kind, events: number): boolean =>
-  startsOf(layout, kind).some(({ run }) => search(run, events, ["failures"]).failures !== undefined)
+  startsOf(layout, kind).some(
+    ({ run }) => search(run, (kind) => (kind === "failures" ? events : 0)).failures !== undefined,
+  )
 
 const isHealthy = ({ copies, hasLeader }: Placement): boolean =>
   hasLeader && copies.every(({ state }) => state === "inSync")
@@ -65,7 +74,7 @@ const isHealthy = ({ copies, hasLeader }: Placement): boolean =>
 interface Start {
   readonly run: Run
   readonly topics: Kind["topics"]
-  readonly isInSync: boolean
+  readonly isPresent: boolean
 }
 
 /**
@@ -80,23 +89,33 @@ function startsOf(given: Layout, kind: Kind): readonly Start[] {
   const replicationFactor = Math.min(kind.settings.replicationFactor, modelledMost)
   const possible = groupsOf(healthy, topics.length === 0 ? [] : [{ ...kind.settings, replicationFactor, name: null }])
   const present = groupsOf(now, topics).map(({ example, members }) => ({
-    run: (isHealthy(example) ? emptyRun : presentRun)(now, example),
+    run: (isHealthy(example) && !now.servers.some(({ isDown, seat }) => isDown && seat) ? emptyRun : presentRun)(
+      now,
+      example,
+    ),
     topics: [...new Set(members.map(({ topic }) => topic))],
-    isInSync: isHealthy(example),
+    isPresent: true,
   }))
-  return [...present, ...possible.map(({ example }) => ({ run: emptyRun(healthy, example), topics, isInSync: true }))]
+  return [...present, ...possible.map(({ example }) => ({ run: emptyRun(healthy, example), topics, isPresent: false }))]
 }
 
 const write: Incident = { does: "write", servers: [], says: "a record is written with acks=all and acknowledged" }
 
-/** The searches with many orders run only if they are wanted. */
-function search(start: Run, events: number, wanted: readonly LossKind[]): Found {
+/** All that can happen in a story. */
+export const incidentsOf = ({ replicas }: Run): readonly Incident[] => [
+  write,
+  ...[failureOf, returnOf, returnWithoutDisk].flatMap((incident) => replicas.map(incident)),
+]
+
+/** `longest` says how many events a story of each kind may have. With 0 it is not wanted. */
+function search(start: Run, longest: (kind: LossKind) => number): Found {
   const { replicas } = start
-  const disks = wanted.includes("lostDisk") ? replicas.map(returnWithoutDisk) : []
-  const incidents = [write, ...replicas.map(failureOf), ...replicas.map(returnOf), ...disks]
-  const hasOrders = wanted.includes("failures") || wanted.includes("lostDisk")
-  const { withDisks, withoutDisk } = shortestLosses(start, incidents, hasOrders ? events : 0)
-  const lossBy = (...some: readonly Incident[]): readonly Chapter[] | undefined => {
+  const { withDisks, withoutDisk } = shortestLosses(start, incidentsOf(start), {
+    withDisks: longest("failures"),
+    withoutDisk: longest("lostDisk"),
+  })
+  const lossBy = (kind: LossKind, ...some: readonly Incident[]): readonly Chapter[] | undefined => {
+    if (longest(kind) === 0) return undefined
     let run: Run | undefined = start
     for (const incident of some) {
       run = run && after(run, incident)
@@ -108,12 +127,13 @@ function search(start: Run, events: number, wanted: readonly LossKind[]): Found 
   return {
     failures: withDisks,
     lostDisk: withoutDisk,
-    power: lossBy(write, {
+    power: lossBy("power", write, {
       does: "losePower",
       servers: replicas,
       says: "the power fails in all brokers at once, before the record is on a disk, and they come back",
     }),
     acks1: lossBy(
+      "acks1",
       {
         does: "writeEarly",
         servers: [],

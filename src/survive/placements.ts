@@ -2,7 +2,7 @@ import { cached, groupedBy } from "../collections.ts"
 import { invariant } from "../errors.ts"
 import { modelledMost, type TopicSettings } from "./cluster.ts"
 import type { ObservedPartition } from "./files/setting.ts"
-import { brokersOf, canExist, type Layout, racksOf, type Server, type Topic } from "./layout.ts"
+import { brokersOf, canExist, hasDistinctSeats, type Layout, racksOf, type Server, type Topic } from "./layout.ts"
 
 /** A copy of a partition. An `eligible` one has left the ISR, and still has every acknowledged record (KIP-966). */
 export interface Copy {
@@ -30,15 +30,22 @@ export interface Group {
 }
 
 /** Brokers with the same traits can stand for each other, as long as no rack fails. */
-export const traitsOf = ({ seat, isEphemeral, isDown }: Server): string =>
-  `${seat === undefined ? "" : "v"}${isEphemeral ? "e" : ""}${isDown ? "d" : ""}`
+export const traitsOf = ({ seat, isEphemeral, isDown, unknownSeats = [] }: Server): string =>
+  `${seat === undefined ? "" : "v"}${isEphemeral ? "e" : ""}${isDown ? "d" : ""}${unknownSeats}`
+
+/** The first follower in the ISR that can stand for a broker of a partition, or else that broker. */
+export function firstLike({ copies }: Placement, broker: Server): Server {
+  const followers = copies.slice(1).flatMap((copy) => (copy.state === "inSync" ? copy.broker : []))
+  const isAlike = (one: Server): boolean => one.rack === broker.rack && traitsOf(one) === traitsOf(broker)
+  return (followers.includes(broker) && followers.find(isAlike)) || broker
+}
 
 /** Racks with the same traits can stand for each other: they have the same part of the quorum. */
-export function rackTraitsOf({ metadata }: Layout, servers: readonly Server[]): string {
+export function rackTraitsOf(layout: Layout, servers: readonly Server[]): string {
   const voters = servers.filter(({ seat }) => seat !== undefined)
-  const hasGroups = metadata.kind === "zookeeper" && metadata.groups !== undefined
+  const areDistinct = hasDistinctSeats(layout)
   return voters
-    .map((voter) => (hasGroups ? String(voter.seat) : traitsOf(voter)))
+    .map((voter) => (areDistinct ? String(voter.seat) : traitsOf(voter)))
     .sort()
     .join("+")
 }

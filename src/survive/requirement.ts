@@ -67,11 +67,10 @@ export function judged(layout: Layout, requires: string, failure: Failure): Judg
     return [{ broken: { what, ...namesIn(layout, [news, old], missing), ...before }, story }]
   })
   const [worst] = found
-  const doubts = worst === undefined ? (layout.doubts ?? []) : []
   return {
     requires,
-    isMet: worst === undefined && doubts.length === 0,
-    doubts,
+    isMet: worst === undefined,
+    doubts: [],
     broken: worst?.broken.what ?? null,
     topics: worst?.broken.topics.filter((name) => name !== defaultTopics) ?? [],
     story: worst?.story ?? null,

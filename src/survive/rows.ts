@@ -1,6 +1,5 @@
 import { cached } from "../collections.ts"
 import { upTo } from "../model/up-to.ts"
-import type { TopicSettings } from "./cluster.ts"
 import {
   both,
   brokersWithoutClients,
@@ -15,13 +14,15 @@ import type { Kind } from "./kinds.ts"
 import { brokersOf, canExist, type Layout, racksOf, type Topic, votersOf } from "./layout.ts"
 import { type Group, groupsOf } from "./placements.ts"
 import type { Chapter } from "./runs/chapter.ts"
-import { canCreate, type Fate, worstOf } from "./runs/outcome.ts"
+import { creationAfter, type Fate, worstOf } from "./runs/outcome.ts"
 import { quorumIn } from "./runs/run.ts"
 import { type Tried, tried, worstWay } from "./tried.ts"
 
 /** What still works after a failure, once the cluster has settled. */
 export interface Outcome extends Fate {
   readonly newTopics: boolean
+  /** Set if a new topic is created, but refuses acks=all writes. */
+  readonly newTopicsRefuseWrites?: true
   /** Whether every partition of `__consumer_offsets` takes writes. */
   readonly groups: boolean
   /** The same for `__transaction_state`. Null before Kafka 0.11, which has no transactions. */
@@ -90,17 +91,25 @@ export function rowOf(layout: Layout, { settings, topics }: Kind, failure: Failu
   const takesWrites = (topic: Topic): boolean =>
     canExist(layout, topic) && waysOf(layout, [topic], failure).every(({ fate }) => fate.writes)
   const { writes, copies, reads, keepsRecords } = fates.reduce(worstOf)
-  const newTopics = allCreate(ways, settings)
+  const creations = ways.map(({ run }) => creationAfter(run, settings))
+  const newTopics = ways.length > 0 && !creations.includes("refused")
+  const caveat = newTopics && creations.includes("unwritable") && ({ newTopicsRefuseWrites: true } as const)
   const transactions = layout.transactions && takesWrites(layout.transactions)
   return {
     fails: failure.says,
-    outcome: { writes, copies, reads, newTopics, keepsRecords, groups: takesWrites(layout.offsets), transactions },
+    outcome: {
+      writes,
+      copies,
+      reads,
+      newTopics,
+      ...caveat,
+      keepsRecords,
+      groups: takesWrites(layout.offsets),
+      transactions,
+    },
     story: worstWay(ways)?.run.story ?? [],
   }
 }
-
-const allCreate = (ways: readonly Tried[], settings: TopicSettings): boolean =>
-  ways.length > 0 && ways.every(({ run }) => canCreate(run, settings))
 
 const groups = new WeakMap<Layout, Map<readonly Topic[] | Topic, readonly Group[]>>()
 

@@ -2,11 +2,15 @@ import { type Advice, adviceFor } from "./advice.ts"
 import { type TopicAtRisk, topicsAtRisk } from "./at-risk.ts"
 import type { Cluster } from "./cluster.ts"
 import type { Failure } from "./failures.ts"
+import { someFail } from "./failures.ts"
 import { type Kind, kindsOf, labelsOf, namesOf } from "./kinds.ts"
-import { internalTopicsOf, type Layout, summaryOf } from "./layout.ts"
+import type { Layout } from "./layout.ts"
+import { internalTopicsOf, summaryOf } from "./layout.ts"
 import { type Loss, lossesOf } from "./losses.ts"
-import { type Judged, judged } from "./requirement.ts"
-import { type Row, rowsOf } from "./rows.ts"
+import type { Judged } from "./requirement.ts"
+import { type Row, rowOf, rowsOf } from "./rows.ts"
+import type { Understood } from "./understand/understand.ts"
+import { verdictOn } from "./verdict.ts"
 
 /** Topics that differ from most, and what happens to them. */
 export interface OtherTopics {
@@ -42,48 +46,48 @@ export interface Question {
 }
 
 /** Runs the model of a cluster through failures, and looks for the shortest stories that lose a record. */
-export function survivalOf(layout: Layout, { events, requires }: Question): Survival {
+export function survivalOf(cluster: Understood, { events, requires }: Question): Survival {
+  const { layout } = cluster
   const internal = Object.values(internalTopicsOf(layout))
     .flat()
     .filter((topic) => !layout.topics.includes(topic))
   const all = [...layout.topics, ...internal]
-  const tables = kindsOf(layout.topics).map((kind) => ({ kind, rows: rowsOf(layout, kind) }))
-  const [main, ...others] = tables as [Table, ...Table[]]
-  const differing = kindsOf(internal)
-    .filter(({ settings }) => JSON.stringify(settings) !== JSON.stringify(main.kind.settings))
-    .map((kind) => ({ kind, rows: rowsOf(layout, kind) }))
-  const losses = lossesOf(layout, [...tables.map(({ kind }) => kind), ...kindsOf(internal)], events)
+  const kinds = kindsOf(layout.topics)
+  const [main, ...others] = kinds as [Kind, ...Kind[]]
+  const rows = rowsOf(layout, main)
+  const differing = kindsOf(internal).filter(
+    ({ settings }) => JSON.stringify(settings) !== JSON.stringify(main.settings),
+  )
+  const losses = lossesOf(layout, [...kinds, ...kindsOf(internal)], events)
   // Without a list of topics, the table says it all.
   const isListed = layout.topics.some(({ name }) => name !== null)
   return {
-    topics: namesOf(main.kind.topics),
-    cluster: summaryOf(layout, main.kind.settings),
-    rows: main.rows,
+    topics: namesOf(main.topics),
+    cluster: summaryOf(layout, main.settings),
+    rows,
     losses,
     events,
-    otherTopics: [...others, ...differing].map(({ kind, rows }) => ({
+    otherTopics: [...others, ...differing].map((kind) => ({
       names: namesOf(kind.topics),
       cluster: summaryOf(layout, kind.settings),
-      rows: newsIn(rows, main.rows),
+      // A table is costly, and the terminal shows only a few.
+      get rows() {
+        return newsIn(rowsOf(layout, kind), rows)
+      },
     })),
     atRisk: isListed ? topicsAtRisk(layout, all) : [],
-    requirements: requires.map(([text, failure]) => judged(layout, text, failure)),
-    advice: adviceFor(layout, weakest(tables, losses) ?? main.kind, events),
+    requirements: requires.map(([text, failure]) => verdictOn(cluster, text, failure)),
+    advice: adviceFor(layout, weakest(layout, kinds, losses) ?? main, events),
   }
 }
 
-interface Table {
-  readonly kind: Kind
-  readonly rows: readonly Row[]
-}
-
 /** The first kind of topic that can lose a record without a failed disk, or else the first that one broker can stop. */
-function weakest(tables: readonly Table[], losses: readonly Loss[]): Kind | undefined {
+function weakest(layout: Layout, kinds: readonly Kind[], losses: readonly Loss[]): Kind | undefined {
   const losing = new Set(losses.find(({ kind }) => kind === "failures")?.topics)
-  const found =
-    tables.find(({ kind }) => labelsOf(kind.topics).some((name) => losing.has(name))) ??
-    tables.find(({ rows }) => rows.some(({ fails, outcome }) => fails === "1 broker" && !outcome.writes))
-  return found?.kind
+  return (
+    kinds.find(({ topics }) => labelsOf(topics).some((name) => losing.has(name))) ??
+    kinds.find((kind) => !rowOf(layout, kind, someFail("broker", 1)).outcome.writes)
+  )
 }
 
 /** The rows in which clients notice a difference. An indented row keeps the row that it continues. */

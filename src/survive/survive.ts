@@ -71,7 +71,7 @@ export function answersTo(
     .map((cluster) => ({ cluster, requires: requiredOf(cluster, clusters.length, required) }))
     .map(({ cluster, requires }, index): Answer => {
       const title = clusters.length === 1 ? "" : `Cluster ${cluster.name} (${index + 1} of ${clusters.length})`
-      return { ...cluster, title, survival: survivalOf(cluster.layout, { events, requires }) }
+      return { ...cluster, title, survival: survivalOf(cluster, { events, requires }) }
     })
 }
 

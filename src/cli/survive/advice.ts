@@ -3,6 +3,7 @@ import type { Advice, Difference } from "../../survive/advice.ts"
 import type { Survival } from "../../survive/survival.ts"
 import { counted, listed, wrapped } from "../../trace/text.ts"
 import { type Io, paintFor } from "../io.ts"
+import { isUnavoidable } from "./table.ts"
 import { some } from "./text.ts"
 
 const names = {
@@ -37,7 +38,12 @@ export function adviceLines(advice: Advice, survival: Survival, io: Io): readonl
 
 /** `after "1 broker" or "rolling restart", reads and new topics go on`. Failures with the same differences share a sentence. */
 function byFailure(differences: readonly Difference[], ofClients: string, ofRecords: string): readonly string[] {
-  const texts = [...groupedBy(differences, ({ fails }) => fails)].map(([fails, same]) => {
+  const texts = [
+    ...groupedBy(
+      differences.filter(({ fails }) => !isUnavoidable(fails)),
+      ({ fails }) => fails,
+    ),
+  ].map(([fails, same]) => {
     const clients = same.flatMap(({ what }) => (what === "keepsRecords" ? [] : names[what]))
     const parts = [
       ...(clients.length === 0 ? [] : [`${listed(clients)} ${ofClients}`]),

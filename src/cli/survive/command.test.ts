@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest"
+import { described } from "../../../test/operator-files.ts"
 import { fileIn, quorate, toyRoot } from "../../../test/toy-io.ts"
 import type { Loss } from "../../survive/losses.ts"
 
@@ -6,11 +7,11 @@ const root = toyRoot()
 const survive = (...words: string[]) => quorate(root, ["survive", ...words])
 
 test("survive describes the cluster, and prints a table, the stories and what is required", () => {
-  const given = ["--controllers", "3", "--min-isr", "1", "--events", "2"]
+  const given = ["--controllers", "3", "--min-isr", "1", "--events", "3", "--all"]
   const { code, out } = survive(...given, "--require", "any broker", "--require", "2 controllers and a broker")
   expect(out).toContain("3 brokers · 3 controllers · 3 copies · min.insync.replicas=1 · unclean election off")
   expect(out).toMatch(/^2 brokers +go on, on 1 copy +go on +go on +kept +go on +STOP$/m)
-  expect(out).toContain("✓ Brokers that fail and come back lose no acknowledged record, in any order of up to 2 events")
+  expect(out).toContain("✓ Brokers that fail and come back lose no acknowledged record, in any order of up to 3 events")
   expect(out).toMatch(
     /✗ With acks=1, [^:]*\(topics\s+with\s+the\s+defaults\):\n +1 +a record is written with acks=1[^✗]*leader 2, ISR 2,3: the record is gone/,
   )
@@ -55,4 +56,25 @@ describe("a mistake is said with what is right", () => {
     expect(code).toBe(64)
     expect(err).toContain(says)
   })
+})
+
+test("the verdict and the advice come first, and a story begins at the present state", () => {
+  const { out } = survive(
+    fileIn(root, "two-down.txt", described("orders", "min.insync.replicas=1", "1,2,3/1")),
+    "--events",
+    "3",
+  )
+  expect(out.split("\n\n").slice(1, 3)).toEqual([
+    expect.stringMatching(/^✗ Does not survive any broker/),
+    expect.stringMatching(/^Smallest change/),
+  ])
+  expect(out).toMatch(/1 +broker 1 fails +no leader\n +2 +broker 1 comes back with an empty disk/)
+  expect(out).not.toMatch(/^1 broker cut off|✗ A power failure|With acks=1/m)
+})
+
+test("no good word stands for something that was not searched, or cannot be used", () => {
+  const { out } = survive("--controllers", "3", "--replication", "1", "--min-isr", "1", "--events", "2", "--all")
+  expect(out).toMatch(/^\? One lost disk[^?]*needs\s+--events 3/m)
+  expect(out).toMatch(/^\? With acks=1, a broker whose process dies/m)
+  expect(survive("--controllers", "3", "--events", "1").out).toMatch(/^2 brokers +STOP +go on +not writable/m)
 })

@@ -8,7 +8,7 @@ FILE is a file, a folder, a pipe, or - for standard input. Together they may hav
   - Docker Compose files, server.properties and zoo.cfg;
   - Kubernetes resources (Strimzi, Confluent, Koperator, StatefulSets), and the values of Bitnami's Helm chart;
   - the output of kafka-topics --describe, kafka-configs --describe, kafka-metadata-quorum describe,
-    kafka-broker-api-versions and kcat -L.
+    kafka-broker-api-versions, kcat -L and confluent kafka replica list.
 Each cluster in the input gets an answer. Without a FILE, it is the default cluster: three brokers, three copies,
 min.insync.replicas=2, and three ZooKeeper servers.
 
@@ -39,7 +39,7 @@ The cluster, where no file says it or something else is to be tried
                     "a controller", "a disk", "a rolling restart", "a rolling restart without waiting",
                     "a broker cut off from clients", "a site cut off", or several with "and". May be repeated
   --events N        events of a story at most; 5 by default
-  --all             print every note, setting and topic at risk
+  --all             print every table, story, note, setting and topic at risk
   --html FILE       also write a page with the table and each story as a picture
   --trace-dir DIR   also write each story as a trace, which quorate replay --real stages on real servers
   --json            one JSON document on stdout

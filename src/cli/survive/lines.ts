@@ -1,12 +1,16 @@
+import { someFail } from "../../survive/failures.ts"
+import type { Loss } from "../../survive/losses.ts"
+import type { Row } from "../../survive/rows.ts"
 import type { Answer } from "../../survive/survive.ts"
-import { wrapped } from "../../trace/text.ts"
+import { verdictOn } from "../../survive/verdict.ts"
+import { counted, wrapped } from "../../trace/text.ts"
 import { type Io, paintFor } from "../io.ts"
 import { adviceLines } from "./advice.ts"
 import { atRiskLines } from "./at-risk.ts"
 import { assumedLines, noteLines, readingLines } from "./reading.ts"
 import { fullSearch } from "./search.ts"
-import { lossLines, requirementLines, wasSearched } from "./stories.ts"
-import { failureTable } from "./table.ts"
+import { hasOrders, lossLines, requirementLines, requirementStory, wasSearched } from "./stories.ts"
+import { failureTable, isUnavoidable } from "./table.ts"
 import { describe, explanations, otherTables, otherTitle } from "./text.ts"
 
 /** The first line breaks between its parts only. */
@@ -15,36 +19,78 @@ const titleLines = (title: string, width: number): readonly string[] =>
 
 const staging = "--trace-dir DIR writes each story as a trace, which replay --real stages on real servers."
 
-/** What a cluster survives. The table comes first, and the verdict on each requirement last. */
+const tablesShown = 3
+
+const paragraph = (lines: readonly string[]): readonly string[] => (lines.length === 0 ? [] : ["", ...lines])
+const sentence = (text: string, io: Io): readonly string[] => wrapped(text, io.width, "", "  ")
+
+/** What a cluster survives. The verdicts and the advice come first. Without a requirement, the verdict is on any broker. */
 export function surviveLines(answer: Answer, showsAll: boolean, io: Io): readonly string[] {
   const { survival, reading } = answer
-  const { cluster, rows, losses, events, atRisk, requirements, advice } = survival
-  const paragraph = (lines: readonly string[]): readonly string[] => (lines.length === 0 ? [] : ["", ...lines])
-  const sentence = (text: string): readonly string[] => wrapped(text, io.width, "", "  ")
+  const { atRisk, requirements, advice } = survival
+  const verdicts = requirements.length > 0 ? requirements : [verdictOn(answer, "any broker", someFail("broker", 1))]
   return [
     ...titleLines(describe(answer), io.width).map(paintFor(io).strong),
-    "",
-    ...failureTable(rows, cluster.replicationFactor, io),
+    ...paragraph(verdicts.flatMap((one) => requirementLines(one, reading, showsAll, io))),
+    ...paragraph(advice === null ? [] : adviceLines(advice, survival, io)),
+    ...paragraph(requirements.flatMap((one) => requirementStory(one, io))),
+    ...tableLines(answer, showsAll, io),
+    ...atRiskLines(atRisk, showsAll, io),
+    ...paragraph(lossesLines(answer, showsAll, io)),
+    ...paragraph(readingLines(reading, showsAll, io)),
+  ]
+}
+
+function tableLines(answer: Answer, showsAll: boolean, io: Io): readonly string[] {
+  const {
+    survival: { cluster, rows },
+    reading,
+  } = answer
+  const table = (all: readonly Row[], copies: number): readonly string[] => {
+    const shown = all.filter(({ fails }) => showsAll || !isUnavoidable(fails))
+    return shown.length === 0 ? [] : failureTable(shown, copies, io)
+  }
+  const others = otherTables(answer)
+  const isShort = !showsAll && others.length > tablesShown
+  return [
+    ...paragraph(table(rows, cluster.replicationFactor)),
     ...paragraph([
-      ...explanations(answer).flatMap(sentence),
+      ...explanations(answer).flatMap((text) => sentence(text, io)),
       // Without files, the first line says it all.
       ...(reading.taken.length === 0 ? [] : assumedLines(reading, io)),
       ...noteLines(reading, showsAll, io),
     ]),
-    ...otherTables(answer).flatMap((other) =>
-      paragraph([
-        ...sentence(otherTitle(other, cluster)),
-        ...(other.rows.length === 0 ? [] : failureTable(other.rows, other.cluster.replicationFactor, io)),
-      ]),
-    ),
-    ...atRiskLines(atRisk, showsAll, io),
-    ...paragraph(losses.filter(wasSearched).flatMap((loss) => lossLines(loss, events, io))),
-    ...(losses.some(({ story }) => story !== null) ? sentence(staging) : []),
+    ...(isShort
+      ? paragraph(
+          sentence(
+            `Topics of ${counted(others.length, "other kind")} count in the verdict; --all prints their tables.`,
+            io,
+          ),
+        )
+      : others.flatMap((other) =>
+          paragraph([
+            ...sentence(otherTitle(other, cluster), io),
+            ...table(other.rows, other.cluster.replicationFactor),
+          ]),
+        )),
+  ]
+}
+
+/** Every cluster loses a record if enough brokers fail before a disk does. Here the disk alone is enough, or no disk is needed. */
+const isTelling = ({ kind, story }: Loss): boolean => kind === "failures" || (story?.length ?? 0) <= 3
+
+function lossesLines(answer: Answer, showsAll: boolean, io: Io): readonly string[] {
+  const { cluster, losses } = answer.survival
+  const shown = losses.filter((loss) => wasSearched(loss) && (showsAll || hasOrders(loss)))
+  const lines = shown.flatMap((loss) => lossLines(loss, answer, showsAll || isTelling(loss), io))
+  const more =
+    "--all adds all stories, what no setting prevents (a power failure, acks=1, a broker cut off from clients), and a search for events that overlap."
+  if (!showsAll) return [...lines, ...sentence(more, io)]
+  return [
+    ...lines,
+    ...(losses.some(({ story }) => story !== null) ? sentence(staging, io) : []),
     "",
     "Between two events the cluster comes to rest, so this is no proof for events that overlap. To search for those:",
     `  ${fullSearch(io.program, cluster)}`,
-    ...paragraph(advice === null ? [] : adviceLines(advice, survival, io)),
-    ...paragraph(readingLines(reading, showsAll, io)),
-    ...paragraph(requirements.flatMap((one) => requirementLines(one, reading, showsAll, io))),
   ]
 }

@@ -8,7 +8,7 @@ import type { Answer } from "../../survive/survive.ts"
 import { adviceText } from "./advice.ts"
 import { riskText } from "./at-risk.ts"
 import { unusedTexts } from "./reading.ts"
-import { lossEnding, lossText, requirementEnding, requirementText, wasSearched } from "./stories.ts"
+import { doubtAbout, lossEnding, lossText, requirementEnding, requirementText, wasSearched } from "./stories.ts"
 import { cellsOf, heads, isAlarming } from "./table.ts"
 import { describe, explanations, otherTables, otherTitle } from "./text.ts"
 
@@ -19,7 +19,7 @@ const listedMost = 500
 export function survivePage(answer: Answer): SurvivePage {
   const { survival, reading } = answer
   const { taken, assumed, ignored, notes } = reading
-  const { cluster, rows, losses, events, atRisk, requirements, advice } = survival
+  const { cluster, rows, losses, atRisk, requirements, advice } = survival
   const stories: DrawnStory[] = []
   const table = (says: string, names: readonly string[], some: readonly Row[], copies: number): FailureTable => ({
     says,
@@ -87,10 +87,12 @@ export function survivePage(answer: Answer): SurvivePage {
       ...requirements.map((one) => ({
         ...finding(requirementText(one, reading), `Required: ${one.requires}`, requirementEnding(one), one.story),
         isBad: !one.isMet,
+        isOpen: one.doubts.length > 0,
       })),
-      ...losses
-        .filter(wasSearched)
-        .map((loss) => finding(lossText(loss, events), lossText(loss, events), lossEnding, loss.story)),
+      ...losses.filter(wasSearched).map((loss) => ({
+        ...finding(lossText(loss, answer), lossText(loss, answer), lossEnding, loss.story),
+        isOpen: doubtAbout(loss, answer) !== undefined,
+      })),
     ],
     advice: advice === null ? [] : adviceText(advice, survival),
     stories,

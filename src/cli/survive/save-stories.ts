@@ -13,10 +13,14 @@ interface Told {
   readonly ending: Ending
 }
 
-function storiesOf({ title, survival: { losses, events, requirements } }: Answer): readonly Told[] {
+function storiesOf(answer: Answer): readonly Told[] {
+  const {
+    title,
+    survival: { losses, requirements },
+  } = answer
   const of = title === "" ? "" : `${title}: `
   return [
-    ...losses.map((loss): Told => ({ title: `${of}${lossText(loss, events)}`, story: loss.story, ending: "records" })),
+    ...losses.map((loss): Told => ({ title: `${of}${lossText(loss, answer)}`, story: loss.story, ending: "records" })),
     ...requirements.map(
       ({ requires, story, broken }): Told => ({
         title: `${of}Does not survive ${requires}`,

@@ -2,6 +2,7 @@ import { defaultTopics } from "../../survive/kinds.ts"
 import type { Loss, LossKind } from "../../survive/losses.ts"
 import type { Breach, Broken, Judged } from "../../survive/requirement.ts"
 import type { Chapter } from "../../survive/runs/chapter.ts"
+import type { Answer } from "../../survive/survive.ts"
 import type { Reading } from "../../survive/understand/understand.ts"
 import { columns, widest } from "../../trace/columns.ts"
 import { counted, grouped, listed, wrapped } from "../../trace/text.ts"
@@ -24,7 +25,7 @@ const kinds: Readonly<Record<LossKind, { readonly can: string; readonly cannot: 
   },
   acks1: {
     can: "With acks=1, one broker that fails can lose an acknowledged record. Kafka allows that",
-    cannot: "With acks=1, one broker that fails loses no acknowledged record",
+    cannot: "With acks=1, a broker whose process dies loses no acknowledged record",
   },
 }
 
@@ -38,19 +39,38 @@ const coverage = (topics: readonly string[]): string =>
 /** A search that found no topic to begin with says nothing. */
 export const wasSearched = ({ covers }: Loss): boolean => covers.length > 0
 
-/** What the search for one kind of loss found. Only the first two kinds have several orders. */
-export function lossText({ kind, story, topics, covers }: Loss, events: number): string {
-  if (story !== null) return `${kinds[kind].can} (${some(topics)})`
-  const orders = kind === "failures" || kind === "lostDisk" ? `, in any order of up to ${counted(events, "event")}` : ""
-  return `${kinds[kind].cannot}${orders} (${coverage(covers)})`
+/** The other kinds have one story each. */
+export const hasOrders = ({ kind }: Loss): boolean => kind === "failures" || kind === "lostDisk"
+
+/** A write, a failure and a return. */
+const shortestStory = 3
+
+/** Why it says little that a search has found no loss. */
+export function doubtAbout(loss: Loss, { survival: { events }, doubts }: Answer): string | undefined {
+  if (loss.story !== null) return undefined
+  if (hasOrders(loss) && events < shortestStory) return `such a story needs --events ${shortestStory} or more`
+  if (loss.kind === "acks1") return "the record is only in the memory of one machine until that writes it to its disk"
+  return doubts.some(({ gap }) => !/voters|brokers/.test(gap)) ? "the input leaves topics or settings open" : undefined
 }
 
-/** The same, with the story if there is one. */
-export function lossLines(loss: Loss, events: number, io: Io): readonly string[] {
+/** What the search for one kind of loss found. */
+export function lossText(loss: Loss, answer: Answer): string {
+  const { kind, story, topics, covers } = loss
+  if (story !== null) return `${kinds[kind].can} (${some(topics)})`
+  const orders = hasOrders(loss) ? `, in any order of up to ${counted(answer.survival.events, "event")}` : ""
+  const doubt = doubtAbout(loss, answer)
+  return `${kinds[kind].cannot}${orders} (${coverage(covers)})${doubt === undefined ? "" : `. But ${doubt}`}`
+}
+
+/** The same, with its mark. */
+export function lossLines(loss: Loss, answer: Answer, showsStory: boolean, io: Io): readonly string[] {
   const { good, bad } = paintFor(io)
-  const text = lossText(loss, events)
-  if (loss.story === null) return wrapped(`${good("✓")} ${text}`, io.width, "", "  ")
-  return [...wrapped(`${bad("✗")} ${text}:`, io.width, "", "  "), ...storyLines(loss.story, lossEnding, io)]
+  const line = (mark: string, end = ""): readonly string[] =>
+    wrapped(`${mark} ${lossText(loss, answer)}${end}`, io.width, "", "  ")
+  if (loss.story === null) return line(doubtAbout(loss, answer) === undefined ? good("✓") : "?")
+  return showsStory
+    ? [...line(bad("✗"), ":"), ...storyLines(loss.story, lossEnding, io)]
+    : line(bad("✗"), `, in ${counted(loss.story.length, "event")}`)
 }
 
 const breaches: Readonly<Record<Breach, string>> = {
@@ -91,18 +111,18 @@ export function requirementText(judged: Judged, reading: Reading, limit = 3): st
   ].join(". ")
 }
 
-/** The same, with the story if it is not. */
+/** The same, with its mark. */
 export function requirementLines(judged: Judged, reading: Reading, showsAll: boolean, io: Io): readonly string[] {
   const { good, bad } = paintFor(io)
   const text = requirementText(judged, reading, showsAll ? Number.POSITIVE_INFINITY : 3)
-  const verdict = wrapped(
-    `${judged.isMet ? good("✓") : bad(judged.broken === null ? "?" : "✗")} ${text}`,
-    io.width,
-    "",
-    "  ",
-  )
-  return [...verdict, ...storyLines(judged.story ?? [], requirementEnding(judged), io)]
+  return wrapped(`${judged.isMet ? good("✓") : bad(judged.broken === null ? "?" : "✗")} ${text}`, io.width, "", "  ")
 }
+
+/** One way in which a requirement is broken. */
+export const requirementStory = (judged: Judged, io: Io): readonly string[] =>
+  judged.story?.length
+    ? [`How it fails with ${judged.requires}:`, ...storyLines(judged.story, requirementEnding(judged), io)]
+    : []
 
 function storyLines(story: readonly Chapter[], ending: string, { width, ...io }: Io): readonly string[] {
   const { bad } = paintFor(io)

@@ -19,11 +19,14 @@ export const cellsOf = ({ fails, outcome }: Row, replicationFactor: number): rea
   fails,
   outcome.writes && outcome.copies === 1 && replicationFactor > 1 ? "go on, on 1 copy" : cell(outcome.writes),
   cell(outcome.reads),
-  cell(outcome.newTopics),
+  outcome.newTopicsRefuseWrites ? "not writable" : cell(outcome.newTopics),
   outcome.keepsRecords ? "kept" : "LOST",
   cell(outcome.groups),
   outcome.transactions === null ? "none" : cell(outcome.transactions),
 ]
+
+/** No setting helps a broker that clients cannot reach. */
+export const isUnavoidable = (fails: string): boolean => fails.endsWith("cut off from clients")
 
 export const isAlarming = (cell: string): boolean => cell === "STOP" || cell === "LOST"
 

@@ -53,6 +53,12 @@ const others: readonly Kind[] = [
   { title: "a trace of Quorate", text: /^property: .*\n(?:.*\n){0,20}?model:/m, instead: "Pass it to quorate replay" },
   { title: "a scenario of Quorate", text: /^model: *\w/m, instead: "Pass it to quorate check" },
   { title: "a history of clients", text: /"quorate-history\//, instead: "Pass it to quorate judge" },
+  {
+    title: "output of Confluent's CLI that is not read",
+    text: /^\| Replication Factor +\||\| *Topic Name *\||\| *Replication Factor *\||^[ -]*"?(?:topic_name|partition_count)"?:/m,
+    instead:
+      "Pass the table or the JSON of confluent kafka replica list --topic NAME, which has the replicas and the ISR, or the output of kafka-topics --describe",
+  },
   { title: "JSON after a comment", text: /^\/[/*].*\n\s*\{/, instead: "Remove the comment" },
   {
     title: "a file of Kustomize",

@@ -4,7 +4,7 @@ import { list } from "../../spec/nearest.ts"
 import { embedsSettings, refusalOf } from "./foreign.ts"
 import { mistakeAt } from "./mistake.ts"
 import { type ServerFile, serverFile, serversOf } from "./server-files.ts"
-import type { Described, Unused } from "./setting.ts"
+import type { Described, Note, Unused } from "./setting.ts"
 import { type Source, sourcesOf, textSource } from "./sources.ts"
 import { isToolOutput, ToolOutputs } from "./tools/outputs.ts"
 import { type Outcome, readYaml } from "./yaml-inputs.ts"
@@ -37,7 +37,14 @@ export function readInputs(
   const unused: Unused[] = left.map(({ file }) => ({ kind: "file", name: file, file, line: 1 }))
   if (!hasCompose)
     for (const name of composeProfiles) unused.push({ kind: "profile", name, file: sources[0]?.file ?? "", line: 1 })
-  return unused.length > 0 ? [...outcome.described, { unused }] : outcome.described
+  const notes = left
+    .filter(({ text = "" }) => /kafka|zookeeper/i.test(text))
+    .flatMap(({ identity, file }): Note[] => {
+      const says =
+        "this file of the folder cannot be read, and is left out. Pass it alone to see why, or name the other files"
+      return outcome.mistakes.has(identity) ? [{ file, line: 1, says, gap: "unseen" }] : []
+    })
+  return unused.length > 0 ? [...outcome.described, { unused, notes }] : outcome.described
 }
 
 /** A script or a resource may quote the output of a tool. */

@@ -135,7 +135,7 @@ export function serversOf(files: readonly ServerFile[]): Described {
   return {
     processes: whole.filter((process) => !rest.has(process)),
     notes: files.flatMap(({ process: { file }, hasVariables }): Note[] =>
-      hasVariables ? [{ file, line: 1, says }] : [],
+      hasVariables ? [{ file, line: 1, says, gap: "unset" }] : [],
     ),
     unused: [...rest]
       .filter((one) => !joined.has(one))

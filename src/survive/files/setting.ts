@@ -82,9 +82,27 @@ export interface ConfiguredTopic extends Place {
   readonly partitions?: readonly ObservedPartition[]
 }
 
-/** A fact about the input that can change the answer. Notes with the same text are printed as one. */
+/** What an input leaves open. A requirement is decided only if it has the same answer at best and at worst. */
+export type Gap =
+  /** A part of the cluster, such as a topic. It may break a requirement, and cannot repair one. */
+  | "unseen"
+  | "anything"
+  /** The brokers' defaults for topics: all of them, those that no file states, or one by its name. */
+  | "settings"
+  | "unset"
+  | `${string}.${string}`
+  /** Whether a topic has settings of its own. */
+  | "topic settings"
+  | "brokers"
+  | "voters"
+  | "racks of voters"
+  | "release"
+
+/** A fact about the input. Notes with the same text are printed as one. */
 export interface Note extends Place {
   readonly says: string
+  /** Set if something is missing, assumed or not understood. The note is then a doubt, which the verdict consults. */
+  readonly gap?: Gap | undefined
 }
 
 /** A part of the input that was not used. */
@@ -107,8 +125,6 @@ export interface Described {
   readonly laggingVoter?: Place
   /** The release of Kafka that a running cluster shows. It wins over that of files. */
   readonly release?: Setting
-  /** What could not be read of a running cluster, and may break a requirement. */
-  readonly doubts?: readonly string[]
   /** The host names of servers that the files describe and do not start. */
   readonly stopped?: readonly string[]
   readonly notes?: readonly Note[]
@@ -117,6 +133,10 @@ export interface Described {
 
 /** Whether a setting of a broker is a default for topics. */
 export const isTopicDefault = (name: string): boolean => ofTopics.some((pattern) => pattern.test(name))
+
+/** The gap that a setting without a known value leaves. The quorum has its own gaps, where it has to be assumed. */
+export const gapOf = (name: string): Gap | undefined =>
+  name === "replication.factor" ? "default.replication.factor" : isTopicDefault(name) ? (name as Gap) : undefined
 
 const ofTopics = [
   /^(default\.replication\.factor|min\.insync\.replicas|unclean\.leader\.election\.enable)$/,

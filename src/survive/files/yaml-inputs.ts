@@ -155,6 +155,7 @@ function notePatches({ file, text = "" }: Source): readonly Note[] {
     {
       file,
       line: 1,
+      gap: "anything",
       says: "the changes that Kustomize makes are not applied. Pass the output of kubectl kustomize instead",
     },
   ]

@@ -66,6 +66,15 @@ const deeds = {
   comeBackLate: (trial, situation, event) =>
     comeBack(trial, situation, event, [...situation.lagging, ...event.brokers]),
 
+  /** Brokers have no address of some ZooKeeper servers. */
+  forget(trial, situation, { brokers, servers }) {
+    const links = brokers.flatMap((broker) => servers.map((server) => [brokerProcess(broker), serverProcess(server)]))
+    const cut = [...links, ...links.map((link) => link.toReversed())].reduce(
+      (now, [from, to]) => happen(trial, now, "CutLink", { from, to }) ?? now,
+      situation,
+    )
+    return settled(trial, cut)
+  },
   /** A firewall keeps clients from a broker. It reaches all others, so it stays registered and keeps its partitions. */
   loseClients(trial, situation, { brokers }) {
     const hidden = brokers.map(brokerProcess)

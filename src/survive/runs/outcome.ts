@@ -1,7 +1,7 @@
 import { cached } from "../../collections.ts"
 import { upTo } from "../../model/up-to.ts"
 import { modelledMost, type TopicSettings } from "../cluster.ts"
-import { brokersOf } from "../layout.ts"
+import { brokersOf, type Server, votersOf } from "../layout.ts"
 import { canCreateTopic, canRead, write } from "./clients.ts"
 import { withQuorum } from "./controllers.ts"
 import { following } from "./events.ts"
@@ -26,8 +26,12 @@ export interface Fate {
 export function fateIn(trial: Trial, situation: Situation, emptied: readonly number[] = []): Fate {
   const written = write(trial, situation)
   const last = acknowledgedRecords(written.situation).at(-1)
-  const back = startAgain(trial, { ...written.situation, lagging: [] }, emptied, "withoutDisk")
-  const healed = settled(trial, withQuorum(trial, back, back.hasQuorum ? "none" : "back"), { heals: true })
+  const heal = (): Situation => {
+    const back = startAgain(trial, { ...written.situation, lagging: [] }, emptied, "withoutDisk")
+    return settled(trial, withQuorum(trial, back, back.hasQuorum ? "none" : "back"), { heals: true })
+  }
+  // The whole ISR has the log of a leader that still acknowledges, and those who come back copy that log.
+  const healed = written.isAcknowledged ? written.situation : heal()
   return {
     writes: written.isAcknowledged,
     copies: last === undefined ? 0 : holdersOf(trial, written.situation.state, last).length,
@@ -64,17 +68,24 @@ export function byHarm(one: Fate, other: Fate): number {
   return part === undefined ? one.copies - other.copies : Number(one[part]) - Number(other[part])
 }
 
-const creations = new WeakMap<Situation, boolean>()
+/** A topic that is created while brokers are down has a short ISR, and may refuse acks=all. */
+export type Creation = "refused" | "unwritable" | "writable"
+
+const creations = new WeakMap<Situation, Creation>()
 
 /**
  * Whether a topic with some settings can be created at the end of a run. A client needs a broker that reaches the quorum. The new
  * topic gets the brokers that are left, so the model loses only the brokers for which there is no other.
  */
-export function canCreate(run: Run, settings: TopicSettings): boolean {
+export function creationAfter(run: Run, settings: TopicSettings): Creation {
   const { layout, down, cutOff } = run
   const brokers = brokersOf(layout)
-  if (quorumIn(run) !== "outside" || settings.replicationFactor > brokers.length) return false
-  const left = brokers.filter((broker) => !down.includes(broker) && !cutOff.includes(broker)).length
+  if (quorumIn(run) !== "outside" || settings.replicationFactor > brokers.length) return "refused"
+  const isThere = (server: Server): boolean => !down.includes(server) && !cutOff.includes(server)
+  const voters = votersOf(layout).filter(isThere)
+  const left = brokers.filter(
+    (broker) => isThere(broker) && voters.some(({ seat = 0 }) => !broker.unknownSeats?.includes(seat)),
+  ).length
   const replicationFactor = Math.min(settings.replicationFactor, modelledMost)
   const trial = trialOf({
     ...{ ...settings, replicationFactor },
@@ -83,5 +94,9 @@ export function canCreate(run: Run, settings: TopicSettings): boolean {
   })
   const missing = replicationFactor - left
   const situation = following(trial, trial.atRest, { does: "fail", brokers: upTo(Math.max(missing, 0)) })
-  return situation !== undefined && cached(creations, situation, () => canCreateTopic(trial, situation))
+  if (situation === undefined) return "refused"
+  return cached(creations, situation, () => {
+    if (!canCreateTopic(trial, situation)) return "refused"
+    return following(trial, situation, { does: "write" }) === undefined ? "unwritable" : "writable"
+  })
 }

@@ -18,6 +18,8 @@ export interface Incident {
 export interface Run {
   readonly layout: Layout
   readonly replicas: readonly Server[]
+  /** Where the partition was before the first incident. */
+  readonly placement: Placement
   readonly trial: Trial
   readonly situation: Situation
   readonly down: readonly Server[]
@@ -40,13 +42,19 @@ const zooKeeperSeats = (servers: readonly Server[]): readonly number[] =>
 /** A partition with all its copies in sync, before any record. */
 export function emptyRun(layout: Layout, placement: Placement, needsEnsemble = false): Run {
   const { copies, minInsyncReplicas, uncleanElection } = placement
+  const metadata = quorumFor(layout, needsEnsemble)
   const trial = trialOf({
     ...{ replicationFactor: copies.length, minInsyncReplicas, uncleanElection },
-    metadata: quorumFor(layout, needsEnsemble),
+    metadata,
     ...(layout.profiles && { profiles: layout.profiles }),
   })
   const replicas = copies.map(({ broker }) => broker)
-  return { layout, replicas, trial, situation: trial.atRest, down: [], cutOff: [], hasLostMetadata: false, story: [] }
+  const situation = (metadata === layout.metadata ? replicas : []).reduce(
+    (now, { unknownSeats: servers }, index) =>
+      (servers && following(trial, now, { does: "forget", brokers: [index + 1], servers })) ?? now,
+    trial.atRest,
+  )
+  return { layout, replicas, placement, trial, situation, down: [], cutOff: [], hasLostMetadata: false, story: [] }
 }
 
 /**
@@ -69,10 +77,10 @@ export function presentRun(layout: Layout, placement: Placement, needsEnsemble =
   const down = layout.servers.filter(({ isDown }) => isDown)
   const quorum = quorumIn({ ...run, down }) === "none" ? "lost" : "none"
   const written =
-    following(trial, trial.atRest, { does: "write" }) ?? following(trial, trial.atRest, { does: "writeUnpromised" })
+    following(trial, run.situation, { does: "write" }) ?? following(trial, run.situation, { does: "writeUnpromised" })
   const situation = [...leaving, last, { does: "fail", servers: zooKeeperSeats(down), quorum } as const].reduce(
     (now, event) => following(trial, now, event) ?? now,
-    written ?? trial.atRest,
+    written ?? run.situation,
   )
   return { ...run, situation, down }
 }

@@ -46,6 +46,6 @@ export function decidersOfMinimum(
     release === undefined
       ? `--min-isr ${value} gives the table for that`
       : `For an older one, add --min-isr ${setting.value}`
-  findings.note(setting, `${rule}. ${other}`)
+  findings.note(setting, `${rule}. ${other}`, release === undefined ? "min.insync.replicas" : undefined)
   return release === undefined ? brokers : controllers
 }

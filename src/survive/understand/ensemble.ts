@@ -31,7 +31,7 @@ export function ensembleFrom(
   const [own = [], second] = ensembles
   if (second?.[0] !== undefined) {
     const says = `the brokers use ${ensembles.length} ZooKeeper servers or ensembles that do not list each other, so each has its own data. The table is for ${own[0]?.name}; if they are one ensemble, add --zookeeper N`
-    findings.note(second[0], says)
+    findings.note(second[0], says, "voters")
   }
   const [listed = []] = own
     .map(({ settings }) => settings.filter(({ name }) => isServerLine(name)))
@@ -43,7 +43,7 @@ export function ensembleFrom(
   const ensemble = listed.length > 0 ? withVotes(listed, own, findings) : ofCount(first, count, findings)
   if (candidates !== undefined) noteChoice(first, candidates, brokers, findings)
   if (listed.length > 0 && count > listed.length) noteUnlisted(listed, own, findings)
-  const running = new Set(own.flatMap(idsOf))
+  const running = new Set(own.flatMap(serverIds))
   // All servers with the network of their machine are at localhost.
   const down = listed
     .filter((line) => {
@@ -56,7 +56,7 @@ export function ensembleFrom(
   const ephemeral = own.find((one) => one.ephemeral !== undefined)?.ephemeral
   if (ephemeral !== undefined) findings.take({ ...ephemeral, name: "storage", value: "" }, "ephemeral")
   const servers = ensemble.servers.map((server): Server => {
-    const process = own.find((one) => idsOf(one).includes(server.id))
+    const process = own.find((one) => serverIds(one).includes(server.id))
     // Without ids, the servers come in the order of their processes.
     const described = process ?? own.flatMap((one) => upTo(one.count).map(() => one))[(server.seat ?? 1) - 1]
     return {
@@ -69,7 +69,8 @@ export function ensembleFrom(
   return { ...ensemble, servers }
 }
 
-const idsOf = (server: Configured): readonly (number | undefined)[] => server.ids ?? [idIn(settingOf(server, "myid"))]
+export const serverIds = (server: Configured): readonly (number | undefined)[] =>
+  server.ids ?? [idIn(settingOf(server, "myid"))]
 
 /** Says that no address leads to the ensemble. The file of a server has no host name, so the only one needs no note. */
 function noteChoice(
@@ -85,17 +86,18 @@ function noteChoice(
       ? "the files do not show which ZooKeeper the brokers use"
       : `found no ZooKeeper server at ${list(hosts, 3)}, which zookeeper.connect names`
   const place = brokers.map((one) => settingOf(one, "zookeeper.connect")).find(Boolean) ?? chosen
-  findings.note(place, `${cause}. That of ${chosen.name} is assumed; for another ensemble, add --zookeeper N`)
+  findings.note(place, `${cause}. That of ${chosen.name} is assumed; for another ensemble, add --zookeeper N`, "voters")
 }
 
 /** Names the servers beyond the list. If their ids do not show which these are, it names all. */
 function noteUnlisted(listed: readonly Setting[], own: readonly Configured[], findings: Findings): void {
   const numbers = new Set<number | undefined>(listed.map(numberIn))
-  const beyond = own.filter((one) => idsOf(one).some((id) => !numbers.has(id)))
+  const beyond = own.filter((one) => serverIds(one).some((id) => !numbers.has(id)))
   const names = list([...new Set((beyond.length > 0 ? beyond : own).map(({ name }) => name))], 8)
   findings.note(
     listed[0],
     `the list has ${counted(listed.length, "ZooKeeper server")}, but more run: see ${names}. The table is for the list; if they all vote, add --zookeeper N`,
+    "voters",
   )
 }
 
@@ -112,11 +114,17 @@ function ofAddresses(brokers: readonly HasSettings[], findings: Findings): Ensem
   const setting = most && settingOf(most, "zookeeper.connect")
   if (most === undefined || setting === undefined) return undefined
   const count = Math.max(zooKeeperOf(most).addresses.length, 1)
-  if (count === 1) findings.assume("1 ZooKeeper server behind the one address in zookeeper.connect")
+  if (count === 1) {
+    findings.assume("1 ZooKeeper server behind the one address in zookeeper.connect")
+    findings.guess(
+      "voters",
+      "any number of servers may be behind the one address in zookeeper.connect. Add a zoo.cfg, or --zookeeper N",
+    )
+  }
   return ofCount(setting, count, findings)
 }
 
-const numberIn = ({ name }: Setting): number => Number(name.slice(name.lastIndexOf(".") + 1))
+export const numberIn = ({ name }: Setting): number => Number(name.slice(name.lastIndexOf(".") + 1))
 
 /** Voters with their groups and weights. They get their seats in the order of their numbers. */
 function withVotes(listed: readonly Setting[], own: readonly Configured[], findings: Findings): Ensemble {

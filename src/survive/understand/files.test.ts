@@ -176,7 +176,7 @@ Topic: audit\tTopicId: x3\tPartitionCount: 1\tReplicationFactor: 1\tConfigs:
     const text = `Topic:orders\tPartitionCount:1\tReplicationFactor:2\tConfigs:
 \tTopic: orders\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: 1,2
 `
-    expect(clusterIn(text)).toMatchObject({ brokers: 2, replicationFactor: 2 })
+    expect(clusterIn(text)).toMatchObject({ brokers: 3, replicationFactor: 2 })
   })
 })
 

@@ -1,5 +1,5 @@
 import { printable } from "../../trace/printable.ts"
-import type { Note, Place, Setting } from "../files/setting.ts"
+import type { Gap, Note, Place, Setting } from "../files/setting.ts"
 
 /** A setting that was taken from a file. */
 export interface Taken extends Place {
@@ -9,11 +9,41 @@ export interface Taken extends Place {
   readonly topic?: string
 }
 
+/** Asks for the best or the worst cluster that some gaps allow. */
+export interface Leaning {
+  readonly towards: "best" | "worst"
+  readonly gaps: readonly Gap[]
+  /** The rack that fails, if a requirement names one. */
+  readonly rack?: string | undefined
+}
+
 /** What there is to say of how files and options were understood. */
 export class Findings {
   readonly #taken = new Map<string, Taken>()
   readonly #assumed = new Set<string>()
-  readonly notes: (Note | Pick<Note, "says">)[] = []
+  readonly notes: (Note | Pick<Note, "says" | "gap">)[] = []
+  /** The gaps behind assumptions, by a text that says what would close each. */
+  readonly guesses = new Map<string, Gap>()
+  readonly #leaning: Leaning | undefined
+
+  constructor(leaning?: Leaning) {
+    this.#leaning = leaning
+  }
+
+  /** The value to take for something that one of these gaps leaves open. Undefined if the usual one applies. */
+  lean<T>(gaps: readonly Gap[], values: { readonly best?: T; readonly worst?: T | undefined }): T | undefined {
+    return gaps.some((gap) => this.#leaning?.gaps.includes(gap)) && this.#leaning
+      ? values[this.#leaning.towards]
+      : undefined
+  }
+
+  get rack(): string | undefined {
+    return this.#leaning?.rack
+  }
+
+  guess(gap: Gap, says: string): void {
+    this.guesses.set(printable(says), gap)
+  }
 
   get taken(): readonly Taken[] {
     return [...this.#taken.values()]
@@ -51,7 +81,7 @@ export class Findings {
     this.#assumed.add(printable(says))
   }
 
-  note(place: Place | undefined, says: string): void {
-    this.notes.push(place === undefined ? { says } : { file: place.file, line: place.line, says })
+  note(place: Place | undefined, says: string, gap?: Gap): void {
+    this.notes.push(place === undefined ? { says, gap } : { file: place.file, line: place.line, says, gap })
   }
 }

@@ -36,6 +36,20 @@ export function inRacks(
   const others = servers.filter((server) => server.kind !== "broker" && own(server) === undefined)
   if (others[0] !== undefined)
     findings.assume(`${others[0].kind === "zookeeper" ? "ZooKeeper servers" : "controllers"} spread over the racks`)
+  if (others[0] !== undefined && racks === undefined) {
+    const option = `--${others[0].kind === "zookeeper" ? "zookeeper" : "controllers"} ${others.length}`
+    findings.guess(
+      "racks of voters",
+      `the input does not show the racks of the quorum. If its servers go round the brokers' racks, add ${option}`,
+    )
+  }
   const turnOf = (server: Server): number => (server.kind === "broker" ? without : others).indexOf(server)
-  return servers.map((server) => ({ ...server, rack: own(server) ?? names[turnOf(server) % names.length] }))
+  // At best the voters have a site of their own, which does not fail.
+  if (findings.lean(["racks of voters"], { best: true }))
+    return servers.map((server) => ({ ...server, rack: own(server) ?? names[without.indexOf(server) % names.length] }))
+  const crowded = findings.lean(["racks of voters"], { worst: findings.rack ?? names[0] })
+  return servers.map((server) => ({
+    ...server,
+    rack: own(server) ?? (others.includes(server) ? crowded : undefined) ?? names[turnOf(server) % names.length],
+  }))
 }

@@ -1,10 +1,13 @@
 import { compareVersions } from "../../spec/versions.ts"
 import type { Metadata } from "../cluster.ts"
+import { modelledMost } from "../cluster.ts"
+import type { Place } from "../files/setting.ts"
 import type { Server } from "../layout.ts"
 import { downIn } from "./down.ts"
 import { type Ensemble, ensembleFrom, plainEnsemble } from "./ensemble.ts"
 import type { Findings } from "./findings.ts"
 import type { Given } from "./given.ts"
+import { unknownSeatsOf } from "./known-servers.ts"
 import { freeIds, type KafkaNode, nodeLike, nodesOf, sharedProcesses } from "./nodes.ts"
 import type { Parts } from "./parts.ts"
 import { inRacks } from "./racks.ts"
@@ -22,15 +25,18 @@ export interface Servers {
 /** Puts together the brokers and the quorum of a cluster that runs some release. */
 export function serversOf(parts: Parts, given: Given, release: string | undefined, findings: Findings): Servers {
   const described = nodesOf(parts, findings)
-  const ensemble = ensembleOf(described, parts, given, release, findings)
+  const stated = ensembleOf(described, parts, given, release, findings)
+  const other = findings.lean(["voters"], { best: modelledMost, worst: 1 })
+  const ensemble = stated && other !== undefined ? plainEnsemble(other) : stated
+  const controllers = given.controllers ?? other
   const isShown = ensemble === undefined && showsKraft(described, parts)
   const withQuorum = isShown && hasVoters(described, parts) ? withVoters(described, parts, findings) : described
   const sized = withBrokerCount(withQuorum, parts, given, findings)
   const nodes =
     ensemble !== undefined
       ? sized.filter(({ isBroker }) => isBroker).map((node) => ({ ...node, isController: false }))
-      : given.controllers !== undefined
-        ? withVoterCount(sized, given.controllers)
+      : controllers !== undefined
+        ? withVoterCount(sized, controllers)
         : sized.some(({ isController }) => isController)
           ? sized
           : withVoters(sized, parts, findings)
@@ -46,6 +52,10 @@ export function serversOf(parts: Parts, given: Given, release: string | undefine
       rack: rackOf(node)?.value.trim(),
       isEphemeral: node.ephemeral !== undefined,
       isDown: down.has(node.id),
+      unknownSeats:
+        ensemble && (given.zookeeper ?? other) === undefined
+          ? unknownSeatsOf(node, parts.ensembles[0] ?? [], ensemble, findings)
+          : undefined,
     }),
   )
   return {
@@ -80,13 +90,14 @@ function ensembleOf(
     const place = parts.ensembles[0]?.[0] ?? (inZooKeeper && settingOf(inZooKeeper, "zookeeper.connect"))
     const says =
       "the input has both ZooKeeper and KRaft controllers. A migration is not modelled. The table is for the controllers; --zookeeper N gives the table for ZooKeeper"
-    if (place !== undefined) findings.note(place, says)
+    if (place !== undefined) findings.note(place, says, "voters")
     return undefined
   }
   const found = ensembleFrom(parts, [...nodes, ...sharedProcesses(parts)], findings)
   if (found !== undefined) return found
   if (nodes.some(hasRoles) || compareVersions(release ?? "0", "4.0") >= 0) return undefined
   findings.assume("3 ZooKeeper servers")
+  findings.guess("voters", "the input does not show the quorum. Add a zoo.cfg, --zookeeper N or --controllers N")
   return plainEnsemble(3)
 }
 
@@ -114,7 +125,8 @@ function withBrokerCount(
     Math.max(3, given.replicationFactor ?? 0),
   )
   const isKnown = place !== undefined && brokers.length > 0
-  const count = given.brokers ?? (isKnown ? brokers.length : Math.min(assumed, 1_000))
+  const count =
+    given.brokers ?? (isKnown ? leastBrokers(brokers.length, place, parts, findings) : Math.min(assumed, 1_000))
   if (given.brokers === undefined && !isKnown) findings.assume(`${count} brokers`)
   const kept = new Set(brokers.toSorted((a, b) => Number(b.isController) - Number(a.isController)).slice(0, count))
   const model = brokers[0] ?? {
@@ -130,4 +142,23 @@ function withBrokerCount(
     ...nodes.map((node) => ({ ...node, isBroker: kept.has(node) })).filter((one) => one.isBroker || one.isController),
     ...more.map((id) => nodeLike(model, id, { isAssumed: true })),
   ]
+}
+
+/**
+ * Lists of replicas show only the brokers that have a copy. Unless `__consumer_offsets` is among them, there are taken to be enough
+ * brokers for its three copies.
+ */
+function leastBrokers(shown: number, source: Place, { topics }: Parts, findings: Findings): number {
+  if (
+    shown >= 3 ||
+    !topics.some((topic) => topic === source) ||
+    topics.some(({ name }) => name === "__consumer_offsets")
+  )
+    return shown
+  findings.assume(`3 brokers, of which the replicas show ${shown}`)
+  findings.guess(
+    "brokers",
+    "the replicas may show only a part of the brokers. Add the output of kafka-broker-api-versions, or --brokers N",
+  )
+  return findings.lean(["brokers"], { worst: shown }) ?? 3
 }

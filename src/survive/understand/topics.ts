@@ -12,10 +12,12 @@ import { uncleanByDefault } from "../release.ts"
 import { decidersOfMinimum, noteControllerCopies } from "./controller-defaults.ts"
 import {
   agreed,
+  allCopies,
   type Default,
   defaultCopies,
   defaultMinimum,
   defaultUnclean,
+  leaned,
   offsetsCopies,
   transactionCopies,
   transactionMinimum,
@@ -46,7 +48,7 @@ export interface Around extends Servers {
 export function topicsOf(
   around: Around,
   findings: Findings,
-): Pick<Layout, "topics" | "offsets" | "transactions" | "usesTransactions" | "doubts"> {
+): Pick<Layout, "topics" | "offsets" | "transactions" | "usesTransactions"> {
   const { parts, given, nodes, metadata, profiles, hasFiles } = around
   const release = profiles?.kafka?.replace("kafka-", "")
   const brokers = nodes.filter(({ isBroker }) => isBroker)
@@ -57,7 +59,17 @@ export function topicsOf(
   // A default is looked up when a topic needs it, so that only those are named that matter.
   const known = new Map<string, unknown>()
   const ofBrokers = <T>(setting: Default<T>, standard: T, among: readonly KafkaNode[] = brokers): T =>
-    cached(known, setting.name, () => agreed(among, setting, standard, findings)) as T
+    cached(
+      known,
+      setting.name,
+      () => leaned(setting, among, parts, findings) ?? agreed(among, setting, standard, findings),
+    ) as T
+  const isDescribed = parts.kafka.length > 0 || brokers.some((broker) => settingOf(broker, defaultCopies.name))
+  if (!isDescribed && parts.topics.every(({ partitions }) => partitions === undefined))
+    findings.guess(
+      "unset",
+      "the input has no settings of the brokers. Add their files, or the output of kafka-topics --describe",
+    )
   const usual = Math.min(3, brokers.length)
   const copies = (): number => {
     if (!known.has(defaultCopies.name)) noteControllerCopies(nodes, findings)
@@ -79,10 +91,13 @@ export function topicsOf(
     const { name, partitions = [] } = topic
     const present = own(topic.replicationFactor, countOf) ?? partitions[0]?.replicas.length
     const replicationFactor = options.replicationFactor ?? present ?? standard.copies()
+    const hidden =
+      topic.file === undefined ? undefined : findings.lean(["topic settings"], { best: 1, worst: allCopies })
+    const minimum = options.minInsyncReplicas ?? own(topic.minInsyncReplicas, countOf) ?? hidden ?? standard.minimum()
     return {
       name: name === null ? null : printable(name),
       replicationFactor,
-      minInsyncReplicas: options.minInsyncReplicas ?? own(topic.minInsyncReplicas, countOf) ?? standard.minimum(),
+      minInsyncReplicas: minimum === allCopies ? replicationFactor : minimum,
       uncleanElection: options.uncleanElection ?? own(topic.uncleanElection, switchOf) ?? standard.unclean(),
       partitions: isPlaced && partitions.length > 0 && replicationFactor === present ? partitions : undefined,
     }
@@ -103,11 +118,10 @@ export function topicsOf(
     unclean: () => false,
   }
   const transactions = isEarly ? null : internal(transactionsName, ofTransactions, {})
-  const isDescribed = parts.kafka.length > 0 || brokers.some((broker) => settingOf(broker, defaultCopies.name))
   const ofListed = (): number => {
     if (isDescribed) return copies()
     findings.assume(`${usual} copies where the input does not say`)
-    return usual
+    return leaned(defaultCopies, brokers, parts, findings) ?? usual
   }
   const own = [...listed.values()]
     .filter(({ name }) => name !== offsetsName && name !== transactionsName)
@@ -116,7 +130,7 @@ export function topicsOf(
   const shown = isDescribed ? [] : [offsets, transactions ?? []].flat().filter(({ name }) => listed.has(name ?? ""))
   const all =
     own.length > 0 ? own : shown.length > 0 ? shown : [topicOf({ name: null }, { copies, minimum, unclean }, given)]
-  const { topics, doubts } = withinModel(all, [offsets, transactions ?? offsets], brokers.length)
+  const topics = withinModel(all, [offsets, transactions ?? offsets], brokers.length, findings)
   noteOptions([...listed.values()], given, findings)
   noteMinimum([...topics, offsets], release, findings)
   const constraint = brokers.map((one) => settingOf(one, "confluent.log.placement.constraints")).find(Boolean)
@@ -124,11 +138,20 @@ export function topicsOf(
     findings.note(
       constraint,
       "Confluent's placement constraints are not read. Add the output of kafka-topics --describe for the real copies",
+      "settings",
     )
   const isConfigured = brokers.some(({ settings }) =>
     settings.some((one) => one.name.startsWith("transaction.state.log.") && one.suppliedBy === undefined),
   )
-  return { topics, offsets, transactions, doubts, usesTransactions: isConfigured || listed.has(transactionsName) }
+  return {
+    topics,
+    offsets,
+    transactions,
+    usesTransactions:
+      isConfigured ||
+      findings.lean([transactionCopies.name, transactionMinimum.name], { worst: true }) ||
+      listed.has(transactionsName),
+  }
 }
 
 type Listed = Omit<Partial<ConfiguredTopic>, "name"> & { readonly name: string | null }
@@ -182,7 +205,8 @@ function withinModel(
   all: readonly Topic[],
   internal: readonly Topic[],
   brokers: number,
-): Required<Pick<Layout, "topics" | "doubts">> {
+  findings: Findings,
+): readonly Topic[] {
   const isLarge = ({ replicationFactor, partitions }: Topic): boolean =>
     partitions?.some(({ isr }) => isr.length > modelledMost) ??
     (replicationFactor > modelledMost && replicationFactor <= brokers)
@@ -193,9 +217,13 @@ function withinModel(
       "BAD_SPEC",
       `${namesOf(large)}: expected at most ${modelledMost} copies, which is what the model has`,
     )
-  const doubts =
-    large.length === 0 ? [] : [`the model has ${modelledMost} copies at most, so it leaves out ${namesOf(large)}`]
-  return { topics, doubts }
+  if (large.length > 0)
+    findings.note(
+      undefined,
+      `the model has ${modelledMost} copies at most, so it leaves out ${namesOf(large)}`,
+      "unseen",
+    )
+  return topics
 }
 
 function noteMinimum(topics: readonly Topic[], release: string | undefined, findings: Findings): void {
@@ -203,5 +231,5 @@ function noteMinimum(topics: readonly Topic[], release: string | undefined, find
   if (short.length === 0 || compareVersions(release ?? "0", "3.7") >= 0) return
   const version = release === undefined ? ". The current rules are assumed; --kafka VERSION sets others" : ""
   const says = `min.insync.replicas is above the number of copies for ${namesOf(short)}. Before Kafka 3.7, acks=all writes then never work`
-  findings.note(undefined, says + version)
+  findings.note(undefined, says + version, release === undefined ? "release" : undefined)
 }

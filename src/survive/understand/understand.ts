@@ -1,9 +1,10 @@
 import { groupedBy } from "../../collections.ts"
 import { list } from "../../spec/nearest.ts"
 import { printable } from "../../trace/printable.ts"
+import type { Gap } from "../files/setting.ts"
 import { type Described, isRelevant, placeText, type Unused } from "../files/setting.ts"
 import { type Layout, votersOf } from "../layout.ts"
-import { Findings, type Taken } from "./findings.ts"
+import { Findings, type Leaning, type Taken } from "./findings.ts"
 import type { Given } from "./given.ts"
 import { type Parts, partsOf } from "./parts.ts"
 import { serversOf } from "./servers.ts"
@@ -27,6 +28,15 @@ export interface Understood {
   readonly name: string
   readonly layout: Layout
   readonly reading: Reading
+  readonly doubts: readonly Doubt[]
+  /** The same cluster with other values for what some gaps leave open. */
+  readonly leaning: (leaning: Leaning) => Layout
+}
+
+/** Something that the input leaves open, in words that say what to supply. */
+export interface Doubt {
+  readonly gap: Gap
+  readonly says: string
 }
 
 /**
@@ -36,25 +46,18 @@ export interface Understood {
 export function understand(described: readonly Described[], given: Given): readonly Understood[] {
   const { clusters, unused } = partsOf(described, given.cluster)
   return clusters.map((parts, index) => {
+    const layoutWith = (findings: Findings): Layout => layoutOf(parts, given, described.length > 0, findings)
     const findings = new Findings()
-    const servers = serversOf(parts, given, releaseOf(parts, given), findings)
-    const profiles = profilesFrom(parts, given, servers.metadata, findings)
-    const topics = topicsOf({ ...servers, parts, given, profiles, hasFiles: described.length > 0 }, findings)
-    const unread = described.flatMap((one) => one.doubts ?? []).map(printable)
-    const doubts = [...unread, ...(topics.doubts ?? []), ...unknownVoter(described, servers.servers)]
-    for (const doubt of doubts) findings.note(undefined, doubt)
+    const layout = layoutWith(findings)
+    for (const says of unknownVoter(described, layout.servers)) findings.note(undefined, says, "unseen")
     const whole = index === 0 ? [...described, { unused }] : []
     const notes = [...findings.notes, ...whole.flatMap((one: Described) => one.notes ?? [])]
     return {
       name: printable(parts.name),
-      layout: {
-        servers: servers.servers,
-        metadata: servers.metadata,
-        isRackAware: servers.isRackAware,
-        profiles,
-        ...topics,
-        doubts,
-      },
+      layout,
+      // Without files, the options describe a cluster that has the defaults.
+      doubts: described.length === 0 ? [] : doubtsIn(findings, described, given),
+      leaning: (leaning) => layoutWith(new Findings(leaning)),
       reading: {
         taken: findings.taken,
         assumed: findings.assumed,
@@ -68,6 +71,22 @@ export function understand(described: readonly Described[], given: Given): reado
   })
 }
 
+function layoutOf(parts: Parts, given: Given, hasFiles: boolean, findings: Findings): Layout {
+  const { nodes, ...servers } = serversOf(parts, given, releaseOf(parts, given), findings)
+  const profiles = profilesFrom(parts, given, servers.metadata, findings)
+  return { ...servers, profiles, ...topicsOf({ ...servers, nodes, parts, given, profiles, hasFiles }, findings) }
+}
+
+function doubtsIn({ notes, guesses }: Findings, described: readonly Described[], given: Given): readonly Doubt[] {
+  const noted = groupedBy([...notes, ...described.flatMap((one) => one.notes ?? [])], ({ gap }) => gap)
+  const all = [
+    ...[...noted].flatMap(([gap, same]) => (gap === undefined ? [] : noteTexts(same).map((says) => ({ gap, says })))),
+    ...[...guesses].map(([says, gap]) => ({ gap, says })),
+  ]
+  const hasVoters = (given.zookeeper ?? given.controllers) !== undefined
+  return all.filter(({ gap }) => !(hasVoters && gap.endsWith("voters")))
+}
+
 /** A voter that is known to be down explains the lag of the quorum. */
 const unknownVoter = (described: readonly Described[], servers: Layout["servers"]): readonly string[] =>
   described.some(({ laggingVoter }) => laggingVoter) && !votersOf({ servers }).some(({ isDown }) => isDown)
@@ -77,7 +96,7 @@ const unknownVoter = (described: readonly Described[], servers: Layout["servers"
     : []
 
 /** Notes with the same text become one, with the place of the first. */
-const noteTexts = (notes: Findings["notes"]): readonly string[] =>
+const noteTexts = (notes: Readonly<Findings["notes"]>): readonly string[] =>
   [...groupedBy(notes, ({ says }) => says)].map(([says, same]) => {
     const places = [...new Set(same.flatMap((one) => ("file" in one ? placeText(one) : [])))]
     return printable(places.length === 0 ? says : `${list(places, 1)}: ${says}`)

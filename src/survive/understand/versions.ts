@@ -21,7 +21,9 @@ export const releaseOf = (parts: Parts, given: Given): string | undefined =>
 /** The versions whose rules apply, with what there is to say of them. */
 export function profilesFrom(parts: Parts, given: Given, { kind }: Metadata, findings: Findings): Profiles | undefined {
   const system = kind === "kraft" ? "kraft" : "cluster"
-  const kafka = given.kafka === undefined ? oldest(kafkaOf(parts), system, findings) : ofOption(given.kafka, system)
+  // The last release that refuses all writes if the minimum is above the copies.
+  const release = given.kafka ?? findings.lean(["release"], { worst: "3.6" })
+  const kafka = release === undefined ? oldest(kafkaOf(parts), system, findings) : ofOption(release, system)
   const zookeeper = kind === "kraft" ? undefined : oldest(parts.ensembles.flat(), "zookeeper", findings)
   if (kafka === undefined && zookeeper === undefined) return undefined
   return { ...(kafka !== undefined && { kafka }), ...(zookeeper !== undefined && { zookeeper }) }

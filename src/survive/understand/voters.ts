@@ -65,6 +65,8 @@ export const stoppedVoters = (nodes: readonly KafkaNode[], { stopped }: Parts): 
   ),
 ]
 
+const toListVoters = "Add the output of kafka-metadata-quorum describe --status, or --controllers N"
+
 function voterIds(nodes: readonly KafkaNode[], { observed, kafka }: Parts, findings: Findings): readonly number[] {
   const seen = observed.filter(({ role }) => role === "controller")
   const shown = [...new Set(seen.map(({ id }) => id))]
@@ -77,6 +79,12 @@ function voterIds(nodes: readonly KafkaNode[], { observed, kafka }: Parts, findi
   const setting = longest && settingOf(longest, "controller.quorum.voters")
   const listed = [...new Set(voters.flatMap(({ id }) => id ?? []))]
   if (setting !== undefined && listed.length === voters.length && listed.length > 0) {
+    if (nodes.map(votersIn).some(({ length }) => length > 0 && length < voters.length))
+      findings.note(
+        setting,
+        `the processes have different lists of voters. The longest is used. ${toListVoters}`,
+        "voters",
+      )
     findings.take(setting, String(listed.length), "controllers")
     return listed
   }
@@ -88,6 +96,7 @@ function voterIds(nodes: readonly KafkaNode[], { observed, kafka }: Parts, findi
   if (isWhole && place !== undefined) findings.count(place, "controllers", count)
   const where = described.length === 0 ? " apart from the brokers" : ""
   if (!isWhole || count > described.length) findings.assume(counted(count, "controller") + where)
+  if (!isWhole && addresses < 2) findings.guess("voters", `the input does not list the voters. ${toListVoters}`)
   const ids = described.map(({ id }) => id)
   return [
     ...ids,

@@ -89,7 +89,12 @@ function apply(
   if (key === "ENTRYPOINT") stage.entrypoint = listIn(rest) ?? ["sh", "-c", rest]
   if (key === "WORKDIR") stage.folder = posix.resolve(stage.folder, filled(rest).value).slice(0, 4096)
   if (key === "RUN" && /\b(sed|echo|printf)\b/.test(rest) && /server\.properties|zoo\.cfg/.test(rest))
-    stage.notes.push({ file, line, says: "the build edits the server's configuration, and that edit is not applied" })
+    stage.notes.push({
+      file,
+      line,
+      gap: "settings",
+      says: "the build edits the server's configuration, and that edit is not applied",
+    })
   if ((key === "COPY" || key === "ADD") && !words.some((word) => word.startsWith("--from"))) {
     const sources = (listIn(rest) ?? words.filter((word) => !word.startsWith("--"))).map((word) => filled(word).value)
     const to = sources.pop() ?? ""

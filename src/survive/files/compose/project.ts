@@ -49,6 +49,7 @@ export function composeProject(
     notes.push({
       file: join(folder, ".env"),
       line: 1,
+      gap: "anything",
       says: "COMPOSE_FILE names several files. Pass them all, in that order",
     })
   const all = files.length === 1 ? [first, ...overrideOf(first, disk, notes)] : files
@@ -145,7 +146,7 @@ function countOf(layers: readonly Layer[], notes: Note[]): Pick<Configured, "cou
   if (mode?.value === "global") {
     const says =
       "deploy.mode global starts a container on each machine, and the file does not say how many there are. Write deploy.replicas to set the number"
-    notes.push({ ...placeOf(mode), says })
+    notes.push({ ...placeOf(mode), says, gap: "unseen" })
     return { count: 1, isAlone: true }
   }
   const copies = copiesOf(layers)

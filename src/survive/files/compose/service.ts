@@ -1,4 +1,4 @@
-import { type Contained, type Container, processIn } from "../containers/container.ts"
+import { type Contained, type Container, notesOf, processIn } from "../containers/container.ts"
 import { imageIn } from "../containers/images.ts"
 import { wordsIn } from "../containers/shell.ts"
 import { mistakeAt } from "../mistake.ts"
@@ -53,13 +53,14 @@ export function serverOf(
     return {
       file: path.file,
       line: path.line,
+      gap: "unset" as const,
       says: `the env_file ${path.value} is not there, so its settings are left out`,
     }
   })
   const memory = found.dataFolders.map((folder) => mountAt(mounts, folder)).find((mount) => mount?.isMemory)
   return {
     ...found,
-    notes: [...found.notes, ...(built?.notes ?? []), ...lost],
+    notes: notesOf(found.kind, [...found.notes, ...(built?.notes ?? []), ...lost]),
     ...(memory && { ephemeral: placeOf(memory) }),
   }
 }

@@ -1,5 +1,5 @@
 import { mistakeAt } from "../mistake.ts"
-import { type ConfiguredTopic, isRelevant, type Note, type Setting } from "../setting.ts"
+import { type ConfiguredTopic, gapOf, isRelevant, isTopicDefault, type Note, type Setting } from "../setting.ts"
 import { directSettings, type Started } from "./direct-start.ts"
 import { type Draft, isCountable, notRevealed } from "./environment.ts"
 import { kafkaSettings } from "./kafka-images.ts"
@@ -45,7 +45,12 @@ export function processIn(container: Container): Contained | undefined {
   noteSources(reading, start, last, kind)
   const edited = namesEdited(start.before, followed)
   const lost = [...edited].filter(isRelevant).join(", ")
-  if (lost !== "") reading.note(`the command edits ${lost} before the start. These edits are not applied`, container)
+  if (lost !== "")
+    reading.doubt(
+      [...edited].some(isTopicDefault) ? "settings" : undefined,
+      `the command edits ${lost} before the start. These edits are not applied`,
+      container,
+    )
   noteIgnored(reading, last, kind)
   const settings = [...last.values(), ...standards].flatMap((draft) => known(reading, draft))
   const settled = (name: string) => settings.find((setting) => setting.name === name)?.value
@@ -63,7 +68,7 @@ export function processIn(container: Container): Contained | undefined {
     dataFolders: folders?.split(",").map((folder) => folder.trim()) ?? [],
     isDataSure,
     topics: kind === "broker" ? topicsOf(reading) : [],
-    notes: reading.notes,
+    notes: notesOf(kind, reading.notes),
   }
 }
 
@@ -85,7 +90,7 @@ function known(reading: Reading, { isUnknown, edit, ...setting }: Draft): readon
     reading.note(`the files do not reveal all addresses in ${written}. Each is taken for one server`, setting)
     return [{ ...setting, value }]
   }
-  if (isRelevant(name)) reading.note(notRevealed(written), setting)
+  if (isRelevant(name)) reading.doubt(gapOf(name), notRevealed(written), setting)
   return []
 }
 
@@ -116,3 +121,7 @@ function settleRoles(reading: Reading, last: Map<string, Draft>): void {
   reading.note(`process.roles is not set, so ${value} is assumed from the voters and the listeners`)
   for (const draft of reading.supplied({ "process.roles": value })) last.set(draft.name, draft)
 }
+
+/** Of ZooKeeper's settings, only the list of its servers matters. */
+export const notesOf = (kind: Contained["kind"], notes: readonly Note[]): readonly Note[] =>
+  kind === "broker" ? notes : notes.map((note) => (note.gap === undefined ? note : { ...note, gap: "voters" }))

@@ -31,7 +31,10 @@ export function directSettings(reading: Reading, start: Direct): Started {
   })
   const hasHidden = words.some((word, index) => index > 0 && /^[$`]/.test(word) && !words[index - 1]?.endsWith(">"))
   if (hasHidden)
-    reading.note("the command has arguments that the files do not reveal. It is assumed that they change no setting")
+    reading.doubt(
+      "settings",
+      "the command has arguments that the files do not reveal. It is assumed that they change no setting",
+    )
   const format = start.before.find((command) => command.some((word) => word.includes("kafka-storage"))) ?? []
   const id = format.filter((_, index) => /^(-t|--cluster-id)$/.test(format[index - 1] ?? ""))
   const ids = id.map((word) => expanded("cluster.id", word, reading)).filter(({ isUnknown }) => !isUnknown)

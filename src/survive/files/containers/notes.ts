@@ -13,7 +13,8 @@ export function noteSources(
   const { image, container, release } = reading
   const server = kind === "broker" ? "Kafka" : "ZooKeeper"
   if (start.by === "program")
-    reading.note(
+    reading.doubt(
+      "settings",
       `${start.program} cannot be read. It is assumed to start ${server} with the container's variables`,
       container,
     )
@@ -23,7 +24,8 @@ export function noteSources(
       : ""
   // A ZooKeeper that starts with its own file gets nothing from the image.
   if (image.family === "unknown" && start.by !== "zookeeper")
-    reading.note(
+    reading.doubt(
+      "unset",
       `${image.title || "the image"} is unknown to Quorate. It is taken for ${release === undefined || kind !== "broker" ? `a current ${server}` : `Kafka ${release}`} with only the settings given here${copies}`,
     )
   else if (kind === "broker" && release === undefined)
@@ -31,11 +33,12 @@ export function noteSources(
       `${container.image?.text ?? "the image"} does not say which release it has, so the current rules are assumed`,
     )
   for (const path of reading.missing)
-    reading.note(`${path} is not among the files, so its settings are left out`, container)
+    reading.doubt("settings", `${path} is not among the files, so its settings are left out`, container)
   const ofServer = kind === "broker" ? /\/server\.properties$/ : /\/(zoo\.cfg|zookeeper\.properties)$/
   for (const path of container.mounted)
     if (ofServer.test(path) && !reading.searched.has(path))
-      reading.note(
+      reading.doubt(
+        path.includes("$") ? "settings" : undefined,
         path.includes("$")
           ? `the files do not reveal where ${path.replace(/^\/\$/, "$")} is, so its settings are left out. If ${server} starts with it, write the path in full`
           : `the mounted ${path} is left out: ${server} does not start with that file here`,

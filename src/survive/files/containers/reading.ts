@@ -1,4 +1,5 @@
 import { posix } from "node:path"
+import type { Gap } from "../setting.ts"
 import { type Note, type Place, placeOf } from "../setting.ts"
 import { type Draft, propertyAfter, type Variable } from "./environment.ts"
 import { type Image, imageIn, releaseIn, releaseSuggested } from "./images.ts"
@@ -69,6 +70,10 @@ export class Reading {
     this.notes.push({ file, line, says })
   }
 
+  doubt(gap: Gap | undefined, says: string, { file, line }: Place = this.place): void {
+    this.notes.push({ file, line, says, gap })
+  }
+
   /** A variable, unless it is empty. */
   variable(name: string): Variable | undefined {
     const found = this.variables.get(name)
@@ -111,7 +116,11 @@ export class Reading {
       .filter((one) => fileAt(one))
     const [path, other] = new Set([...mounted.filter(isServerFile), ...inFolders])
     if (path === undefined || other !== undefined || this.searched.has(path)) return undefined
-    this.note(`the files do not show how Kafka starts. It is assumed to use the mounted ${path}`, this.container)
+    this.doubt(
+      "settings",
+      `the files do not show how Kafka starts. It is assumed to use the mounted ${path}`,
+      this.container,
+    )
     return this.lines(path)
   }
 
@@ -129,7 +138,10 @@ export class Reading {
         return []
       }
       if (this.container.mounted.includes(posix.dirname(path)))
-        this.note(`found no ${posix.basename(path)} in the mount at ${posix.dirname(path)}, so none is assumed`)
+        this.doubt(
+          "settings",
+          `found no ${posix.basename(path)} in the mount at ${posix.dirname(path)}, so none is assumed`,
+        )
     }
     return undefined
   }

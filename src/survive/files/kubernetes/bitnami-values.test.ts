@@ -70,7 +70,7 @@ test("the charts before 24 have their own defaults, and read variables", () => {
   const text =
     "replicaCount: 2\noffsetsTopicReplicationFactor: 2\nextraEnvVars: [{ name: KAFKA_CFG_MIN_INSYNC_REPLICAS, value: '2' }]"
   expect(linesOf(read(text))).toEqual([
-    "kafka: 2 broker [0,1] offsets.topic.replication.factor=2 transaction.state.log.replication.factor=1* transaction.state.log.min.isr=1* min.insync.replicas=2",
+    "kafka: 2 broker [0,1] 3.4 offsets.topic.replication.factor=2 transaction.state.log.replication.factor=1* transaction.state.log.min.isr=1* min.insync.replicas=2",
     "kafka: 1 zookeeper [1]",
   ])
   expect(notesOf(read(text))).toContain("before 22, with ZooKeeper")

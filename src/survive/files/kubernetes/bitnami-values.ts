@@ -42,7 +42,11 @@ export function bitnamiValues(
     newKeys.some((key) => values.at(key)) || !["replicaCount", ...oldKeys, ...oldTuning].some((key) => values.at(key))
   const isNew = release === undefined ? looksNew : release.major >= 24
   if (release === undefined && isNew && !newKeys.some((key) => values.at(key)))
-    values.note(first, `the values fit several releases of ${chart}. They are read as for 24 and later. ${toBeSure}`)
+    values.note(
+      first,
+      `the values fit several releases of ${chart}. They are read as for 24 and later. ${toBeSure}`,
+      "unseen",
+    )
   const processes = isNew ? currentChart(values) : oldChart(values)
   if (!processes.some(({ kind }) => kind === "broker"))
     throw mistakeAt(first, "expected a replicaCount above 0 for the brokers, found none")
@@ -71,6 +75,7 @@ function pods(
     values.note(
       values.at(`${prefix}autoscaling`),
       "an autoscaler changes the number of pods. The answer is for replicaCount",
+      "unseen",
     )
   const awareness = values.at(
     values.isOn("brokerRackAwareness.enabled") ? "brokerRackAwareness" : "brokerRackAssignment",
@@ -112,6 +117,7 @@ function noteHidden(values: Values, ...paths: readonly string[]): void {
     values.note(
       values.at(path),
       `the settings in ${path} are not in the values, so they are left out. Pass the output of kubectl get statefulset,configmap -o yaml instead`,
+      "settings",
     )
 }
 
@@ -149,7 +155,12 @@ function oldChart(values: Values): readonly Configured[] {
   const config = values.at("config")
   const own = config ? settingsIn(config) : [...ofKeys, ...variablesIn(values.at("extraEnvVars"))]
   noteHidden(values, "existingConfigmap", "extraEnvVarsCM", "extraEnvVarsSecret")
-  return [...pods(values, "", { count: 1, firstId: 0 }, [...(isKraft ? roles : connect), ...own]), ...servers]
+  // The last chart before 22 has Kafka 3.4, and the last before 24 has 3.5.
+  const [last, kafka] = assumed === "24" ? [23, "3.5"] : [21, "3.4"]
+  const [version] = supplied({ version: kafka }, `${chart} ${last}, the newest that fits these keys`, values.root)
+  const brokers = pods(values, "", { count: 1, firstId: 0 }, [...(isKraft ? roles : connect), ...own])
+  const isOpen = major === undefined && values.at("image.tag") === undefined
+  return [...brokers.map((one) => (isOpen && version ? { ...one, version } : one)), ...servers]
 }
 
 /** From 24 on there are controllers, which are brokers too by default, and brokers. 32 drops ZooKeeper and `extraConfig`. */
@@ -194,6 +205,7 @@ function currentChart(values: Values): readonly Configured[] {
       values.note(
         mattering(changes),
         `extraConfig is read as for ${chart} 24 to 31. From 32 on it is ignored. ${toBeSure}`,
+        "unseen",
       )
     // The image's `setup.sh` reads no variables if it finds a server.properties, and the chart always mounts one.
     for (const variable of both("extraEnvVars")

@@ -123,6 +123,13 @@ function defaultsOf(kafka: Resource, inventory: Inventory): readonly Setting[] {
     inventory.note(
       kafka,
       `${operator} is assumed to default to 3 copies and min.insync.replicas=2. kubectl get kafka -o yaml has the real values`,
+      "unset",
+    )
+  const single = Object.keys(values).filter((name) => name.endsWith(".factor") && !stated.has(name))
+  if (copies === "1" && single.length > 0)
+    inventory.note(
+      kafka,
+      `${operator} gives topics 1 copy if a Kafka resource has replicas below 3, also if other regions add brokers. Set ${single.join(", ")} under spec.configOverrides.server. A topic that exists keeps its copies until you reassign its partitions`,
     )
   return [...supplied(values, operator, kafka), ...shown]
 }

@@ -1,3 +1,4 @@
+import type { Gap } from "../setting.ts"
 import { type Note, type Place, placeOf, type Setting } from "../setting.ts"
 import { YamlPart } from "../yaml-part.ts"
 import type { ChartRelease } from "./bitnami-release.ts"
@@ -36,8 +37,8 @@ export class Values {
     return switchIn(this.at(path))
   }
 
-  note(at: Place | undefined, says: string): void {
-    if (at !== undefined) this.notes.push({ ...placeOf(at), says })
+  note(at: Place | undefined, says: string, gap?: Gap): void {
+    if (at !== undefined) this.notes.push({ ...placeOf(at), says, gap })
   }
 
   get version(): Setting | undefined {

@@ -1,5 +1,6 @@
 import { cached } from "../../../collections.ts"
 import { mistakeAt } from "../mistake.ts"
+import type { Gap } from "../setting.ts"
 import { type Configured, type Note, type Place, placeOf } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
 
@@ -93,7 +94,7 @@ export class Inventory {
     for (const process of processes) this.processes.push({ process, namespace: resource.namespace })
   }
 
-  note(at: Place, says: string): void {
-    this.notes.push({ ...placeOf(at), says })
+  note(at: Place, says: string, gap?: Gap): void {
+    this.notes.push({ ...placeOf(at), says, gap })
   }
 }

@@ -1,7 +1,7 @@
 import { notRevealed } from "../containers/environment.ts"
 import { mistakeAt } from "../mistake.ts"
 import { propertiesIn } from "../properties.ts"
-import { isRelevant, type Note, type Place, placeOf, type Setting } from "../setting.ts"
+import { gapOf, isRelevant, type Note, type Place, placeOf, type Setting } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
 
 const replicasMost = 2000
@@ -59,7 +59,7 @@ export function settled(settings: readonly Setting[], notes: Note[]): readonly S
   return [...new Map(settings.map((setting) => [setting.name, setting])).values()].filter((setting) => {
     if (!/\$[{(\w]|\{\{/.test(setting.value)) return setting.value !== ""
     const says = notRevealed(setting.written ?? setting.name)
-    if (isRelevant(setting.name)) notes.push({ ...placeOf(setting), says })
+    if (isRelevant(setting.name)) notes.push({ ...placeOf(setting), says, gap: gapOf(setting.name) })
     return false
   })
 }

@@ -96,6 +96,7 @@ export class Pod {
       if (data === undefined)
         this.notes.push({
           ...placeOf(source),
+          gap: "unset",
           says: `${type}/${name} is not in the files, so its variables are left out. Pass it too`,
         })
       for (const [key, value] of data ?? []) {

@@ -1,6 +1,6 @@
 import { type Contained, processIn } from "../containers/container.ts"
 import { mistakeAt } from "../mistake.ts"
-import { isRelevant, type Note, placeOf } from "../setting.ts"
+import { gapOf, isRelevant, type Note, placeOf } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
 import { type Inventory, type Resource, titleOf } from "./inventory.ts"
 import { idWritten, withOrdinal } from "./ordinal.ts"
@@ -108,6 +108,7 @@ export function editsOf({ pod }: Server): readonly Note[] {
       )
     return [...names].map((name) => ({
       ...placeOf(init),
+      gap: gapOf(name),
       says: `an init container edits ${name}, and that edit is not applied. Write the value in the file to include it`,
     }))
   })

@@ -139,6 +139,7 @@ function run(server: Server, cluster: Pick<Configured, "cluster">, inventory: In
     inventory.note(
       container,
       "the files do not list the ZooKeeper servers. It is assumed that the pods form one ensemble",
+      "voters",
     )
   inventory.run(
     resource,

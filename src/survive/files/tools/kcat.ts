@@ -1,8 +1,10 @@
 // `kcat -L` and `kcat -L -J`, formerly kafkacat. Source: edenhill/kcat, `metadata_print` in kcat.c and `metadata_print_json` in json.c.
+
 import { z } from "zod"
 import { mistakeAt } from "../mistake.ts"
 import type { ObservedPartition, Place } from "../setting.ts"
 import type { Seen } from "./seen.ts"
+import { partial } from "./seen.ts"
 import { isWhole } from "./seen-topics.ts"
 import type { Transcript } from "./transcript.ts"
 
@@ -33,7 +35,7 @@ export class KcatReader {
       return this.#readJson(lines)
     const [, count, counted] = /^(\d+) (brokers|topics):$/.exec(current) ?? []
     const [, broker] = /^broker (\d{1,10}) at \S/.exec(current) ?? []
-    if (counted === "brokers") this.#begin(Number(count))
+    if (counted === "brokers") this.#beginText(Number(count), place)
     else if (counted === "topics") this.#countTopics(Number(count), place)
     else if (broker !== undefined) this.#broker(Number(broker), place)
     else if (current.startsWith('topic "')) this.#readTopic(lines)
@@ -52,6 +54,12 @@ export class KcatReader {
   #begin(brokerCount: number): void {
     this.end()
     this.#brokerCount = brokerCount
+  }
+
+  /** The output is cut off until it has counted its topics. */
+  #beginText(brokerCount: number, place: Place): void {
+    this.#begin(brokerCount)
+    this.#topicsLeft = { count: 1, place }
   }
 
   #countTopics(count: number, place: Place): void {
@@ -121,7 +129,8 @@ export class KcatReader {
   #readJson(lines: Transcript): true {
     const { place, rest } = lines
     const end = endOfObject(rest)
-    const { brokers, topics } = checked(listing, parsed(rest.slice(0, end).replaceAll("\n", "")), place)
+    const { brokers, topics, query } = checked(listing, parsed(rest.slice(0, end).replaceAll("\n", "")), place)
+    if ((query?.topic ?? "*") !== "*") this.#seen.note(place, partial)
     this.#begin(brokers.length)
     for (const { id } of brokers) this.#broker(id, place)
     for (const one of topics) {
@@ -140,7 +149,11 @@ export class KcatReader {
 }
 
 const ids = z.array(z.object({ id: z.int().nonnegative() }))
-const listing = z.object({ brokers: ids, topics: z.array(z.unknown()) })
+const listing = z.object({
+  brokers: ids,
+  topics: z.array(z.unknown()),
+  query: z.object({ topic: z.string() }).optional(),
+})
 const listedTopic = z.object({
   topic: z.string().regex(/^[\w.-]{1,249}$/),
   partitions: z.array(

@@ -3,7 +3,8 @@ import { readBrokerList } from "./broker-list.ts"
 import { ConfigsReader } from "./configs.ts"
 import { KcatReader } from "./kcat.ts"
 import { QuorumReader } from "./quorum.ts"
-import { Seen } from "./seen.ts"
+import { ReplicaListReader } from "./replica-list.ts"
+import { partial, Seen } from "./seen.ts"
 import { readTopicList } from "./topic-list.ts"
 import { plain, Transcript } from "./transcript.ts"
 
@@ -13,6 +14,7 @@ const signs = new RegExp(
     /Leader: ?\S{1,10}[ \t]+Replicas:/,
     /partition \d+, leader -?\d|broker \d+ at \S{1,255}:\d|"originating_broker"/,
     /onfigs? for (?:topic|broker)s?[ :][^\n]{1,260} are\b| sensitive=(?:true|false) synonyms=/,
+    /\| *Leader *\|[^\n]{0,60}In ISR|"is_in_isr" *:/,
     /CurrentVoters:\s*\[|NodeId[ \t]+(?:DirectoryId[ \t]+)?LogEndOffset/,
     /:\d+ \(id: \d+ rack: [^\n]{1,280}\) -> |PORT[ \t]+RACK[ \t]+(?:STATE|ENDPOINT_TYPE)/,
   ]
@@ -46,10 +48,11 @@ export class ToolOutputs {
   read(text: string, file: string): boolean {
     const seen = this.#seen
     const lines = new Transcript(plain(text), file)
-    const readers = [new KcatReader(seen), new ConfigsReader(seen), new QuorumReader(seen)]
+    const readers = [new ReplicaListReader(seen), new KcatReader(seen), new ConfigsReader(seen), new QuorumReader(seen)]
     let hasData = false
     while (lines.advance()) {
       const { current } = lines
+      if (!current.startsWith("Topic:")) noteSelection(lines, seen)
       if (current === "" || logLine.test(current)) continue
       if (!current.startsWith("Topic:") && commandLine.test(current) && !strayData.test(current))
         for (const reader of readers) reader.end()
@@ -68,12 +71,28 @@ export class ToolOutputs {
   }
 }
 
+const selecting =
+  /^(?=.*\bkafka-topics\b)(?=.*--describe).*(?:--topic\b|--topics-with|-partitions\b|--exclude-internal|\| *(?:head|tail|e?grep)\b)|^Metadata for (?!all topics)\S+ \(from/
+const omission =
+  /^[[(<]?(?:\.{3,}|…|snip|-+ ?More\b.*)[\])>]?$|^\W*(?:\d+ (?:more )?\w+ |output )?(?:truncated|omitted)\W*$/i
+const loggedFailure = /^\S+ \S+ ERROR \S*Exception/
+
+/** The command, or a mark between the lines, may show that a listing is not whole. */
+function noteSelection({ current, place }: Transcript, seen: Seen): void {
+  const start = current.slice(0, 1000)
+  if (selecting.test(start)) seen.note(place, partial)
+  if (omission.test(start)) seen.note(place, "lines of the output are left out here. Pass the whole output")
+  if (failure.test(start) || loggedFailure.test(start))
+    seen.note(place, "a tool reported an error, so its output may be incomplete. Run it again")
+}
+
 /** Prompts and remarks are skipped, but no line that may hold a fact. */
 function checkOther(lines: Transcript, seen: Seen): void {
   const { current, place } = lines
   if (strayData.test(current) || /partition \d+, leader|"originating_broker"/.test(current))
     throw lines.unreadable("a whole line of kafka-topics --describe or kcat -L")
-  if (failure.test(current)) seen.note(place, "a tool reported an error, so its output may be incomplete")
+  if (current.startsWith("Topic:") || "Topic".startsWith(current))
+    seen.note(place, "the line of a topic is cut off. Pass the whole output")
   const hasSetting = current.split(",").some((part) => isRelevant(/^([\w.]+) ?=/.exec(part)?.[1] ?? ""))
   if (hasSetting || current.includes(" synonyms={"))
     seen.note(

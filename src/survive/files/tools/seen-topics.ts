@@ -1,5 +1,5 @@
 import { mistakeAt } from "../mistake.ts"
-import type { ConfiguredTopic, ObservedPartition, Place, Setting, Unused } from "../setting.ts"
+import type { ConfiguredTopic, Gap, ObservedPartition, Place, Setting, Unused } from "../setting.ts"
 
 /** The first line of a topic in `kafka-topics --describe` or `kcat -L`. */
 export interface Heading extends Place {
@@ -8,6 +8,8 @@ export interface Heading extends Place {
   readonly replicationFactor?: string
   /** Absent if the tool shows no settings. */
   readonly settings?: readonly Setting[]
+  /** The tool, if it shows no settings and is not kcat. */
+  readonly tool?: string
   readonly isDeleted?: boolean
 }
 
@@ -21,15 +23,15 @@ interface Topic extends Place {
   hasObservers?: true
 }
 
-const twice = "the outputs show a topic more than once, in different states. The last one is used"
+const twice = "the outputs show a topic more than once, in different states. The last one is used. Pass one state"
 
 /** The topics that the outputs of tools have shown. */
 export class SeenTopics {
   readonly #topics = new Map<string, Topic>()
   readonly #lists = new Map<string, readonly number[]>()
-  readonly #note: (place: Place, says: string) => void
+  readonly #note: (place: Place, says: string, gap?: Gap) => void
 
-  constructor(note: (place: Place, says: string) => void) {
+  constructor(note: (place: Place, says: string, gap?: Gap) => void) {
     this.#note = note
   }
 
@@ -132,7 +134,8 @@ export class SeenTopics {
     if (heading.settings === undefined && topic.settings === undefined)
       this.#note(
         heading,
-        "kcat does not show a topic's min.insync.replicas, so the brokers' value is assumed. Add the output of kafka-configs --describe --entity-type topics --all",
+        `${heading.tool ?? "kcat"} does not show a topic's min.insync.replicas, so the brokers' value is assumed. Add the output of kafka-configs --describe --entity-type topics --all, or --min-isr N`,
+        "topic settings",
       )
   }
 

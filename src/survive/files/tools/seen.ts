@@ -1,9 +1,11 @@
-import type { Described, Note, Observed, Place, Setting, Unused } from "../setting.ts"
+import type { Described, Gap, Note, Observed, Place, Setting, Unused } from "../setting.ts"
 import { SeenTopics } from "./seen-topics.ts"
+
+export const partial = "the command lists only a part of the topics or partitions. Pass the output for all topics"
 
 /** The running cluster, as far as the outputs of tools have shown it. If two outputs differ, the later one wins with a note. */
 export class Seen {
-  readonly topics = new SeenTopics((place, says) => this.note(place, says))
+  readonly topics = new SeenTopics((place, says, gap) => this.note(place, says, gap))
   readonly defaults = new Map<string, Setting>()
   /** The settings that belong to no known broker, by name. */
   readonly unused = new Map<string, Unused>()
@@ -19,9 +21,9 @@ export class Seen {
   readonly #processes = new Map<string, Observed>()
   readonly #notes = new Map<string, Note>()
 
-  /** Keeps a note, at the first place that has its cause. */
-  note({ file, line }: Place, says: string): void {
-    if (!this.#notes.has(says)) this.#notes.set(says, { file, line, says })
+  /** Keeps a note, at the first place that has its cause. It is a doubt, unless `gap` is null. */
+  note({ file, line }: Place, says: string, gap: Gap | null = "unseen"): void {
+    if (!this.#notes.has(says)) this.#notes.set(says, { file, line, says, ...(gap && { gap }) })
   }
 
   /** Takes the brokers' value that the output for a topic shows. The brokers' own output wins over it. */

@@ -77,7 +77,11 @@ function headingIn(text: string, place: Place): HeadingRow | undefined {
 function takeHeading({ name, heading, isCut }: HeadingRow, seen: Seen): void {
   seen.topics.heading(name, heading)
   if (isCut)
-    seen.note(heading, "the Configs of a topic are cut off, so a setting may be missing. Pass the whole output")
+    seen.note(
+      heading,
+      "the Configs of a topic are cut off, so a setting may be missing. Pass the whole output",
+      "topic settings",
+    )
 }
 
 interface PartitionRow {
@@ -122,12 +126,17 @@ function takePartition({ name, partition, lists }: PartitionRow, place: Place, s
     seen.note(
       place,
       "a partition is being reassigned. Its old and new replicas all count as copies. Ask again afterwards",
+      null,
     )
   const observers = lists.get("Observers")?.filter((id) => !partition.isr.includes(id) && id !== partition.leader) ?? []
   for (const id of observers) seen.process({ id, role: "broker", ...place })
   for (const id of lists.get("Offline") ?? []) seen.process({ id, role: "broker", isUp: false, ...place })
   const replicas = observers.length > 0 ? partition.replicas.filter((id) => !observers.includes(id)) : []
   if (replicas.length > 0)
-    seen.note(place, "observers outside the ISR do not count as copies. Their automatic promotion is not modelled")
+    seen.note(
+      place,
+      "observers outside the ISR do not count as copies. Their automatic promotion is not modelled",
+      null,
+    )
   seen.topics.partition(name, replicas.length > 0 ? { ...partition, replicas } : partition, place, replicas.length > 0)
 }

@@ -27,19 +27,38 @@ export function reportOn<E extends HistoryEvent, C>(
   header: Header,
   { shouldStop = () => false, onVerdict, config = {} }: JudgeHistoryOptions,
 ): HistoryReport {
-  const checker = system.checker(settingsOf(system, history, header, config), {
-    shouldStop,
-    operationsAt: (places) => operationsAt<E>(system, history, places),
-  })
-  const reader = newEventReader<E>(system, history)
-  const fed = feed(checker, history, reader, shouldStop)
-  const leftOut = history.leftOut?.() ?? []
-  // What was left out may show what is missing at the end.
-  const checked = checker.end(fed.end === "whole" && leftOut.length === 0)
-  const { findings, undecided } = checked
-  if (fed.end instanceof QuorateError && findings.length === 0) throw fed.end
-  if (findings.length > 0 && fed.end !== "whole") unlessStopped(() => history.verify?.())
-  const verdict = verdictOn(checked, fed)
+  const settings = settingsOf(system, history, header, config)
+  const judge = (mends: boolean) => {
+    const checker = system.checker(settings, {
+      shouldStop,
+      operationsAt: (places) => operationsAt<E>(system, history, places),
+    })
+    const reader = newEventReader<E>(system, history, mends)
+    const fed = feed(checker, history, reader, shouldStop)
+    const ofFile = history.leftOut?.() ?? []
+    // What was left out may show what is missing at the end.
+    const checked = checker.end(fed.end === "whole" && ofFile.length === 0)
+    const leftOut = [ofFile, reader.leftOut(), checked.leftOut, unread(fed)].flat()
+    return {
+      reader,
+      fed,
+      checked,
+      leftOut,
+      verdict: verdictOn(checked, fed, leftOut, mends ? Number.POSITIVE_INFINITY : reader.firstMisfit()),
+    }
+  }
+  const { reader, fed, checked, leftOut, verdict: asWritten } = judge(false)
+  const { undecided } = checked
+  if (fed.end instanceof QuorateError && asWritten !== "violated") throw fed.end
+  if (asWritten === "violated" && fed.end !== "whole") unlessStopped(() => history.verify?.())
+
+  // A name that is nearly a known one may be the recorder's own. So a verdict must hold in both readings, if both fit the format.
+  const other = asWritten !== "undecided" && reader.hasNearMisses() ? judge(true) : undefined
+  const verdict =
+    other === undefined || other.fed.end instanceof QuorateError || other.verdict === asWritten
+      ? asWritten
+      : "undecided"
+  const findings = verdict === "violated" ? checked.findings : []
   onVerdict?.(verdict)
   const originOf = history.originOf ?? ((number: number) => number)
   const [violation, ...others] = findings.map((one) => shortened(withOrigins(explanationOf(one), originOf)))
@@ -60,17 +79,20 @@ export function reportOn<E extends HistoryEvent, C>(
     ...(others.length > 0 && { others }),
     undecided: undecided.map(({ part, line }) => ({ part, line: originOf(line) })),
     ...(isStopped && { stoppedAt: fed.last && originOf(fed.last) }),
-    leftOut: [leftOut, reader.leftOut(), checked.leftOut, unread(fed)].flat(),
+    leftOut,
   }
 }
 
 function verdictOn(
   { findings, undecided, isUnreached, isStopped }: Checked,
   { end, hasSucceeded }: Fed,
+  leftOut: readonly LeftOut[],
+  firstMisfit: number,
 ): HistoryReport["verdict"] {
-  if (findings.length > 0) return "violated"
+  if (findings[0] !== undefined) return findings[0].line < firstMisfit ? "violated" : "undecided"
   if (end === "stopped" || isStopped === true || undecided.length > 0) return "undecided"
-  return hasSucceeded && isUnreached !== true ? "allowed" : "unreached"
+  if (!hasSucceeded || isUnreached === true) return "unreached"
+  return Number.isFinite(firstMisfit) || leftOut.some(({ isDoubt }) => isDoubt) ? "undecided" : "allowed"
 }
 
 /** An explanation may read the file again, and that can be stopped too. */

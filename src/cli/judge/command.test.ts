@@ -25,7 +25,7 @@ test("several histories are judged, and the exit code is that of the worst", () 
 
 test("a last line that was cut off is named", () => {
   const { code, out } = judge(fileIn(root, "cut.ndjson", `${lines.join("\n")}\n{"process":1,"ty`))
-  expect(code).toBe(0)
+  expect(code).toBe(2)
   expect(out).toContain("Left out: line 4. The file ends in the middle of it.")
 })
 

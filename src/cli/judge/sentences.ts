@@ -14,7 +14,7 @@ export interface Judged {
 export const meanings = {
   allowed: "a correct system can give all these answers.",
   violated: "no correct system gives all these answers.",
-  undecided: "no impossible answer was found, but not everything could be judged.",
+  undecided: "no answer is certainly impossible, but not everything could be judged.",
   unreached: "there is no answer to judge, or no operation succeeded.",
 } as const satisfies Record<HistoryReport["verdict"], string>
 

@@ -147,7 +147,7 @@ test("the same history is read as JSON, as a vector and with tags", () => {
 test("a last operation that was cut off is left out", () => {
   const history = edn(...sent)
   expect(judged(history.slice(0, -30))).toMatchObject({
-    verdict: "allowed",
+    verdict: "undecided",
     operations: 2,
     leftOut: [{ what: "line 6" }, { what: "2 acknowledged records that nobody read" }],
   })

@@ -63,18 +63,19 @@ test("in a group, positions hold from assigned to revoked", () => {
 test("a consumer begins at the start or at an offset of its group, unless it resets to the end", () => {
   const given = [subscribe, event("assigned")]
   expect(outcomeOf([log, commits(1), given, polls("2b")], fromStart)).toBe("allowed")
-  expect(outcomeOf([log, commits(1), given, polls("0a")], fromStart)).toBe("allowed")
+  expect(outcomeOf([log, commits(1), given, polls("0a")], fromStart)).toBe("polls-go-forward")
   expect(outcomeOf([log, commits(1), given, polls("4c")], fromStart)).toBe("polls-skip-nothing")
   expect(outcomeOf([log, commits(5), assign(), polls("4c")], fromStart)).toBe("polls-skip-nothing")
   expect(outcomeOf([log, given, polls("4c")], fromStart)).toBe("polls-skip-nothing")
   expect(outcomeOf([log, polled("joe", "0a 2b"), given, polls("4c")], fromStart)).toBe("allowed")
-  expect(outcomeOf([log, commits(1), given, polls("4c")], sparse)).toBe("allowed")
+  expect(outcomeOf([log, commits(1), given, polls("4c")], sparse)).toBe("polls-skip-nothing")
+  expect(outcomeOf([log, given, polls("4c")], sparse)).toBe("allowed")
 })
 
 test("once a last poll brings nothing, somebody has read everything", () => {
   const short = [log.slice(0, 3), assign(), polls("0a 2b", final), polls("", final)]
   expect(outcomeOf(short, sparse)).toBe("acknowledged-records-survive")
-  expect(outcomeOf([...short, polled("joe", "4c")], sparse)).toBe("allowed")
+  expect(outcomeOf([...short, polled("joe", "4c")], sparse)).toBe("consumers-reach-the-end")
 })
 
 test("a group has an offset that was sent, and at the end the last one", () => {
@@ -102,4 +103,27 @@ test("two members may read a partition at once, but not in one generation", () =
   expect(outcomeOf([log, gives("eve", 1, { instance: "i" }), gives("joe", 1, { instance: "i" })], sparse)).toBe(
     "allowed",
   )
+})
+
+test("a member begins at the committed offset, and a repeat is not called a skip", () => {
+  const first = [subscribe, event("assigned", { generation: 1 }), polls("0a 2b 4c")]
+  const again = [event("revoked"), event("assigned", { generation: 2 })]
+  expect(outcomeOf([log, first, commits(5), again, polls("2b")], fromStart)).toBe("polls-go-forward")
+  expect(outcomeOf([log, first, commits(1), commits(3), again, polls("2b")], sparse)).toBe("polls-go-forward")
+  expect(outcomeOf([log, first, commits(1), commits(3, timedOut), again, polls("2b")], sparse)).toBe("allowed")
+  expect(outcomeOf([log, first, commits(1), commits(3, timedOut), again, polls("4c")], sparse)).toBe("allowed")
+  expect(outcomeOf([log, first, commits(9), again, polls("0a")], sparse), "out of range").toBe("allowed")
+  const overtaken = [event("assigned", { generation: 3 }, "joe"), commits(5, { process: "joe" })]
+  expect(outcomeOf([log, first, overtaken, again, polls("0a")], sparse), "a replaced coordinator").toBe("allowed")
+})
+
+test("each group must reach the end, whoever else has read it", () => {
+  const stuck = [log, subscribe, event("assigned"), polls("0a"), polls("", final)]
+  const helper = (group: string) => [event("assigned", { group }, "joe"), polled("joe", "2b 4c")]
+  expect(outcomeOf([...stuck, helper("audit")], sparse)).toBe("consumers-reach-the-end")
+  expect(outcomeOf([...stuck, event("revoked")], sparse)).toBe("consumers-reach-the-end")
+  expect(outcomeOf([...stuck, helper("g")], sparse)).toBe("allowed")
+  expect(outcomeOf([...stuck, polls("2b 4c", final), polls("", final)], sparse)).toBe("allowed")
+  expect(outcomeOf([log, commits(1), event("assigned"), polls("", final)], sparse)).toBe("consumers-reach-the-end")
+  expect(leftOutOf([log, event("assigned"), polls("", final)], sparse).join()).toContain("did not reach the end")
 })

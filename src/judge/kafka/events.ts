@@ -33,6 +33,10 @@ const isolation = z.enum(["read_committed", "read_uncommitted"])
 const end = z.enum(["latest", "earliest"])
 const final = z.boolean().optional().meta({ description: "Every fault is over, and every transaction has ended." })
 
+const transactionalId = label
+  .optional()
+  .meta({ description: "Names the transaction, if another process began it or this one has several." })
+
 const produceRequest = common
   .extend({
     partition,
@@ -43,6 +47,7 @@ const produceRequest = common
       description: "Of an idempotent producer. A request with the same numbers sends the same records again.",
     }),
     sequence: z.int().optional(),
+    transactionalId,
     input: z.looseObject({ partition, offset: count }).optional().meta({
       description: "The record of which the application made this one.",
     }),
@@ -106,14 +111,14 @@ const committedAnswer = common.extend({
   offset: z.int().min(-1).optional().meta({ description: "-1 where the group has none." }),
 })
 
-const plain = { request: common, answer: common }
+const plain = { request: common.extend({ transactionalId }), answer: common }
 
 const addedOperations = {
   "delete-records": { request: deleteRecordsRequest, answer: common },
   begin: plain,
   commit: plain,
   abort: plain,
-  "send-offsets": { request: commitOffsetsRequest, answer: common },
+  "send-offsets": { request: commitOffsetsRequest.extend({ transactionalId }), answer: common },
   "commit-offsets": { request: commitOffsetsRequest, answer: common },
   committed: { request: committedRequest, answer: committedAnswer },
   assign: { request: partitions, answer: common },

@@ -15,8 +15,11 @@ export const promises = {
     "A record lies after all that were acknowledged or read before it was sent, and after the earlier ones of its batch and transaction.",
   "one-leader-per-epoch": "A leader epoch has one leader, and the records of a log have the order of their epochs.",
   "successors-fence": "Once a later instance of a transactional producer is initialised, an earlier one cannot commit.",
-  "polls-go-forward": "A consumer gets no offset twice, unless it seeks.",
+  "polls-go-forward":
+    "A consumer gets no offset twice, and a member none below the committed offset of its group, unless it seeks.",
   "polls-skip-nothing": "A consumer goes on where it was, or where its group was, and skips no record.",
+  "consumers-reach-the-end":
+    "Once faults are over, each group, and each consumer without one, gets the records that lie ahead of it.",
   "acknowledged-offsets-survive": "A group keeps an acknowledged offset until a later commit replaces it.",
   "committed-offsets-were-sent":
     "A group has only offsets that somebody sent, and none of an aborted or open transaction.",

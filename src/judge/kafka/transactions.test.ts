@@ -71,7 +71,7 @@ test("a producer cannot commit records once its successor is initialised", () =>
 
 test("commits without a begin blame nobody, and the verdict says what to record", () => {
   const lines = [init("ann"), wrote("ann", "a", 0), abort, wrote("ann", "b", 2), commit, fetched("2b", committed)]
-  expect(outcomeOf(lines)).toBe("allowed")
+  expect(outcomeOf(lines)).toBe("undecided")
   expect(leftOutOf(lines)).toEqual(["2 commits and aborts without a begin"])
 })
 

@@ -4,6 +4,7 @@ import { common, label, type Operations } from "./event-fields.ts"
 import { newFieldReader } from "./field-reader.ts"
 import { badHistory, type History, type LeftOut } from "./history.ts"
 import type { HistoryEvent, Line } from "./line.ts"
+import { newNearMisses } from "./near-misses.ts"
 import { newOpenRequests } from "./open-requests.ts"
 import { newUnused } from "./unused.ts"
 
@@ -49,15 +50,21 @@ export interface EventReader<E extends HistoryEvent> {
   read(data: unknown, number: number): readonly Line<E>[]
   /** The operations that are not judged. */
   leftOut(): readonly LeftOut[]
+  /** Whether a name was nearly a known one. */
+  hasNearMisses(): boolean
+  /** The first line that was left out, in whole or in part, and that may explain a later answer. */
+  firstMisfit(): number
 }
 
 export function newEventReader<E extends HistoryEvent>(
   { operations, notices, added = [] }: Events,
   history: Pick<History, "name" | "counts">,
+  mends = false,
 ): EventReader<E> {
   const open = newOpenRequests<E>()
   const unused = newUnused()
-  const fields = newFieldReader(added, history, unused)
+  const misses = newNearMisses({ operations, notices }, unused, mends)
+  const fields = newFieldReader(added, history, unused, misses.fields)
   /** Only a name of the first release can be misspelt. An older history may have any other name. */
   const released = Object.keys(operations).filter((f) => !added.includes(f))
   const unknown = new Set<string>()
@@ -81,8 +88,9 @@ export function newEventReader<E extends HistoryEvent>(
     if (schema !== undefined) return fields.tolerantly(schema, data, number, f, "request") as E | undefined
     if (!unknown.has(f) && nearest(f, released) !== undefined) return refuseName(f, released, "an operation", number)
     unknown.add(f)
+    const meant = misses.operation(f)
     fields.strictly(common, data, number)
-    unused.add(f, "request", () => "Quorate does not judge it.")
+    unused.add(f, "request", () => `Quorate does not judge it.${meant === undefined ? "" : ` Did you mean ${meant}?`}`)
     return undefined
   }
 
@@ -133,9 +141,13 @@ export function newEventReader<E extends HistoryEvent>(
       if (given.process === undefined)
         throw badHistory(history, number, "process: expected a number or a name, and it is missing")
       const read = given.type === "invoke" ? request : given.type === "event" ? notice : answer
+      const f = mends && given.f !== undefined ? misses.operation(given.f) : undefined
+      if (f !== undefined) return read({ ...(data as Data), f }, { ...given, f } as Kind, number)
       return read(data as Data, given as Kind, number)
     },
     leftOut: unused.leftOut,
+    hasNearMisses: misses.isFound,
+    firstMisfit: fields.firstMisfit,
   }
 }
 

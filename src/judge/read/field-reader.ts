@@ -13,6 +13,8 @@ export interface FieldReader {
    * `refuse` can phrase the refusal.
    */
   tolerantly(schema: z.ZodType, data: unknown, number: number, f: string, unit: Unit, refuse?: () => never): unknown
+  /** The first line that was left out in whole or in part. None counts in an older history, which has no added operation that fits. */
+  firstMisfit(): number
 }
 
 type Unit = Parameters<Unused["add"]>[1]
@@ -21,20 +23,29 @@ export function newFieldReader(
   added: readonly string[],
   history: Pick<History, "name" | "counts">,
   unused: Unused,
+  respelt: (data: Readonly<Record<string, unknown>>, f: string, schema: z.ZodType) => unknown,
 ): FieldReader {
+  const addedNames = new Set(added)
+  let usesAdded = false
+  let firstMisfit = Number.POSITIVE_INFINITY
+
   function leaveOut(what: string, unit: Unit, number: number, { says }: Misfit): undefined {
+    firstMisfit = Math.min(firstMisfit, number)
     const place = history.counts === "events" ? "Event" : "Line"
     unused.add(what, unit, () => `${place} ${number} does not fit the format: ${says()}.`)
   }
 
   return {
+    firstMisfit: () => (usesAdded ? firstMisfit : Number.POSITIVE_INFINITY),
     strictly(schema, data, number) {
       const parsed = parsedFields(schema, data)
       if (parsed.success) return parsed.data
       throw badHistory(history, number, parsed.says())
     },
-    tolerantly: function tolerantly(schema, data, number, f, unit, refuse): unknown {
+    tolerantly: function tolerantly(schema, given, number, f, unit, refuse): unknown {
+      const data = respelt(given as Record<string, unknown>, f, schema)
       const parsed = parsedFields(schema, data)
+      usesAdded ||= parsed.success && addedNames.has(f)
       if (parsed.success) return parsed.data
       if (added.includes(f)) return leaveOut(f, unit, number, parsed)
       const name = parsed.path.find((key) => added.includes(key as string)) as string | undefined

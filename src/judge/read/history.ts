@@ -30,6 +30,8 @@ export interface NumberedEvent {
 export interface LeftOut {
   readonly what: string
   readonly why: string
+  /** The history is damaged or unfinished here, in a way that may hide a violation. The verdict is then not `allowed`. */
+  readonly isDoubt?: boolean
 }
 
 /** The version of the format, which the header of every history names. */
@@ -57,7 +59,13 @@ export function historyWithEnd(
 ): History {
   let leftOut: readonly LeftOut[] = []
   const onCutOff = (line: number): void => {
-    leftOut = [{ what: `line ${line}`, why: "The file ends in the middle of it." }]
+    leftOut = [
+      {
+        what: `line ${line}`,
+        why: "The file ends in the middle of it. Remove that line to judge the rest alone.",
+        isDoubt: true,
+      },
+    ]
   }
   return { name, events: (isWanted) => events(onCutOff, isWanted), leftOut: () => leftOut }
 }

@@ -63,7 +63,7 @@ test.each([
 ])("leaves out the last line of %s that was cut off", (_, saved) => {
   const report = judged(saved(text.slice(0, -40)))
   const leftOut = [{ what: "line 14" }, { what: "the last read of orders-0" }]
-  expect(report).toMatchObject({ verdict: "allowed", operations: 5, leftOut })
+  expect(report).toMatchObject({ verdict: "undecided", operations: 5, leftOut })
 })
 
 test("a history that was cut off is not blamed for a record that a later line may show", () => {
@@ -73,7 +73,7 @@ test("a history that was cut off is not blamed for a record that a later line ma
     { process: "bob", type: "ok", records: [], highWatermark: 0 },
   ].map((event) => JSON.stringify(event))
   expect(judged([...produced, ...short].join("\n")).verdict).toBe("violated")
-  expect(judged([...produced, ...short, '{"process":"cid","type":"inv'].join("\n")).verdict).toBe("allowed")
+  expect(judged([...produced, ...short, '{"process":"cid","type":"inv'].join("\n")).verdict).toBe("undecided")
 })
 
 test.each<[string, string | Uint8Array, RegExp]>([

@@ -58,13 +58,13 @@ export class Consumer {
   }
 
   /** The offset at which the group goes on. */
-  *startOf(partition: string): Task<number | "earliest" | "latest"> {
+  *startOf(partition: string, known = 0): Task<number | "earliest" | "latest"> {
     const { world, reset } = this.cluster
     const { group, isExact } = this.settings
     do yield world.delay()
     while (!isStable(group, partition))
     const isOld = isExact ? world.errs("starts members at old offsets") : world.suffers(20)
-    const offset = committedOffset(world, group, partition, isOld)
+    const offset = committedOffset(world, group, partition, isOld, isExact ? 0 : known)
     if (offset !== -1) return world.errs("starts members too far on") ? offset + 2 : offset
     return world.errs("resets to the end") ? "latest" : reset
   }
@@ -127,8 +127,10 @@ export class Consumer {
   }
 
   private *findPlaces(partitions: readonly string[]): Task {
+    // The coordinator that forms a generation has the commits before it.
+    const known = this.membership === undefined ? 0 : this.settings.group.log.length
     for (const partition of partitions.filter((one) => !this.places.has(one))) {
-      const start = yield* this.startOf(partition)
+      const start = yield* this.startOf(partition, known)
       this.places.set(partition, { next: start === "earliest" ? 0 : start, shown: "start" })
     }
   }

@@ -64,11 +64,19 @@ export function commitOffset(
   return ok
 }
 
-/** The offset of the current coordinator, or of one that was replaced and has not noticed. */
-export function committedOffset(world: World, { log }: Group, partition: string, isReplaced: boolean): number {
+/** The offset of the current coordinator, or of one that was replaced and has not noticed. That has at least `known` entries. */
+export function committedOffset(
+  world: World,
+  { log }: Group,
+  partition: string,
+  isReplaced: boolean,
+  known = 0,
+): number {
   const current = offsetIn(world, log, partition)
   if (world.errs("invents an offset", 20)) return current + 1
-  const offset = isReplaced ? offsetIn(world, log.slice(0, world.below(log.length + 1)), partition) : current
+  const offset = isReplaced
+    ? offsetIn(world, log.slice(0, known + world.below(log.length - known + 1)), partition)
+    : current
   world.note("a replaced coordinator answers with an old offset", offset !== current)
   return offset
 }

@@ -39,14 +39,14 @@ export function newKafkaChecker(settings: KafkaSettings, around: Surroundings<Ka
 
   function requested(line: Line<KafkaEvent>): void {
     const { number, event } = line
-    const { f, process } = event
-    if (f === "produce") producers.sends(line, transactions.openIn(process))
+    const { f } = event
+    if (f === "produce") producers.sends(line, transactions.openFor(event))
     else if (f === "fetch" && event.final === true) notes.awaitFinal(event.partition as string)
-    else if (f === "poll") consumers.polls(line, transactions.openIn(process))
+    else if (f === "poll") consumers.polls(line, transactions.openFor(event))
     else if (f === "subscribe") consumers.subscribes(event)
     else if (f === "commit" || f === "abort") transactions.ends(line)
     else if (f === "commit-offsets") groups.commits(line, undefined)
-    else if (f === "send-offsets") groups.commits(line, transactions.openIn(process))
+    else if (f === "send-offsets") groups.commits(line, transactions.openFor(event))
     else if (f === "delete-topic") deletionsOf(cluster, event.topic as string).push([number])
     else if (f === "delete-records") {
       const partition = partitionOf(cluster, event.partition as string)
@@ -72,12 +72,12 @@ export function newKafkaChecker(settings: KafkaSettings, around: Surroundings<Ka
   }
 
   function succeeded(line: Line<KafkaEvent>, request: KafkaEvent, by: Place): void {
-    const { f, at, process } = request
+    const { f, at } = request
     if (f === "epoch-end" || (f === "offsets" && at === "earliest")) notes.count("unjudgedAnswers")
     else if (f === "fetch" || f === "offsets") fetched(cluster, request, line, by)
     else if (f === "metadata") named(line.event, by)
     else if (f === "init-producer") transactions.initialised(request, by)
-    else if (f === "begin") transactions.begun(process, by)
+    else if (f === "begin") transactions.begun(request, by)
     else if (f === "committed") groups.isTold(request, line.event, by)
   }
 
@@ -109,7 +109,7 @@ export function newKafkaChecker(settings: KafkaSettings, around: Surroundings<Ka
         undecided: [],
         isUnreached,
         isStopped: isChecked !== true,
-        leftOut: findings.length > 0 ? [] : notes.leftOut(),
+        leftOut: notes.leftOut().filter(({ isDoubt }) => isDoubt === true || findings.length === 0),
         witness: () => [...cluster.partitions.values()].map((one) => ({ part: one.name, lines: witnessOf(one) })),
       }
     },

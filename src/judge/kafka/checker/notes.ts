@@ -43,6 +43,16 @@ const kinds = {
     "commits and aborts outside a transaction",
     "Record begin before them. The commit of a group's offset is commit-offsets.",
   ],
+  unmatchedEnds: [
+    "commit or abort of an unknown transaction",
+    "commits and aborts of unknown transactions",
+    "The transactions that were open count as unknown. Record the same transactionalId with it, and with init-producer or begin.",
+  ],
+  slowConsumers: [
+    "consumer that did not reach the end of a partition",
+    "consumers that did not reach the end of a partition",
+    "It may be stuck. But its last poll failed or had a time limit, or nobody knows where it began.",
+  ],
   withoutRecords: [
     "poll without its records",
     "polls without their records",
@@ -86,6 +96,9 @@ export interface Notes {
   leftOut(): readonly LeftOut[]
 }
 
+/** Here the history does not fit together. */
+const doubts: readonly (keyof typeof kinds)[] = ["withoutBegin", "unmatchedEnds"]
+
 const errorsMost = 5
 
 export function newNotes(): Notes {
@@ -116,7 +129,7 @@ export function newNotes(): Notes {
       ...others,
       ...[...counts].map(([kind, times]) => {
         const [one, many, why] = kinds[kind]
-        return { what: counted(times, one, many), why }
+        return { what: counted(times, one, many), why, ...(doubts.includes(kind) && { isDoubt: true }) }
       }),
     ],
   }

@@ -7,6 +7,7 @@ import type { Gathered } from "./gathered.ts"
 import { checkHoles, checkUnplaced } from "./holes.ts"
 import { checkFencing, checkVisible } from "./isolation.ts"
 import { checkFinalReads, checkSkips } from "./losses.ts"
+import { checkMemberStarts, checkStop } from "./members.ts"
 import { checkFinalOffsets, checkTold } from "./offsets.ts"
 import { checkEpochs, checkOrder } from "./order.ts"
 import { findOrigins } from "./origins.ts"
@@ -73,7 +74,9 @@ function checkPartition(
 }
 
 /** The rules about what consumers and their groups make of each log. */
-function checkConsumers({ cluster, consumers, offsets, isWhole }: Gathered, logs: readonly SortedLog[]): void {
+function checkConsumers(gathered: Gathered, logs: readonly SortedLog[]): void {
+  const { cluster, consumers, offsets, isWhole } = gathered
+  const stops = groupedBy(isWhole ? consumers.stops() : [], ({ partition }) => partition)
   const isFromStart = cluster.settings.reset === "earliest"
   const starts = groupedBy(consumers.starts, ({ partition }) => partition)
   const offsetsOf = groupedBy(offsets, ({ partition }) => partition)
@@ -88,6 +91,13 @@ function checkConsumers({ cluster, consumers, offsets, isWhole }: Gathered, logs
     const ofGroups = offsetsOf.get(partition) ?? []
     const unknownStart = isFromStart ? latestStart(partition, ofGroups) : Number.POSITIVE_INFINITY
     const polls = (lastPolls.get(partition.name) ?? []).map(({ poll, next }) => ({ poll, from: next ?? unknownStart }))
+    const members = groupedBy(
+      cluster.settings.otherProducers || cluster.settings.uncleanElection ? [] : (starts.get(partition) ?? []),
+      ({ given }) => given?.group,
+    )
+    for (const one of ofGroups)
+      if (members.has(one.group)) checkMemberStarts(cluster, log, members.get(one.group) ?? [], one)
+    for (const stop of stops.get(partition.name) ?? []) checkStop(gathered, log, stop, ofGroups)
     if (isFromStart && !cluster.settings.otherProducers)
       checkStarts(log, starts.get(partition) ?? [], ofGroups, isWhole)
     // A poll whose records nobody knows may have shown anything.

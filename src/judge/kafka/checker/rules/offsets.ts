@@ -4,7 +4,7 @@ import type { Commit, Offsets, Told } from "../groups.ts"
 import type { Cluster } from "../partition.ts"
 
 /** Whether a coordinator can have had a commit when it answered. */
-const canBeTold = ({ by, transaction }: Commit, told: Told): boolean =>
+export const canBeTold = ({ by, transaction }: Commit, told: Pick<Told, "by">): boolean =>
   by[0] < endOf(told.by) &&
   (transaction === undefined || (!isAborted(transaction) && (transaction.commit?.[0] ?? 0) < endOf(told.by)))
 
@@ -26,7 +26,7 @@ export function checkTold({ blames, settings }: Cluster, { commits, told, partit
   }
 }
 
-const settledAt = ({ by, transaction }: Commit): number => Math.max(endOf(by), endOf(transaction?.commit ?? by))
+export const settledAt = ({ by, transaction }: Commit): number => Math.max(endOf(by), endOf(transaction?.commit ?? by))
 
 /**
  * After every fault, a group has no offset that was acknowledged before another acknowledged commit was sent. Before that, a

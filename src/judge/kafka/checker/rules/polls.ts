@@ -24,7 +24,7 @@ export function checkStarts(
   }
   const committed = new Map(offsets.map(({ group, commits }) => [group, offsetsIn(commits)]))
   const ofAnyGroup = offsetsIn(offsets.flatMap(({ commits }) => commits))
-  for (const { offset, given, by, isolation, reached = offset } of starts) {
+  for (const { offset, given, by, isolation, reached = offset } of starts.filter(({ isJudged }) => !isJudged)) {
     const owed = owedTo(log, isolation)
     const before = owed[firstIndex(owed, (one) => one.offset >= offset) - 1]
     if (before === undefined || before.offset < partition.start) continue

@@ -39,11 +39,12 @@ export function noteUncovered(
     notes.add(excused.retriedCommits)
   if (transactions.withoutBegin() > 0) notes.count("withoutBegin", transactions.withoutBegin())
   else if (mayVanish) notes.add(excused.compaction)
-  if (settings.reset !== "earliest") notes.count("unknownStarts", consumers.starts.length)
+  if (settings.reset !== "earliest")
+    notes.count("unknownStarts", consumers.starts.filter(({ isJudged }) => !isJudged).length)
   else
     notes.count(
       "startsAfterJumps",
-      consumers.starts.filter(({ reached }) => reached === Number.POSITIVE_INFINITY).length,
+      consumers.starts.filter(({ reached, isJudged }) => !isJudged && reached === Number.POSITIVE_INFINITY).length,
     )
   const unanswered: string[] = []
   for (const { partition, finals, marks, all, visible } of logs) {
@@ -63,5 +64,9 @@ export function noteUncovered(
   const [first, ...others] = unanswered
   if (first === undefined) return
   const all = others.length === 0 ? first : `${first} and ${counted(others.length, "other part")}`
-  notes.add({ what: `the last read of ${all}`, why: "It has no answer, so what was lost at the end is not noticed." })
+  notes.add({
+    what: `the last read of ${all}`,
+    why: "No answer to it has records, so what was lost at the end is not noticed.",
+    isDoubt: true,
+  })
 }

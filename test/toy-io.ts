@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { dirname, join } from "node:path"
 import type { Demonstration } from "../src/cli/context.ts"
-import { type Io, paintFor } from "../src/cli/io.ts"
+import { harmless, type Io, paintFor } from "../src/cli/io.ts"
 import { main } from "../src/cli/main.ts"
 import type { System } from "../src/spec/system.ts"
 import { toySystems } from "./toy-systems.ts"
@@ -58,7 +58,7 @@ export function quorate(
   systems: readonly System[] = toySystems,
 ): Result {
   const { io, result } = toyIo(changes)
-  const code = main(argv, io, { systems, root, demonstration })
+  const code = main(argv, harmless(io), { systems, root, demonstration })
   if (typeof code !== "number") throw new Error("this command talks to a server, so run it with quorateLive")
   return result(code)
 }
@@ -71,7 +71,7 @@ export async function quorateLive(
   systems: readonly System[] = toySystems,
 ): Promise<Result> {
   const { io, result } = toyIo(changes)
-  return result(await main(argv, io, { systems, root }))
+  return result(await main(argv, harmless(io), { systems, root }))
 }
 
 function toyIo(changes: Partial<Io>): { readonly io: Io; readonly result: (code: number) => Result } {

@@ -1,5 +1,6 @@
 import type { MessagePort } from "node:worker_threads"
 import type { Checkpoint } from "../engine/index.ts"
+import { printable } from "../trace/printable.ts"
 import type { PlanJob, RunsJob, SearchJob } from "./process/messages.ts"
 
 /** Everything that a command uses of the outside world; tests have their own. */
@@ -35,6 +36,8 @@ export interface Io {
   readonly isTerminal: boolean
   /** Whether to use colours; no meaning depends on them alone. */
   readonly hasColour: boolean
+  /** Tells our own colours from those in a user's text. `harmless` sets and removes it. */
+  readonly seal?: string
   /** The characters of a line of results. */
   readonly width: number
   /** The command that starts this installation: `npx quorate`. */
@@ -51,8 +54,23 @@ export interface Paint {
   readonly bad: (text: string) => string
 }
 
-export function paintFor({ hasColour }: Pick<Io, "hasColour">): Paint {
+export function paintFor({ hasColour, seal = "" }: Pick<Io, "hasColour" | "seal">): Paint {
   const code = (start: number, end: number) => (text: string) =>
-    hasColour && text !== "" ? `\u001b[${start}m${text}\u001b[${end}m` : text
+    hasColour && text !== "" ? `\u001b[${start}${seal}m${text}\u001b[${end}${seal}m` : text
   return { strong: code(1, 22), faint: code(2, 22), good: code(32, 39), bad: code(31, 39) }
+}
+
+/** The same, but it prints each control character as text, except line breaks, tabs and our own colours. */
+export function harmless(io: Io): Io {
+  const seal = [1, 2, 3].map(() => `;${Math.floor(Math.random() * 10_000)}`).join("")
+  const own = new RegExp(String.raw`\\u001b(\[\d+)${seal}m`, "g")
+  const clean = (text: string): string => text.replaceAll(/[^\n\t]+/g, printable).replaceAll(own, "\u001b$1m")
+  const [out, err, status] = [io.out, io.err, io.status].map((print) => (line: string) => print(clean(line)))
+  // The width is a getter, because a terminal can change it.
+  return Object.assign(Object.defineProperties({} as Io, Object.getOwnPropertyDescriptors(io)), {
+    seal,
+    out,
+    err,
+    status,
+  })
 }

@@ -4,12 +4,14 @@ import { join } from "node:path"
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { packageRoot } from "../spec/package-root.ts"
 import { cacheFolder, jarsOf } from "./jars.ts"
+import { checkMachine } from "./java.ts"
 
 let folder = ""
 const java17 = "echo 'openjdk 17.0.9 2023-10-17'"
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), "quorate-jars-"))
+  vi.stubEnv("JAVA_HOME", "")
   vi.stubEnv("PATH", folder)
   vi.stubEnv("QUORATE_CACHE", join(folder, "cache"))
 })
@@ -29,38 +31,42 @@ test.each([
   [{ java: "echo 'openjdk 11.0.2 2019-01-15'" }, /not Java 17 or later.*apt-get install/],
   [{ java: "exit 1" }, /not Java 17 or later/],
   [{ java: java17 }, /^mvn was not found.*apt-get install/],
-])("with the programs %j, the error says what to install", (programs, message) => {
+])("with the programs %j, the error says what to install", async (programs, message) => {
   install(programs)
 
-  expect(() => jarsOf("kafka-4.4.0", () => expect.unreachable())).toThrow(message)
+  await expect(jarsOf("kafka-4.4.0", () => expect.unreachable())).rejects.toThrow(message)
 })
 
-test("a download is announced, and happens once", () => {
-  install({ java: java17, mvn: "" })
+test("a download is announced, checks checksums, replaces an empty folder, and happens once", async () => {
+  install({ java: java17, mvn: 'case "$*" in *--strict-checksums*) : > ../jars/kafka_2.13.jar; esac' })
+  mkdirSync(join(folder, "cache/kafka-4.4.0"), { recursive: true })
   const said: string[] = []
 
-  const [first, second] = [1, 2].map(() => jarsOf("kafka-4.4.0", (line) => said.push(line)))
+  const ask = () => jarsOf("kafka-4.4.0", (line) => said.push(line))
+  const [first, second] = [await ask(), await ask()]
 
   expect([first?.folder, second]).toEqual([join(folder, "cache/kafka-4.4.0"), first])
   expect(said).toEqual([expect.stringContaining("Downloading kafka-4.4.0")])
 })
 
-test("a failed download gives Maven's reason, and leaves nothing in the cache", () => {
+test("a failed download gives Maven's reason, and leaves nothing in the cache", async () => {
   install({ java: java17, mvn: "echo '[ERROR] Could not find artifact'; exit 1" })
 
-  expect(() => jarsOf("kafka-4.4.9", () => {})).toThrow(/could not download kafka-4.4.9.*\nCould not find artifact/)
+  await expect(jarsOf("kafka-4.4.9", () => {})).rejects.toThrow(
+    /could not download kafka-4.4.9.*\nCould not find artifact/,
+  )
   expect(readdirSync(join(folder, "cache"))).toEqual([])
 })
 
-test("a cache that cannot be written names the way out", () => {
+test("a cache that cannot be written names the way out", async () => {
   install({ java: java17, mvn: "" })
   writeFileSync(join(folder, "cache"), "")
 
-  expect(() => jarsOf("kafka-4.4.0", () => {})).toThrow("Set QUORATE_CACHE")
+  await expect(jarsOf("kafka-4.4.0", () => {})).rejects.toThrow("Set QUORATE_CACHE")
 })
 
-test("only the name of a release reaches Maven and the cache", () => {
-  expect(() => jarsOf("kafka-../4.4.0")).toThrow("is no release")
+test("only the name of a release reaches Maven and the cache", async () => {
+  await expect(jarsOf("kafka-../4.4.0")).rejects.toThrow("is no release")
 })
 
 test("only a checkout keeps the jars in its own folder", () => {
@@ -69,4 +75,11 @@ test("only a checkout keeps the jars in its own folder", () => {
 
   expect(cacheFolder({}, packageRoot)).toBe(join(packageRoot, "node_modules/.cache/quorate"))
   expect(cacheFolder({ XDG_CACHE_HOME: folder }, installed)).toBe(join(folder, "quorate"))
+})
+
+test("JAVA_HOME wins over the path, and Windows is refused", () => {
+  install({ java: java17 })
+  expect(() => checkMachine("win32")).toThrow("Use WSL")
+  vi.stubEnv("JAVA_HOME", join(folder, "home"))
+  expect(() => checkMachine()).toThrow(`${join(folder, "home/bin/java")} was not found`)
 })

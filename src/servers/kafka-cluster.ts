@@ -28,7 +28,7 @@ export class KafkaCluster {
   }
 
   static async start(plan: ClusterPlan): Promise<KafkaCluster> {
-    const jars = jarsOf(plan.release)
+    const jars = await jarsOf(plan.release)
     const processes = new ServerProcesses()
     const ports = new ClusterPorts(await processes.ports(ClusterPorts.countFor(plan)))
     const cluster = new KafkaCluster(plan, jars, processes, ports)

@@ -1,8 +1,6 @@
-import { execFile } from "node:child_process"
 import { randomBytes } from "node:crypto"
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { promisify } from "node:util"
 import type { ClusterPlan, ClusterPorts } from "./kafka-settings.ts"
 import type { ServerProcesses } from "./server-processes.ts"
 
@@ -30,7 +28,8 @@ export async function format(
   const settings = join(home(first), "server.properties")
   const tool = ["kafka.tools.StorageTool", "format", "--cluster-id", newId(), "--config", settings]
   const users = scramUsers.flatMap((user) => ["--add-scram", user])
-  await promisify(execFile)("java", [...java, ...tool, ...levels, ...quorum, ...users])
+  const { isOk } = await processes.run("format", [...java, ...tool, ...levels, ...quorum, ...users])
+  if (!isOk) throw new Error("kafka-storage format has failed.")
 
   // A format costs seconds, and the results differ in two lines. So the others get copies.
   const meta = readFileSync(join(home(first), "data/meta.properties"), "utf8")

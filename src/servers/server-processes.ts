@@ -12,6 +12,7 @@ import {
 } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
+import { javaProgram } from "./java.ts"
 import { type ReservedPorts, reservePorts } from "./ports.ts"
 
 /**
@@ -21,19 +22,39 @@ import { type ReservedPorts, reservePorts } from "./ports.ts"
 const cleaner = `
 while read -r pids; do running=$pids; done
 [ -z "$running" ] || kill -9 $running
-rm -rf "$0"
+command -p rm -rf "$0"
 `
 
 export type Settings = { readonly [key: string]: string | number | boolean }
 
+const open = new Set<ServerProcesses>()
+
+/** Ends all servers and downloads of this thread, also those that are still starting. */
+export const closeAllServers = (): Promise<unknown> => Promise.all([...open].map((one) => one.close()))
+
+/** Java reads properties as Latin-1. */
+const escaped = (text: string): string =>
+  text.replaceAll(/[^ -~]|\\/g, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`)
+
+/** Java decodes paths by the locale, and without one it knows only ASCII. */
+function environment({ env } = process): NodeJS.ProcessEnv {
+  return /^(C|POSIX|)$/.test(env.LC_ALL || env.LC_CTYPE || env.LANG || "") ? { ...env, LC_ALL: "C.UTF-8" } : env
+}
+
 /** Servers in a temporary folder, each with a name. None of them outlives Node. */
 export class ServerProcesses {
-  readonly folder = mkdtempSync(join(tmpdir(), "quorate-servers-"))
-  readonly #cleaner = spawn("sh", ["-c", cleaner, this.folder], { detached: true, stdio: ["pipe", "ignore", "ignore"] })
+  readonly folder: string
+  readonly #cleaner: ChildProcess
   readonly #running = new Map<string, ChildProcess>()
   readonly #paused = new Set<string>()
   readonly #reserved: ReservedPorts[] = []
   #closed: Promise<void> | undefined
+
+  constructor(folder = mkdtempSync(join(tmpdir(), "quorate-servers-"))) {
+    this.folder = folder
+    this.#cleaner = spawn("/bin/sh", ["-c", cleaner, folder], { detached: true, stdio: ["pipe", "ignore", "ignore"] })
+    open.add(this)
+  }
 
   /** Ports that no other run takes until these servers are closed. */
   async ports(count: number): Promise<readonly number[]> {
@@ -45,7 +66,7 @@ export class ServerProcesses {
   /** The folder of one server, which exists. */
   home(name: string): string {
     const home = join(this.folder, name)
-    mkdirSync(home, { recursive: true })
+    if (this.#closed === undefined) mkdirSync(home, { recursive: true })
     return home
   }
 
@@ -57,14 +78,19 @@ export class ServerProcesses {
   }
 
   configure(name: string, settings: Settings): string {
-    const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}\n`)
+    const lines = Object.entries(settings).map(([key, value]) => `${key}=${escaped(String(value))}\n`)
     return this.write(name, "server.properties", lines.join(""))
   }
 
-  start(name: string, args: readonly string[], program = "java"): void {
+  start(name: string, args: readonly string[], program = javaProgram()): void {
     if (this.#closed !== undefined) throw new Error(`Cannot start ${name}, because the servers are closed.`)
     const log = openSync(join(this.home(name), "server.log"), "a")
-    const server = spawn(program, args, { cwd: this.home(name), detached: true, stdio: ["ignore", log, log] })
+    const server = spawn(program, args, {
+      cwd: this.home(name),
+      env: environment(),
+      detached: true,
+      stdio: ["ignore", log, log],
+    })
     closeSync(log)
     this.#running.set(name, server)
     this.#tellCleaner()
@@ -73,6 +99,17 @@ export class ServerProcesses {
       this.#paused.delete(name)
       this.#tellCleaner()
     })
+  }
+
+  /** Runs a tool to its end. */
+  async run(
+    name: string,
+    args: readonly string[],
+    program?: string,
+  ): Promise<{ readonly isOk: boolean; readonly printed: string }> {
+    this.start(name, args, program)
+    const [code] = await once(this.#running.get(name) as ChildProcess, "exit")
+    return { isOk: code === 0, printed: this.log(name) }
   }
 
   isRunning(name: string): boolean {
@@ -136,8 +173,9 @@ export class ServerProcesses {
     await Promise.all([...this.#running.keys()].map((name) => this.kill(name)))
     for (const { release } of this.#reserved) release()
     const cleaned = once(this.#cleaner, "exit")
-    this.#cleaner.stdin.end()
+    this.#cleaner.stdin?.end()
     await cleaned
+    open.delete(this)
   }
 
   async #end(name: string, signal: NodeJS.Signals): Promise<void> {
@@ -149,6 +187,6 @@ export class ServerProcesses {
   }
 
   #tellCleaner(): void {
-    this.#cleaner.stdin.write(`${[...this.#running.values()].map(({ pid }) => pid).join(" ")}\n`)
+    this.#cleaner.stdin?.write(`${[...this.#running.values()].map(({ pid }) => pid).join(" ")}\n`)
   }
 }

@@ -1,6 +1,6 @@
 import { jarsOf } from "./jars.ts"
 import type { Release } from "./releases.ts"
-import { ServerProcesses } from "./server-processes.ts"
+import { ServerProcesses, type Settings } from "./server-processes.ts"
 import { untilStarted, waitFor } from "./waiting.ts"
 import { modeOf, startZooKeeper, type ZooKeeperServer, zookeeperName } from "./zookeeper-server.ts"
 
@@ -17,19 +17,23 @@ export class ZooKeeperEnsemble {
   }
 
   /** An ensemble of which no server has started yet. The jars of a Kafka release below 4.0 have a ZooKeeper too. */
-  static async stopped(size: number, release: Release): Promise<ZooKeeperEnsemble> {
-    const { classpath } = jarsOf(release)
+  static async stopped(size: number, release: Release, settings: Settings = {}): Promise<ZooKeeperEnsemble> {
+    const { classpath } = await jarsOf(release)
     const processes = new ServerProcesses()
     const ports = await processes.ports(3 * size)
     const servers = Array.from({ length: size }, (_, index) => {
       const [clientPort, peerPort, electionPort] = ports.slice(3 * index) as [number, number, number]
-      return { id: index + 1, clientPort, peerPort, electionPort }
+      return { id: index + 1, clientPort, peerPort, electionPort, settings }
     })
     return new ZooKeeperEnsemble(servers, processes, classpath)
   }
 
-  static async start(size = 3, release: Release = "zookeeper-3.9.4"): Promise<ZooKeeperEnsemble> {
-    const ensemble = await ZooKeeperEnsemble.stopped(size, release)
+  static async start(
+    size = 3,
+    release: Release = "zookeeper-3.9.4",
+    settings: Settings = {},
+  ): Promise<ZooKeeperEnsemble> {
+    const ensemble = await ZooKeeperEnsemble.stopped(size, release, settings)
     await ensemble.processes.starting(async () => {
       for (const server of ensemble.servers) ensemble.restart(zookeeperName(server))
       await ensemble.ready()

@@ -8,6 +8,8 @@ export interface ZooKeeperServer {
   /** Ports for the other servers of its ensemble; absent if it stands alone. */
   readonly peerPort?: number
   readonly electionPort?: number
+  /** Further lines of its zoo.cfg. ZooKeeper makes a system property of each key that it does not know. */
+  readonly settings?: Settings
 }
 
 const javaOptions = [
@@ -50,6 +52,7 @@ export function startZooKeeper(
     maxClientCnxns: 0,
     "admin.enableServer": false,
     ...Object.fromEntries(members),
+    ...server.settings,
   })
   processes.start(name, [...javaOptions, "-cp", classpath, "org.apache.zookeeper.server.quorum.QuorumPeerMain", file])
 }

@@ -1,4 +1,5 @@
 import { exitInterrupted, stopExitCodes } from "../exit.ts"
+import { endInTime } from "./deadline.ts"
 import { heapMegabytes } from "./machine-memory.ts"
 import type { WorkerInput, WorkerMessage } from "./messages.ts"
 import type { Output } from "./output.ts"
@@ -25,6 +26,7 @@ export function supervise(argv: readonly string[], output: Output): void {
     stopCode = stopExitCodes[signal]
     Atomics.store(new Int32Array(interrupted), 0, 1)
     output.err(signal === "SIGINT" ? "stopping; Ctrl-C again ends at once" : `stopping, because of ${signal}`)
+    void endInTime(worker, argv, signal, () => isOver)
   })
 
   let isOver = false

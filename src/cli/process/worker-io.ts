@@ -3,6 +3,7 @@ import { parentPort, workerData } from "node:worker_threads"
 import { invariant } from "../../errors.ts"
 import type { Exit } from "../exit.ts"
 import type { Io } from "../io.ts"
+import { harmless } from "../io.ts"
 import { checkpointFile } from "./checkpoint-file.ts"
 import { compileForRuns } from "./compiler.ts"
 import { newMemoryWatch } from "./memory-watch.ts"
@@ -40,5 +41,5 @@ const io: Io = {
 
 /** Runs the command of this thread, and sends its exit code to the main thread. */
 export async function work(command: (argv: readonly string[], io: Io) => Exit): Promise<void> {
-  send({ kind: "exit", code: await command(input.argv, io) })
+  send({ kind: "exit", code: await command(input.argv, harmless(io)) })
 }

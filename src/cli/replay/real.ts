@@ -35,7 +35,7 @@ export async function replayReal(given: Trace, { release, isJson }: RealOptions,
   const complain = (line: string): void => say(wrapped(line, io.width))
   const { staged, played } = isObstacle(plan)
     ? { staged: plan, played: [] }
-    : await undisturbed((room) => onNewCluster(plan, room, say, io), complain)
+    : await undisturbed((room) => unlessInterrupted(onNewCluster(plan, room, say, io), io), complain)
   if (staged === undefined) return exitInterrupted
   say(["", ...answerLines(staged, io)])
   if (isJson) io.out(JSON.stringify(realJson(trace, plan, played, staged), null, 2))
@@ -56,17 +56,24 @@ async function onNewCluster(plan: Plan, room: number, say: Say, io: Io): Promise
     say(roundLines(one, played.at(-1), io))
     played.push(one)
   }
-  const over = new AbortController()
   try {
-    return { staged: await Promise.race([perform(plan, play, onRound), interruption(io, over.signal)]), played }
+    return { staged: await perform(plan, play, onRound), played }
   } finally {
-    over.abort()
     io.status("")
     await player.close()
   }
 }
 
-async function interruption(io: Io, signal: AbortSignal): Promise<undefined> {
-  while (!io.isInterrupted() && !signal.aborted) await sleep(100)
-  return undefined
+/** Ctrl-C also reaches the programs that a run has started, so an error after it means nothing. */
+async function unlessInterrupted(run: Promise<Run>, io: Io): Promise<Run> {
+  let hasEnded = false
+  void Promise.allSettled([run]).then(() => {
+    hasEnded = true
+  })
+  do await sleep(100)
+  while (!hasEnded && !io.isInterrupted())
+  if (!io.isInterrupted()) return run
+  const { closeAllServers } = await import("../../servers/server-processes.ts")
+  await closeAllServers()
+  return { staged: undefined, played: [] }
 }

@@ -4,6 +4,7 @@ import { text } from "node:stream/consumers"
 import { expect, onTestFinished, test } from "vitest"
 import { bundledCommand } from "../../../scripts/bundled-command.ts"
 import { startFakeZooKeeper } from "../../../test/fake-zookeeper/index.ts"
+import { exitCodeOf } from "../../../test/processes.ts"
 import { until } from "../../../test/time.ts"
 
 test.each([
@@ -19,4 +20,14 @@ test.each([
   expect(await closed).toEqual([code, null])
   expect(JSON.parse(await out)).toMatchObject({ verdict: "undecided", stoppedBy: "interrupt", leftovers: [] })
   expect(server.paths()).toEqual([])
+})
+
+test("a command that does not look for signals ends too, even while it waits for its input", async () => {
+  const child = spawn(process.execPath, [bundledCommand(), "survive", "-"])
+  const closed = once(child, "close")
+  // This is more than a pipe holds, so the command is reading by then.
+  await new Promise((resolve) => child.stdin.write("#".repeat(2 ** 20), resolve))
+  child.kill("SIGTERM")
+  const [code, signal] = await closed
+  expect(exitCodeOf(code, signal)).toBe(143)
 })

@@ -38,7 +38,7 @@ export class Servers {
         "USAGE",
         `A real cluster has 1 to ${serversMax} brokers, and as many servers in its quorum.`,
       )
-    jarsOf(release, options.say)
+    await jarsOf(release, options.say)
     const settings = { ...settingsFor(sessionMsOf(shape, options)), ...options.settings }
     const plan = { ...options, release, brokers: upTo(shape.brokers), settings }
     if (mode === "kraft") {

@@ -98,8 +98,14 @@ export { type HistoryFileOptions, type HistoryFormat, historyInFile } from "./ju
 export type { HistoryReport, HistoryViolation, ToldOperation } from "./judge/report.ts"
 export type { JudgeHistoryOptions } from "./judge/report-on.ts"
 export {
+  askCluster,
+  askKraftCluster,
+  type ClusterState,
+  cluster,
   clusterConfig,
+  type KraftCluster,
   kafkaProperties,
+  kraftCluster,
   kraftClusterConfig,
   kraftClusterProperties,
   kraftClusterPropertiesOnRequest,
@@ -110,14 +116,9 @@ export { assertServer, testServer } from "./live/library.ts"
 export type { Progress as TestProgress, SavedCase, TestOptions } from "./live/options.ts"
 export type { Divergence, FeatureResult, RuleResult, TestReport } from "./live/report.ts"
 export type { AdminRequest, Answered } from "./model/broker/requests.ts"
-export {
-  administer as askKraftCluster,
-  type KraftCluster,
-  type KraftClusterConfig,
-  kraftCluster,
-} from "./model/kraft/index.ts"
+export type { KraftClusterConfig } from "./model/kraft/index.ts"
 export { isQuorum, majority, overlap, tolerated } from "./model/quorum/index.ts"
-export { administer as askCluster, type ClusterConfig, type ClusterState, cluster } from "./model/zk-mode/index.ts"
+export type { ClusterConfig } from "./model/zk-mode/index.ts"
 export { type ZooKeeperConfig, type ZooKeeperState, zooKeeper } from "./model/zookeeper/index.ts"
 export { assertScenario } from "./search/assert-scenario.ts"
 export type { Counterexample, MetDefect, SearchReport } from "./search/report.ts"

@@ -101,7 +101,7 @@ describe("a cluster from the library", () => {
       ["ReassignReplica", { broker: 1, partition: "orders-0", from: 1, to: 2 }],
       ["RemoveBroker", { broker: 1 }],
     )
-    expect(goOn(model, replaced).clients.client1?.metadata?.brokers).toEqual(brokers)
+    expect(goOn(model as never, replaced).clients.client1?.metadata?.brokers).toEqual(brokers)
   })
 
   test.each([

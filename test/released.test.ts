@@ -14,7 +14,7 @@ import { packageRoot } from "../src/spec/package-root.ts"
 import { readScenario } from "../src/spec/scenario.ts"
 import { judgeTrace } from "../src/trace/judge.ts"
 import { readTrace } from "../src/trace/read.ts"
-import { quorate, toyDemonstration } from "./toy-io.ts"
+import { fileIn, quorate, toyDemonstration, toyRoot } from "./toy-io.ts"
 
 /** Small files that version 0.1.0 wrote, as it wrote them. Never write them again: they stand for the files of users. */
 const released = (name: string): string => join(packageRoot, "test/released", name)
@@ -89,4 +89,19 @@ test.each([
 ])("the history %s is %s, as version 0.1.0 said", (name, verdict, line) => {
   const report = judgeHistory(historyInFile(released(name)))
   expect([report.verdict, report.violation?.line]).toEqual([verdict, line])
+})
+
+test("the JSON of a part of cluster-heals names the whole", () => {
+  const { model, config } = readTrace(released("lost-isr-answer.yaml"), systems).data
+  const file = fileIn(toyRoot(), "heals.yaml", JSON.stringify({ model, config, properties: ["cluster-heals"] }))
+  const { out } = quorate(
+    packageRoot,
+    ["check", file, "--engine", "random", "--runs", "1", "--json"],
+    {},
+    toyDemonstration,
+    systems,
+  )
+  expect(JSON.parse(out).properties).toContainEqual(
+    expect.objectContaining({ name: "replicas-catch-up", partOf: "cluster-heals" }),
+  )
 })

@@ -18,7 +18,7 @@ export function withWholes<S>(properties: readonly Property<S>[]): readonly Prop
   return [...properties, ...[...wholes.values()].map((whole) => joined(whole, parts))]
 }
 
-const wholeNameOf = <S>(property: Property<S>): string | undefined =>
+export const wholeNameOf = <S>(property: Property<S>): string | undefined =>
   property.kind === "afterHealing" ? property.partOf?.name : undefined
 
 function joined<S>(whole: NonNullable<AfterHealing<S>["partOf"]>, all: readonly AfterHealing<S>[]): AfterHealing<S> {

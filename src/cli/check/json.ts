@@ -1,5 +1,6 @@
 import type { Explanation } from "../../corpus/explain-violation.ts"
 import type { BoundHit, Report, Violation } from "../../engine/index.ts"
+import { wholeNameOf } from "../../engine/named-properties.ts"
 import { idJson } from "../../spec/bugs.ts"
 import { profileIn } from "../../spec/configuration.ts"
 import type { Checked } from "./run.ts"
@@ -29,8 +30,11 @@ export function checkJson(
   explained: readonly (readonly Explanation[])[] = [],
 ) {
   const isRandom = report.engine === "random"
+  const wholes = new Map(scenario.properties.map((one) => [one.name, wholeNameOf(one)]))
+  const partOf = (name: string) => wholes.get(name) !== undefined && { partOf: wholes.get(name) }
   const found = violationsOf(report).map((violation, index) => ({
     ...violationJson(violation, traceFiles[index]),
+    ...partOf(violation.property),
     settings: changed,
     ...(verdict === "violated" && { knownBugs: (explained[index] ?? []).map(explanationJson) }),
   }))
@@ -63,9 +67,10 @@ export function checkJson(
     knownDefects: met.map(({ id, says, settings, violation }, index) => ({
       ...{ id, says, settings },
       ...violationJson(violation, defectFiles[index]),
+      ...partOf(violation.property),
     })),
     allowedLosses: scenario.allowedLosses,
-    properties: report.properties,
+    properties: report.properties.map((one) => ({ ...one, ...partOf(one.name) })),
     coverage: report.coverage,
     known:
       known === undefined

@@ -1,4 +1,5 @@
 import type { Action } from "../../../../engine/model.ts"
+import { keepingOlderFields } from "../../client/older-fields.ts"
 import type { Kafka } from "../../config.ts"
 import type { DataPlane } from "../../state.ts"
 import { consumeActions } from "./consume.ts"
@@ -8,10 +9,11 @@ import { produceActions } from "./produce.ts"
 import { timeoutActions } from "./timeouts.ts"
 
 /** What clients request from brokers, each as a producer and a consumer. */
-export const clientActions = (kafka: Kafka): Action<DataPlane>[] => [
-  ...produceActions(kafka),
-  ...consumeActions(kafka),
-  ...offsetActions(kafka),
-  ...metadataActions(kafka),
-  ...timeoutActions(kafka),
-]
+export const clientActions = (kafka: Kafka): Action<DataPlane>[] =>
+  [
+    ...produceActions(kafka),
+    ...consumeActions(kafka),
+    ...offsetActions(kafka),
+    ...metadataActions(kafka),
+    ...timeoutActions(kafka),
+  ].map(keepingOlderFields)

@@ -1,0 +1,57 @@
+import { type Action, current, type Model } from "../../../engine/index.ts"
+import { clientProcess } from "../names.ts"
+import type { Batch, Client, Outstanding } from "./state.ts"
+
+/** What programs read of a client before `pipeline` held all of its work. The rules use none of it. */
+export interface OlderFields {
+  /** @deprecated Read `pipeline.batches`. */
+  readonly batch: Batch | null
+  /** @deprecated Read `pipeline.batches` and `pipeline.requests`. */
+  readonly sending?: Readonly<Record<string, { readonly batch: Batch | null; readonly request: Outstanding | null }>>
+}
+
+type WithClients<C = Client> = { readonly clients: Readonly<Record<string, C>> }
+
+export type WithOlderFields<S> = Omit<S, "clients"> & WithClients<Client & OlderFields>
+
+/** The model with these fields in its clients. They follow from the others, so it has as many states. */
+export function withOlderFields<S extends WithClients>(
+  model: Model<S>,
+  produceRequests: number,
+): Model<WithOlderFields<S>> {
+  const idle = { batch: null, ...(produceRequests > 1 && { sending: {} }) }
+  const clients = Object.entries(model.initial.clients).map(([name, client]) => [name, { ...client, ...idle }])
+  return { ...model, initial: { ...model.initial, clients: Object.fromEntries(clients) } } as never
+}
+
+function olderFieldsOf({ pipeline: { batches, requests }, sending }: Client & Partial<OlderFields>): OlderFields {
+  if (sending === undefined) return { batch: batches[0] ?? null }
+  const entries = [...batches, ...requests].map(({ partition }) => {
+    const isOwn = (one: { readonly partition: string }): boolean => one.partition === partition
+    return [partition, { batch: batches.find(isOwn) ?? null, request: requests.find(isOwn) ?? null }]
+  })
+  return { batch: null, sending: Object.fromEntries(entries) }
+}
+
+/** The actions that change a pipeline. */
+const producing = [
+  "Produce",
+  "RetryProduce",
+  "HandleProduceResponse",
+  "HandleMetadataResponse",
+  "RequestTimesOut",
+  "ConnectionTimesOut",
+]
+
+/** The action also updates these fields, in the clients that have them. */
+export const keepingOlderFields = <S extends WithClients>(action: Action<S>): Action<S> =>
+  !producing.includes(action.name)
+    ? action
+    : {
+        ...action,
+        effect(draft, choice) {
+          action.effect(draft, choice)
+          const client = (draft as WithClients).clients[clientProcess((choice as { readonly client: number }).client)]
+          if (client !== undefined && "batch" in client) Object.assign(client, olderFieldsOf(current(client as Client)))
+        },
+      }

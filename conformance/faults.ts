@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import type { FaultRound } from "../src/live/options.ts"
-import type { History } from "../src/live/together/history.ts"
-import { Phase } from "../src/live/together/phase.ts"
-import type { Assignment, Workload } from "../src/live/together/workload.ts"
+import { Phase } from "../src/commands/test/concurrent/phase.ts"
+import type { Assignment, Workload } from "../src/commands/test/concurrent/workload.ts"
+import type { FaultRound } from "../src/commands/test/options.ts"
 import type { ServerProcesses } from "../src/servers/server-processes.ts"
 import { waitFor } from "../src/servers/waiting.ts"
+import type { History } from "../src/wire/recorder/history.ts"
 
 /** `kill` ends a server at once, `stop` in order, and `pause` lets it sleep. */
 const kinds = ["kill", "stop", "pause"] as const

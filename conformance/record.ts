@@ -1,7 +1,7 @@
 import { mkdirSync } from "node:fs"
 import { join } from "node:path"
 import { parseArgs } from "node:util"
-import { QuorateError } from "../src/errors.ts"
+import { QuorateError } from "../src/support/errors.ts"
 import { type Fault, faults } from "./faults.ts"
 import { isRelease, releases, startRecorder } from "./recorder.ts"
 import { runCommand } from "./run-command.ts"

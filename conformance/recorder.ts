@@ -1,7 +1,7 @@
-import type { History } from "../src/live/together/history.ts"
 import { KafkaCluster } from "../src/servers/kafka-cluster.ts"
 import { quick } from "../src/servers/kafka-settings.ts"
 import { ZooKeeperEnsemble } from "../src/servers/zookeeper-ensemble.ts"
+import type { History } from "../src/wire/recorder/history.ts"
 import type { Recording } from "./faults.ts"
 import { recordKafka } from "./kafka/record.ts"
 import { recordZooKeeper } from "./zookeeper/record.ts"

@@ -1,4 +1,4 @@
-import { QuorateError } from "../src/errors.ts"
+import { QuorateError } from "../src/support/errors.ts"
 
 function isMistakeOfUser(error: unknown): error is Error {
   if (error instanceof QuorateError) return true

@@ -1,7 +1,7 @@
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../properties/systems.ts"
-import { packageRoot } from "../src/spec/package-root.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 import { quorateLive, toyRoot } from "../test/toy-io.ts"
 
 const quorate = (...words: readonly string[]) => quorateLive(packageRoot, words, {}, systems)

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util"
 import { describe, expect, test } from "vitest"
-import { testVectors } from "../src/judge/vectors/index.ts"
-import type { RequestVector, Vector } from "../src/judge/vectors/vector.ts"
+import { testVectors } from "../src/commands/vectors/index.ts"
+import type { RequestVector, Vector } from "../src/commands/vectors/vector.ts"
 import { startKafkaTarget } from "./kafka/vectors.ts"
 import { startZooKeeperTarget } from "./zookeeper/vectors.ts"
 

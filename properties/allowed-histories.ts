@@ -1,9 +1,9 @@
 import { dataText } from "../src/engine/data.ts"
 import { initialState, type Model } from "../src/engine/index.ts"
-import type { Observer } from "../src/judge/follow/index.ts"
-import { newStateFinder, type Possible } from "../src/judge/follow/possible-states.ts"
-import { type Events, newEventReader } from "../src/judge/read/event-reader.ts"
-import type { HistoryEvent, Line } from "../src/judge/read/line.ts"
+import type { Observer } from "../src/oracle/history/follow/index.ts"
+import { newStateFinder, type Possible } from "../src/oracle/history/follow/possible-states.ts"
+import { type Events, newEventReader } from "../src/oracle/history/read/event-reader.ts"
+import type { HistoryEvent, Line } from "../src/oracle/history/read/line.ts"
 import type { Automaton } from "./trace-inclusion.ts"
 
 /** Stands for the end of a history among its events. */

@@ -1,3 +1,4 @@
+import { type System, system } from "../src/formats/spec/system.ts"
 import { settingsWithKraft, settingsWithZooKeeper } from "../src/model/broker/known-settings.ts"
 import { newerFeatures } from "../src/model/broker/newer-features.ts"
 import { sweepOf } from "../src/model/broker/sweep.ts"
@@ -17,7 +18,6 @@ import { transactionsAsOption } from "../src/model/transactions/replicated/confi
 import { cluster, clusterConfig, clusterTransactions } from "../src/model/zk-mode/index.ts"
 import { zooKeeper, zooKeeperConfig } from "../src/model/zookeeper/index.ts"
 import { zooKeeperSettings } from "../src/model/zookeeper/known-settings.ts"
-import { type System, system } from "../src/spec/system.ts"
 import { administrationPromises } from "./administration/index.ts"
 import { expectationsOf } from "./kafka/expectations.ts"
 import { kafkaProperties } from "./kafka/index.ts"

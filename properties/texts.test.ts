@@ -1,9 +1,9 @@
 import { join } from "node:path"
 import { expect, test } from "vitest"
-import { readBugs } from "../src/spec/bugs.ts"
-import { configsByGrain } from "../src/spec/grains.ts"
-import { packageRoot } from "../src/spec/package-root.ts"
-import { propertiesByName } from "../src/spec/system.ts"
+import { readBugs } from "../src/formats/spec/bugs.ts"
+import { configsByGrain } from "../src/formats/spec/grains.ts"
+import { propertiesByName } from "../src/formats/spec/system.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 import { systems } from "./systems.ts"
 
 const all = systems.flatMap((system) => configsByGrain(system).flatMap((config) => propertiesByName(system, config)))

@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process"
 import { join } from "node:path"
-import { packageRoot } from "../src/spec/package-root.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 
 let isBundled = false
 

@@ -3,9 +3,9 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
-import { packageRoot } from "../src/spec/package-root.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 
-const folder = join(packageRoot, "src/engine/search/kernel")
+const folder = join(packageRoot, "src/engine/exhaustive/kernel")
 
 export const binaryFile = join(folder, "binary.ts")
 

@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { systems } from "../properties/systems.ts"
-import { examine, type Figures, isAsExpected } from "../src/corpus/examine.ts"
-import { bugTraceText } from "../src/corpus/trace.ts"
-import { invariant } from "../src/errors.ts"
-import { readBugs } from "../src/spec/bugs.ts"
-import { packageRoot } from "../src/spec/package-root.ts"
+import { examine, type Figures, isAsExpected } from "../src/commands/bugs/examine.ts"
+import { bugTraceText } from "../src/commands/bugs/trace.ts"
+import { readBugs } from "../src/formats/spec/bugs.ts"
+import { invariant } from "../src/support/errors.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 
 /** What a worker found out about a bug; the text of the trace is empty where there is none. */
 export interface Answer {

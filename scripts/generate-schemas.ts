@@ -1,10 +1,10 @@
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { systems } from "../properties/systems.ts"
-import { historyLine } from "../src/judge/judge-history.ts"
-import { jsonSchemas, schemaFolder, schemaText } from "../src/spec/json-schemas.ts"
-import { packageRoot } from "../src/spec/package-root.ts"
-import { traceSchema } from "../src/trace/trace.ts"
+import { jsonSchemas, schemaFolder, schemaText } from "../src/formats/spec/json-schemas.ts"
+import { traceSchema } from "../src/formats/trace/trace.ts"
+import { historyLine } from "../src/oracle/history/judge-history.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 
 /** Writes the JSON Schemas: `npm run schema`. */
 for (const [name, schema] of Object.entries(jsonSchemas(systems, traceSchema, historyLine())))

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
-import { readBugs } from "../src/spec/bugs.ts"
-import { packageRoot } from "../src/spec/package-root.ts"
+import { readBugs } from "../src/formats/spec/bugs.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 
 /** The figures of the README: the number of published bugs, and some rows of BENCHMARKS.md. */
 export function headlineFigures(): string {

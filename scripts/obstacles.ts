@@ -1,10 +1,10 @@
 import { join } from "node:path"
 import { systems } from "../properties/systems.ts"
-import { isObstacle } from "../src/lockstep/stage/plan.ts"
-import { planOrStandIn } from "../src/lockstep/stage/stand-in.ts"
-import { type Bug, readBugs } from "../src/spec/bugs.ts"
-import { packageRoot } from "../src/spec/package-root.ts"
-import { readTrace } from "../src/trace/read.ts"
+import { isObstacle } from "../src/commands/lockstep/stage/plan.ts"
+import { planOrStandIn } from "../src/commands/lockstep/stage/stand-in.ts"
+import { type Bug, readBugs } from "../src/formats/spec/bugs.ts"
+import { readTrace } from "../src/formats/trace/read.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 
 /** The defects that a current release has. With ZooKeeper that is Kafka 3.9, whose defects all have a correction in the model. */
 export const currentDefects = (): readonly Bug[] =>

@@ -3,11 +3,11 @@ import { join } from "node:path"
 import { systems } from "../properties/systems.ts"
 import { wrongModelOf } from "../properties/wrong-models/index.ts"
 import type { Property } from "../src/engine/index.ts"
-import { invariant } from "../src/errors.ts"
-import { configsByGrain } from "../src/spec/grains.ts"
-import { packageRoot } from "../src/spec/package-root.ts"
-import { readRules } from "../src/spec/rules.ts"
-import { propertiesByName, type System } from "../src/spec/system.ts"
+import { configsByGrain } from "../src/formats/spec/grains.ts"
+import { readRules } from "../src/formats/spec/rules.ts"
+import { propertiesByName, type System } from "../src/formats/spec/system.ts"
+import { invariant } from "../src/support/errors.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 
 type Row = Pick<Property<object>, "name" | "says" | "kind" | "cites"> & { readonly need?: string }
 

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { packageRoot } from "../src/spec/package-root.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 import { type Block, counterexample, quickBlocks, searchBlocks, withBlock } from "./readme-blocks.ts"
 
 /** Rewrites the generated parts of the pages: `npm run readme`, or `npm run readme -- tables` for the quick ones only. */

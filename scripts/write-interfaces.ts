@@ -1,7 +1,7 @@
 // Adds the exports, flags and JSON fields of a checkout to those that must stay: npm run interfaces [-- FOLDER]
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { join, resolve } from "node:path"
-import { packageRoot } from "../src/spec/package-root.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 import { jsonCommands, jsonOf, type Run, refusesFlag } from "../test/interfaces/commands.ts"
 import { exportedTypes, type Tree } from "../test/interfaces/types.ts"
 

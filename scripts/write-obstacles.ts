@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { stringify } from "yaml"
-import { packageRoot } from "../src/spec/package-root.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 import { currentDefects, stagingOf } from "./obstacles.ts"
 
 /** `npm run obstacles` writes into the entries of current defects why they cannot be staged. It keeps what real servers did. */

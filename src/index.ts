@@ -7,6 +7,16 @@
 
 export { copyOf as replicaOf, storedMetadata as committedMetadata } from "../properties/kafka/stored-partitions.ts"
 export { zooKeeperProperties } from "../properties/zookeeper/index.ts"
+export { assertScenario, search } from "./commands/check/library.ts"
+export type { Counterexample, MetDefect, SearchReport } from "./commands/check/mixed/report.ts"
+export type { SearchOptions } from "./commands/check/mixed/search.ts"
+export type { SweepReport } from "./commands/check/mixed/sweep.ts"
+export type { LiveOptions as SurviveLiveOptions, SurviveOptions } from "./commands/survive/options.ts"
+export { type ClusterReport, type SurviveReport, survive } from "./commands/survive/survive.ts"
+export { surviveLive } from "./commands/survive/survive-live.ts"
+export { assertServer, testServer } from "./commands/test/library.ts"
+export type { Progress as TestProgress, SavedCase, TestOptions } from "./commands/test/options.ts"
+export type { Divergence, FeatureResult, RuleResult, TestReport } from "./commands/test/report.ts"
 export {
   type Action,
   type ActionDefinition,
@@ -80,23 +90,16 @@ export {
   type Where,
   whileFaultsStay,
 } from "./engine/index.ts"
-export { type ErrorCode, errorCodes, QuorateError } from "./errors.ts"
-export {
-  type Care,
-  type Followed,
-  type Follower,
-  type FollowOptions,
-  type FollowReport,
-  follow,
-  newFollower,
-  type Observer,
-  type WitnessStep,
-} from "./judge/follow/index.ts"
-export { judgeHistory } from "./judge/judge-history.ts"
-export { type History, historyOf } from "./judge/read/history.ts"
-export { type HistoryFileOptions, type HistoryFormat, historyInFile } from "./judge/read/history-file.ts"
-export type { HistoryReport, HistoryViolation, ToldOperation } from "./judge/report.ts"
-export type { JudgeHistoryOptions } from "./judge/report-on.ts"
+export { findScenario } from "./formats/spec/find-scenario.ts"
+export { type Override, parseOverride } from "./formats/spec/overrides.ts"
+export { type RunSettings, readScenario, type Scenario } from "./formats/spec/scenario.ts"
+export { type System, type SystemDefinition, system } from "./formats/spec/system.ts"
+export { type Judgement, judgeTrace } from "./formats/trace/judge.ts"
+export { readTrace, type Trace } from "./formats/trace/read.ts"
+export { storyText } from "./formats/trace/story-text.ts"
+export type { TraceData } from "./formats/trace/trace.ts"
+export { traceOf } from "./formats/trace/violation.ts"
+export { saveTrace, traceText } from "./formats/trace/write.ts"
 export {
   askCluster,
   askKraftCluster,
@@ -112,28 +115,25 @@ export {
   systems,
   zooKeeperConfig,
 } from "./library-configs.ts"
-export { assertServer, testServer } from "./live/library.ts"
-export type { Progress as TestProgress, SavedCase, TestOptions } from "./live/options.ts"
-export type { Divergence, FeatureResult, RuleResult, TestReport } from "./live/report.ts"
 export type { AdminRequest, Answered } from "./model/broker/requests.ts"
 export type { KraftClusterConfig } from "./model/kraft/index.ts"
 export { isQuorum, majority, overlap, tolerated } from "./model/quorum/index.ts"
 export type { ClusterConfig } from "./model/zk-mode/index.ts"
 export { type ZooKeeperConfig, type ZooKeeperState, zooKeeper } from "./model/zookeeper/index.ts"
-export { assertScenario } from "./search/assert-scenario.ts"
-export type { Counterexample, MetDefect, SearchReport } from "./search/report.ts"
-export { type SearchOptions, search } from "./search/search.ts"
-export type { SweepReport } from "./search/sweep.ts"
-export { findScenario } from "./spec/find-scenario.ts"
-export { type Override, parseOverride } from "./spec/overrides.ts"
-export { type RunSettings, readScenario, type Scenario } from "./spec/scenario.ts"
-export { type System, type SystemDefinition, system } from "./spec/system.ts"
-export type { LiveOptions as SurviveLiveOptions, SurviveOptions } from "./survive/options.ts"
-export { type ClusterReport, type SurviveReport, survive } from "./survive/survive.ts"
-export { surviveLive } from "./survive/survive-live.ts"
-export { type Judgement, judgeTrace } from "./trace/judge.ts"
-export { readTrace, type Trace } from "./trace/read.ts"
-export { storyText } from "./trace/story-text.ts"
-export type { TraceData } from "./trace/trace.ts"
-export { traceOf } from "./trace/violation.ts"
-export { saveTrace, traceText } from "./trace/write.ts"
+export {
+  type Care,
+  type Followed,
+  type Follower,
+  type FollowOptions,
+  type FollowReport,
+  follow,
+  newFollower,
+  type Observer,
+  type WitnessStep,
+} from "./oracle/history/follow/index.ts"
+export { judgeHistory } from "./oracle/history/judge-history.ts"
+export { type History, historyOf } from "./oracle/history/read/history.ts"
+export { type HistoryFileOptions, type HistoryFormat, historyInFile } from "./oracle/history/read/history-file.ts"
+export type { HistoryReport, HistoryViolation, ToldOperation } from "./oracle/history/report.ts"
+export type { JudgeHistoryOptions } from "./oracle/history/report-on.ts"
+export { type ErrorCode, errorCodes, QuorateError } from "./support/errors.ts"

@@ -5,6 +5,8 @@ import { systems as plainSystems } from "../properties/systems.ts"
 import { transactionsOnReplicas } from "../properties/transactions/on-replicas.ts"
 import type { Model } from "./engine/index.ts"
 import { type Property, withWholes } from "./engine/index.ts"
+import { profiledConfig } from "./formats/spec/profiled-config.ts"
+import type { System } from "./formats/spec/system.ts"
 import { type WithOlderFields, withOlderFields } from "./model/broker/client/older-fields.ts"
 import type { AdminRequest, Answered } from "./model/broker/requests.ts"
 import {
@@ -23,8 +25,6 @@ import {
   cluster as plainModel,
 } from "./model/zk-mode/index.ts"
 import { zooKeeperConfig as plainZooKeeper } from "./model/zookeeper/index.ts"
-import { profiledConfig } from "./spec/profiled-config.ts"
-import type { System } from "./spec/system.ts"
 
 export type ClusterState = WithOlderFields<PlainState>
 export type KraftCluster = WithOlderFields<PlainKraft>

@@ -3,8 +3,8 @@ import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterAll, expect, test } from "vitest"
-import { packageRoot } from "../src/spec/package-root.ts"
-import { baselineFile } from "../src/trace/baseline.ts"
+import { baselineFile } from "../src/formats/trace/baseline.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 import { copyProject, projectFiles } from "./project-files.ts"
 
 const copy = mkdtempSync(join(tmpdir(), "quorate-choice-"))
@@ -78,10 +78,10 @@ test("a new choice changes its definition, the model, the rule, a test, the base
   run("biome", "check", "--error-on-warnings", "src", "spec", "test")
   const tests = [
     "src/model/zk-mode/delete-records",
-    "src/spec/json-schemas",
+    "src/formats/spec/json-schemas",
     "test/traces",
-    "src/corpus",
-    "src/knockout",
+    "src/commands/bugs",
+    "src/commands/knockout",
   ]
   run(
     "vitest",
@@ -89,8 +89,8 @@ test("a new choice changes its definition, the model, the rule, a test, the base
     "--project",
     "unit",
     ...tests,
-    "src/spec",
-    "src/trace",
+    "src/formats/spec",
+    "src/formats/trace",
     "test/tidy",
     "test/readme",
     "test/released",

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os"
 import { dirname, join } from "node:path"
 import { promisify } from "node:util"
 import { afterAll, beforeAll, expect, test } from "vitest"
-import { packageRoot } from "../src/spec/package-root.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-bundle-"))
 const worker = join(folder, "src/cli/worker.js")
@@ -57,7 +57,7 @@ const talksToServers = (module: string): boolean =>
 test.each(["src/index.js", "src/cli/worker.js", "src/cli/test-worker.js"])(
   "%s loads the wire layer only when it talks to a server",
   (entry) => {
-    expect(modulesOf(entry, atOnce)).toContain("src/errors.ts")
+    expect(modulesOf(entry, atOnce)).toContain("src/support/errors.ts")
     expect(modulesOf(entry, atOnce).filter(talksToServers)).toEqual([])
     expect(modulesOf(entry, everNeeded)).toContain("src/wire/message-socket.ts")
   },

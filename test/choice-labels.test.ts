@@ -1,12 +1,12 @@
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../properties/systems.ts"
-import { affectedIn } from "../src/spec/affected.ts"
-import { readBugs } from "../src/spec/bugs.ts"
-import { profileChoices, ruleChoices } from "../src/spec/choices.ts"
-import { readHistories } from "../src/spec/history.ts"
-import { packageRoot } from "../src/spec/package-root.ts"
-import { readProfiles } from "../src/spec/profiles.ts"
+import { affectedIn } from "../src/formats/spec/affected.ts"
+import { readBugs } from "../src/formats/spec/bugs.ts"
+import { profileChoices, ruleChoices } from "../src/formats/spec/choices.ts"
+import { readHistories } from "../src/formats/spec/history.ts"
+import { readProfiles } from "../src/formats/spec/profiles.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 import { quorate, toyDemonstration } from "./toy-io.ts"
 
 const choices = systems.flatMap(ruleChoices)

@@ -4,9 +4,9 @@ import { PlainWalk } from "../src/engine/random/plain-walk.ts"
 import { newRunSeeds } from "../src/engine/random/run-seeds.ts"
 import { swarm } from "../src/engine/random/swarm.ts"
 import { enabledSteps } from "../src/engine/walk.ts"
-import { findScenario } from "../src/spec/find-scenario.ts"
-import { packageRoot } from "../src/spec/package-root.ts"
-import { readScenario } from "../src/spec/scenario.ts"
+import { findScenario } from "../src/formats/spec/find-scenario.ts"
+import { readScenario } from "../src/formats/spec/scenario.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 
 // A walk skips most guards and goals. That goes wrong if a model derives a value from anything but the state.
 test.each(["default", "kraft", "groups"])(

@@ -1,5 +1,5 @@
 import { join, relative, resolve } from "node:path"
-import { packageRoot } from "../src/spec/package-root.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 
 /** `compile.ts` fills this folder before the tests. */
 export const compiledFolder: string = join(packageRoot, ".compiled")

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
 import { systems } from "../properties/systems.ts"
-import { search } from "../src/search/search.ts"
-import { parseText } from "../src/spec/document.ts"
-import { scenarioOf } from "../src/spec/scenario.ts"
+import { search } from "../src/commands/check/library.ts"
+import { scenarioOf } from "../src/formats/spec/scenario.ts"
+import { parseText } from "../src/support/yaml/document.ts"
 import { isThorough } from "./thorough.ts"
 
 const twoBrokers = (unclean: string) => `

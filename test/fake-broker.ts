@@ -1,10 +1,10 @@
-import { once } from "node:events"
-import { type AddressInfo, createServer, type Socket } from "node:net"
+import type { Socket } from "node:net"
 import { onTestFinished } from "vitest"
-import { type Received, readRequest, writeAnswer } from "../conformance/live/server-side.ts"
 import type { Address } from "../src/wire/dial.ts"
 import type { Struct } from "../src/wire/kafka/codec.ts"
 import { type Answers, type Api, apis, type Requests } from "../src/wire/kafka/messages.ts"
+import { type Received, readRequest, writeAnswer } from "../src/wire/kafka/server-side.ts"
+import { listen } from "../src/wire/listen.ts"
 import { messagesOf } from "../src/wire/message-socket.ts"
 
 export interface Call<A extends Api = Api> extends Omit<Received, "request"> {
@@ -25,10 +25,9 @@ export interface FakeBroker {
 
 /** A server on loopback that ends with the test. */
 export async function listening(serve: (socket: Socket) => void): Promise<Address> {
-  const server = createServer({ noDelay: true }, (socket) => serve(socket.on("error", () => {})))
-  onTestFinished(() => void server.close())
-  await once(server.listen(0, "127.0.0.1"), "listening")
-  return { host: "127.0.0.1", port: (server.address() as AddressInfo).port }
+  const { address, close } = await listen(serve)
+  onTestFinished(close)
+  return address
 }
 
 /** An offer of all our versions of some APIs. */

@@ -5,10 +5,10 @@ import { frozen, isObject, sameData } from "../src/engine/data.ts"
 import { modelRun } from "../src/engine/index.ts"
 import { replay } from "../src/engine/replay.ts"
 import { applyStep } from "../src/engine/walk.ts"
-import { findScenario } from "../src/spec/find-scenario.ts"
-import { parseOverride } from "../src/spec/overrides.ts"
-import { packageRoot } from "../src/spec/package-root.ts"
-import { readScenario } from "../src/spec/scenario.ts"
+import { findScenario } from "../src/formats/spec/find-scenario.ts"
+import { parseOverride } from "../src/formats/spec/overrides.ts"
+import { readScenario } from "../src/formats/spec/scenario.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 
 const copies = new WeakMap<object, unknown>()
 

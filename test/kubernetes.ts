@@ -1,7 +1,7 @@
 import { stringify } from "yaml"
-import { kubernetesResources } from "../src/survive/files/kubernetes/resources.ts"
-import { type Described, isRelevant } from "../src/survive/files/setting.ts"
-import { eachYamlDocument } from "../src/survive/files/yaml-part.ts"
+import { kubernetesResources } from "../src/commands/survive/files/kubernetes/resources.ts"
+import { type Described, isRelevant } from "../src/commands/survive/files/setting.ts"
+import { eachYamlDocument } from "../src/commands/survive/files/yaml-part.ts"
 
 /** A resource. Its name may begin with a namespace and a slash. */
 export function resource(apiVersion: string, kind: string, title: string, rest: object, metadata: object = {}): object {

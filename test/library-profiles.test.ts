@@ -1,4 +1,6 @@
 import { describe, expect, test } from "vitest"
+import { configurationOf } from "../src/formats/spec/configuration.ts"
+import { readProfiles } from "../src/formats/spec/profiles.ts"
 import {
   type ClusterState,
   cluster,
@@ -11,10 +13,8 @@ import {
   zooKeeperConfig,
 } from "../src/index.ts"
 import { noBudgets } from "../src/model/zk-mode/index.ts"
-import { configurationOf } from "../src/spec/configuration.ts"
-import { parseText } from "../src/spec/document.ts"
-import { packageRoot } from "../src/spec/package-root.ts"
-import { readProfiles } from "../src/spec/profiles.ts"
+import { packageRoot } from "../src/support/package-root.ts"
+import { parseText } from "../src/support/yaml/document.ts"
 import { goOn, recordsAt } from "./drivers/cluster.ts"
 import { run } from "./drivers/zookeeper.ts"
 

@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process"
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
-import { packageRoot } from "../src/spec/package-root.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 
 interface Locked {
   readonly integrity?: string

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
 import { bundledCommand } from "../scripts/bundled-command.ts"
-import { packageRoot } from "../src/spec/package-root.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 import { compiled } from "./compiled.ts"
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-node-"))
@@ -79,7 +79,7 @@ describe.each([20, 22, 24])("on Node %d", (major) => {
   })
 
   test.skipIf(process.version.startsWith(`v${major}.`))("the tests of the command line and of files pass", () => {
-    const parts = ["src/cli", "src/spec", "src/trace", "test/released.test.ts"]
+    const parts = ["src/cli", "src/formats/spec", "src/formats/trace", "test/released.test.ts"]
     const { stdout, stderr, status } = spawnSync(
       node,
       ["node_modules/vitest/vitest.mjs", "run", "--project", "unit", ...parts],

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { currentDefects, stagingOf } from "../scripts/obstacles.ts"
-import { packageRoot } from "../src/spec/package-root.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 import { isThorough } from "./thorough.ts"
 
 const defects = currentDefects()

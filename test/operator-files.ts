@@ -1,8 +1,8 @@
-import { readInputs } from "../src/survive/files/read-inputs.ts"
-import { kindsOf } from "../src/survive/kinds.ts"
-import { summaryOf } from "../src/survive/layout.ts"
-import type { Given } from "../src/survive/understand/given.ts"
-import { understand } from "../src/survive/understand/understand.ts"
+import { readInputs } from "../src/commands/survive/files/read-inputs.ts"
+import { kindsOf } from "../src/commands/survive/kinds.ts"
+import { summaryOf } from "../src/commands/survive/layout.ts"
+import type { Given } from "../src/commands/survive/understand/given.ts"
+import { understand } from "../src/commands/survive/understand/understand.ts"
 import { fileIn, toyRoot } from "./toy-io.ts"
 
 const root = toyRoot()

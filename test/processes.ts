@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process"
 import { constants } from "node:os"
 import { pathToFileURL } from "node:url"
 import { describe } from "vitest"
-import { packageRoot } from "../src/spec/package-root.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 import { compiled } from "./compiled.ts"
 import type { Result } from "./toy-io.ts"
 

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { blockIn, searchBlocks, timeless } from "../scripts/readme-blocks.ts"
-import { packageRoot } from "../src/spec/package-root.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 
 test("the pages show the counterexample as the commands print it (npm run readme)", () => {
   for (const { name, page, text } of searchBlocks()) {

@@ -2,9 +2,9 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../properties/systems.ts"
+import { ruleChoices } from "../src/formats/spec/choices.ts"
 import { kraftCluster, kraftClusterConfig } from "../src/model/kraft/index.ts"
-import { ruleChoices } from "../src/spec/choices.ts"
-import { packageRoot } from "../src/spec/package-root.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 import { linksOf } from "./markdown.ts"
 
 const read = (...path: string[]) => readFileSync(join(packageRoot, ...path), "utf8")

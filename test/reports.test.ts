@@ -3,7 +3,7 @@ import { join } from "node:path"
 import { expect, test } from "vitest"
 import { parse } from "yaml"
 import { systems } from "../properties/systems.ts"
-import { packageRoot } from "../src/spec/package-root.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 import { isThorough } from "./thorough.ts"
 import { quorate, toyDemonstration } from "./toy-io.ts"
 

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest"
 import { systems } from "../properties/systems.ts"
+import { search } from "../src/commands/check/library.ts"
 import { exhaustive, explore } from "../src/engine/index.ts"
-import { search } from "../src/search/search.ts"
-import { findScenario, scenarioNames } from "../src/spec/find-scenario.ts"
-import { parseOverride } from "../src/spec/overrides.ts"
-import { packageRoot } from "../src/spec/package-root.ts"
-import { readScenario } from "../src/spec/scenario.ts"
+import { findScenario, scenarioNames } from "../src/formats/spec/find-scenario.ts"
+import { parseOverride } from "../src/formats/spec/overrides.ts"
+import { readScenario } from "../src/formats/spec/scenario.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 import { quorate, toyDemonstration } from "./toy-io.ts"
 
 /** What each scenario that we ship comes to, as it is run without an option. */

@@ -3,7 +3,7 @@ import { join } from "node:path"
 import { Ajv } from "ajv"
 import { expect, test } from "vitest"
 import { parse } from "yaml"
-import { packageRoot } from "../src/spec/package-root.ts"
+import { packageRoot } from "../src/support/package-root.ts"
 import { sample } from "./thorough.ts"
 
 /** A validator of its own, as editors have one. */

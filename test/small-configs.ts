@@ -1,7 +1,7 @@
 import fc from "fast-check"
 import { systems } from "../properties/systems.ts"
-import { parseText } from "../src/spec/document.ts"
-import { type Scenario, scenarioOf } from "../src/spec/scenario.ts"
+import { type Scenario, scenarioOf } from "../src/formats/spec/scenario.ts"
+import { parseText } from "../src/support/yaml/document.ts"
 
 /** A scenario that allows only the budgets in its configuration. */
 export const scenarioWith = (model: string, config: object): Scenario =>

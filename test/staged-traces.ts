@@ -1,8 +1,8 @@
 import { systems } from "../properties/systems.ts"
-import { isObstacle, type Plan } from "../src/lockstep/stage/plan.ts"
-import { planOf } from "../src/lockstep/stage/planner.ts"
+import { isObstacle, type Plan } from "../src/commands/lockstep/stage/plan.ts"
+import { planOf } from "../src/commands/lockstep/stage/planner.ts"
+import { readTrace, type Trace } from "../src/formats/trace/read.ts"
 import { noKraftBudgets } from "../src/model/kraft/index.ts"
-import { readTrace, type Trace } from "../src/trace/read.ts"
 import { fileIn, toyRoot } from "./toy-io.ts"
 
 const root = toyRoot()

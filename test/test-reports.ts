@@ -1,8 +1,8 @@
 import { pageText } from "../src/cli/print/page-text.ts"
 import { junitText } from "../src/cli/test/junit.ts"
 import { testPage } from "../src/cli/test/page.ts"
-import type { Rule } from "../src/live/model/rule.ts"
-import type { Divergence, TestReport } from "../src/live/report.ts"
+import type { Divergence, TestReport } from "../src/commands/test/report.ts"
+import type { Rule } from "../src/oracle/strict/core/rule.ts"
 
 const rule = (name: string, kind: Rule["kind"], says: string): Rule => ({ name, kind, says, source: "KIP-98" })
 

@@ -1,8 +1,8 @@
-import { askOf } from "../src/live/model/exchange.ts"
-import { command, oneOf, type StrictModel } from "../src/live/model/feature.ts"
-import type { Fields } from "../src/live/model/pattern.ts"
-import { guarantee, named } from "../src/live/model/rule.ts"
-import { NoAnswer, type Server } from "../src/live/server.ts"
+import { NoAnswer, type Server } from "../src/commands/test/server.ts"
+import { askOf } from "../src/oracle/strict/core/exchange.ts"
+import { command, oneOf, type StrictModel } from "../src/oracle/strict/core/feature.ts"
+import type { Fields } from "../src/oracle/strict/core/pattern.ts"
+import { guarantee, named } from "../src/oracle/strict/core/rule.ts"
 
 const ask = askOf<{
   add: { request: { counter: number; by: number }; answer: { value: number } }

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path"
 import type { Demonstration } from "../src/cli/context.ts"
 import { harmless, type Io, paintFor } from "../src/cli/io.ts"
 import { main } from "../src/cli/main.ts"
-import type { System } from "../src/spec/system.ts"
+import type { System } from "../src/formats/spec/system.ts"
 import { toySystems } from "./toy-systems.ts"
 
 /** What a command printed, and its exit code. */

@@ -1,9 +1,9 @@
 import { z } from "zod"
 import { action, afterHealing, always, alwaysNext, sometimes } from "../src/engine/index.ts"
-import { parseText } from "../src/spec/document.ts"
-import { parseOverride } from "../src/spec/overrides.ts"
-import { scenarioOf } from "../src/spec/scenario.ts"
-import { system } from "../src/spec/system.ts"
+import { parseOverride } from "../src/formats/spec/overrides.ts"
+import { scenarioOf } from "../src/formats/spec/scenario.ts"
+import { system } from "../src/formats/spec/system.ts"
+import { parseText } from "../src/support/yaml/document.ts"
 import { fileIn, toyRoot } from "./toy-io.ts"
 
 interface Node {

@@ -1,6 +1,6 @@
 import { z } from "zod"
 import { action, afterHealing, always, sometimes } from "../src/engine/index.ts"
-import { system } from "../src/spec/system.ts"
+import { system } from "../src/formats/spec/system.ts"
 
 interface Jugs {
   readonly small: number

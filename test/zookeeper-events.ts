@@ -1,5 +1,5 @@
-import { judgeHistory } from "../src/judge/judge-history.ts"
-import { historyOf } from "../src/judge/read/history.ts"
+import { judgeHistory } from "../src/oracle/history/judge-history.ts"
+import { historyOf } from "../src/oracle/history/read/history.ts"
 import { byModel } from "./generated/judge-quickly.ts"
 
 export type Event = Readonly<Record<string, unknown>>

@@ -1,6 +1,6 @@
 import { historyOf, judgeHistory } from "../../src/index.ts"
-import type { History } from "../../src/live/together/history.ts"
 import type { KafkaRelease } from "../../src/servers/releases.ts"
+import type { History } from "../../src/wire/recorder/history.ts"
 
 export interface Attempt {
   readonly release: KafkaRelease

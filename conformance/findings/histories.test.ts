@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { historyOf, judgeHistory } from "../../src/index.ts"
-import { packageRoot } from "../../src/spec/package-root.ts"
+import { packageRoot } from "../../src/support/package-root.ts"
 
 /** What the clients of real Kafka saw, as `npm run NAME -- --out FILE` wrote it. */
 function judge(name: string) {

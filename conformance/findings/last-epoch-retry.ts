@@ -1,4 +1,4 @@
-import { initProducer } from "../../src/live/together/kafka/calls/transactions.ts"
+import { initProducer } from "../../src/wire/recorder/kafka/calls/transactions.ts"
 import type { Outcome } from "./finding.ts"
 import type { Story } from "./one-broker.ts"
 import { broker } from "./producer-stage.ts"

@@ -1,6 +1,6 @@
-import { RealCluster } from "../../src/lockstep/real/real-cluster.ts"
-import type { PartitionView, Request, Round, ServerEvent } from "../../src/lockstep/tape/tape.ts"
-import { columns } from "../../src/trace/columns.ts"
+import { RealCluster } from "../../src/commands/lockstep/real/real-cluster.ts"
+import type { PartitionView, Request, Round, ServerEvent } from "../../src/commands/lockstep/tape/tape.ts"
+import { columns } from "../../src/support/columns.ts"
 import type { Attempt, Finding, Outcome } from "./finding.ts"
 
 /** One step of a story on two brokers and one topic. */

@@ -1,7 +1,7 @@
 import { mkdirSync } from "node:fs"
 import { dirname } from "node:path"
 import { parseArgs } from "node:util"
-import { QuorateError } from "../../src/errors.ts"
+import { QuorateError } from "../../src/support/errors.ts"
 import { runCommand } from "../run-command.ts"
 import { abortedSuccessor } from "./aborted-successor.ts"
 import { earlyAnswer } from "./early-answer.ts"

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { fetchFrom, produce } from "../../src/live/together/kafka/calls/logs.ts"
 import { waitFor } from "../../src/servers/waiting.ts"
+import { fetchFrom, produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
 import { type Attempt, judged, type RecordedOutcome } from "./finding.ts"
 import { Stage } from "./stage.ts"
 

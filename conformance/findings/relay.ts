@@ -1,24 +1,24 @@
-import { once } from "node:events"
-import { type AddressInfo, connect, createServer, type Socket } from "node:net"
+import { connect, type Socket } from "node:net"
+import { type Listener, listen } from "../../src/wire/listen.ts"
 
 /** Stands before a controller on the loopback interface, so that a run can cut one server off from it. */
 export class Relay {
   /** Each open connection, with the server that opened it. */
   readonly #callers = new Map<Socket, number>()
   readonly #cutOff = new Set<number>()
-  readonly #server = createServer((caller) => this.#join(caller))
+  #listener: Listener | undefined
   #target = 0
 
   static async open(): Promise<Relay> {
     const relay = new Relay()
-    await once(relay.#server.listen(0, "127.0.0.1"), "listening")
+    relay.#listener = await listen((caller) => relay.#join(caller))
     return relay
   }
 
   /** Returns the port that leads to the given one from now on. */
   to(port: number): number {
     this.#target = port
-    return (this.#server.address() as AddressInfo).port
+    return this.#listener?.address.port ?? 0
   }
 
   /** Closes the connections of a server, and all that it opens later. */
@@ -27,9 +27,8 @@ export class Relay {
     for (const [caller, sender] of this.#callers) if (sender === server) caller.destroy()
   }
 
-  /** Its connections end with the servers. */
   close(): void {
-    this.#server.close()
+    this.#listener?.close()
   }
 
   #join(caller: Socket): void {

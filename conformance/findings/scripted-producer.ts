@@ -1,15 +1,16 @@
-import type { Call, Partition } from "../../src/live/together/kafka/calls/call.ts"
-import { produce } from "../../src/live/together/kafka/calls/logs.ts"
+import { waitFor } from "../../src/servers/waiting.ts"
+import { firstProtocol } from "../../src/wire/kafka/apis/transactions.ts"
+import type { Api } from "../../src/wire/kafka/messages.ts"
+import type { Call, Partition } from "../../src/wire/recorder/kafka/calls/call.ts"
+import type { produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
 import {
   addPartition,
   endTransaction,
   type Instance,
   initProducer,
-} from "../../src/live/together/kafka/calls/transactions.ts"
-import type { KafkaClient, Result } from "../../src/live/together/kafka/client.ts"
-import { waitFor } from "../../src/servers/waiting.ts"
-import { firstProtocol } from "../../src/wire/kafka/apis/transactions.ts"
-import type { Api } from "../../src/wire/kafka/messages.ts"
+} from "../../src/wire/recorder/kafka/calls/transactions.ts"
+import type { KafkaClient, Result } from "../../src/wire/recorder/kafka/client.ts"
+import { ProducerEpoch } from "../../src/wire/recorder/kafka/producer-epoch.ts"
 
 export type Protocol = "KIP-98" | "KIP-890"
 
@@ -37,23 +38,26 @@ const passing = [
 export class ScriptedProducer {
   readonly client: KafkaClient
   readonly protocol: Protocol
-  readonly #sequences = new Map<Partition, number>()
-  #instance: Instance
+  #epoch: ProducerEpoch
 
   constructor(client: KafkaClient, transactionalId: string, protocol: Protocol) {
     this.client = client
     this.protocol = protocol
-    this.#instance = { transactionalId, producerId: -1n, producerEpoch: -1 }
+    this.#epoch = new ProducerEpoch(transactionalId)
   }
 
   get instance(): Instance {
-    return this.#instance
+    return this.#epoch.instance
   }
 
   /** With `namesEpoch`, the request has the producer's id and epoch, as after an error (KIP-360). That starts no new instance, so a history does not show it. */
   async init(coordinator: Target, { namesEpoch = false } = {}): Promise<Result<unknown>> {
-    const plain = initProducer(this.#instance.transactionalId)
-    const request = { ...plain.request, ...(namesEpoch && this.#instance), transactionTimeoutMs: patience.transaction }
+    const plain = initProducer(this.#epoch.instance.transactionalId)
+    const request = {
+      ...plain.request,
+      ...(namesEpoch && this.#epoch.instance),
+      transactionTimeoutMs: patience.transaction,
+    }
     const answer = await this.ask(coordinator, { ...plain, request }, namesEpoch ? "send" : "record")
     if (answer.type === "ok") this.#become(answer.producer)
     return answer
@@ -67,7 +71,7 @@ export class ScriptedProducer {
   /** With KIP-890 it does nothing, because the leader of the partition adds it. A history does not show this request. */
   async add(coordinator: Target, partition: Partition): Promise<Result<unknown>> {
     if (this.protocol === "KIP-890") return { type: "ok" }
-    return this.ask(coordinator, addPartition(this.#instance, partition), "send")
+    return this.ask(coordinator, addPartition(this.#epoch.instance, partition), "send")
   }
 
   produce(leader: Target, partition: Partition, value: string): Promise<Result<{ readonly offset: number }>> {
@@ -76,14 +80,11 @@ export class ScriptedProducer {
 
   /** The request for the next record of a partition. Keep it to send it late, or twice. */
   nextBatch(partition: Partition, value: string): ReturnType<typeof produce> {
-    const { transactionalId, producerId: id, producerEpoch: epoch } = this.#instance
-    const sequence = this.#sequences.get(partition) ?? 0
-    this.#sequences.set(partition, sequence + 1)
-    return produce(partition, [value], { transactionalId, producer: { id, epoch, sequence }, wait: patience.request })
+    return this.#epoch.nextBatch(partition, [value], { wait: patience.request })
   }
 
   async end(coordinator: Target, how: "commit" | "abort"): Promise<Result<unknown>> {
-    const answer = await this.ask(coordinator, endTransaction(this.#instance, how))
+    const answer = await this.ask(coordinator, endTransaction(this.#epoch.instance, how))
     if (answer.type === "ok" && this.protocol === "KIP-890") this.#become(answer.producer)
     return answer
   }
@@ -109,9 +110,8 @@ export class ScriptedProducer {
     return way === "send" ? send() : this.client.recordWork(call.f, { server: broker(), ...call.seen }, send)
   }
 
-  #become({ id, epoch }: { readonly id: string; readonly epoch: number }): void {
-    this.#instance = { ...this.#instance, producerId: BigInt(id), producerEpoch: epoch }
-    this.#sequences.clear()
+  #become(producer: { readonly id: string; readonly epoch: number }): void {
+    this.#epoch = new ProducerEpoch(this.#epoch.instance.transactionalId, producer)
   }
 }
 

@@ -1,19 +1,20 @@
 import { appendFileSync } from "node:fs"
 import type { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
-import { Delayer } from "./delayer.ts"
+import type { Listener } from "../../src/wire/listen.ts"
+import { startDelayer } from "./delayer.ts"
 import type { Finding, RecordedOutcome } from "./finding.ts"
 import { MarkerStage, until } from "./marker-stage.ts"
 
 const updateMetadata = 6
 
 /** From its next start on, broker 1 gets no UpdateMetadata while its coordinator loads. So the load always wins that race. */
-async function delayMetadata(cluster: KafkaCluster): Promise<Delayer> {
+async function delayMetadata(cluster: KafkaCluster): Promise<Listener> {
   const count = (text: string): number => cluster.processes.log("1").split(text).length
   const hasLoaded = (): boolean => count("Completed loading transaction") === count("Elected as the txn coordinator")
-  const delayer = await Delayer.start(cluster.port(1), async (apiKey) => {
+  const delayer = await startDelayer(cluster.port(1), async (apiKey) => {
     if (apiKey === updateMetadata) await until("the coordinator to load", hasLoaded)
   })
-  appendFileSync(cluster.settingsFile(1), `advertised.listeners=PLAINTEXT://127.0.0.1:${delayer.port}\n`)
+  appendFileSync(cluster.settingsFile(1), `advertised.listeners=PLAINTEXT://127.0.0.1:${delayer.address.port}\n`)
   return delayer
 }
 
@@ -27,7 +28,7 @@ export const skippedMarker: Finding<RecordedOutcome> = {
   releases: ["kafka-3.9.1"],
   async reproduce(attempt) {
     const [first, second] = attempt.isControl ? [2, 1] : [1, 2]
-    let delayer: Delayer | undefined
+    let delayer: Listener | undefined
     return MarkerStage.play(attempt, async (stage) => {
       const { cluster } = stage
       await stage.stop(2)

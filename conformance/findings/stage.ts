@@ -1,9 +1,9 @@
-import { History } from "../../src/live/together/history.ts"
-import { type Acks, produce } from "../../src/live/together/kafka/calls/logs.ts"
-import { KafkaClient } from "../../src/live/together/kafka/client.ts"
 import { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
 import type { ClusterPlan } from "../../src/servers/kafka-settings.ts"
 import { waitFor } from "../../src/servers/waiting.ts"
+import { History } from "../../src/wire/recorder/history.ts"
+import { type Acks, produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
+import { KafkaClient } from "../../src/wire/recorder/kafka/client.ts"
 import type { Attempt } from "./finding.ts"
 import { type Column, PartitionView } from "./partition-view.ts"
 

@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
-import { historyOf, judgeHistory } from "../../src/index.ts"
 import {
   type KafkaLine as Line,
   type KafkaOperation as Operation,
   writesOf,
-} from "../../src/live/together/kafka/counts.ts"
-import { operationsOf, succeeded } from "../../src/live/together/operations.ts"
+} from "../../src/commands/test/concurrent/kafka/counts.ts"
+import { operationsOf, succeeded } from "../../src/commands/test/concurrent/operations.ts"
+import { historyOf, judgeHistory } from "../../src/index.ts"
 import { type Recorder, startRecorder } from "../recorder.ts"
 import { missingKinds, valuesOf } from "./operations.ts"
 

@@ -4,8 +4,8 @@ import {
   shownBy,
   transactionOf,
   writesOf,
-} from "../../src/live/together/kafka/counts.ts"
-import { operationsOf, succeeded } from "../../src/live/together/operations.ts"
+} from "../../src/commands/test/concurrent/kafka/counts.ts"
+import { operationsOf, succeeded } from "../../src/commands/test/concurrent/operations.ts"
 
 export const valuesOf = ({ value, values = [] }: KafkaLine): readonly string[] =>
   value === undefined ? values : [value]

@@ -1,13 +1,13 @@
-import { once } from "node:events"
-import { type AddressInfo, createServer, type Socket } from "node:net"
+import type { Socket } from "node:net"
 import type { Address } from "../../src/wire/dial.ts"
 import type { Struct } from "../../src/wire/kafka/codec.ts"
 import { Connection } from "../../src/wire/kafka/connection.ts"
 import { struct } from "../../src/wire/kafka/fields.ts"
 import { type Api, apis, namedVersions } from "../../src/wire/kafka/messages.ts"
+import { type Received, readRequest, writeAnswer } from "../../src/wire/kafka/server-side.ts"
+import { type Listener, listen } from "../../src/wire/listen.ts"
 import { messagesOf } from "../../src/wire/message-socket.ts"
 import { Trouble } from "../../src/wire/trouble.ts"
-import { type Received, readRequest, writeAnswer } from "./server-side.ts"
 import type { Hook, Hooks, Passing } from "./wrong-server.ts"
 
 const timeout = 60_000
@@ -21,10 +21,9 @@ export class Filter {
   readonly errors: unknown[] = []
   readonly #broker: Address
   readonly #hooks: Hooks
-  readonly #sockets = new Set<Socket>()
   readonly #connections = new Set<Connection>()
   readonly #topicNames = new Map<unknown, unknown>()
-  readonly #server = createServer({ noDelay: true }, (socket) => void this.#serve(socket))
+  #listener: Listener | undefined
 
   private constructor(broker: Address, hooks: Hooks) {
     this.#broker = broker
@@ -33,7 +32,7 @@ export class Filter {
 
   static async start(broker: Address, hooks: Hooks): Promise<Filter> {
     const filter = new Filter(broker, hooks)
-    await once(filter.#server.listen(0, "127.0.0.1"), "listening")
+    filter.#listener = await listen((socket) => void filter.#serve(socket))
     return filter
   }
 
@@ -42,18 +41,16 @@ export class Filter {
   }
 
   close(): void {
-    this.#server.close()
-    for (const socket of this.#sockets) socket.destroy()
+    this.#listener?.close()
     for (const connection of this.#connections) connection.close()
   }
 
   get #port(): number {
-    return (this.#server.address() as AddressInfo | null)?.port ?? 0
+    return this.#listener?.address.port ?? 0
   }
 
   /** Like a broker, it handles the requests of a connection one after the other. */
   async #serve(socket: Socket): Promise<void> {
-    this.#sockets.add(socket.on("error", () => {}))
     let broker: Connection | undefined
     try {
       broker = await Connection.open(this.#broker, { timeout })

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from "vitest"
-import type { TestOptions } from "../../src/live/options.ts"
-import { testServer } from "../../src/live/test-server.ts"
-import { surviveLive } from "../../src/survive/survive-live.ts"
+import { surviveLive } from "../../src/commands/survive/survive-live.ts"
+import type { TestOptions } from "../../src/commands/test/options.ts"
+import { testServer } from "../../src/commands/test/test-server.ts"
 import { loginOf, startConfigured } from "./lawful/kafka.ts"
 
 let started: Awaited<ReturnType<typeof startConfigured>>

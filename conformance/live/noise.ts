@@ -1,5 +1,5 @@
 import fc from "fast-check"
-import { pick } from "../../src/live/together/random.ts"
+import { pick } from "../../src/commands/test/concurrent/random.ts"
 import type { Struct } from "../../src/wire/kafka/codec.ts"
 import type { Field, Fields } from "../../src/wire/kafka/fields.ts"
 import { type Api, apis } from "../../src/wire/kafka/messages.ts"

@@ -1,7 +1,7 @@
 import { join } from "node:path"
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
-import { readCases } from "../../src/live/files/cases.ts"
-import { testServer } from "../../src/live/test-server.ts"
+import { readCases } from "../../src/commands/test/files/cases.ts"
+import { testServer } from "../../src/commands/test/test-server.ts"
 import { folderOf, startOtherBroker } from "../servers/other-brokers.ts"
 
 /** For each broker, some features, and divergences that random runs of them must find. */

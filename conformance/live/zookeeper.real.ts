@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { testServer } from "../../src/live/test-server.ts"
-import { zooKeeperModel } from "../../src/live/zookeeper/model/index.ts"
+import { testServer } from "../../src/commands/test/test-server.ts"
+import { zooKeeperModel } from "../../src/oracle/strict/zookeeper/index.ts"
 import { ZooKeeperEnsemble } from "../../src/servers/zookeeper-ensemble.ts"
 
 const features = zooKeeperModel.features.map(({ name }) => name)

@@ -1,5 +1,5 @@
 import { basename, join } from "node:path"
-import { QuorateError } from "../../src/errors.ts"
+import { QuorateError } from "../../src/support/errors.ts"
 import { chanceFrom } from "./chance.ts"
 import type { Options } from "./options.ts"
 import { Session } from "./session.ts"

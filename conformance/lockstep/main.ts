@@ -1,5 +1,5 @@
-import { QuorateError } from "../../src/errors.ts"
 import { checkRelease } from "../../src/servers/releases.ts"
+import { QuorateError } from "../../src/support/errors.ts"
 import { runCommand } from "../run-command.ts"
 import { recordSeeds, useFiles } from "./commands.ts"
 import { kafkaWith } from "./kafka/subject.ts"

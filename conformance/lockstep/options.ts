@@ -1,5 +1,5 @@
 import { parseArgs } from "node:util"
-import { QuorateError } from "../../src/errors.ts"
+import { QuorateError } from "../../src/support/errors.ts"
 import type { EpisodeSize } from "./subject.ts"
 
 const usage = `npm run lockstep -- record RELEASE   records random episodes, and examines each one

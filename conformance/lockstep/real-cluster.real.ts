@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from "vitest"
-import { RealCluster } from "../../src/lockstep/real/real-cluster.ts"
+import { RealCluster } from "../../src/commands/lockstep/real/real-cluster.ts"
 import { untilStarted, waitFor } from "../../src/servers/waiting.ts"
 
 test("a round shows what happens beside its move: a lost session spoils it, and a broker that ends is named", async () => {

@@ -1,9 +1,9 @@
 import { execFileSync } from "node:child_process"
 import { join } from "node:path"
-import { QuorateError } from "../../src/errors.ts"
 import { ServerProcesses } from "../../src/servers/server-processes.ts"
 import { untilStarted, waitFor } from "../../src/servers/waiting.ts"
-import { packageRoot } from "../../src/spec/package-root.ts"
+import { QuorateError } from "../../src/support/errors.ts"
+import { packageRoot } from "../../src/support/package-root.ts"
 
 const cache = join(packageRoot, "node_modules/.cache/quorate")
 

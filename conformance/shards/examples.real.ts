@@ -8,7 +8,7 @@ import { parseAllDocuments } from "yaml"
 import { bundledCommand } from "../../scripts/bundled-command.ts"
 import { reservePorts } from "../../src/servers/ports.ts"
 import { waitFor } from "../../src/servers/waiting.ts"
-import { packageRoot } from "../../src/spec/package-root.ts"
+import { packageRoot } from "../../src/support/package-root.ts"
 
 const examples = join(packageRoot, "examples/shards")
 const bin = bundledCommand()

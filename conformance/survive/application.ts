@@ -1,10 +1,13 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { keyTypes } from "../../src/live/together/kafka/calls/groups.ts"
 import type { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
 import { firstProtocol } from "../../src/wire/kafka/apis/transactions.ts"
 import { errorName } from "../../src/wire/kafka/errors.ts"
 import { type Answers, type Api, only, type Requests } from "../../src/wire/kafka/messages.ts"
-import { readRecords, type Sequence, writeBatch } from "../../src/wire/kafka/records.ts"
+import type { Call } from "../../src/wire/recorder/kafka/calls/call.ts"
+import { committed, findCoordinator, type keyTypes } from "../../src/wire/recorder/kafka/calls/groups.ts"
+import { fetchFrom, produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
+import { addPartition, endTransaction, initProducer } from "../../src/wire/recorder/kafka/calls/transactions.ts"
+import { ProducerEpoch } from "../../src/wire/recorder/kafka/producer-epoch.ts"
 
 /** The topic of the application. It has as many partitions as each internal topic. */
 export const topic = "orders"
@@ -93,62 +96,45 @@ export class Application {
 
     const offsets = [{ name: topic, partitions: [{ partitionIndex: 0, committedOffset: 1 }] }]
     const commit = { ...member, generationIdOrMemberEpoch: generationId, topics: offsets }
-    const committed = await this.#ask(coordinator, "OffsetCommit", commit)
-    check("OffsetCommit", only(only(committed.topics).partitions).errorCode)
-    const topics = [{ name: topic, partitionIndexes: [0] }]
-    const fetched = await this.#ask(coordinator, "OffsetFetch", { groupId, topics })
-    check("OffsetFetch", fetched.errorCode)
-    if (fetched.topics[0]?.partitions[0]?.committedOffset !== 1) throw new Failed("OffsetFetch: another offset")
+    const answer = await this.#ask(coordinator, "OffsetCommit", commit)
+    check("OffsetCommit", only(only(answer.topics).partitions).errorCode)
+    const { offset } = await this.#send(coordinator, committed(groupId, `${topic}-0`))
+    if (offset !== 1) throw new Failed("OffsetFetch: another offset")
   }
 
   /** Writes one record in a transaction, and waits until a consumer with `read_committed` may read it. */
   async #commit(transactionalId: string, partition: number): Promise<void> {
     const coordinator = await this.#coordinatorOf("transaction", transactionalId)
-    const init = { transactionalId, transactionTimeoutMs: 60_000 }
-    const { errorCode, producerId, producerEpoch } = await this.#ask(coordinator, "InitProducerId", init)
-    check("InitProducerId", errorCode)
-    const added = await this.#ask(coordinator, "AddPartitionsToTxn", {
-      transactionalId,
-      producerId,
-      producerEpoch,
-      topics: [{ name: topic, partitions: [partition] }],
-    })
-    check("AddPartitionsToTxn", only(only(added.resultsByTopic).resultsByPartition).partitionErrorCode)
-    const offset = await this.#produce(partition, transactionalId, {
-      id: producerId,
-      epoch: producerEpoch,
-      sequence: 0,
-    })
-    const end = { transactionalId, producerId, producerEpoch, committed: true }
-    check("EndTxn", (await this.#ask(coordinator, "EndTxn", end)).errorCode)
-    await this.#soon("the commit marker", async () => (await this.#fetch(partition)).lastStableOffset > offset)
+    const { producer } = await this.#send(coordinator, initProducer(transactionalId))
+    const epoch = new ProducerEpoch(transactionalId, producer)
+    await this.#send(coordinator, addPartition(epoch.instance, `${topic}-${partition}`))
+    const offset = await this.#produce(partition, epoch.nextBatch.bind(epoch))
+    await this.#send(coordinator, endTransaction(epoch.instance, "commit"))
+    await this.#soon("the commit marker", async () => (await this.#fetch(partition)).lastStable > offset)
   }
 
   async #coordinatorOf(type: keyof typeof keyTypes, key: string): Promise<number> {
-    const { errorCode, nodeId } = await this.#ask(this.#anyBroker, "FindCoordinator", { key, keyType: keyTypes[type] })
-    check("FindCoordinator", errorCode)
-    return nodeId
+    return (await this.#send(this.#anyBroker, findCoordinator(type, key))).coordinator
   }
 
   /** Returns the offset of the record. */
-  async #produce(index: number, transactionalId: string | null = null, producer?: Sequence): Promise<number> {
+  async #produce(index: number, batchOf: ProducerEpoch["nextBatch"] = produce): Promise<number> {
     const value = this.#newName()
-    const records = writeBatch([value], producer, transactionalId !== null)
-    const topicData = [{ name: topic, partitionData: [{ index, records }] }]
-    const request = { transactionalId, acks: -1, timeoutMs: 2500, topicData }
-    const { responses } = await this.#ask(await this.#leaderOf(topic, index), "Produce", request)
-    const { errorCode, baseOffset } = only(only(responses).partitionResponses)
-    check("Produce", errorCode)
+    const batch = batchOf(`${topic}-${index}`, [value], { wait: 2500 })
+    const { offset } = await this.#send(await this.#leaderOf(topic, index), batch)
     this.#acknowledged[index]?.push(value)
-    return baseOffset
+    return offset
   }
 
-  async #fetch(partition: number) {
-    const topics = [{ topic, partitions: [{ partition, fetchOffset: 0, partitionMaxBytes: 1 << 24 }] }]
-    const { responses } = await this.#ask(await this.#leaderOf(topic, partition), "Fetch", { topics })
-    const answer = only(only(responses).partitions)
-    check("Fetch", answer.errorCode)
-    return { ...answer, values: readRecords(answer.records).map(([, value]) => value) }
+  async #fetch(index: number) {
+    const answer = await this.#send(await this.#leaderOf(topic, index), fetchFrom(`${topic}-${index}`, 0))
+    return { ...answer, values: answer.records.map(([, value]) => value) }
+  }
+
+  async #send<A extends Api, Observed>(broker: number, { api, request, read }: Call<A, Observed>): Promise<Observed> {
+    const observed = read(await this.#ask(broker, api, request))
+    check(api, observed.errorCode)
+    return observed
   }
 
   /** -1 if there is none. */

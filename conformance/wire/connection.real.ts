@@ -1,11 +1,10 @@
-import { once } from "node:events"
-import { type AddressInfo, createServer } from "node:net"
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
 import { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
 import { waitFor } from "../../src/servers/waiting.ts"
 import { Connection } from "../../src/wire/kafka/connection.ts"
 import { only } from "../../src/wire/kafka/messages.ts"
 import { readRecords, writeBatch } from "../../src/wire/kafka/records.ts"
+import { listen } from "../../src/wire/listen.ts"
 
 describe("a real broker", () => {
   let cluster: KafkaCluster
@@ -39,14 +38,13 @@ test("an old broker gets the highest version that it knows, and no request that 
   // ApiVersions in version 0: an error code, and one API with its key and its versions.
   const refusal = ["0023", "00000001", "0012", "0000", "0002"]
   const offer = ["0000", "00000001", "0000", "0000", "0007"]
-  const server = createServer((socket) =>
+  const server = await listen((socket) =>
     socket.on("data", (request) => {
       const [version, id] = [request.readInt16BE(6), request.subarray(8, 12).toString("hex")]
       socket.write(Buffer.from(["00000010", id, ...(version === 0 ? offer : refusal)].join(""), "hex"))
     }),
-  ).listen(0, "127.0.0.1")
-  await once(server, "listening")
-  const connection = await Connection.open({ host: "127.0.0.1", port: (server.address() as AddressInfo).port })
+  )
+  const connection = await Connection.open(server.address)
   try {
     expect([undefined, 5, -1].map((most) => connection.versionOf("Produce", most))).toEqual([7, 5, undefined])
     expect(await connection.call("Metadata", {})).toBe("UNSUPPORTED_VERSION")

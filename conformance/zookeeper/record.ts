@@ -1,7 +1,7 @@
-import { History } from "../../src/live/together/history.ts"
-import { ZooKeeperWorkload } from "../../src/live/together/zookeeper/index.ts"
+import { ZooKeeperWorkload } from "../../src/commands/test/concurrent/zookeeper/index.ts"
 import type { ZooKeeperEnsemble } from "../../src/servers/zookeeper-ensemble.ts"
 import { addressOf } from "../../src/servers/zookeeper-server.ts"
+import { History } from "../../src/wire/recorder/history.ts"
 import { type Recording, recordPhase } from "../faults.ts"
 
 /** Clients work below a new node while servers fail. Once all of them are back, everything is read at each server. */

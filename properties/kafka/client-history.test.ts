@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { judgeHistory } from "../../src/judge/judge-history.ts"
-import { historyOf } from "../../src/judge/read/history.ts"
+import { judgeHistory } from "../../src/oracle/history/judge-history.ts"
+import { historyOf } from "../../src/oracle/history/read/history.ts"
 import { clusterHistories, kraftHistories } from "../../test/generated/cluster-histories.ts"
 
 test.each([

@@ -1,6 +1,6 @@
 import { type Always, always, type Where } from "../../src/engine/index.ts"
-import { QuorateError } from "../../src/errors.ts"
 import type { Entry } from "../../src/model/broker/index.ts"
+import { QuorateError } from "../../src/support/errors.ts"
 import { copyOf, isUnpromised, type KafkaCluster, storedPartitions } from "./stored-partitions.ts"
 
 /** Kafka does not promise this for every producer, so it is judged only on request. */

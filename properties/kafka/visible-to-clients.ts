@@ -1,6 +1,6 @@
 import type { Model } from "../../src/engine/index.ts"
-import { kafkaDefinition } from "../../src/judge/kafka/definition.ts"
 import type { DataPlane } from "../../src/model/broker/index.ts"
+import { kafkaDefinition } from "../../src/oracle/history/kafka/definition.ts"
 import { allowedHistories, endOfHistory } from "../allowed-histories.ts"
 import { type Inclusion, inclusionIn } from "../trace-inclusion.ts"
 import { clientEvents, finalReads } from "./client-history.ts"

@@ -1,5 +1,5 @@
 import { type Model, type Property, withWholes } from "../../src/engine/index.ts"
-import { invariant } from "../../src/errors.ts"
+import { invariant } from "../../src/support/errors.ts"
 import { systems } from "../systems.ts"
 import type { WrongModel } from "./wrong-model.ts"
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { exhaustive, explore } from "../../src/engine/index.ts"
-import { configsByGrain } from "../../src/spec/grains.ts"
+import { configsByGrain } from "../../src/formats/spec/grains.ts"
 import { isThorough } from "../../test/thorough.ts"
 import { systems } from "../systems.ts"
 import { judged, wrongModelOf, wrongModels } from "./index.ts"

@@ -1,6 +1,6 @@
 import { cpSync, symlinkSync } from "node:fs"
 import { join } from "node:path"
-import { packageRoot } from "../../src/spec/package-root.ts"
+import { packageRoot } from "../../src/support/package-root.ts"
 import { build } from "./others/checker.ts"
 
 /**

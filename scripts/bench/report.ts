@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs"
 import { cpus } from "node:os"
 import { join } from "node:path"
-import { packageRoot } from "../../src/spec/package-root.ts"
+import { packageRoot } from "../../src/support/package-root.ts"
 
 export const machine = `Measured on ${cpus().length} cores (${cpus()[0]?.model.trim()}) with Node ${process.versions.node}.`
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest"
 import { bundledCommand } from "../../scripts/bundled-command.ts"
 import { isThorough } from "../../test/thorough.ts"
 import { fileIn, type Result, toyRoot } from "../../test/toy-io.ts"
-import { packageRoot } from "../spec/package-root.ts"
+import { packageRoot } from "../support/package-root.ts"
 
 interface Circumstances {
   /** Sent when the program says its first note. */

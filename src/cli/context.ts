@@ -1,4 +1,4 @@
-import type { System } from "../spec/system.ts"
+import type { System } from "../formats/spec/system.ts"
 import type { Io } from "./io.ts"
 
 /** A famous bug for the demo: a scenario under the rule that had it, and under the current one. */

@@ -1,5 +1,5 @@
 import type { Verdict } from "../engine/index.ts"
-import type { ErrorCode } from "../errors.ts"
+import type { ErrorCode } from "../support/errors.ts"
 
 /** A command that talks to a server gives its exit code later. All others give it at once. */
 export type Exit = number | Promise<number>

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
 import { quorate, toyRoot } from "../../test/toy-io.ts"
-import { findScenario } from "../spec/find-scenario.ts"
-import { packageRoot } from "../spec/package-root.ts"
-import { findTrace } from "../trace/find-trace.ts"
+import { findScenario } from "../formats/spec/find-scenario.ts"
+import { findTrace } from "../formats/trace/find-trace.ts"
+import { packageRoot } from "../support/package-root.ts"
 import { mainHelp } from "./help.ts"
 import { commands } from "./main.ts"
 

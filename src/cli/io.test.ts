@@ -4,7 +4,7 @@ import { expect, test } from "vitest"
 import { parse } from "yaml"
 import { systems } from "../../properties/systems.ts"
 import { fileIn, quorate, toyDemonstration, toyRoot } from "../../test/toy-io.ts"
-import { packageRoot } from "../spec/package-root.ts"
+import { packageRoot } from "../support/package-root.ts"
 import { commands } from "./main.ts"
 
 const text = "\u001b[31mred\u001b]0;title\u0007\u009b"

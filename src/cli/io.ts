@@ -1,35 +1,10 @@
-import type { MessagePort } from "node:worker_threads"
-import type { Checkpoint } from "../engine/index.ts"
-import { printable } from "../trace/printable.ts"
-import type { PlanJob, RunsJob, SearchJob } from "./process/messages.ts"
+import type { Host } from "../commands/check/host.ts"
+import { printable } from "../support/printable.ts"
 
 /** Everything that a command uses of the outside world; tests have their own. */
-export interface Io {
+export interface Io extends Host {
   /** One line for stdout: results. */
   readonly out: (line: string) => void
-  /** One line for stderr: mistakes, notes, progress. */
-  readonly err: (line: string) => void
-  /** Replaces the line of progress on a terminal, which cuts it to its width; an empty text removes it. */
-  readonly status: (line: string) => void
-  /** Seconds since some fixed moment. */
-  readonly now: () => number
-  /** Whether the user asked to stop (Ctrl-C). */
-  readonly isInterrupted: () => boolean
-  /**
-   * Bytes that the process uses, and how many it may use: at most `most`, if that is given. Collects garbage first where less than
-   * `needed` is left.
-   */
-  readonly memory: (most?: number, needed?: number) => { readonly used: number; readonly limit: number }
-  /** Saves a search in a file; absent if there are no files. */
-  readonly checkpoint?: (file: string, every: number) => Checkpoint
-  /** Starts the other threads of a search; absent if there are none. */
-  readonly startSearch?: (job: SearchJob, threads: number) => void
-  /** Starts the other threads of random runs, one for each port; absent if there are none. */
-  readonly startRuns?: (job: RunsJob | PlanJob, ports: readonly MessagePort[]) => void
-  /** Tunes the compiler for the strategy `mixed`; absent if the process is not ours. */
-  readonly prepareRuns?: () => void
-  /** How many threads the machine runs at once; one if absent. */
-  readonly cores?: number
   /** The exit code will not change any more. Ends the program if nobody reads its results. */
   readonly settled?: (code: number) => void
   /** Whether progress can be one line that changes. */

@@ -1,4 +1,4 @@
-import { isOutOfMemory, QuorateError } from "../errors.ts"
+import { isOutOfMemory, QuorateError } from "../support/errors.ts"
 import type { Context } from "./context.ts"
 import { type Exit, errorExitCodes, exitBug } from "./exit.ts"
 import type { Io } from "./io.ts"

@@ -1,15 +1,15 @@
 import { type MessagePort, parentPort } from "node:worker_threads"
 import { systems } from "../../properties/systems.ts"
+import { neverReached } from "../commands/check/goal.ts"
+import type { Plan } from "../commands/check/mixed/plan.ts"
+import { newSubjects } from "../commands/check/mixed/subjects.ts"
+import { type JobOrder, newWorker } from "../commands/check/mixed/work.ts"
+import type { RunsTask, SearchTask } from "../commands/check/threads/jobs.ts"
 import { joinRuns, joinSearch, noDeadlockIn } from "../engine/index.ts"
-import { invariant } from "../errors.ts"
-import type { Plan } from "../search/plan.ts"
-import { newSubjects } from "../search/subjects.ts"
-import { type JobOrder, newWorker } from "../search/work.ts"
-import { withAllowedLosses } from "../spec/allowed-losses.ts"
-import { propertiesByName } from "../spec/system.ts"
-import { neverReached } from "./check/goal.ts"
+import { withAllowedLosses } from "../formats/spec/allowed-losses.ts"
+import { propertiesByName } from "../formats/spec/system.ts"
+import { invariant } from "../support/errors.ts"
 import * as heap from "./process/heap.ts"
-import type { RunsTask, SearchTask } from "./process/messages.ts"
 
 /** One of the other threads of a search or of random runs: receives a job, works until it is over, and waits for the next job. */
 const port = parentPort

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest"
+import { exhaustive } from "./exhaustive/exhaustive.ts"
 import { type ActionDefinition, action, type Model } from "./model.ts"
 import { always, alwaysNext, noDeadlockIn, type Property, sometimes } from "./property.ts"
 import { explore } from "./random/explore.ts"
 import { PlainWalk } from "./random/plain-walk.ts"
-import { exhaustive } from "./search/exhaustive.ts"
 import { applyStep } from "./walk.ts"
 
 interface State {

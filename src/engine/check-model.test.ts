@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest"
+import { exhaustive } from "./exhaustive/exhaustive.ts"
 import { type ActionDefinition, action, type Model } from "./model.ts"
 import { always, type Property } from "./property.ts"
 import { assertModel } from "./random/assert-model.ts"
 import { explore } from "./random/explore.ts"
 import { replay } from "./replay.ts"
-import { exhaustive } from "./search/exhaustive.ts"
 
 interface State {
   readonly count: number

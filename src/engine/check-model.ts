@@ -1,8 +1,8 @@
-import { QuorateError } from "../errors.ts"
+import { QuorateError } from "../support/errors.ts"
+import { meant } from "../support/similar-names.ts"
 import { described } from "./answers.ts"
 import { isPlainRecord, notPlain } from "./intern.ts"
 import { type Action, type ActionKind, type Components, componentsOf, type Model } from "./model.ts"
-import { meant } from "./names.ts"
 import type { Property } from "./property.ts"
 
 const kindsOfActions: readonly ActionKind[] = ["protocol", "workload", "fault", "healing"]

@@ -1,4 +1,4 @@
-import { QuorateError } from "../errors.ts"
+import { QuorateError } from "../support/errors.ts"
 import { strategies } from "./strategies.ts"
 
 /** fast-check makes the same runs for seeds whose last 32 bits are equal. So these are all seeds that differ. */

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest"
+import { exhaustive } from "./exhaustive/exhaustive.ts"
 import { type Action, type ActionDefinition, action, type Model } from "./model.ts"
 import { always, type Property } from "./property.ts"
 import { assertModel } from "./random/assert-model.ts"
 import { explore } from "./random/explore.ts"
 import { PlainWalk } from "./random/plain-walk.ts"
 import { replay } from "./replay.ts"
-import { exhaustive } from "./search/exhaustive.ts"
 import { applyStep } from "./walk.ts"
 
 interface Box {

@@ -1,4 +1,4 @@
-import { isPassing, QuorateError } from "../errors.ts"
+import { isPassing, QuorateError } from "../support/errors.ts"
 import { trueOrFalse, whereOrNull } from "./answers.ts"
 import { sameData } from "./data.ts"
 import type { Ending, Healed } from "./healing.ts"

@@ -1,7 +1,7 @@
+import { meant, nearest } from "../support/similar-names.ts"
 import { dataText } from "./data.ts"
 import { isPlainRecord } from "./intern.ts"
 import { type Action, isOutOfBudget, type Model, type Step } from "./model.ts"
-import { meant, nearest } from "./names.ts"
 import { type Read, readsOf } from "./reads.ts"
 import { enabledOf, findStep, stepsOf } from "./walk.ts"
 

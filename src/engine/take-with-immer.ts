@@ -1,5 +1,5 @@
 import { type Draft, Immer } from "immer"
-import { isPassing, QuorateError } from "../errors.ts"
+import { isPassing, QuorateError } from "../support/errors.ts"
 import { runEffect } from "./answers.ts"
 import { dataText, frozen, isObject, sameData } from "./data.ts"
 import { changed } from "./draft/index.ts"

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
 import { dieHard } from "../../test/toys/jugs.ts"
+import { exhaustive } from "./exhaustive/exhaustive.ts"
 import { type ActionDefinition, action, type Model } from "./model.ts"
 import { always } from "./property.ts"
 import { explore } from "./random/explore.ts"
-import { exhaustive } from "./search/exhaustive.ts"
 import { applyStep, enabledSteps, initialState } from "./walk.ts"
 
 interface Counter {

@@ -1,5 +1,5 @@
 import type { Draft } from "immer"
-import { isPassing, QuorateError } from "../errors.ts"
+import { isPassing, QuorateError } from "../support/errors.ts"
 import { allows, described, runEffect } from "./answers.ts"
 import { checkModel } from "./check-model.ts"
 import { dataText, frozen, sameData } from "./data.ts"

@@ -1,6 +1,6 @@
 import { z } from "zod"
 import { type Action, budgetLeft } from "../engine/model.ts"
-import { invariant } from "../errors.ts"
+import { invariant } from "../support/errors.ts"
 
 /** How much is left of each kind of fault and request. A kind that is not listed has nothing left. */
 export type Budgets = Readonly<Record<string, number>>

@@ -1,5 +1,5 @@
-import { type DrawnArrow, placeOf, spanOf, type Track } from "../picture/arrows.ts"
-import type { DrawnStep } from "../picture/picture.ts"
+import { type DrawnArrow, placeOf, spanOf, type Track } from "../formats/picture/arrows.ts"
+import type { DrawnStep } from "../formats/picture/picture.ts"
 
 /** The height of one arrow with its text. */
 const slot = 24

@@ -1,5 +1,5 @@
 import type { ActionKind, Step } from "../engine/index.ts"
-import type { PossibleStep } from "../picture/explorer.ts"
+import type { PossibleStep } from "../formats/picture/explorer.ts"
 
 interface ChoicesProps {
   readonly choices: readonly PossibleStep[]

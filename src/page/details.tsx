@@ -1,5 +1,5 @@
 import type { Summary } from "../engine/index.ts"
-import type { Picture } from "../picture/picture.ts"
+import type { Picture } from "../formats/picture/picture.ts"
 
 interface DetailsProps {
   readonly picture: Picture

@@ -1,4 +1,4 @@
-import type { DrawnStep, Picture } from "../picture/picture.ts"
+import type { DrawnStep, Picture } from "../formats/picture/picture.ts"
 import { Arrows, Lifelines, WaitingLines } from "./arrows.tsx"
 import { Facts, LaneStates } from "./states.tsx"
 

@@ -1,4 +1,4 @@
-import type { BrokenPromise } from "../picture/explorer.ts"
+import type { BrokenPromise } from "../formats/picture/explorer.ts"
 import type { TracePage } from "./page-data.ts"
 
 interface HeadingProps {

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks"
-import type { Bar } from "../judge/timeline.ts"
+import type { Bar } from "../oracle/history/timeline.ts"
 import { Heading } from "./heading.tsx"
 import type { HistoryPage } from "./page-data.ts"
 import { type Row, rowsOf } from "./rows.ts"

@@ -1,7 +1,7 @@
 import { config as zodConfig } from "zod"
 import { systems } from "../../properties/systems.ts"
-import { type Explorer, newExplorer } from "../picture/explorer.ts"
-import { propertiesByName } from "../spec/system.ts"
+import { type Explorer, newExplorer } from "../formats/picture/explorer.ts"
+import { propertiesByName } from "../formats/spec/system.ts"
 import type { TracePage } from "./page-data.ts"
 
 // The page's policy forbids code made of texts, and zod would try it.

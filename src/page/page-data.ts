@@ -1,6 +1,6 @@
 import type { Where } from "../engine/index.ts"
-import type { Timeline } from "../judge/timeline.ts"
-import type { DrawnStep, Picture } from "../picture/picture.ts"
+import type { DrawnStep, Picture } from "../formats/picture/picture.ts"
+import type { Timeline } from "../oracle/history/timeline.ts"
 import type { TestPage } from "./test-page-data.ts"
 
 /** What a page is about, in plain data: it is in the file, and the page draws itself from it. */

@@ -3,9 +3,9 @@ import { join } from "node:path"
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
+import { readerOf, textOf } from "../../test/page/reading.ts"
 import { quorate } from "../../test/toy-io.ts"
-import { packageRoot } from "../spec/package-root.ts"
-import { readerOf, textOf } from "./reading.ts"
+import { packageRoot } from "../support/package-root.ts"
 
 const { folder, reading } = readerOf("quorate-page-")
 

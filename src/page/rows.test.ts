@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import type { Bar } from "../judge/timeline.ts"
+import type { Bar } from "../oracle/history/timeline.ts"
 import { rowsOf } from "./rows.ts"
 
 const bar = (process: string, from: number, to: number | null): Bar => ({

@@ -1,4 +1,4 @@
-import type { Bar, Remark, Timeline } from "../judge/timeline.ts"
+import type { Bar, Remark, Timeline } from "../oracle/history/timeline.ts"
 
 /** A column of the table: a client, or a further one where it has several operations open. */
 export interface Column {

@@ -1,4 +1,4 @@
-import type { BrokenPromise, OwnRun } from "../picture/explorer.ts"
+import type { BrokenPromise, OwnRun } from "../formats/picture/explorer.ts"
 import type { TracePage } from "./page-data.ts"
 
 interface SaveRunProps {

@@ -1,4 +1,4 @@
-import type { Line } from "../live/report.ts"
+import type { Line } from "../commands/test/report.ts"
 
 /** The page of a test of a live server. */
 export interface TestPage {

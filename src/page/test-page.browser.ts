@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
+import { readerOf, textOf } from "../../test/page/reading.ts"
 import { brokenGuarantee, difference, htmlOf, nastyReport, someReport, xmlOf } from "../../test/test-reports.ts"
 import { fileIn } from "../../test/toy-io.ts"
-import type { TestReport } from "../live/report.ts"
-import { readerOf, textOf } from "./reading.ts"
+import type { TestReport } from "../commands/test/report.ts"
 
 const { folder, reading } = readerOf("quorate-live-")
 

@@ -1,7 +1,7 @@
 import { useMemo, useRef, useState } from "preact/hooks"
 import type { Step } from "../engine/index.ts"
-import type { BrokenPromise, Explorer, OwnRun, PossibleStep } from "../picture/explorer.ts"
-import type { Picture } from "../picture/picture.ts"
+import type { BrokenPromise, Explorer, OwnRun, PossibleStep } from "../formats/picture/explorer.ts"
+import type { Picture } from "../formats/picture/picture.ts"
 import { explorerOf } from "./models.ts"
 import type { TracePage } from "./page-data.ts"
 

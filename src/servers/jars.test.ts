@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
-import { packageRoot } from "../spec/package-root.ts"
+import { packageRoot } from "../support/package-root.ts"
 import { cacheFolder, jarsOf } from "./jars.ts"
 import { checkMachine } from "./java.ts"
 

@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process"
 import { join } from "node:path"
-import { QuorateError } from "../errors.ts"
+import { QuorateError } from "../support/errors.ts"
 
 const needed =
   "Real servers need Java 17 or later and Maven. On Debian or Ubuntu: apt-get install openjdk-17-jdk-headless maven. " +

@@ -1,4 +1,4 @@
-import { QuorateError } from "../errors.ts"
+import { QuorateError } from "../support/errors.ts"
 
 /** Such as `kafka-4.4.0`. */
 export type KafkaRelease = `kafka-${string}`

@@ -1,5 +1,5 @@
-import { type Mode, modeAt } from "../live/together/zookeeper/mode.ts"
 import type { Address } from "../wire/dial.ts"
+import { type Mode, modeAt } from "../wire/zookeeper/mode.ts"
 import type { ServerProcesses, Settings } from "./server-processes.ts"
 
 export interface ZooKeeperServer {

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
-import { readRequest, writeAnswer } from "../../conformance/live/server-side.ts"
 import { fakeBroker, listening } from "../../test/fake-broker.ts"
 import { readAccess } from "./client-properties/read-access.ts"
 import { Connection } from "./kafka/connection.ts"
 import { errorCode } from "./kafka/errors.ts"
+import { readRequest, writeAnswer } from "./kafka/server-side.ts"
 import { messagesOf } from "./message-socket.ts"
 
 function optionsFor(mechanism: string, password = "hunter2") {

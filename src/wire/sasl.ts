@@ -1,5 +1,5 @@
 import { createHash, createHmac, pbkdf2Sync, randomBytes } from "node:crypto"
-import { cached } from "../collections.ts"
+import { cached } from "../support/collections.ts"
 import type { Sasl } from "./access.ts"
 import { Trouble } from "./trouble.ts"
 

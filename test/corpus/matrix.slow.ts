@@ -1,11 +1,11 @@
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
-import { agreement, comparable, matrixRow } from "../../src/corpus/matrix.ts"
-import { recordedFigures } from "../../src/corpus/recorded.ts"
-import { readBugs } from "../../src/spec/bugs.ts"
-import { packageRoot } from "../../src/spec/package-root.ts"
-import { readProfiles } from "../../src/spec/profiles.ts"
+import { agreement, comparable, matrixRow } from "../../src/commands/bugs/matrix.ts"
+import { recordedFigures } from "../../src/commands/bugs/recorded.ts"
+import { readBugs } from "../../src/formats/spec/bugs.ts"
+import { readProfiles } from "../../src/formats/spec/profiles.ts"
+import { packageRoot } from "../../src/support/package-root.ts"
 
 /** States of a bug's fixed side, beyond which its row takes too long for a test; `quorate bugs --matrix` has them all. */
 const statesMax = 2_000

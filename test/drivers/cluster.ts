@@ -1,12 +1,12 @@
 import { runFairly } from "../../src/engine/healing.ts"
 import type { Model, Step } from "../../src/engine/index.ts"
-import { invariant } from "../../src/errors.ts"
 import { replicaName } from "../../src/model/broker/index.ts"
 import { type ClusterConfig, clusterConfig, noBudgets } from "../../src/model/zk-mode/config.ts"
 import { paths, type StoredPartition } from "../../src/model/zk-mode/index.ts"
 import { cluster } from "../../src/model/zk-mode/model.ts"
 import type { ClusterState } from "../../src/model/zk-mode/state.ts"
 import { authoritativeTree } from "../../src/model/zookeeper/index.ts"
+import { invariant } from "../../src/support/errors.ts"
 import { run } from "./zookeeper.ts"
 
 type Given = Readonly<Record<string, unknown>>

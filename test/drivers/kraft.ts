@@ -1,10 +1,10 @@
 import { runFairly } from "../../src/engine/healing.ts"
 import type { Model, Step } from "../../src/engine/index.ts"
-import { invariant } from "../../src/errors.ts"
 import { kraftClusterConfig, noKraftBudgets } from "../../src/model/kraft/config.ts"
 import { committedVersion } from "../../src/model/kraft/metadata-log.ts"
 import { kraftCluster } from "../../src/model/kraft/model.ts"
 import type { KraftCluster } from "../../src/model/kraft/state.ts"
+import { invariant } from "../../src/support/errors.ts"
 
 type Given = Readonly<Record<string, unknown>>
 

@@ -1,12 +1,12 @@
 import { systems } from "../../properties/systems.ts"
 import { runFairly } from "../../src/engine/healing.ts"
 import { applyStep, enabledSteps, initialState, type Model, type Step } from "../../src/engine/index.ts"
-import { invariant } from "../../src/errors.ts"
+import type { System } from "../../src/formats/spec/system.ts"
 import { noKraftBudgets } from "../../src/model/kraft/index.ts"
 import type { Entries } from "../../src/model/transactions/entries.ts"
 import type { Replicated } from "../../src/model/transactions/replicated/logs.ts"
 import { noBudgets } from "../../src/model/zk-mode/index.ts"
-import type { System } from "../../src/spec/system.ts"
+import { invariant } from "../../src/support/errors.ts"
 
 type Given = Readonly<Record<string, unknown>>
 

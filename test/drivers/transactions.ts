@@ -1,11 +1,11 @@
 import { runFairly } from "../../src/engine/healing.ts"
 import { applyStep, enabledSteps, initialState, type Model, type Step } from "../../src/engine/index.ts"
-import { invariant } from "../../src/errors.ts"
 import { storedStates } from "../../src/model/transactions/coordinator/load.ts"
 import { transactionLog } from "../../src/model/transactions/entries.ts"
 import { oneLogConfig } from "../../src/model/transactions/one-log/config.ts"
 import type { OneLogCluster } from "../../src/model/transactions/one-log/logs.ts"
 import { oneLogCluster } from "../../src/model/transactions/one-log/model.ts"
+import { invariant } from "../../src/support/errors.ts"
 
 type Given = Readonly<Record<string, unknown>>
 

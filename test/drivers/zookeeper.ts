@@ -1,7 +1,7 @@
 import type { Model } from "../../src/engine/model.ts"
 import { applyStep } from "../../src/engine/walk.ts"
-import { invariant } from "../../src/errors.ts"
 import type { ZooKeeperState } from "../../src/model/zookeeper/state.ts"
+import { invariant } from "../../src/support/errors.ts"
 
 /** For tests: takes steps by name. Each must be enabled. */
 export function run<S extends object>(

@@ -10,7 +10,7 @@ import {
   type Property,
   type RunCrew,
 } from "../../src/engine/index.ts"
-import type { System } from "../../src/spec/system.ts"
+import type { System } from "../../src/formats/spec/system.ts"
 
 interface Compared {
   readonly system: System

@@ -5,8 +5,8 @@ import { kraftFigures } from "../../properties/published/kraft/tlc.ts"
 import { txnFigures } from "../../properties/published/transactions/tlc.ts"
 import { zabFigures } from "../../properties/published/zab/tlc.ts"
 import { systems } from "../../properties/systems.ts"
+import type { System } from "../../src/formats/spec/system.ts"
 import { publishedSpecs } from "../../src/model/published/kafka/specs.ts"
-import type { System } from "../../src/spec/system.ts"
 import { sameSearches } from "./compare.ts"
 
 interface Figures {

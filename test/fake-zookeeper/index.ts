@@ -1,5 +1,5 @@
-import { once } from "node:events"
-import { type AddressInfo, createServer, type Socket } from "node:net"
+import type { Socket } from "node:net"
+import { listen } from "../../src/wire/listen.ts"
 import { JuteReader, JuteWriter } from "../../src/wire/zookeeper/jute.ts"
 import { opcodes } from "../../src/wire/zookeeper/operations.ts"
 import type { Flaw } from "./flaws.ts"
@@ -22,20 +22,16 @@ export async function startFakeZooKeeper(flaw?: Flaw, nodes: readonly string[] =
   const world: World = { has, tree: new Tree(has, nodes), sessions: new Map(), watchers: new Set() }
   const sockets = new Set<Socket>()
   let mostConnections = 0
-  const server = createServer({ noDelay: true }, (socket) => {
+  const { address, close } = await listen((socket) => {
     mostConnections = Math.max(mostConnections, sockets.add(socket).size)
-    socket.on("close", () => sockets.delete(socket)).on("error", () => socket.destroy())
+    socket.on("close", () => sockets.delete(socket))
     serve(world, socket)
   })
-  await once(server.listen(0, "127.0.0.1"), "listening")
   return {
-    url: `zookeeper://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    url: `zookeeper://127.0.0.1:${address.port}`,
     paths: () => world.tree.below("/").filter((path) => path !== "/zookeeper"),
     mostConnections: () => mostConnections,
-    async close() {
-      for (const socket of sockets) socket.destroy()
-      await new Promise((resolve) => server.close(resolve))
-    },
+    close: async () => close(),
   }
 }
 

@@ -1,4 +1,4 @@
-import { newRandom, type Random } from "../../src/judge/vectors/random.ts"
+import { newRandom, type Random } from "../../src/commands/vectors/random.ts"
 
 type Event = Readonly<Record<string, unknown>>
 

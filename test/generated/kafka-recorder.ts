@@ -1,9 +1,9 @@
-import type { Operations } from "../../src/live/kafka/model/operations/index.ts"
-import type { Batch, Fetch, Produce, Read } from "../../src/live/kafka/model/operations/logs.ts"
-import type { Identity, Instance } from "../../src/live/kafka/model/operations/producers.ts"
-import type { Answer } from "../../src/live/model/exchange.ts"
-import type { Imagined } from "../../src/live/model/imagine.ts"
-import type { Fields } from "../../src/live/model/pattern.ts"
+import type { Answer } from "../../src/oracle/strict/core/exchange.ts"
+import type { Imagined } from "../../src/oracle/strict/core/imagine.ts"
+import type { Fields } from "../../src/oracle/strict/core/pattern.ts"
+import type { Operations } from "../../src/oracle/strict/kafka/operations/index.ts"
+import type { Batch, Fetch, Produce, Read } from "../../src/oracle/strict/kafka/operations/logs.ts"
+import type { Identity, Instance } from "../../src/oracle/strict/kafka/operations/producers.ts"
 
 type Translations = {
   readonly [f in keyof Operations]?: (

@@ -1,4 +1,4 @@
-import { newRandom } from "../../src/judge/vectors/random.ts"
+import { newRandom } from "../../src/commands/vectors/random.ts"
 
 export interface RegisterRun {
   readonly operations: number

@@ -1,5 +1,5 @@
-import { newRandom } from "../../src/judge/vectors/random.ts"
-import { drawRequest } from "../../src/judge/vectors/zookeeper-requests.ts"
+import { newRandom } from "../../src/commands/vectors/random.ts"
+import { drawRequest } from "../../src/commands/vectors/zookeeper-requests.ts"
 import type { Result } from "../../src/model/zookeeper/data/operations.ts"
 import { treeWith } from "../../src/model/zookeeper/data/tree.ts"
 import { type Entry, eventsOf } from "./zookeeper-log.ts"

@@ -1,5 +1,5 @@
+import type { PartitionView, Request } from "../../../src/commands/lockstep/tape/tape.ts"
 import type { Chance } from "../../../src/engine/index.ts"
-import type { PartitionView, Request } from "../../../src/lockstep/tape/tape.ts"
 import { type Option, someOf, weighted } from "../chance.ts"
 
 /** What the requests of one round are drawn from. */

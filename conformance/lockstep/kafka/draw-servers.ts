@@ -1,6 +1,12 @@
+import {
+  hasQuorum,
+  type Status,
+  type Statuses,
+  upOf,
+  whyUnplayable,
+} from "../../../src/commands/lockstep/real/playable.ts"
+import type { ServerEvent } from "../../../src/commands/lockstep/tape/tape.ts"
 import type { Chance } from "../../../src/engine/index.ts"
-import { hasQuorum, type Status, type Statuses, upOf, whyUnplayable } from "../../../src/lockstep/real/playable.ts"
-import type { ServerEvent } from "../../../src/lockstep/tape/tape.ts"
 import { weighted } from "../chance.ts"
 
 /** The event for each server of a role that has a status. */

@@ -1,6 +1,6 @@
+import { hasQuorum, statusesAfter, upOf } from "../../../src/commands/lockstep/real/playable.ts"
+import type { ClusterShape, Move, Request, Round } from "../../../src/commands/lockstep/tape/tape.ts"
 import type { Chance } from "../../../src/engine/index.ts"
-import { hasQuorum, statusesAfter, upOf } from "../../../src/lockstep/real/playable.ts"
-import type { ClusterShape, Move, Request, Round } from "../../../src/lockstep/tape/tape.ts"
 import { upTo } from "../../../src/model/up-to.ts"
 import type { EpisodeSize } from "../subject.ts"
 import { drawCreation, drawRequest } from "./draw-requests.ts"

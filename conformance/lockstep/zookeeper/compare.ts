@@ -1,7 +1,7 @@
 import { sameData } from "../../../src/engine/data.ts"
 import { initialState } from "../../../src/engine/index.ts"
+import { EnsembleInstance, modelFor, type Rules } from "./instance.ts"
 import type { EnsembleRound, EnsembleTape } from "./tape.ts"
-import { EnsembleTwin, modelFor, type Rules } from "./twin.ts"
 
 export interface EnsembleDifference {
   readonly round: number
@@ -24,8 +24,11 @@ export function compareEnsemble(tape: EnsembleTape, rules: Rules = {}): Ensemble
   const [sendsLog, sendsTree] = [modelFor(tape, rules), modelFor(tape, { logOnDisk: "tooLarge", ...rules })]
   let states = [initialState(sendsLog)]
   for (const [round, real] of tape.rounds.entries()) {
-    const tried = states.flatMap((state) => [new EnsembleTwin(sendsLog, state), new EnsembleTwin(sendsTree, state)])
-    const seen = tried.map((twin) => twin.play(real))
+    const tried = states.flatMap((state) => [
+      new EnsembleInstance(sendsLog, state),
+      new EnsembleInstance(sendsTree, state),
+    ])
+    const seen = tried.map((instance) => instance.play(real))
     states = distinct(tried.filter((_, at) => sameData(seen[at], real)).map(({ state }) => state))
     const [model = real] = seen
     if (states.length > 0) continue

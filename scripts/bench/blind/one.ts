@@ -1,8 +1,8 @@
 import { join } from "node:path"
 import { compileForRuns } from "../../../src/cli/process/compiler.ts"
-import { invariant } from "../../../src/errors.ts"
-import { readEntryOf } from "../../../src/spec/bugs.ts"
-import { packageRoot } from "../../../src/spec/package-root.ts"
+import { readEntryOf } from "../../../src/formats/spec/bugs.ts"
+import { invariant } from "../../../src/support/errors.ts"
+import { packageRoot } from "../../../src/support/package-root.ts"
 import { type Examined, examineBug, examineChoice } from "./examine.ts"
 
 /**

@@ -1,6 +1,6 @@
 import { parseArgs } from "node:util"
 import { systems } from "../../../properties/systems.ts"
-import { ruleChoices } from "../../../src/spec/choices.ts"
+import { ruleChoices } from "../../../src/formats/spec/choices.ts"
 import { isForTuning } from "../halves.ts"
 import { machine, report } from "../report.ts"
 import { generalScenarios } from "./examine.ts"

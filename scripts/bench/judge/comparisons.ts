@@ -1,7 +1,7 @@
 import { closeSync, mkdtempSync, openSync, readdirSync, writeSync } from "node:fs"
 import { join } from "node:path"
 import { upTo } from "../../../src/model/up-to.ts"
-import { grouped } from "../../../src/trace/text.ts"
+import { grouped } from "../../../src/support/text.ts"
 import { type KafkaLoad, kafkaLines, lateRecord } from "./kafka-lines.ts"
 import { registerLines } from "./register-lines.ts"
 import { lockRecipe, nodeData, zooKeeperLines } from "./zookeeper-lines.ts"

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
-import { packageRoot } from "../../../src/spec/package-root.ts"
+import { packageRoot } from "../../../src/support/package-root.ts"
 import { type Mutant, mutantsIn } from "./mutate.ts"
 
 export const modelFolder = join(packageRoot, "src/model")

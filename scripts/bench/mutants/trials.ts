@@ -1,26 +1,26 @@
 import { readdirSync } from "node:fs"
 import { join } from "node:path"
 import { systems } from "../../../properties/systems.ts"
+import { movedTo } from "../../../src/commands/check/mixed/blame.ts"
+import { jobListOf } from "../../../src/commands/check/mixed/job-list.ts"
+import { planOf } from "../../../src/commands/check/mixed/search.ts"
+import { newSubjects } from "../../../src/commands/check/mixed/subjects.ts"
+import { newWorker } from "../../../src/commands/check/mixed/work.ts"
 import { retrace, sample } from "../../../src/engine/index.ts"
-import { movedTo } from "../../../src/search/blame.ts"
-import { jobListOf } from "../../../src/search/job-list.ts"
-import { planOf } from "../../../src/search/search.ts"
-import { newSubjects } from "../../../src/search/subjects.ts"
-import { newWorker } from "../../../src/search/work.ts"
-import { readOpenBugs } from "../../../src/spec/bugs.ts"
-import { partAt } from "../../../src/spec/check.ts"
-import { ruleChoicesIn } from "../../../src/spec/choices.ts"
-import { scenarioFile } from "../../../src/spec/find-scenario.ts"
-import { correctionOf } from "../../../src/spec/known-defects.ts"
-import { override, overridesOf } from "../../../src/spec/overrides.ts"
-import { packageRoot } from "../../../src/spec/package-root.ts"
-import { readScenario } from "../../../src/spec/scenario.ts"
-import { propertiesByName } from "../../../src/spec/system.ts"
-import { readTrace, type Trace } from "../../../src/trace/read.ts"
+import { readOpenBugs } from "../../../src/formats/spec/bugs.ts"
+import { ruleChoicesIn } from "../../../src/formats/spec/choices.ts"
+import { scenarioFile } from "../../../src/formats/spec/find-scenario.ts"
+import { correctionOf } from "../../../src/formats/spec/known-defects.ts"
+import { override, overridesOf } from "../../../src/formats/spec/overrides.ts"
+import { readScenario } from "../../../src/formats/spec/scenario.ts"
+import { propertiesByName } from "../../../src/formats/spec/system.ts"
+import { readTrace, type Trace } from "../../../src/formats/trace/read.ts"
+import { packageRoot } from "../../../src/support/package-root.ts"
+import { partAt } from "../../../src/support/validate.ts"
 
-/** What one trial has shown. */
+/** What one driver has shown. */
 export interface Tried {
-  /** The same for trials that visited the same states. */
+  /** The same for drivers that visited the same states. */
   readonly digest: string
   /** The known defects that it met. */
   readonly met: readonly string[]
@@ -28,7 +28,7 @@ export interface Tried {
   readonly broken?: { readonly property: string; isBrokenAgain(): boolean } | undefined
 }
 
-/** A search as a list of trials. Each builds its own models, so it depends on others only through the defects that they met. */
+/** A search as a list of drivers. Each builds its own models, so it depends on others only through the defects that they met. */
 export interface Trials {
   readonly length: number
   correctedIn(number: number, metIn: ReadonlyMap<string, number>): readonly string[]
@@ -66,7 +66,7 @@ export function trialsOfCheck(name: string, seed: number): Trials {
   return { length, correctedIn, run }
 }
 
-/** Each stored trace has a scenario that was tuned for one rule. A trial follows the trace with the right rules, and makes some runs. */
+/** Each stored trace has a scenario that was tuned for one rule. A driver follows the trace with the right rules, and makes some runs. */
 export function trialsOfTraces(): Trials {
   const folder = join(packageRoot, "traces")
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" })

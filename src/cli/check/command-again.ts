@@ -1,5 +1,5 @@
+import type { Checked } from "../../commands/check/outcome.ts"
 import { commandLine } from "../print/command-line.ts"
-import type { Checked } from "./run.ts"
 import type { CheckRequest } from "./run-options.ts"
 
 /** What of a request is repeated in the commands that make the check again, or continue it. */

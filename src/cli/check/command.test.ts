@@ -3,7 +3,7 @@ import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { isThorough } from "../../../test/thorough.ts"
 import { fileIn, quorate, toyDemonstration, toyRoot } from "../../../test/toy-io.ts"
-import { packageRoot } from "../../spec/package-root.ts"
+import { packageRoot } from "../../support/package-root.ts"
 
 test("a trace that cannot be saved does not cost the result", () => {
   const root = toyRoot()

@@ -1,24 +1,26 @@
 import { existsSync } from "node:fs"
 import { join } from "node:path"
-import { type Explanation, explanationsOf } from "../../corpus/explain-violation.ts"
-import { QuorateError } from "../../errors.ts"
-import { readBugs } from "../../spec/bugs.ts"
-import { readText } from "../../spec/file.ts"
-import { findScenario } from "../../spec/find-scenario.ts"
-import { readScenario } from "../../spec/scenario.ts"
+import { type Explanation, explanationsOf } from "../../commands/bugs/explain-violation.ts"
+import { settingsFor } from "../../commands/check/options.ts"
+import { type Checked, violationsOf } from "../../commands/check/outcome.ts"
+import { type ShardOrigin, shardJson } from "../../commands/check/shard-json.ts"
+import { readBugs } from "../../formats/spec/bugs.ts"
+import { findScenario } from "../../formats/spec/find-scenario.ts"
+import { readScenario } from "../../formats/spec/scenario.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { readText } from "../../support/file.ts"
+import { version } from "../../support/version.ts"
 import type { Context } from "../context.ts"
 import { exitCodes, exitInterrupted, worst } from "../exit.ts"
 import { refuseTrace } from "../input/wrong-file.ts"
 import { writePages } from "../print/page-file.ts"
 import { type DrawnTrace, printTraces, tracePage } from "../print/picture-options.ts"
-import { version } from "../version.ts"
 import { checkHelp } from "./help.ts"
-import { checkJson, violationsOf } from "./json.ts"
+import { checkJson } from "./json.ts"
 import { checkLines, lengthText } from "./lines.ts"
-import { type Checked, run } from "./run.ts"
-import { type CheckRequest, checkRequest, settingsFor } from "./run-options.ts"
+import { checkWithProgress } from "./progress.ts"
+import { type CheckRequest, checkRequest } from "./run-options.ts"
 import { saveTraces } from "./save-traces.ts"
-import { type ShardOrigin, shardJson } from "./shard-json.ts"
 
 /** `quorate check [SCENARIO…]`: looks for a way to break a promise of each scenario. */
 export function check(args: readonly string[], context: Context): number {
@@ -26,14 +28,15 @@ export function check(args: readonly string[], context: Context): number {
   if (request === "help") return context.help(checkHelp)
   const { io, root } = context
   const scenarios = request.scenarios.map((given) => readOne(given, request, context))
-  const settings = scenarios.map((scenario) => settingsFor(scenario, request))
+  // A wrong option is refused before the first check begins.
+  for (const scenario of scenarios) settingsFor(scenario, request)
   const single = (["checkpoint", "shard"] as const).find((option) => request[option] !== undefined)
   if (single !== undefined && scenarios.length > 1)
     throw new QuorateError(
       "USAGE",
       `--${single}: expected one scenario, found ${scenarios.length}; each needs its own file`,
     )
-  const checks = scenarios.map((scenario, index) => () => run(io, scenario, settings[index] ?? {}, request))
+  const checks = scenarios.map((scenario) => () => checkWithProgress(io, scenario, request))
   const [scenario] = scenarios
   if (request.shard === undefined || scenario === undefined) return reportChecks(checks, request, context)
   const text = readText(findScenario(request.scenarios[0] ?? "", root).path)

@@ -1,5 +1,5 @@
 import type { Coverage, ExhaustiveReport, Report } from "../../engine/index.ts"
-import { counted, grouped, wrapped } from "../../trace/text.ts"
+import { counted, grouped, wrapped } from "../../support/text.ts"
 import type { Io } from "../io.ts"
 
 /** How many of the actions with a budget ran, and how many runs were followed until they came to rest. */

@@ -1,9 +1,9 @@
-import { budgetsIn } from "../../search/subjects.ts"
-import { counted, wrapped } from "../../trace/text.ts"
+import { budgetsIn } from "../../commands/check/mixed/subjects.ts"
+import type { Checked } from "../../commands/check/outcome.ts"
+import { counted, wrapped } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 import { commandLine } from "../print/command-line.ts"
 import { type Detail, minorLinesMax, nameLines } from "./name-lines.ts"
-import type { Checked } from "./run.ts"
 
 /** The known defects that a check has met, each with its trace, and the names of the others. `files` are the saved traces. */
 export function defectLines(

@@ -1,11 +1,11 @@
+import type { Checked } from "../../commands/check/outcome.ts"
+import { goalsOf, isFine, leftOut, promisesOf } from "../../commands/check/results.ts"
 import type { PropertyReport } from "../../engine/index.ts"
-import { counted, wrapped } from "../../trace/text.ts"
-import { whereText } from "../../trace/where.ts"
+import { whereText } from "../../formats/trace/where.ts"
+import { counted, wrapped } from "../../support/text.ts"
 import { type Io, type Paint, paintFor } from "../io.ts"
 import { fullCoverageLines } from "./coverage-lines.ts"
 import { noticeLines } from "./notice-lines.ts"
-import { goalsOf, isFine, leftOut, promisesOf } from "./results.ts"
-import type { Checked } from "./run.ts"
 import { sweepLines } from "./sweep-lines.ts"
 
 /** What `--verbose` prints: every promise and goal with its result, and all that was covered. */

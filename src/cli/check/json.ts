@@ -1,9 +1,10 @@
-import type { Explanation } from "../../corpus/explain-violation.ts"
-import type { BoundHit, Report, Violation } from "../../engine/index.ts"
+import type { Explanation } from "../../commands/bugs/explain-violation.ts"
+import type { Checked } from "../../commands/check/outcome.ts"
+import { violationsOf } from "../../commands/check/outcome.ts"
+import type { BoundHit, Violation } from "../../engine/index.ts"
 import { wholeNameOf } from "../../engine/named-properties.ts"
-import { idJson } from "../../spec/bugs.ts"
-import { profileIn } from "../../spec/configuration.ts"
-import type { Checked } from "./run.ts"
+import { idJson } from "../../formats/spec/bugs.ts"
+import { profileIn } from "../../formats/spec/configuration.ts"
 import type { SavedTraces } from "./save-traces.ts"
 
 /**
@@ -82,12 +83,6 @@ export function checkJson(
     violations: verdict === "reached" ? [] : found,
     ...(verdict === "reached" && { reached: found[0] }),
   }
-}
-
-/** The violations of a report. */
-export function violationsOf(report: Report): readonly Violation[] {
-  if (report.engine === "exhaustive") return report.violations
-  return report.violation === undefined ? [] : [report.violation]
 }
 
 /** The bounds that the engine reports, with the reason if the run was stopped from outside. */

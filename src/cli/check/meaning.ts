@@ -1,8 +1,8 @@
+import { budgetsIn } from "../../commands/check/mixed/subjects.ts"
+import type { Checked } from "../../commands/check/outcome.ts"
+import { isFine } from "../../commands/check/results.ts"
 import type { Report, Verdict } from "../../engine/index.ts"
-import { budgetsIn } from "../../search/subjects.ts"
-import { counted } from "../../trace/text.ts"
-import { isFine } from "./results.ts"
-import type { Checked } from "./run.ts"
+import { counted } from "../../support/text.ts"
 
 const meanings = {
   holds: "Holds: every reachable state was visited, and none breaks a promise.",

@@ -1,4 +1,4 @@
-import { wrapped } from "../../trace/text.ts"
+import { wrapped } from "../../support/text.ts"
 import type { Io } from "../io.ts"
 
 /** How much a report says of each thing: all (`--verbose`), a sentence for those that matter, or only names. */

@@ -1,8 +1,8 @@
+import type { Checked } from "../../commands/check/outcome.ts"
 import { isNotice } from "../../engine/index.ts"
-import { counted, wrapped } from "../../trace/text.ts"
+import { counted, wrapped } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 import { type Detail, minorLinesMax, nameLines } from "./name-lines.ts"
-import type { Checked } from "./run.ts"
 
 /** Losses that no promise forbids: a sentence for each that happened, and the names of those that were not seen. */
 export function noticeLines({ properties, report }: Checked, detail: Detail, io: Io): readonly string[] {

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { isThorough } from "../../../test/thorough.ts"
 import { fileIn, quorate, toyDemonstration, toyRoot } from "../../../test/toy-io.ts"
-import { packageRoot } from "../../spec/package-root.ts"
+import { packageRoot } from "../../support/package-root.ts"
 
 const folder = toyRoot()
 

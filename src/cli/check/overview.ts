@@ -1,12 +1,12 @@
+import type { Checked } from "../../commands/check/outcome.ts"
+import { goalsOf, isFine, leftOut, promisesOf } from "../../commands/check/results.ts"
 import type { PropertyReport } from "../../engine/index.ts"
-import { counted } from "../../trace/text.ts"
+import { counted } from "../../support/text.ts"
 import type { Io } from "../io.ts"
 import { coveredLines } from "./coverage-lines.ts"
 import { propertyLines } from "./details.ts"
 import { type Detail, minorLinesMax, nameLines } from "./name-lines.ts"
 import { noticeLines } from "./notice-lines.ts"
-import { goalsOf, isFine, leftOut, promisesOf } from "./results.ts"
-import type { Checked } from "./run.ts"
 import { sweepLines } from "./sweep-lines.ts"
 
 /** The middle of a report without a violation. With its head and its end, it fits on one screen. */

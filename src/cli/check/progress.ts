@@ -1,11 +1,18 @@
+import { check, type Merged } from "../../commands/check/check.ts"
+import { type CheckOptions, settingsFor } from "../../commands/check/options.ts"
+import type { Checked } from "../../commands/check/outcome.ts"
 import type { Progress } from "../../engine/index.ts"
-import { counted, grouped } from "../../trace/text.ts"
+import type { Scenario } from "../../formats/spec/scenario.ts"
+import { counted, grouped } from "../../support/text.ts"
 import type { Io } from "../io.ts"
 import { progressLine } from "../print/progress.ts"
 
-/** Shows the progress of a check. */
-export const progressTo = (io: Io, engine: "random" | "exhaustive", start: number) =>
-  progressLine(io, start, (progress: Progress, seconds) => sentence(progress, engine, seconds))
+/** Checks a scenario, and shows the progress. */
+export function checkWithProgress(io: Io, scenario: Scenario, options: CheckOptions, merged?: Merged): Checked {
+  const { engine = "random" } = merged?.settings ?? settingsFor(scenario, options)
+  const line = progressLine(io, io.now(), (progress: Progress, seconds) => sentence(progress, engine, seconds))
+  return check(scenario, options, io, line, merged)
+}
 
 function sentence(progress: Progress, engine: "random" | "exhaustive", seconds: number): string {
   const { runs, steps, distinct, generated, depth, frontier, fairStates } = progress

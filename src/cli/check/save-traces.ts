@@ -1,12 +1,12 @@
 import { join } from "node:path"
-import { QuorateError } from "../../errors.ts"
-import type { TraceData } from "../../trace/trace.ts"
-import { traceOf } from "../../trace/violation.ts"
-import { saveTrace } from "../../trace/write.ts"
+import type { Checked } from "../../commands/check/outcome.ts"
+import { violationsOf } from "../../commands/check/outcome.ts"
+import type { TraceData } from "../../formats/trace/trace.ts"
+import { traceOf } from "../../formats/trace/violation.ts"
+import { saveTrace } from "../../formats/trace/write.ts"
+import { QuorateError } from "../../support/errors.ts"
 import type { Io } from "../io.ts"
 import { commandLine } from "../print/command-line.ts"
-import { violationsOf } from "./json.ts"
-import type { Checked } from "./run.ts"
 import type { CheckRequest } from "./run-options.ts"
 
 /** The files of the violations and of the known defects, in their order. */

@@ -1,7 +1,7 @@
-import { wrapped } from "../../trace/text.ts"
+import type { Checked } from "../../commands/check/outcome.ts"
+import type { SavedIn } from "../../commands/check/saving.ts"
+import { wrapped } from "../../support/text.ts"
 import type { Io } from "../io.ts"
-import type { Checked } from "./run.ts"
-import type { SavedIn } from "./saving.ts"
 
 /** Whether a check ended by a limit, and can continue from a file. */
 export const canContinue = (checked: Checked): checked is Checked & { readonly checkpoint: SavedIn } =>

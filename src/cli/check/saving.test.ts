@@ -4,7 +4,7 @@ import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { fileIn, quorate, toyRoot } from "../../../test/toy-io.ts"
 import type { Checkpoint } from "../../engine/index.ts"
-import { QuorateError } from "../../errors.ts"
+import { QuorateError } from "../../support/errors.ts"
 import type { Io } from "../io.ts"
 import { checkpointFile } from "../process/checkpoint-file.ts"
 

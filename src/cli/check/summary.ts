@@ -1,9 +1,9 @@
+import type { Checked } from "../../commands/check/outcome.ts"
+import { isFine, promisesOf } from "../../commands/check/results.ts"
 import type { BoundHit } from "../../engine/index.ts"
-import { profileIn } from "../../spec/configuration.ts"
-import { counted, grouped, wrapped } from "../../trace/text.ts"
+import { profileIn } from "../../formats/spec/configuration.ts"
+import { counted, grouped, wrapped } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
-import { isFine, promisesOf } from "./results.ts"
-import type { Checked } from "./run.ts"
 
 /** The verdict, and of what. */
 export function headLines({ scenario, verdict, searched, changed = [], met = [] }: Checked, io: Io): readonly string[] {

@@ -1,6 +1,6 @@
-import type { SearchReport } from "../../search/report.ts"
-import type { SweepReport } from "../../search/sweep.ts"
-import { counted, grouped, listed, wrapped } from "../../trace/text.ts"
+import type { SearchReport } from "../../commands/check/mixed/report.ts"
+import type { SweepReport } from "../../commands/check/mixed/sweep.ts"
+import { counted, grouped, listed, wrapped } from "../../support/text.ts"
 import type { Io } from "../io.ts"
 
 /** Up to so many kinds are named in a short report. */

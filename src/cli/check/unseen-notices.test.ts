@@ -2,7 +2,7 @@ import { join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { quorate, toyDemonstration } from "../../../test/toy-io.ts"
-import { packageRoot } from "../../spec/package-root.ts"
+import { packageRoot } from "../../support/package-root.ts"
 
 const check = (...options: readonly string[]) => {
   const words = ["check", join(packageRoot, "spec/reports/acks-1.yaml"), "--engine", "exhaustive", ...options]

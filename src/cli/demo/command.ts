@@ -1,14 +1,15 @@
 import { relative } from "node:path"
+import type { Checked } from "../../commands/check/outcome.ts"
 import type { Violation } from "../../engine/index.ts"
-import { QuorateError } from "../../errors.ts"
-import { scenarioFile } from "../../spec/find-scenario.ts"
-import { columns } from "../../trace/columns.ts"
-import { judgeTrace } from "../../trace/judge.ts"
-import { counted, wrapped } from "../../trace/text.ts"
-import { traceOf } from "../../trace/violation.ts"
+import { scenarioFile } from "../../formats/spec/find-scenario.ts"
+import { judgeTrace } from "../../formats/trace/judge.ts"
+import { traceOf } from "../../formats/trace/violation.ts"
+import { columns } from "../../support/columns.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { counted, wrapped } from "../../support/text.ts"
 import { readOne } from "../check/command.ts"
-import { type Checked, run } from "../check/run.ts"
-import { checkRequest, settingsFor } from "../check/run-options.ts"
+import { checkWithProgress } from "../check/progress.ts"
+import { checkRequest } from "../check/run-options.ts"
 import type { Context, Demonstration } from "../context.ts"
 import { exitCodes, exitInterrupted } from "../exit.ts"
 import { parse } from "../input/arguments.ts"
@@ -85,7 +86,7 @@ function checked(words: readonly string[], context: Context): Checked {
   const request = checkRequest(words)
   if (request === "help") throw new QuorateError("USAGE", "demo: expected a scenario, found a call for help")
   const scenario = readOne(request.scenarios[0] ?? "", request, context)
-  return run(context.io, scenario, settingsFor(scenario, request), request)
+  return checkWithProgress(context.io, scenario, request)
 }
 
 /** How much was searched, and the story of what was found. */

@@ -1,8 +1,8 @@
-import { rollingRestart, someFail } from "../../survive/failures.ts"
-import { kindsOf } from "../../survive/kinds.ts"
-import { rowOf } from "../../survive/rows.ts"
-import { understand } from "../../survive/understand/understand.ts"
-import { wrapped } from "../../trace/text.ts"
+import { rollingRestart, someFail } from "../../commands/survive/failures.ts"
+import { kindsOf } from "../../commands/survive/kinds.ts"
+import { rowOf } from "../../commands/survive/rows.ts"
+import { understand } from "../../commands/survive/understand/understand.ts"
+import { wrapped } from "../../support/text.ts"
 import type { Io } from "../io.ts"
 import { failureTable } from "../survive/table.ts"
 

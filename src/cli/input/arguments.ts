@@ -1,7 +1,7 @@
 import { type ParseArgsConfig, parseArgs } from "node:util"
 import { seedRange } from "../../engine/check-options.ts"
-import { QuorateError } from "../../errors.ts"
-import { suggestion } from "../../spec/nearest.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { suggestion } from "../../support/nearest.ts"
 
 export type Options = NonNullable<ParseArgsConfig["options"]>
 

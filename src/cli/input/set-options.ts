@@ -1,5 +1,5 @@
-import { QuorateError } from "../../errors.ts"
-import { type Override, parseOverride } from "../../spec/overrides.ts"
+import { type Override, parseOverride } from "../../formats/spec/overrides.ts"
+import { QuorateError } from "../../support/errors.ts"
 
 /** The values of `--set`. Without an equals sign, the words after it are probably the value, and the message says so. */
 export function setOptions(texts: readonly string[] = [], args: readonly string[] = []): readonly Override[] {

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs"
-import { QuorateError } from "../../errors.ts"
-import { readDocument } from "../../spec/document.ts"
-import { findScenario } from "../../spec/find-scenario.ts"
+import { findScenario } from "../../formats/spec/find-scenario.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { readDocument } from "../../support/yaml/document.ts"
 import { commandLine } from "../print/command-line.ts"
 
 /** Whether a file has the keys that only a trace has; a file that cannot be read is none, and says so when it is read. */

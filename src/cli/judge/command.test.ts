@@ -1,7 +1,7 @@
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { fileIn, quorate, toyRoot } from "../../../test/toy-io.ts"
-import { packageRoot } from "../../spec/package-root.ts"
+import { packageRoot } from "../../support/package-root.ts"
 
 const root = toyRoot()
 const judge = (...argv: readonly string[]) => quorate(root, ["judge", ...argv])

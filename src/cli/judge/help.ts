@@ -1,4 +1,4 @@
-import { beside, widest } from "../../trace/columns.ts"
+import { beside, widest } from "../../support/columns.ts"
 import { type Setting, settings } from "./settings.ts"
 
 function usageOf({ option, shape }: Setting): string {

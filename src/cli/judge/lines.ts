@@ -1,7 +1,7 @@
-import type { HistoryReport, HistoryViolation, ToldOperation } from "../../judge/report.ts"
-import { short } from "../../judge/shortened.ts"
-import { printable } from "../../trace/printable.ts"
-import { counted, wrapped } from "../../trace/text.ts"
+import type { HistoryReport, HistoryViolation, ToldOperation } from "../../oracle/history/report.ts"
+import { short } from "../../oracle/history/shortened.ts"
+import { printable } from "../../support/printable.ts"
+import { counted, wrapped } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 import {
   impossibleText,

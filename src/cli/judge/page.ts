@@ -1,4 +1,4 @@
-import { timelineOf } from "../../judge/judge-history.ts"
+import { timelineOf } from "../../oracle/history/judge-history.ts"
 import type { HistoryPage } from "../../page/page-data.ts"
 import { impossibleText, type Judged, marks, meanings, notJudged, otherViolations, placeOf } from "./sentences.ts"
 import type { Stopping } from "./stopping.ts"

@@ -4,7 +4,7 @@ import { expect, test } from "vitest"
 import { bundledCommand } from "../../../scripts/bundled-command.ts"
 import { inShell } from "../../../test/processes.ts"
 import { fileIn, toyRoot } from "../../../test/toy-io.ts"
-import { packageRoot } from "../../spec/package-root.ts"
+import { packageRoot } from "../../support/package-root.ts"
 
 const judge = [process.execPath, bundledCommand(), "judge"]
 const lost = "examples/lost-record.ndjson"

@@ -1,6 +1,6 @@
-import type { History } from "../../judge/read/history.ts"
-import type { HistoryReport, HistoryViolation, ToldOperation } from "../../judge/report.ts"
-import { grouped } from "../../trace/text.ts"
+import type { History } from "../../oracle/history/read/history.ts"
+import type { HistoryReport, HistoryViolation, ToldOperation } from "../../oracle/history/report.ts"
+import { grouped } from "../../support/text.ts"
 
 /** A history with its verdict. */
 export interface Judged {

@@ -1,9 +1,9 @@
-import { QuorateError } from "../../errors.ts"
-import { settingsBySystem } from "../../judge/judge-history.ts"
-import { type History, headerOf } from "../../judge/read/history.ts"
-import { unlessStopped } from "../../judge/read/limits.ts"
-import type { Shape } from "../../spec/shape.ts"
-import { listed } from "../../trace/text.ts"
+import { settingsBySystem } from "../../oracle/history/judge-history.ts"
+import { type History, headerOf } from "../../oracle/history/read/history.ts"
+import { unlessStopped } from "../../oracle/history/read/limits.ts"
+import { QuorateError } from "../../support/errors.ts"
+import type { Shape } from "../../support/shape.ts"
+import { listed } from "../../support/text.ts"
 import { type Options, oneOf } from "../input/arguments.ts"
 
 /** A key of a system's `config`, as an option. */

@@ -1,7 +1,7 @@
-import { gapsOf } from "../../knockout/gaps.ts"
-import type { Knockout } from "../../knockout/knockout.ts"
-import { changeText } from "../../knockout/rule-change.ts"
-import type { RunSettings, Scenario } from "../../spec/scenario.ts"
+import { gapsOf } from "../../commands/knockout/gaps.ts"
+import type { Knockout } from "../../commands/knockout/knockout.ts"
+import { changeText } from "../../commands/knockout/rule-change.ts"
+import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
 
 /** What `knockout --json` prints. */
 export function knockoutJson(scenario: Scenario, settings: RunSettings, found: Knockout) {

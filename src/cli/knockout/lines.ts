@@ -1,10 +1,10 @@
-import { gapsOf } from "../../knockout/gaps.ts"
-import type { Knockout } from "../../knockout/knockout.ts"
-import type { BrokenPromise, KnockoutRow } from "../../knockout/row.ts"
-import { changeText } from "../../knockout/rule-change.ts"
-import type { RunSettings, Scenario } from "../../spec/scenario.ts"
-import { columns } from "../../trace/columns.ts"
-import { counted, wrapped } from "../../trace/text.ts"
+import { gapsOf } from "../../commands/knockout/gaps.ts"
+import type { Knockout } from "../../commands/knockout/knockout.ts"
+import type { BrokenPromise, KnockoutRow } from "../../commands/knockout/row.ts"
+import { changeText } from "../../commands/knockout/rule-change.ts"
+import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
+import { columns } from "../../support/columns.ts"
+import { counted, wrapped } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 
 /** The matrix, the meaning of its columns, which rule protects which promise, and the gaps. */

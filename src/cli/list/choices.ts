@@ -1,6 +1,6 @@
 import { dataText } from "../../engine/data.ts"
 import { type Action, applyStep, enabledSteps, initialState, type Model } from "../../engine/index.ts"
-import { isMap } from "../../trace/text.ts"
+import { isMap } from "../../support/text.ts"
 
 const stepsMost = 500
 

@@ -1,6 +1,6 @@
 import { stringify } from "yaml"
 import type { ActionKind } from "../../engine/index.ts"
-import { wrapped } from "../../trace/text.ts"
+import { wrapped } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 import type { Field } from "./choices.ts"
 import type { ListedAction, ListedBudget, ListedModel, ListedProperty } from "./model.ts"

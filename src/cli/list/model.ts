@@ -1,7 +1,7 @@
 import type { ActionKind, Property } from "../../engine/index.ts"
 import { isNotice } from "../../engine/property.ts"
-import { keysAt, shapeOf, shapesAt } from "../../spec/shape.ts"
-import type { System } from "../../spec/system.ts"
+import type { System } from "../../formats/spec/system.ts"
+import { keysAt, shapeOf, shapesAt } from "../../support/shape.ts"
 import { choicesOf, type Field, fieldsOf } from "./choices.ts"
 import { foundIn, type Variant, variantsOf } from "./variants.ts"
 

@@ -1,9 +1,9 @@
-import { groupedBy } from "../../collections.ts"
 import type { Model, Property } from "../../engine/index.ts"
-import { ruleChoices } from "../../spec/choices.ts"
-import { override, parseOverride } from "../../spec/overrides.ts"
-import { shapeOf, shapesAt } from "../../spec/shape.ts"
-import { propertiesByName, type System } from "../../spec/system.ts"
+import { ruleChoices } from "../../formats/spec/choices.ts"
+import { override, parseOverride } from "../../formats/spec/overrides.ts"
+import { propertiesByName, type System } from "../../formats/spec/system.ts"
+import { groupedBy } from "../../support/collections.ts"
+import { shapeOf, shapesAt } from "../../support/shape.ts"
 
 /**
  * Settings that give a model more actions, fields or promises than its defaults do. To try every value of every key would take

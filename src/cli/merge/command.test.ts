@@ -2,7 +2,7 @@ import { rmSync } from "node:fs"
 import { expect, test } from "vitest"
 import { fileIn, quorate, type Result, toyRoot } from "../../../test/toy-io.ts"
 import { jugs } from "../../../test/toy-systems.ts"
-import { digestOf } from "../check/shard-json.ts"
+import { digestOf } from "../../commands/check/shard-json.ts"
 import type { Io } from "../io.ts"
 
 const root = toyRoot()

@@ -1,14 +1,14 @@
-import { QuorateError } from "../../errors.ts"
-import { parseText } from "../../spec/document.ts"
-import { scenarioOf } from "../../spec/scenario.ts"
+import { modelDigest, type ShardJson } from "../../commands/check/shard-json.ts"
+import { scenarioOf } from "../../formats/spec/scenario.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { version } from "../../support/version.ts"
+import { parseText } from "../../support/yaml/document.ts"
 import { reportChecks } from "../check/command.ts"
-import { run } from "../check/run.ts"
+import { checkWithProgress } from "../check/progress.ts"
 import { type CheckRequest, checkRequest, mergeOptions } from "../check/run-options.ts"
-import { modelDigest, type ShardJson } from "../check/shard-json.ts"
 import type { Context } from "../context.ts"
 import { parse } from "../input/arguments.ts"
 import { setOptions } from "../input/set-options.ts"
-import { version } from "../version.ts"
 import { mergeHelp } from "./help.ts"
 import { readShard } from "./shard-file.ts"
 import { completeShards, type ShardFile } from "./shard-set.ts"
@@ -36,8 +36,8 @@ export function merge(args: readonly string[], context: Context): number {
       `${first.file}: its scenario gives another model here. Merge with the build of Quorate that ran the shards`,
     )
   const firstEarlyEnd = shards.find(({ isBroken, stopped }) => isBroken || stopped !== null)
-  const merged = { shards: readAgain(shards), isTimeOver: firstEarlyEnd?.isBroken === false }
-  return reportChecks([() => run(io, scenario, settings, request, merged)], request, context)
+  const merged = { settings, shards: readAgain(shards), isTimeOver: firstEarlyEnd?.isBroken === false }
+  return reportChecks([() => checkWithProgress(io, scenario, request, merged)], request, context)
 }
 
 function* readAgain(shards: readonly ShardFile[]): Iterable<ShardJson> {

@@ -1,7 +1,7 @@
-import { QuorateError } from "../../errors.ts"
-import { partAt } from "../../spec/check.ts"
-import { readText } from "../../spec/file.ts"
-import { digestOf, type ShardJson, shardSchema } from "../check/shard-json.ts"
+import { digestOf, type ShardJson, shardSchema } from "../../commands/check/shard-json.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { readText } from "../../support/file.ts"
+import { partAt } from "../../support/validate.ts"
 
 /** The hashes of a million states take 11 MB, and twice as much in UTF-16. */
 const bytesMax = 64 * 1024 ** 2

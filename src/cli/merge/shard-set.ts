@@ -1,6 +1,6 @@
-import { QuorateError } from "../../errors.ts"
-import { counted } from "../../trace/text.ts"
-import { digestOf, type ShardJson } from "../check/shard-json.ts"
+import { digestOf, type ShardJson } from "../../commands/check/shard-json.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { counted } from "../../support/text.ts"
 import { readShard } from "./shard-file.ts"
 
 /** A shard without its tally. The tallies of hundreds of shards would not fit into memory together. */

@@ -3,9 +3,9 @@ import { createHash } from "node:crypto"
 import { existsSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { createContext, runInContext } from "node:vm"
-import { QuorateError } from "../../errors.ts"
 import type { PageData } from "../../page/page-data.ts"
-import { packageRoot } from "../../spec/package-root.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { packageRoot } from "../../support/package-root.ts"
 
 /** What the page's code offers outside a browser. */
 interface PageCode {

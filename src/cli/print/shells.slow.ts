@@ -5,7 +5,7 @@ import { expect, test } from "vitest"
 import { bundledCommand } from "../../../scripts/bundled-command.ts"
 import { describeShells, exitCodeOf, inShell } from "../../../test/processes.ts"
 import { fileIn, type Result, toyRoot } from "../../../test/toy-io.ts"
-import { packageRoot } from "../../spec/package-root.ts"
+import { packageRoot } from "../../support/package-root.ts"
 
 const program = [process.execPath, bundledCommand()]
 

@@ -1,11 +1,11 @@
 import type { Model } from "../../engine/index.ts"
-import { inFull } from "../../trace/changes.ts"
-import { stepLines } from "../../trace/steps.ts"
-import { storyOf, type TraceParts } from "../../trace/story.ts"
-import { findingLines, storyLines } from "../../trace/story-lines.ts"
-import { counted, wrapped } from "../../trace/text.ts"
-import { withChanges } from "../../trace/violation.ts"
-import { whereText } from "../../trace/where.ts"
+import { inFull } from "../../formats/trace/changes.ts"
+import { stepLines } from "../../formats/trace/steps.ts"
+import { storyOf, type TraceParts } from "../../formats/trace/story.ts"
+import { findingLines, storyLines } from "../../formats/trace/story-lines.ts"
+import { withChanges } from "../../formats/trace/violation.ts"
+import { whereText } from "../../formats/trace/where.ts"
+import { counted, wrapped } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 
 /** How much of a trace is printed beside its story: every step by name, or with all that it changed. */

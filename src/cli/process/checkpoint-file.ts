@@ -1,7 +1,7 @@
 import { closeSync, existsSync, fsyncSync, openSync, readSync, realpathSync, rmSync, writeSync } from "node:fs"
 import type { Checkpoint } from "../../engine/index.ts"
-import { QuorateError } from "../../errors.ts"
-import { reason } from "../../spec/file.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { reason } from "../../support/file.ts"
 import { removeDrafts } from "./remove-drafts.ts"
 import { replaceFile } from "./replace-file.ts"
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { newReturnableWords } from "../../engine/search/parts/shared-words.ts"
+import { newReturnableWords } from "../../engine/exhaustive/parts/shared-words.ts"
 import { collectGarbage } from "./heap.ts"
 import { newMemoryWatch } from "./memory-watch.ts"
 

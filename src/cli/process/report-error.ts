@@ -1,4 +1,4 @@
-import { isOutOfMemory } from "../../errors.ts"
+import { isOutOfMemory } from "../../support/errors.ts"
 import { exitBug, exitCodes } from "../exit.ts"
 import { memoryRanOut } from "./machine-memory.ts"
 import type { Output } from "./output.ts"

@@ -1,11 +1,8 @@
 import type { MessagePort, Worker } from "node:worker_threads"
-import { fail } from "../../engine/search/parts/shared-meeting.ts"
+import type { PlanJob, RunsJob, RunsTask, SearchJob, SearchTask } from "../../commands/check/threads/jobs.ts"
+import { fail } from "../../engine/exhaustive/parts/shared-meeting.ts"
 import { helperHeapMegabytes } from "./machine-memory.ts"
-import type { PlanJob, RunsJob, RunsTask, SearchJob, SearchTask } from "./messages.ts"
 import { startThread } from "./thread.ts"
-
-/** Threads of a search at most. */
-export const workersMax = 64
 
 /** The other threads of a search or of random runs. They start early if the command line asks for them. */
 export interface SearchThreads {

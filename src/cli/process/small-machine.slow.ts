@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process"
 import { expect, test } from "vitest"
 import { bundledCommand } from "../../../scripts/bundled-command.ts"
 import { fileIn, toyRoot } from "../../../test/toy-io.ts"
-import { packageRoot } from "../../spec/package-root.ts"
+import { packageRoot } from "../../support/package-root.ts"
 
 const megabytes = 512
 

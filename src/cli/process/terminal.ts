@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs"
 import { join } from "node:path"
-import { packageRoot } from "../../spec/package-root.ts"
+import { packageRoot } from "../../support/package-root.ts"
 import type { WorkerInput } from "./messages.ts"
 
 /** What a command has to know about the terminal and the environment. */

@@ -1,6 +1,6 @@
 import { join } from "node:path"
 import { Worker, type WorkerOptions } from "node:worker_threads"
-import { packageRoot } from "../../spec/package-root.ts"
+import { packageRoot } from "../../support/package-root.ts"
 
 /**
  * Starts a module of `src/cli`, named without its suffix, in a thread. It must be an entry of `scripts/bundle.js`. The tests

@@ -1,6 +1,6 @@
 import { availableParallelism } from "node:os"
 import { parentPort, workerData } from "node:worker_threads"
-import { invariant } from "../../errors.ts"
+import { invariant } from "../../support/errors.ts"
 import type { Exit } from "../exit.ts"
 import type { Io } from "../io.ts"
 import { harmless } from "../io.ts"

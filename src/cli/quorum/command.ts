@@ -1,6 +1,6 @@
-import { QuorateError } from "../../errors.ts"
 import { majority, tolerated } from "../../model/quorum/index.ts"
-import { columns } from "../../trace/columns.ts"
+import { columns } from "../../support/columns.ts"
+import { QuorateError } from "../../support/errors.ts"
 import type { Context } from "../context.ts"
 import { parse } from "../input/arguments.ts"
 import { quorumHelp } from "./help.ts"

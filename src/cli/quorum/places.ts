@@ -1,6 +1,6 @@
-import { QuorateError } from "../../errors.ts"
 import { isHierarchicalQuorum, type WeighedVoter } from "../../model/quorum/index.ts"
-import { counted } from "../../trace/text.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { counted } from "../../support/text.ts"
 
 /** The most servers in several places: every set of them is tried. */
 const serversMax = 15

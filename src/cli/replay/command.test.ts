@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { fileIn, quorate, toyDemonstration, toyRoot } from "../../../test/toy-io.ts"
-import { packageRoot } from "../../spec/package-root.ts"
+import { packageRoot } from "../../support/package-root.ts"
 
 const root = toyRoot()
 const crash = (broker: unknown) => ({ action: "CrashBroker", choice: { broker } })

@@ -1,11 +1,11 @@
 import { sameData } from "../../engine/data.ts"
 import type { Refusal } from "../../engine/index.ts"
-import { partAt } from "../../spec/check.ts"
-import { ruleChoicesIn } from "../../spec/choices.ts"
-import { profilePath } from "../../spec/configuration.ts"
-import { dotted, type Path } from "../../spec/problem.ts"
-import { judgeTrace } from "../../trace/judge.ts"
-import type { Trace } from "../../trace/read.ts"
+import { ruleChoicesIn } from "../../formats/spec/choices.ts"
+import { profilePath } from "../../formats/spec/configuration.ts"
+import { judgeTrace } from "../../formats/trace/judge.ts"
+import type { Trace } from "../../formats/trace/read.ts"
+import { dotted, type Path } from "../../support/problem.ts"
+import { partAt } from "../../support/validate.ts"
 
 /**
  * Why the steps of a trace do not break its promise:

@@ -1,6 +1,7 @@
-import { unreachable } from "../../errors.ts"
-import type { Deviation } from "../../lockstep/stage/expectation.ts"
-import type { Played, Staged } from "../../lockstep/stage/perform.ts"
+import type { Seen } from "../../commands/lockstep/instance/difference.ts"
+import { seenText } from "../../commands/lockstep/instance/words.ts"
+import type { Deviation } from "../../commands/lockstep/stage/expectation.ts"
+import type { Played, Staged } from "../../commands/lockstep/stage/perform.ts"
 import {
   type Cue,
   isObstacle,
@@ -8,13 +9,12 @@ import {
   type Plan,
   type StagedRound,
   stillOpen,
-} from "../../lockstep/stage/plan.ts"
-import type { ClusterShape, PartitionView, Request, ServerEvent } from "../../lockstep/tape/tape.ts"
-import type { Seen } from "../../lockstep/twin/difference.ts"
-import { seenText } from "../../lockstep/twin/words.ts"
+} from "../../commands/lockstep/stage/plan.ts"
+import type { ClusterShape, PartitionView, Request, ServerEvent } from "../../commands/lockstep/tape/tape.ts"
+import type { Trace } from "../../formats/trace/read.ts"
 import { partitionName } from "../../model/broker/index.ts"
-import type { Trace } from "../../trace/read.ts"
-import { counted, listed, wrapped } from "../../trace/text.ts"
+import { unreachable } from "../../support/errors.ts"
+import { counted, listed, wrapped } from "../../support/text.ts"
 import { exitCodes } from "../exit.ts"
 import { type Io, paintFor } from "../io.ts"
 

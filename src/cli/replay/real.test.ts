@@ -2,7 +2,7 @@ import { expect, test, vi } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { traceFile, uncleanElection } from "../../../test/staged-traces.ts"
 import { quorateLive, type Result } from "../../../test/toy-io.ts"
-import { packageRoot } from "../../spec/package-root.ts"
+import { packageRoot } from "../../support/package-root.ts"
 
 const replay = (...words: readonly string[]): Promise<Result> =>
   quorateLive(packageRoot, ["replay", ...words], { width: 1_000 }, systems)

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { undisturbed } from "../../lockstep/real/errors.ts"
-import { type Played, perform, type Staged } from "../../lockstep/stage/perform.ts"
-import { type Cue, isObstacle, type Plan } from "../../lockstep/stage/plan.ts"
-import { planOrStandIn } from "../../lockstep/stage/stand-in.ts"
-import type { Round } from "../../lockstep/tape/tape.ts"
-import type { Trace } from "../../trace/read.ts"
-import { wrapped } from "../../trace/text.ts"
+import { undisturbed } from "../../commands/lockstep/real/errors.ts"
+import { type Played, perform, type Staged } from "../../commands/lockstep/stage/perform.ts"
+import { type Cue, isObstacle, type Plan } from "../../commands/lockstep/stage/plan.ts"
+import { planOrStandIn } from "../../commands/lockstep/stage/stand-in.ts"
+import type { Round } from "../../commands/lockstep/tape/tape.ts"
+import type { Trace } from "../../formats/trace/read.ts"
+import { wrapped } from "../../support/text.ts"
 import { exitInterrupted } from "../exit.ts"
 import { type Io, paintFor } from "../io.ts"
 import { answerLines, clusterText, cueText, realExitCodes, realJson, roundLines } from "./real-report.ts"
@@ -45,7 +45,7 @@ export async function replayReal(given: Trace, { release, isJson }: RealOptions,
 /** No server outlives the run. */
 async function onNewCluster(plan: Plan, room: number, say: Say, io: Io): Promise<Run> {
   say(["", `Starting ${clusterText(plan.cluster)} on this machine.`])
-  const { Player } = await import("../../lockstep/pauses/player.ts")
+  const { Player } = await import("../../commands/lockstep/pauses/player.ts")
   const player = await Player.start(plan, { room, say: io.err })
   const played: Played[] = []
   const play = (cue: Cue): Promise<Round> => {

@@ -1,5 +1,5 @@
-import { QuorateError } from "../../errors.ts"
-import { type LiveOptions, most } from "../../survive/options.ts"
+import { type LiveOptions, most } from "../../commands/survive/options.ts"
+import { QuorateError } from "../../support/errors.ts"
 import { duration, parse, wholeNumber } from "../input/arguments.ts"
 
 export const surviveArguments = (args: readonly string[]) =>

@@ -1,8 +1,8 @@
-import { groupedBy } from "../../collections.ts"
-import { list } from "../../spec/nearest.ts"
-import type { Harm, Risk, TopicAtRisk } from "../../survive/at-risk.ts"
-import { beside, widest } from "../../trace/columns.ts"
-import { counted, cut, grouped } from "../../trace/text.ts"
+import type { Harm, Risk, TopicAtRisk } from "../../commands/survive/at-risk.ts"
+import { groupedBy } from "../../support/collections.ts"
+import { beside, widest } from "../../support/columns.ts"
+import { list } from "../../support/nearest.ts"
+import { counted, cut, grouped } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 
 const harms: Readonly<Record<Harm, string>> = {

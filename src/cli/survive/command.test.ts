@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { described } from "../../../test/operator-files.ts"
 import { fileIn, quorate, toyRoot } from "../../../test/toy-io.ts"
-import type { Loss } from "../../survive/losses.ts"
+import type { Loss } from "../../commands/survive/losses.ts"
 
 const root = toyRoot()
 const survive = (...words: string[]) => quorate(root, ["survive", ...words])

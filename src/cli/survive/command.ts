@@ -1,5 +1,5 @@
-import { type Answer, answersTo, reportOf, withPrintableErrors } from "../../survive/survive.ts"
-import { liveAnswersTo } from "../../survive/survive-live.ts"
+import { type Answer, answersTo, reportOf, withPrintableErrors } from "../../commands/survive/survive.ts"
+import { liveAnswersTo } from "../../commands/survive/survive-live.ts"
 import type { Context } from "../context.ts"
 import { type Exit, exitCodes } from "../exit.ts"
 import type { Io } from "../io.ts"

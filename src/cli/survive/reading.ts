@@ -1,8 +1,8 @@
-import { groupedBy } from "../../collections.ts"
-import type { Taken } from "../../survive/understand/findings.ts"
-import type { Reading } from "../../survive/understand/understand.ts"
-import { beside } from "../../trace/columns.ts"
-import { counted } from "../../trace/text.ts"
+import type { Taken } from "../../commands/survive/understand/findings.ts"
+import type { Reading } from "../../commands/survive/understand/understand.ts"
+import { groupedBy } from "../../support/collections.ts"
+import { beside } from "../../support/columns.ts"
+import { counted } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 import { some } from "./text.ts"
 

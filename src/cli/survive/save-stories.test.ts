@@ -4,7 +4,7 @@ import { systems } from "../../../properties/systems.ts"
 import { planned } from "../../../test/staged-traces.ts"
 import { survive } from "../../../test/survive-command.ts"
 import { toyRoot } from "../../../test/toy-io.ts"
-import { readTrace } from "../../trace/read.ts"
+import { readTrace } from "../../formats/trace/read.ts"
 
 test("the story of a requirement becomes a trace that can be staged", () => {
   const folder = join(toyRoot(), "stories")

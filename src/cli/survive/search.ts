@@ -1,4 +1,4 @@
-import { type Cluster, modelledMost } from "../../survive/cluster.ts"
+import { type Cluster, modelledMost } from "../../commands/survive/cluster.ts"
 import { commandLine } from "../print/command-line.ts"
 
 /** The command that searches for events that overlap, in the same cluster. */

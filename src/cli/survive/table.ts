@@ -1,5 +1,5 @@
-import type { Row } from "../../survive/rows.ts"
-import { columns, widest } from "../../trace/columns.ts"
+import type { Row } from "../../commands/survive/rows.ts"
+import { columns, widest } from "../../support/columns.ts"
 import { type Io, paintFor } from "../io.ts"
 
 export const heads = [

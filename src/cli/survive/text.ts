@@ -1,9 +1,9 @@
-import { list } from "../../spec/nearest.ts"
-import type { Cluster, TopicSettings } from "../../survive/cluster.ts"
-import { brokersOf, canExist, type Layout, nameOf, racksOf, type Topic } from "../../survive/layout.ts"
-import type { OtherTopics } from "../../survive/survival.ts"
-import type { Answer } from "../../survive/survive.ts"
-import { counted, cut, grouped } from "../../trace/text.ts"
+import type { Cluster, TopicSettings } from "../../commands/survive/cluster.ts"
+import { brokersOf, canExist, type Layout, nameOf, racksOf, type Topic } from "../../commands/survive/layout.ts"
+import type { OtherTopics } from "../../commands/survive/survival.ts"
+import type { Answer } from "../../commands/survive/survive.ts"
+import { list } from "../../support/nearest.ts"
+import { counted, cut, grouped } from "../../support/text.ts"
 
 /** A few names out of many. No topic has a longer name than 249 characters. */
 export const some = (names: readonly string[], limit = 3): string =>

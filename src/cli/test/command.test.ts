@@ -3,8 +3,8 @@ import { join } from "node:path"
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
 import { type FakeZooKeeper, startFakeZooKeeper } from "../../../test/fake-zookeeper/index.ts"
 import { fileIn, quorate, quorateLive, toyRoot } from "../../../test/toy-io.ts"
-import { liveSystems, rulesOf } from "../../live/catalog.ts"
-import { packageRoot } from "../../spec/package-root.ts"
+import { liveSystems, rulesOf } from "../../commands/test/catalog.ts"
+import { packageRoot } from "../../support/package-root.ts"
 import type { Io } from "../io.ts"
 
 const root = toyRoot()

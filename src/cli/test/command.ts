@@ -1,5 +1,5 @@
-import { QuorateError } from "../../errors.ts"
-import { printable } from "../../trace/printable.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { printable } from "../../support/printable.ts"
 import type { Context } from "../context.ts"
 import type { Exit } from "../exit.ts"
 import type { Io } from "../io.ts"

@@ -1,7 +1,7 @@
-import type { Divergence, FeatureResult, RuleResult, TestReport } from "../../live/report.ts"
-import { divergenceLines } from "../../live/words/divergence-lines.ts"
-import { plainLook } from "../../live/words/look.ts"
-import { failsTest, findingText, remarks, shownFeatures, type Tested } from "../../live/words/sentences.ts"
+import type { Divergence, FeatureResult, RuleResult, TestReport } from "../../commands/test/report.ts"
+import { divergenceLines } from "../../commands/test/words/divergence-lines.ts"
+import { plainLook } from "../../commands/test/words/look.ts"
+import { failsTest, findingText, remarks, shownFeatures, type Tested } from "../../commands/test/words/sentences.ts"
 
 interface Case {
   readonly name: string

@@ -1,5 +1,5 @@
-import type { TestReport } from "../../live/report.ts"
-import { wrapped } from "../../trace/text.ts"
+import type { TestReport } from "../../commands/test/report.ts"
+import { wrapped } from "../../support/text.ts"
 import type { Io } from "../io.ts"
 import { commandLine } from "../print/command-line.ts"
 import type { Values } from "./arguments.ts"

@@ -1,4 +1,4 @@
-import { markOf } from "../../live/words/divergence-lines.ts"
+import { markOf } from "../../commands/test/words/divergence-lines.ts"
 import {
   effortText,
   failsTest,
@@ -10,10 +10,10 @@ import {
   type Tested,
   titles,
   verdictMarks,
-} from "../../live/words/sentences.ts"
-import { featureHeads, featureRows, ruleMark } from "../../live/words/table.ts"
+} from "../../commands/test/words/sentences.ts"
+import { featureHeads, featureRows, ruleMark } from "../../commands/test/words/table.ts"
 import type { TestPage } from "../../page/test-page-data.ts"
-import { grouped } from "../../trace/text.ts"
+import { grouped } from "../../support/text.ts"
 
 /** The page of a test of a live server. */
 export function testPage(tested: Tested): TestPage {

@@ -1,5 +1,5 @@
-import type { Progress } from "../../live/options.ts"
-import { counted } from "../../trace/text.ts"
+import type { Progress } from "../../commands/test/options.ts"
+import { counted } from "../../support/text.ts"
 
 const phases = { runs: "", together: "; now several clients at once", cleanup: "; cleaning up" } as const
 

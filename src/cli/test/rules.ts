@@ -1,7 +1,7 @@
-import { type ListedRule, liveSystems, rulesOf } from "../../live/catalog.ts"
-import { parseUrl } from "../../live/url.ts"
-import { kindText, titles } from "../../live/words/sentences.ts"
-import { counted, wrapped } from "../../trace/text.ts"
+import { type ListedRule, liveSystems, rulesOf } from "../../commands/test/catalog.ts"
+import { kindText, titles } from "../../commands/test/words/sentences.ts"
+import { counted, wrapped } from "../../support/text.ts"
+import { parseUrl } from "../../wire/url.ts"
 import { type Io, paintFor } from "../io.ts"
 import { featuresIn, type Values } from "./arguments.ts"
 

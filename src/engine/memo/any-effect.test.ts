@@ -2,7 +2,7 @@ import fc from "fast-check"
 import { expect, test } from "vitest"
 import { effects, modelOf } from "../../../test/generated/any-effect.ts"
 import { runs } from "../../../test/thorough.ts"
-import { exhaustive } from "../search/exhaustive.ts"
+import { exhaustive } from "../exhaustive/exhaustive.ts"
 
 test("any effect changes a row and a plain state in the same way", () => {
   const check = fc.property(effects, (all) => {

@@ -1,4 +1,4 @@
-import { invariant } from "../../errors.ts"
+import { invariant } from "../../support/errors.ts"
 import { notARecord } from "../check-model.ts"
 import { componentsOf, type Model } from "../model.ts"
 import { type Hash, hashAt, newComponentHasher } from "./hash.ts"

@@ -1,4 +1,4 @@
-import { QuorateError } from "../../errors.ts"
+import { QuorateError } from "../../support/errors.ts"
 import { newBundledLookup } from "./bundled-lookup.ts"
 import type { Catalogue } from "./catalogue.ts"
 import { KeptAnswers, type Premises } from "./kept-answers.ts"

@@ -1,4 +1,4 @@
-import { QuorateError } from "../../errors.ts"
+import { QuorateError } from "../../support/errors.ts"
 import type { Place } from "./place.ts"
 
 /** Records which components of a row are read, in the order in which they are first read. */

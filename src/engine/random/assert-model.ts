@@ -1,5 +1,5 @@
 import fc from "fast-check"
-import { QuorateError } from "../../errors.ts"
+import { QuorateError } from "../../support/errors.ts"
 import { checkOptions } from "../check-options.ts"
 import type { Model, Step } from "../model.ts"
 import type { Property } from "../property.ts"

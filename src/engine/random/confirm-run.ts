@@ -1,4 +1,4 @@
-import { QuorateError } from "../../errors.ts"
+import { QuorateError } from "../../support/errors.ts"
 import { type Broken, type Judge, judgeOf } from "../judge.ts"
 import type { Model, Step } from "../model.ts"
 import type { Property } from "../property.ts"

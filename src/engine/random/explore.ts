@@ -1,4 +1,4 @@
-import { QuorateError } from "../../errors.ts"
+import { QuorateError } from "../../support/errors.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
 import type { RandomReport, RunTally, Violation } from "../report.ts"

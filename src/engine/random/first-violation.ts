@@ -1,5 +1,5 @@
 import type fc from "fast-check"
-import { QuorateError } from "../../errors.ts"
+import { QuorateError } from "../../support/errors.ts"
 import type { RunRange, Violation } from "../report.ts"
 import type { Run, RunObserver } from "./draw-run.ts"
 import { noObserver, type RunCounter } from "./run-counter.ts"

@@ -1,4 +1,4 @@
-import { QuorateError } from "../../errors.ts"
+import { QuorateError } from "../../support/errors.ts"
 import { firstUnsafe } from "../first-unsafe.ts"
 import { type Ending, type Healed, heal } from "../healing.ts"
 import { type Broken, judgeEndings } from "../judge.ts"

@@ -1,4 +1,4 @@
-import { isOutOfMemory } from "../../errors.ts"
+import { isOutOfMemory } from "../../support/errors.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
 import type { RunRange, RunTally } from "../report.ts"

@@ -1,4 +1,4 @@
-import { QuorateError } from "../../errors.ts"
+import { QuorateError } from "../../support/errors.ts"
 import type { RunRange, RunTally } from "../report.ts"
 
 /**

@@ -1,8 +1,8 @@
+import { exhaustive } from "../exhaustive/exhaustive.ts"
 import { type Healed, heal } from "../healing.ts"
 import { type Broken, type Judge, judgeEndings, judgeOf } from "../judge.ts"
 import type { EnabledStep, Model } from "../model.ts"
 import type { Property } from "../property.ts"
-import { exhaustive } from "../search/exhaustive.ts"
 import { enabledAmong, findStep, initialState, isEnabled, take } from "../walk.ts"
 import type { Successors } from "./successors.ts"
 

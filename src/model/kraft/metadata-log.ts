@@ -1,6 +1,6 @@
 import type { Draft } from "immer"
 import { current, original } from "../../engine/draft/index.ts"
-import { invariant } from "../../errors.ts"
+import { invariant } from "../../support/errors.ts"
 import { type PartitionMetadata, type PartitionName, topicOf } from "../broker/index.ts"
 import type { KraftCluster, Metadata, MetadataLog, Version } from "./state.ts"
 

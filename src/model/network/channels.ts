@@ -1,5 +1,5 @@
 import { original } from "../../engine/index.ts"
-import { invariant } from "../../errors.ts"
+import { invariant } from "../../support/errors.ts"
 import { type Channels, type LinkName, type Links, linkName, type ProcessName } from "./state.ts"
 
 /** Channels, to be changed by an effect. */

@@ -1,5 +1,5 @@
 import { dataText } from "../../engine/data.ts"
-import { invariant } from "../../errors.ts"
+import { invariant } from "../../support/errors.ts"
 
 /** A message, or another step of the protocol, that can be delivered now. */
 export interface Delivery {

@@ -1,4 +1,4 @@
-import { QuorateError } from "../../errors.ts"
+import { QuorateError } from "../../support/errors.ts"
 
 /**
  * The smallest number of voters that is more than half of them. Any two sets of this size share a voter, so no quorum

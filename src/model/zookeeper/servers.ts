@@ -1,4 +1,4 @@
-import { invariant } from "../../errors.ts"
+import { invariant } from "../../support/errors.ts"
 import type { ZooKeeperBehaviour } from "./behaviour/index.ts"
 import { applyTxn, emptyTree } from "./data/tree.ts"
 import type { Zxid } from "./data/zxid.ts"

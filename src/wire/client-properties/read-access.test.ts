@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs"
 import { inspect } from "node:util"
 import { describe, expect, test } from "vitest"
 import { fileIn, toyRoot } from "../../../test/toy-io.ts"
-import { QuorateError } from "../../errors.ts"
+import { QuorateError } from "../../support/errors.ts"
 import { type AccessRead, readAccess } from "./read-access.ts"
 import type { Environment } from "./settings.ts"
 

@@ -1,9 +1,9 @@
 import { readFileSync, statSync } from "node:fs"
 import { dirname } from "node:path"
-import { QuorateError } from "../../errors.ts"
-import { decode } from "../../spec/encoding.ts"
-import { reason } from "../../spec/file.ts"
-import { entriesIn, propertiesIn } from "../../survive/files/properties.ts"
+import { decode } from "../../support/encoding.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { reason } from "../../support/file.ts"
+import { entriesIn, propertiesIn } from "../../support/java-properties.ts"
 
 /** The path of a `client.properties`, or its settings. */
 export type ClientProperties = string | Readonly<Record<string, string>>

@@ -1,13 +1,12 @@
-import { once } from "node:events"
-import { type AddressInfo, createServer } from "node:net"
 import { cpuUsage } from "node:process"
 import { describe, expect, onTestFinished, test } from "vitest"
-import { writeAnswer } from "../../../conformance/live/server-side.ts"
 import { type Call, fakeBroker, type Handlers, listening, offerOf } from "../../../test/fake-broker.ts"
+import { listen } from "../listen.ts"
 import { messagesOf } from "../message-socket.ts"
 import { bootstrap } from "./bootstrap.ts"
 import { Connection } from "./connection.ts"
 import { errorCode } from "./errors.ts"
+import { writeAnswer } from "./server-side.ts"
 
 const patient = { timeout: 600_000 }
 const hex = (text: string): Buffer => Buffer.from(text, "hex")
@@ -29,11 +28,9 @@ describe("a server that is no broker", () => {
   })
 
   test("has just closed its port", async () => {
-    const server = createServer().listen(0, "127.0.0.1")
-    await once(server, "listening")
-    const { port } = server.address() as AddressInfo
-    server.close()
-    await expect(Connection.open({ host: "127.0.0.1", port }, patient)).rejects.toThrow("connection was refused")
+    const { address, close } = await listen(() => {})
+    close()
+    await expect(Connection.open(address, patient)).rejects.toThrow("connection was refused")
   })
 
   test("stays silent", async () => {

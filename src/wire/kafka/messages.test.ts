@@ -1,12 +1,12 @@
 import fc from "fast-check"
 import { describe, expect, test } from "vitest"
-import { readRequest, writeAnswer } from "../../../conformance/live/server-side.ts"
 import { damaged, readsOrIsGarbled } from "../../../test/damage.ts"
 import { runs } from "../../../test/thorough.ts"
 import { Garbled } from "../garbled.ts"
 import type { Struct } from "./codec.ts"
 import type { Field, Fields } from "./fields.ts"
 import { type Api, apis, only, readAnswer, writeRequest } from "./messages.ts"
+import { readRequest, writeAnswer } from "./server-side.ts"
 
 const ofBits = (bits: number): fc.Arbitrary<number> => fc.integer({ min: -(2 ** (bits - 1)), max: 2 ** (bits - 1) - 1 })
 

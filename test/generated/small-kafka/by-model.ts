@@ -1,8 +1,8 @@
-import { type Followed, follow } from "../../../src/judge/follow/index.ts"
-import { kafkaDefinition } from "../../../src/judge/kafka/definition.ts"
-import type { KafkaEvent } from "../../../src/judge/kafka/events.ts"
-import { type History, historyOf } from "../../../src/judge/read/history.ts"
-import { linesIn } from "../../../src/judge/read/lines-in.ts"
+import { type Followed, follow } from "../../../src/oracle/history/follow/index.ts"
+import { kafkaDefinition } from "../../../src/oracle/history/kafka/definition.ts"
+import type { KafkaEvent } from "../../../src/oracle/history/kafka/events.ts"
+import { type History, historyOf } from "../../../src/oracle/history/read/history.ts"
+import { linesIn } from "../../../src/oracle/history/read/lines-in.ts"
 import type { SmallHistory } from "./history.ts"
 
 export const withHeader = ({ config, events }: SmallHistory): History =>

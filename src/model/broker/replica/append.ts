@@ -1,5 +1,5 @@
 import type { Draft } from "immer"
-import { invariant } from "../../../errors.ts"
+import { invariant } from "../../../support/errors.ts"
 import type { ProcessName } from "../../network/state.ts"
 import type { Kafka } from "../config.ts"
 import { checkSequence } from "../decisions/producer-sequence.ts"

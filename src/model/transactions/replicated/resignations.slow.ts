@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { systems } from "../../../../properties/systems.ts"
 import { always, explore, type Model, sometimes } from "../../../engine/index.ts"
-import type { System } from "../../../spec/system.ts"
+import type { System } from "../../../formats/spec/system.ts"
 import { transactionLog } from "../entries.ts"
 import type { Replicated } from "./logs.ts"
 

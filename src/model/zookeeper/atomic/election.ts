@@ -1,6 +1,6 @@
 import { castDraft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
-import { invariant } from "../../../errors.ts"
+import { invariant } from "../../../support/errors.ts"
 import { connected } from "../../network/channels.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { fromDraft } from "../data/tree.ts"

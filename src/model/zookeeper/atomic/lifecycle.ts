@@ -1,5 +1,5 @@
 import { castDraft } from "immer"
-import { invariant } from "../../../errors.ts"
+import { invariant } from "../../../support/errors.ts"
 import { emptyTree, fromDraft } from "../data/tree.ts"
 import { lastLogged, serverOf, treeOnDisk } from "../servers.ts"
 import { closeClientConnection } from "../serving/close-connection.ts"

@@ -1,5 +1,5 @@
 import { type Action, action } from "../../../engine/model.ts"
-import { invariant } from "../../../errors.ts"
+import { invariant } from "../../../support/errors.ts"
 import { receive } from "../../network/channels.ts"
 import { fromDraft } from "../data/tree.ts"
 import { type Ensemble, eachServer, serverIds } from "../ensemble.ts"

@@ -1,4 +1,4 @@
-import { invariant } from "../../../errors.ts"
+import { invariant } from "../../../support/errors.ts"
 import type { ProcessName } from "../../network/state.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { leaderFor } from "../leaders.ts"

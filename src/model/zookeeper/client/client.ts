@@ -1,4 +1,4 @@
-import { invariant } from "../../../errors.ts"
+import { invariant } from "../../../support/errors.ts"
 import { arriving, receive as receiveMessage, send } from "../../network/channels.ts"
 import type { ProcessName } from "../../network/state.ts"
 import { isRead, type Operation, type Result } from "../data/operations.ts"

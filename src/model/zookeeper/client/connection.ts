@@ -1,4 +1,4 @@
-import { invariant } from "../../../errors.ts"
+import { invariant } from "../../../support/errors.ts"
 import { connected, drop, send } from "../../network/channels.ts"
 import { linkName, type ProcessName } from "../../network/state.ts"
 import { soundBehaviour, type ZooKeeperBehaviour } from "../behaviour/index.ts"

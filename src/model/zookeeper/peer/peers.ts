@@ -1,4 +1,4 @@
-import { invariant } from "../../../errors.ts"
+import { invariant } from "../../../support/errors.ts"
 import { type Ensemble, seatedIn, serverIds } from "../ensemble.ts"
 import { areEnough } from "../quorums.ts"
 import type { Txn, ZooKeeperDraft, ZooKeeperView } from "../state.ts"

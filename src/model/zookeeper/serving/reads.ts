@@ -1,4 +1,4 @@
-import { invariant } from "../../../errors.ts"
+import { invariant } from "../../../support/errors.ts"
 import { send } from "../../network/channels.ts"
 import { linkName, type ProcessName } from "../../network/state.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"

@@ -1,5 +1,5 @@
 import { type Action, action } from "../../../engine/model.ts"
-import { invariant } from "../../../errors.ts"
+import { invariant } from "../../../support/errors.ts"
 import { arriving, carries, connected } from "../../network/channels.ts"
 import type { ProcessName } from "../../network/state.ts"
 import { counterOf } from "../data/zxid.ts"

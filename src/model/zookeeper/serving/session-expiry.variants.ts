@@ -1,5 +1,5 @@
 import { type Action, action } from "../../../engine/model.ts"
-import { invariant } from "../../../errors.ts"
+import { invariant } from "../../../support/errors.ts"
 import type { Ensemble } from "../ensemble.ts"
 import type { SessionId, ZooKeeperState, ZooKeeperView } from "../state.ts"
 import { endSession, newestTreeOf, writableLeader } from "./leader-writes.ts"

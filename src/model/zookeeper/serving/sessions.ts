@@ -1,5 +1,5 @@
 import { castDraft } from "immer"
-import { invariant } from "../../../errors.ts"
+import { invariant } from "../../../support/errors.ts"
 import { send } from "../../network/channels.ts"
 import type { ProcessName } from "../../network/state.ts"
 import { fromDraft } from "../data/tree.ts"

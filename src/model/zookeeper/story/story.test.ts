@@ -3,10 +3,10 @@ import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { systems } from "../../../../properties/systems.ts"
 import { sample } from "../../../../test/thorough.ts"
-import { packageRoot } from "../../../spec/package-root.ts"
-import { readTrace } from "../../../trace/read.ts"
-import { storyOf, type TraceStory } from "../../../trace/story.ts"
-import { whereText } from "../../../trace/where.ts"
+import { readTrace } from "../../../formats/trace/read.ts"
+import { storyOf, type TraceStory } from "../../../formats/trace/story.ts"
+import { whereText } from "../../../formats/trace/where.ts"
+import { packageRoot } from "../../../support/package-root.ts"
 
 const folder = join(packageRoot, "traces")
 

@@ -3,7 +3,7 @@ import { acknowledgedRecordsSurvive } from "../../../../../properties/kafka/ackn
 import { epochsNeverFall } from "../../../../../properties/kafka/epochs-never-fall.ts"
 import { clusterOf, goOn, recordsAt } from "../../../../../test/drivers/cluster.ts"
 import { canRun, run } from "../../../../../test/drivers/zookeeper.ts"
-import { storyOf } from "../../../../trace/story.ts"
+import { storyOf } from "../../../../formats/trace/story.ts"
 import { freshBroker } from "../../../broker/index.ts"
 import { authoritativeTree } from "../../../zookeeper/index.ts"
 

@@ -1,6 +1,6 @@
 import { castDraft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
-import { invariant } from "../../../../errors.ts"
+import { invariant } from "../../../../support/errors.ts"
 import { sharedPath } from "../../data/paths.ts"
 import type { Ensemble } from "../../ensemble.ts"
 import type { ZooKeeperState } from "../../state.ts"

@@ -1,6 +1,6 @@
 import { sameData } from "../../../../engine/data.ts"
 import { type Action, action } from "../../../../engine/model.ts"
-import { invariant } from "../../../../errors.ts"
+import { invariant } from "../../../../support/errors.ts"
 import { receive } from "../../../network/channels.ts"
 import { linkName } from "../../../network/state.ts"
 import { fromDraft } from "../../data/tree.ts"

@@ -1,6 +1,6 @@
 import { castDraft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
-import { invariant } from "../../../../errors.ts"
+import { invariant } from "../../../../support/errors.ts"
 import type { ZooKeeperBehaviour } from "../../behaviour/index.ts"
 import { sharedPath } from "../../data/paths.ts"
 import { applyTxn, fromDraft } from "../../data/tree.ts"

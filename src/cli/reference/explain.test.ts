@@ -1,0 +1,49 @@
+import { expect, test } from "vitest"
+import { systems } from "../../../properties/systems.ts"
+import { quorate } from "../../../test/toy-io.ts"
+import type { Word } from "../../formats/spec/glossary.ts"
+import { packageRoot } from "../../support/package-root.ts"
+
+const explain = (...words: readonly string[]) => quorate(packageRoot, ["explain", ...words], {}, undefined, systems)
+
+test.each([["ISR"], ["isr"], ["In-Sync replicas"], ["in", "sync", "replicas"]])("%s %s %s", (...words) => {
+  const { code, out } = explain(...words.filter((word) => word !== undefined))
+  expect(code).toBe(0)
+  expect(out).toMatch(/^ISR\n {2}The in-sync replicas/)
+  expect(out).toContain("broker 3 is fenced and leaves")
+  expect(out).toContain("Rule kafka.isr-expansion: ")
+})
+
+test.each([
+  ["invariant", "always (also: invariant, safety"],
+  ["Safety", "always ("],
+  ["liveness", "afterHealing ("],
+  ["mutant", "wrong model (also: mutant)\n  A model with a rule that is wrong on purpose."],
+  ["cluster-heals", "cluster-heals\n  Once faults stop, the cluster recovers. Its parts: ensemble-recovers, "],
+  ["candidate-5", "missed-epoch (also: CANDIDATE-5)\n  A leader that missed"],
+])("%s leads to our own word", (word, start) => {
+  expect(explain(word).out.slice(0, start.length)).toBe(start)
+})
+
+test("a defect of a current release says what real servers did", () => {
+  expect(JSON.parse(explain("early-answer", "--json").out).says).toContain("Reproduced on real servers of kafka-4.4.0")
+})
+
+test("no two entries share a word", () => {
+  const { terms }: { terms: readonly Word[] } = JSON.parse(explain("--json").out)
+  const words = terms.flatMap(({ term, also }) => [term, ...also]).map((word) => word.toLowerCase())
+  expect(words).toContain("mutant")
+  expect(words.filter((word, index) => words.indexOf(word) !== index)).toEqual([])
+})
+
+test("a program gets the steps and the sources", () => {
+  const { term, rules, steps } = JSON.parse(explain("unclean", "election", "--json").out)
+  expect(term).toBe("unclean leader election")
+  expect(rules[0].source.repo).toBe("apache/kafka")
+  expect(steps.length).toBeGreaterThan(5)
+})
+
+test("without a word, all are listed; an unknown one gets the nearest", () => {
+  expect(explain().out).toContain("quorum\n  A quorum is more than half of the servers")
+  expect(explain("quorom")).toMatchObject({ code: 64, err: expect.stringContaining("did you mean quorum?") })
+})

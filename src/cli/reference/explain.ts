@@ -1,0 +1,160 @@
+import { join } from "node:path"
+import { liveSystems, ruleIn, rulesOf } from "../../commands/test/catalog.ts"
+import { kindText, titles } from "../../commands/test/words/sentences.ts"
+import { propertiesNamed } from "../../engine/index.ts"
+import { findEntry, readBugs } from "../../formats/spec/bugs.ts"
+import { glossary, type Word } from "../../formats/spec/glossary.ts"
+import { realServersText } from "../../formats/spec/on-real-servers.ts"
+import { readRules } from "../../formats/spec/rules.ts"
+import { propertiesByName } from "../../formats/spec/system.ts"
+import { readTerms, type Term } from "../../formats/spec/terms.ts"
+import { storyOf } from "../../formats/trace/story.ts"
+import { runOf } from "../../formats/trace/term-run.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { suggestion } from "../../support/nearest.ts"
+import { listed, wrapped } from "../../support/text.ts"
+import type { Context } from "../context.ts"
+import { parse } from "../input/arguments.ts"
+import { paintFor } from "../io.ts"
+import { storyOnly, traceLines } from "../print/violation-lines.ts"
+import { sourceText } from "./rules.ts"
+
+export const explainHelp = `quorate explain [TERM]
+
+Explains a word of Kafka or ZooKeeper in two sentences, shows it in a tiny run of the model, and names the rule behind
+it. Also knows the promises, the rules of quorate test, Quorate's own words, and the usual words for them.
+Without TERM, lists all words.
+
+Examples
+$ quorate explain ISR
+$ quorate explain min.insync.replicas
+$ quorate explain liveness`
+
+/** `quorate explain [TERM]`: what a word of Kafka or ZooKeeper means, with a tiny run that shows it. */
+export function explain(args: readonly string[], context: Context): number {
+  const { io, root, help } = context
+  const { values, positionals } = parse("explain", args, {})
+  if (values.help === true) return help(explainHelp)
+  const withRuns = readTerms(join(root, "spec/terms"))
+  const terms = [...withRuns, ...glossary]
+  if (positionals.length === 0) {
+    if (values.json === true)
+      io.out(JSON.stringify({ terms: terms.map(({ term, also, says }) => ({ term, also, says })) }, null, 2))
+    else for (const line of overview(terms, context)) io.out(line)
+    return 0
+  }
+  const given = positionals.join(" ")
+  const term = termCalled(given, withRuns)
+  const explained = term
+    ? explanation(term, context)
+    : definition(
+        termCalled(given, glossary) ??
+          bugCalled(given, context) ??
+          promiseCalled(given, context) ??
+          liveRuleCalled(given) ??
+          refuse(given, terms),
+        context,
+      )
+  if (values.json === true) io.out(JSON.stringify(explained.json, null, 2))
+  else for (const line of explained.lines) io.out(line)
+  return 0
+}
+
+/** Case, spaces, dots and hyphens do not matter. */
+const plain = (word: string): string => word.toLowerCase().replaceAll(/[^a-z0-9=]/g, "")
+
+const termCalled = <T extends Word>(given: string, terms: readonly T[]): T | undefined =>
+  terms.find(({ term, also }) => [term, ...also].some((word) => plain(word) === plain(given)))
+
+function bugCalled(given: string, { io, root }: Context): Word | undefined {
+  const bug = findEntry(given, readBugs(join(root, "spec/bugs")))
+  if (bug === undefined) return undefined
+  const real = bug.real === undefined ? "" : ` ${realServersText(bug.real)}`
+  const says = `${bug.says}${real} To see it happen: ${io.program} bugs ${bug.id}`
+  return { term: bug.id, also: bug.number === undefined ? [] : [bug.number], says }
+}
+
+/** A promise in parts names the parts of every model that has it. */
+function promiseCalled(given: string, { systems }: Context): Word | undefined {
+  const all = systems.flatMap((system) => propertiesByName(system, system.config.parse({})))
+  const promise = all.find(({ name }) => name === given)
+  if (promise === undefined) return undefined
+  const parts = [...new Set(propertiesNamed(all, [given]).map(({ name }) => name))].filter((name) => name !== given)
+  return {
+    term: given,
+    also: [],
+    says: `${promise.says}.${parts.length === 0 ? "" : ` Its parts: ${parts.join(", ")}.`}`,
+  }
+}
+
+/** A rule of `quorate test`. Both systems may have one of this name. */
+function liveRuleCalled(given: string): Word | undefined {
+  const rules = rulesOf(liveSystems).filter(({ name }) => name === ruleIn(given))
+  const [rule] = rules
+  if (rule === undefined) return undefined
+  const places = rules.map((one) => `${titles[one.system]}'s feature ${one.feature} (${kindText(one, one.system)})`)
+  return {
+    term: rule.name,
+    also: [],
+    says: `${rule.says}. quorate test checks it in ${listed(places)}. Source: ${rule.source}`,
+  }
+}
+
+function refuse(given: string, terms: readonly Word[]): never {
+  const words = terms.flatMap(({ term, also }) => [term, ...also])
+  throw new QuorateError(
+    "USAGE",
+    `explain: expected a word that is explained here, found ${given}${suggestion(given, words)}`,
+  )
+}
+
+function overview(terms: readonly Word[], { io }: Context): readonly string[] {
+  const { strong } = paintFor(io)
+  return [
+    ...terms.flatMap(({ term, says }) => [strong(term), ...wrapped(firstSentence(says), io.width, "  ")]),
+    "",
+    `More about one word: ${io.program} explain TERM`,
+  ]
+}
+
+const firstSentence = (text: string): string => /^.*?\.(?= [A-Z]|$)/s.exec(text)?.[0] ?? text
+
+/** A word that has no run. Its JSON has the fields of the others. */
+const definition = ({ term, also, says }: Word, { io }: Context) => ({
+  lines: [
+    `${paintFor(io).strong(term)}${also.length === 0 ? "" : ` (also: ${also.join(", ")})`}`,
+    ...wrapped(says, io.width, "  "),
+  ],
+  json: { term, also, says, rules: [], steps: [] },
+})
+
+function explanation(term: Term, { io, root, systems }: Context) {
+  const { strong, faint } = paintFor(io)
+  const { model, steps: all } = runOf(term, systems)
+  const { where } = term
+  // At the end, things can go on that no story tells.
+  const last = storyOf(model, { steps: all, where }).steps.findLast(({ isMinor }) => !isMinor)
+  const steps = all.slice(0, last?.last ?? all.length)
+  const rules = readRules(join(root, "spec/rules")).filter(({ id }) => term.rules.includes(id))
+  return {
+    lines: [
+      strong(term.term),
+      ...wrapped(term.says, io.width, "  "),
+      "",
+      ...traceLines({ model, steps, where, isBroken: false }, storyOnly, io),
+      "",
+      ...rules.flatMap(({ id, says, source }) => [
+        ...wrapped(`Rule ${id}: ${says}`, io.width, "  ", "    "),
+        faint(`    ${sourceText(source)}`),
+      ]),
+    ],
+    json: {
+      term: term.term,
+      also: term.also,
+      says: term.says,
+      rules: rules.map(({ id, says, source }) => ({ id, says, source })),
+      model: term.model,
+      steps,
+    },
+  }
+}

@@ -1,0 +1,137 @@
+import { profileChoices } from "../../formats/spec/choices.ts"
+import { type LeftOut, leftOutOf } from "../../formats/spec/left-out.ts"
+import { type Profile, readProfiles, unknownProfile } from "../../formats/spec/profiles.ts"
+import type { System } from "../../formats/spec/system.ts"
+import { columns } from "../../support/columns.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { wrapped } from "../../support/text.ts"
+import type { Context } from "../context.ts"
+import { parse } from "../input/arguments.ts"
+import { type Io, paintFor } from "../io.ts"
+import { type Backing, backingLines, backingText, type TapesOf, tapesBacking } from "./profile-tapes.ts"
+import { hiddenText } from "./rules.ts"
+
+export const profilesHelp = `quorate profiles [NAME…]
+
+Lists the versions of Kafka and ZooKeeper whose rules a scenario can use: each rule, and what it was in which versions.
+With a NAME: all rules of that version, and what ended each. Then the known bugs and differences of that release that
+the profile does not have.
+
+Both say which profiles a tape backs. A tape is a recorded run of real servers, with which the model is compared.
+
+Any command with --set can use a version. Rules that the scenario or another --set gives stay as they are.
+
+  --json   one JSON document on stdout
+
+Examples
+$ quorate profiles kafka-2.0
+$ quorate check --set kafka.profile=kafka-2.0
+$ quorate check ensemble --set zookeeper.profile=zookeeper-3.8.0`
+
+/** `quorate profiles [NAME…]`: what each rule was in which versions, or all rules of some versions. */
+export function profiles(args: readonly string[], { io, root, systems, help }: Context): number {
+  const { values, positionals } = parse("profiles", args, {})
+  if (values.help === true) return help(profilesHelp)
+  const all = readProfiles(root, systems)
+  const unknown = positionals.find((given) => !all.some(({ name }) => name === given))
+  const names = [...new Set(all.map(({ name }) => name))]
+  if (unknown !== undefined) throw new QuorateError("USAGE", `profiles: ${unknownProfile(unknown, names)}`)
+  const chosen = positionals.length === 0 ? all : all.filter(({ name }) => positionals.includes(name))
+  const tapesOf = tapesBacking(root, systems)
+  if (values.json !== true && positionals.length === 0) {
+    for (const line of overview(chosen, tapesOf, systems, io)) io.out(line)
+    return 0
+  }
+  const leftOut = leftOutOf(root, systems)
+  const complete = chosen.map((profile) => ({ ...profile, leftOut: leftOut(profile), tapes: tapesOf(profile) }))
+  if (values.json === true) io.out(JSON.stringify({ profiles: complete }, null, 2))
+  else
+    for (const line of complete.flatMap((one) => [...whole(one, all, io), ...notInDefault(one, all, systems, io)]))
+      io.out(line)
+  return 0
+}
+
+/** A version with what its release does that the model does not. */
+interface Complete extends Profile {
+  readonly leftOut: readonly LeftOut[]
+  readonly tapes: readonly Backing[]
+}
+
+function whole(profile: Complete, all: readonly Profile[], io: Io): readonly string[] {
+  const { name, system, version, about, choices, leftOut, tapes } = profile
+  const { strong } = paintFor(io)
+  const isOneOfSeveral = all.some((other) => other.name === name && other.system !== system)
+  return [
+    `${strong(name)}, as ${version}${isOneOfSeveral ? `, for the model ${system}` : ""}`,
+    ...wrapped(about, io.width, "  "),
+    ...wrapped(backingText(tapes), io.width, "  "),
+    ...Object.entries(choices).flatMap(([id, { is, until, see }]) =>
+      wrapped(`${id}=${is}${until === undefined ? "" : ` until ${until}`} (${see})`, io.width, "    ", "      "),
+    ),
+    ...(leftOut.length === 0 ? [] : ["  Not in this profile:"]),
+    ...leftOut.flatMap((one) => wrapped(`${hiddenText(one)} (${foundAt(one)})`, io.width, "    ", "      ")),
+  ]
+}
+
+/** The rules that the newest release of a system still has, and the default does not. No release behaves as the default there. */
+function notInDefault(
+  profile: Profile,
+  all: readonly Profile[],
+  systems: readonly System[],
+  io: Io,
+): readonly string[] {
+  const newest = all.findLast(({ system }) => system === profile.system) ?? profile
+  const rules = systems.filter(({ name }) => name === profile.system).flatMap(profileChoices)
+  const lines = rules.flatMap(({ id, values: [standard] }) => {
+    const kept = newest.choices[id]
+    if (kept === undefined || kept.is === standard || kept.is !== profile.choices[id]?.is) return []
+    return wrapped(`${id}=${kept.is} (${kept.see}). The default is ${standard}.`, io.width, "    ", "      ")
+  })
+  const title = `Not in the default, although the newest version (${newest.name}) has it:`
+  return lines.length === 0 ? [] : [...wrapped(title, io.width, "  "), ...lines]
+}
+
+/** The choices that bring something back, as `--set` takes them, or the rule whose entry names it. */
+const foundAt = ({ rule, choice }: LeftOut): string =>
+  choice === undefined
+    ? rule
+    : Object.entries(choice)
+        .map((pair) => pair.join("="))
+        .join(", ")
+
+/** Every rule that some version has differently: each of its values, and the versions with it. */
+function overview(all: readonly Profile[], tapesOf: TapesOf, systems: readonly System[], io: Io): readonly string[] {
+  const { strong } = paintFor(io)
+  const rulesOf = new Map(systems.map((system) => [system.name, profileChoices(system)]))
+  const rules = new Map([...rulesOf.values()].flat().map((rule) => [rule.id, rule]))
+  return [
+    ...[...rules.values()].flatMap(({ id, values }) => {
+      const versions = all.filter(({ system }) => rulesOf.get(system)?.some((rule) => rule.id === id))
+      if (versions.every(({ choices }) => choices[id] === undefined)) return []
+      const [current = ""] = values
+      // A release does the same in all systems that have the rule.
+      const valueIn = new Map(versions.map(({ name, choices }) => [name, choices[id]?.is ?? current]))
+      const having = (value: string): readonly string[] => [
+        ...inRows([...valueIn.keys()], (name) => valueIn.get(name) === value),
+        ...(value === current ? ["current"] : []),
+      ]
+      const history = values.toReversed().filter((value) => having(value).length > 0)
+      return [strong(id), ...columns(history.map((value) => [`  ${value}`, having(value).join(", ")]))]
+    }),
+    "",
+    ...backingLines(all, tapesOf),
+    "",
+    `${new Set(all.map(({ name }) => name)).size} versions. To see all rules of one, and what ended each: ${io.program} profiles NAME`,
+  ]
+}
+
+/** The versions that pass. More than two neighbours are named by the first and the last. */
+function inRows(names: readonly string[], passes: (name: string) => boolean): readonly string[] {
+  const rows: string[][] = [[]]
+  for (const name of names)
+    if (passes(name)) rows.at(-1)?.push(name)
+    else rows.push([])
+  return rows
+    .filter((row) => row.length > 0)
+    .map((row) => (row.length > 2 ? `${row[0]} to ${row.at(-1)}` : row.join(", ")))
+}

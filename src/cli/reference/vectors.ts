@@ -1,0 +1,37 @@
+import { testVectors, vectorSystems } from "../../commands/vectors/index.ts"
+import { QuorateError } from "../../support/errors.ts"
+import type { Context } from "../context.ts"
+import { oneOf, parse, wholeNumber } from "../input/arguments.ts"
+
+export const vectorsHelp = `quorate vectors --system kafka|zookeeper
+
+Prints requests in their order, each with every answer that a correct system can give, as one JSON object a line. Send
+them to your implementation one after another, and compare. docs/judge-your-own.md says how.
+
+  --system kafka|zookeeper
+  --seed N       the same seed gives the same requests; 1 by default
+  --steps N      how many requests and restarts; 100 by default
+
+Example
+$ quorate vectors --system zookeeper --steps 10`
+
+/** `quorate vectors`: requests with all their right answers, to test another implementation. */
+export function vectors(args: readonly string[], { io, help }: Context): number {
+  const { values, positionals } = parse("vectors", args, {
+    system: { type: "string" },
+    seed: { type: "string" },
+    steps: { type: "string" },
+  })
+  if (values.help === true) return help(vectorsHelp)
+  if (positionals.length > 0)
+    throw new QuorateError("USAGE", `vectors: expected no more words, found ${positionals.join(" ")}`)
+  const system = oneOf("system", values.system, vectorSystems)
+  if (system === undefined)
+    throw new QuorateError("USAGE", `vectors: expected --system with one of ${vectorSystems.join(", ")}, found none`)
+  const steps = wholeNumber("steps", values.steps, 1, 100_000) ?? 100
+  const seed = wholeNumber("seed", values.seed, -(2 ** 31), 2 ** 31 - 1) ?? 1
+  const lines = testVectors(system, { seed, steps })
+  if (values.json === true) io.out(JSON.stringify([...lines], null, 2))
+  else for (const line of lines) io.out(JSON.stringify(line))
+  return 0
+}

@@ -1,0 +1,118 @@
+import {
+  type ExhaustiveReport,
+  exhaustive,
+  explore,
+  type Verdict,
+  type Violation,
+  type Watch,
+} from "../../engine/index.ts"
+import type { Bug } from "../../formats/spec/bugs.ts"
+import type { System } from "../../formats/spec/system.ts"
+import { type Pair, pairOf, type Side } from "./pair.ts"
+
+/** The results of searching for a bug with and without its rule, and in random runs. */
+export interface Figures {
+  readonly id: string
+  readonly system: Bug["system"]
+  readonly property: string
+  /** With the rule that has the bug. `shortest`: no shorter trace exists. */
+  readonly before: { readonly verdict: Verdict; readonly length: number | null; readonly shortest: boolean }
+  /** With the current rule, within the same bounds. The depth is in states, the initial one included. */
+  readonly after: { readonly verdict: Verdict; readonly depth: number; readonly distinct: number }
+  readonly random: {
+    /** The median of the random runs needed to find it, over ten seeds; null if most of them do not find it. */
+    readonly medianRuns: number | null
+    /** The seed that finds it first; null if none does. */
+    readonly quickest: RunsOfSeed | null
+  }
+}
+
+/** The random runs that it takes to find a bug with a seed. */
+export interface RunsOfSeed {
+  readonly seed: number
+  readonly runs: number
+}
+
+/** The figures, with the scenarios and the search that they come from. */
+export interface Examined {
+  readonly bug: Bug
+  readonly pair: Pair
+  readonly figures: Figures
+  readonly found: { readonly report: ExhaustiveReport; readonly violation: Violation } | null
+}
+
+/** How much deeper than the bug the scenario with the current rule is searched. */
+const deeper = 1.5
+const seeds = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10] as const
+/** States of a random run at most. */
+const runDepth = 80
+
+/** Searches for a bug with and without its rule, and in random runs. */
+export function examine(
+  bug: Bug,
+  systems: readonly System[],
+  watch: Partial<Watch> = {},
+  inRandomRuns = overTenSeeds,
+): Examined {
+  const pair = pairOf(bug, systems)
+  const before = search(pair.before, Number.POSITIVE_INFINITY, watch)
+  const { violation } = before
+  const length = violation?.length ?? null
+  const after = search(pair.after, Math.ceil(deeper * ((length ?? bug.length) + 1)), watch)
+  return {
+    bug,
+    pair,
+    figures: {
+      id: bug.id,
+      system: bug.system,
+      property: bug.property,
+      before: { verdict: before.verdict, length, shortest: violation?.shortest === true },
+      after: { verdict: after.verdict, depth: after.depth, distinct: after.states.distinct },
+      random: inRandomRuns(pair.before, bug, watch),
+    },
+    found: violation === undefined ? null : { report: before, violation },
+  }
+}
+
+/** Whether the bug was found by a shortest trace of the expected length, and not with the current rule. */
+export const isAsExpected = ({ length: expected }: Bug, { before, after }: Figures): boolean =>
+  before.verdict === "violated" &&
+  before.shortest &&
+  before.length === expected &&
+  (after.verdict === "holds" || after.verdict === "holds-to-bound")
+
+const search = ({ model, property }: Side, depth: number, watch: Partial<Watch>): ExhaustiveReport =>
+  exhaustive(model, [property], { ...watch, depth })
+
+/**
+ * The random runs that it takes to break the promise, over ten seeds. A seed is given up as soon as it needs more runs than half
+ * of the others, since it cannot move the median then. If half of the seeds find nothing, there is no median.
+ */
+function overTenSeeds(side: Side, bug: Bug, watch: Partial<Watch>): Figures["random"] {
+  const middle = seeds.length / 2
+  const found: RunsOfSeed[] = []
+  let failed = 0
+  for (const seed of seeds) {
+    const runsMax = found[middle]?.runs ?? bug.runs
+    const one = runsOfSeed(side, bug, { seed, runs: runsMax }, watch)
+    if (one !== null) found.push(one)
+    else if (runsMax === bug.runs) failed += 1
+    if (failed === middle) break
+    found.sort((a, b) => a.runs - b.runs)
+  }
+  const [low, high] = [found[middle - 1], found[middle]]
+  const isKnown = failed < middle && low !== undefined && high !== undefined
+  return { medianRuns: isKnown ? (low.runs + high.runs) / 2 : null, quickest: found[0] ?? null }
+}
+
+/** The random runs that a seed needs to break the promise, or null if that takes more than the given ones. */
+export function runsOfSeed(
+  { model, property }: Side,
+  { strategy }: Pick<Bug, "strategy">,
+  { seed, runs }: RunsOfSeed,
+  watch: Partial<Watch> = {},
+): RunsOfSeed | null {
+  const least = { healEvery: 1, extraRuns: 0, shrinkStatesMax: 0, certifyStatesMax: 0 }
+  const report = explore(model, [property], { ...watch, ...least, depth: runDepth, strategy, runs, seed })
+  return report.violation === undefined ? null : { seed, runs: report.runs }
+}

@@ -1,0 +1,69 @@
+import { propertiesNamed, retrace, type Step, type Violation } from "../../engine/index.ts"
+import type { Bug } from "../../formats/spec/bugs.ts"
+import { correctionOf } from "../../formats/spec/known-defects.ts"
+import { type Override, override } from "../../formats/spec/overrides.ts"
+import { propertiesByName, type System } from "../../formats/spec/system.ts"
+import { judgeTrace } from "../../formats/trace/judge.ts"
+import type { TraceData } from "../../formats/trace/trace.ts"
+
+interface BrokenPromise extends Pick<Violation, "property" | "steps"> {
+  readonly healing?: readonly Step[] | undefined
+  readonly loop?: readonly Step[] | undefined
+}
+
+/** A system with its configuration. */
+interface Configured {
+  readonly system: System
+  readonly config: unknown
+}
+
+/** A known bug that explains a violation, and the rules with which the same steps do no harm. */
+export interface Explanation {
+  readonly bug: Bug
+  readonly without: readonly string[]
+}
+
+/**
+ * The known bugs that explain a violation. A bug explains it if the configuration has the rules of the bug, and if the same
+ * steps break nothing once these rules are corrected. A bug that older versions had must break the same promise. One that
+ * the current rules have can break others too.
+ */
+export function explanationsOf(
+  violation: BrokenPromise,
+  configured: Configured,
+  bugs: readonly Bug[],
+): readonly Explanation[] {
+  const properties = propertiesByName(configured.system, configured.config)
+  const isBroken = (promise: string): boolean =>
+    promise === violation.property ||
+    propertiesNamed(properties, [promise]).some(({ name }) => name === violation.property)
+  return bugs
+    .filter(({ property, mended }) => mended !== undefined || isBroken(property))
+    .flatMap((bug) => {
+      const corrected = correctionOf(bug, configured.system, configured.config)
+      return corrected.length > 0 && isHarmless(violation, configured, corrected)
+        ? [{ bug, without: corrected.map(({ text }) => text) }]
+        : []
+    })
+}
+
+/** Whether the steps of a violation break nothing under the corrected rules. */
+function isHarmless(
+  { property: name, steps, healing, loop }: BrokenPromise,
+  { system, config }: Configured,
+  corrected: readonly Override[],
+): boolean {
+  const changed = override(system, config, corrected)
+  const property = propertiesByName(system, changed).find((one) => one.name === name)
+  if (property === undefined) return false
+  const plain = (some: readonly Step[] = []) => some as TraceData["steps"]
+  const data = {
+    ...{ property: name, model: system.name, config: config as Record<string, unknown> },
+    ...{ steps: plain(steps), healing: plain(healing), loop: plain(loop) },
+  }
+  const trace = { file: "", notes: [], system, data, property, overrides: corrected }
+  const model = system.model(changed)
+  if (judgeTrace({ ...trace, config: changed, model }).kind !== "fixed") return false
+  // A correction that only adds messages leaves a trace of single messages stuck, and removes no harm.
+  return retrace(model, [property], { property: name, steps }) === undefined
+}

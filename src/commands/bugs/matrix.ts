@@ -1,0 +1,189 @@
+import { type ExhaustiveOptions, exhaustive } from "../../engine/index.ts"
+import { affectedIn, hasBug } from "../../formats/spec/affected.ts"
+import type { Bug } from "../../formats/spec/bugs.ts"
+import { configurationOf } from "../../formats/spec/configuration.ts"
+import type { Profile } from "../../formats/spec/profiles.ts"
+import { systemOf } from "../../formats/spec/scenario.ts"
+import type { System } from "../../formats/spec/system.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { type Side, sideOf } from "./pair.ts"
+import { agreeOn, recording } from "./rule-reads.ts"
+
+/**
+ * The result of a bug's scenario under the rules of a version:
+ * - `found`: the promise is broken;
+ * - `holds`: the promise is not broken in up to two steps more than the bug needs;
+ * - `bounded`: the promise is not broken, but the search ended before that depth;
+ * - `impossible`: the scenario cannot be built with these rules;
+ * - `open`: it was not searched.
+ */
+export type CellVerdict = "found" | "holds" | "bounded" | "impossible" | "open"
+
+/** A bug under the rules of a version. */
+export interface Cell {
+  readonly profile: string
+  readonly verdict: CellVerdict
+  /** Steps of the shortest trace, if the bug was found. */
+  readonly length: number | null
+  /** Visited states, and the depth in states up to which nothing broke the promise. */
+  readonly states: number
+  readonly depth: number
+  /** The version whose search this result comes from, if the scenario reads no rule on which the two differ. */
+  readonly sameAs: string | null
+  /** Whether the entry says that this version has the bug; null if it names no releases by number. */
+  readonly affected: boolean | null
+  /** The explanation for this version in the `matrix` of the entry. */
+  readonly because: string | null
+}
+
+/** How a cell compares with the entry of the bug. */
+export type Agreement = "agrees" | "differs" | "explained" | "needless" | "unsaid" | "undecided"
+
+/** A bug under the rules of every version. */
+export interface Row {
+  readonly bug: Bug
+  readonly cells: readonly Cell[]
+}
+
+export interface MatrixOptions
+  extends Pick<ExhaustiveOptions, "maxStates" | "shouldStop" | "onProgress" | "memoryLeft"> {
+  /** The folder that `spec/profiles` is in. */
+  readonly root: string
+  /** Called before a search. */
+  readonly onSearch?: (profile: Profile) => void
+}
+
+/** Steps that are searched beyond those of the bug. */
+const beyond = 2
+
+/** Searches the scenario of a bug under the rules of each version, without the choice that brings the bug back. */
+export function matrixRow(
+  bug: Bug,
+  profiles: readonly Profile[],
+  systems: readonly System[],
+  options: MatrixOptions,
+): Row {
+  const system = systemOf(bug.document, systems, bug.model)
+  const releases = affectedIn(bug)
+  const searches: Search[] = []
+  const cells = profiles.map((profile): Cell => {
+    const { name, version } = profile
+    const said = {
+      profile: name,
+      affected: releases === undefined ? null : hasBug(releases, version),
+      because: bug.matrix?.find((one) => one.profiles.includes(name))?.because ?? null,
+    }
+    const config = configOf(bug, system, systems, name, options.root)
+    if (config === undefined) return { ...said, ...unsearched, verdict: "impossible" }
+    const known = searches.find((one) => agreeOn(one.read, system, one.config, config))
+    if (known !== undefined) return { ...said, ...known.found, sameAs: known.profile }
+    if (options.shouldStop?.() === true) return { ...said, ...unsearched, verdict: "open" }
+    options.onSearch?.(profile)
+    const search = searchUnder(bug, system, config, name, options)
+    if (search === undefined) return { ...said, ...unsearched, verdict: "impossible" }
+    if (search.found.verdict !== "open") searches.push(search)
+    return { ...said, ...search.found, sameAs: null }
+  })
+  return { bug, cells }
+}
+
+/** The figures of a cell without a search. */
+const unsearched = { length: null, states: 0, depth: 0, sameAs: null } as const
+
+/** A finished search, and the rules that the model read in it. */
+interface Search {
+  readonly profile: string
+  readonly config: unknown
+  readonly read: ReadonlySet<string>
+  readonly found: Pick<Cell, "verdict" | "length" | "states" | "depth">
+}
+
+/** The scenario with the rules of a version, except those that it gives itself; undefined if it cannot be built. */
+function configOf(
+  { document }: Bug,
+  system: System,
+  systems: readonly System[],
+  profile: string,
+  root: string,
+): unknown {
+  const path = [...(system.profileAt ?? []), "profile"]
+  const override = { text: `${path.join(".")}=${profile}`, path, value: profile }
+  return orNone(() => configurationOf(document, system, systems, { overrides: [override], root }))
+}
+
+function searchUnder(
+  bug: Bug,
+  system: System,
+  config: unknown,
+  profile: string,
+  { maxStates, shouldStop = () => false, onProgress, memoryLeft }: MatrixOptions,
+): Search | undefined {
+  const recorded = recording(system, config)
+  const side = orNone((): Side => sideOf(bug, system, recorded.config))
+  if (side === undefined) return undefined
+  let isStopped = false
+  const { verdict, violation, states, provedDepth } = exhaustive(side.model, [side.property], {
+    depth: bug.length + 1 + beyond,
+    ...(maxStates === undefined ? {} : { maxStates }),
+    ...(onProgress === undefined ? {} : { onProgress }),
+    ...(memoryLeft === undefined ? {} : { memoryLeft }),
+    shouldStop: () => {
+      isStopped ||= shouldStop()
+      return isStopped
+    },
+  })
+  const isClean = verdict === "holds" || verdict === "holds-to-bound"
+  const cut = isStopped ? "open" : "bounded"
+  return {
+    profile,
+    config,
+    read: recorded.read,
+    found: {
+      verdict: violation !== undefined ? "found" : isClean ? "holds" : cut,
+      length: violation?.length ?? null,
+      states: states.distinct,
+      depth: violation === undefined ? (provedDepth ?? 0) : violation.length,
+    },
+  }
+}
+
+/** The result, or undefined if the rules make it impossible. */
+function orNone<T>(make: () => T): T | undefined {
+  try {
+    return make()
+  } catch (error) {
+    if (error instanceof QuorateError) return undefined
+    throw error
+  }
+}
+
+/** Compares the result of a search with the entry of the bug. */
+export function agreement({ verdict, affected, because }: Cell): Agreement {
+  if (affected === null) return because === null ? "unsaid" : "explained"
+  if (verdict === "open") return "undecided"
+  const isAsSaid = verdict === "found" ? affected : verdict !== "bounded" && !affected
+  if (isAsSaid) return because === null ? "agrees" : "needless"
+  if (because !== null) return "explained"
+  return verdict === "bounded" ? "undecided" : "differs"
+}
+
+/** The bugs that can be compared with versions of their model, and for each other one the reason why not. */
+export function comparable(
+  bugs: readonly Bug[],
+  profiles: readonly Profile[],
+): { readonly compared: readonly Bug[]; readonly leftOut: readonly { readonly id: string; readonly why: string }[] } {
+  const versioned = new Set(profiles.map(({ system }) => system))
+  const why = ({ model, system }: Bug): string | undefined => {
+    if (!versioned.has(model)) return `there are no versions of the model ${model}`
+    const product = system === "kraft" ? "kafka" : system
+    const isOf = (profile: Profile): boolean => profile.system === model && profile.name.startsWith(`${product}-`)
+    return profiles.some(isOf) ? undefined : `the versions of the model ${model} are not of ${system}`
+  }
+  return {
+    compared: bugs.filter((bug) => why(bug) === undefined),
+    leftOut: bugs.flatMap((bug) => {
+      const reason = why(bug)
+      return reason === undefined ? [] : [{ id: bug.id, why: reason }]
+    }),
+  }
+}

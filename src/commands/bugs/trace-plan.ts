@@ -1,0 +1,93 @@
+import { existsSync, readdirSync } from "node:fs"
+import { join, posix } from "node:path"
+import { QuorateError } from "../../support/errors.ts"
+import { nearest } from "../../support/nearest.ts"
+import { partAt } from "../../support/validate.ts"
+import { readDocument } from "../../support/yaml/document.ts"
+
+/** A wrong model, as far as the place of its trace depends on it. */
+interface Wrong {
+  readonly system: string
+  readonly property: string
+  readonly wrong: string
+}
+
+/** A trace that `traces/` should hold. */
+interface Wanted<Of> {
+  readonly of: Of
+  /** Its path within the package. */
+  readonly file: string
+  /** The words that select it, besides its path. */
+  readonly names: readonly string[]
+}
+
+/** The traces to write, and the files in `traces/` that belong to no wrong model and no bug. A bug may have a second one in `real/`. */
+export interface TracePlan<W, B> {
+  readonly wrongModels: readonly Wanted<W>[]
+  readonly bugs: readonly Wanted<B>[]
+  readonly orphans: readonly string[]
+}
+
+/** Selects the traces that are missing or named. A name is a model, a promise, a file, the id of a bug, or `bugs`. */
+export function tracePlan<W extends Wrong, B extends { readonly id: string }>(
+  root: string,
+  all: { readonly wrongModels: readonly W[]; readonly bugs: readonly B[] },
+  given: readonly string[] = [],
+): TracePlan<W, B> {
+  const folder = join(root, "traces")
+  const files = (existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: "utf8" }) : [])
+    .map((file) => `traces/${file.replaceAll("\\", "/")}`)
+    .filter((file) => file.endsWith(".yaml"))
+    .toSorted()
+  const wrongModels = placed(all.wrongModels, files, root)
+  const bugs = all.bugs.map((of) => ({ of, file: `traces/bugs/${of.id}.yaml`, names: ["bugs", of.id] }))
+  const wanted = [...wrongModels, ...bugs]
+  const words = given.map((word) => posix.normalize(word))
+  const valid = wanted.flatMap(({ file, names }) => [file, ...names])
+  const unknown = words.find((word) => !valid.includes(word))
+  if (unknown !== undefined) {
+    const meant = nearest(unknown, valid)
+    const says = `expected a model, a promise, a bug or the path of one of their traces, found ${unknown}`
+    throw new QuorateError("USAGE", meant === undefined ? says : `${says}; did you mean ${meant}?`)
+  }
+  const isDue = ({ file, names }: Wanted<unknown>): boolean =>
+    !files.includes(file) || [file, ...names].some((name) => words.includes(name))
+  return {
+    wrongModels: wrongModels.filter(isDue),
+    bugs: bugs.filter(isDue),
+    orphans: files.filter((file) => wanted.every((one) => one.file !== file.replace("/real/", "/bugs/"))),
+  }
+}
+
+/**
+ * The file of each wrong model: `PROMISE.yaml`, `PROMISE-2.yaml` and so on. A file says what is wrong in it, so the order of the
+ * wrong models does not matter. A wrong model that no file names takes the first name that is left.
+ */
+function placed<W extends Wrong>(wrongModels: readonly W[], files: readonly string[], root: string): Wanted<W>[] {
+  const stem = ({ system, property }: W): string => `traces/${system}/${property}`
+  const own = wrongModels.map((one) =>
+    files
+      .filter((file) => file.replace(/(-\d+)?\.yaml$/, "") === stem(one) || file === `${stem(one)}.yaml`)
+      .find((file) => saysIn(join(root, file)).endsWith(`Wrong here: ${one.wrong}`)),
+  )
+  const taken = new Set(own)
+  return wrongModels.map((of, index) => {
+    let file = own[index]
+    for (let number = 1; file === undefined; number += 1) {
+      const next = `${stem(of)}${number === 1 ? "" : `-${number}`}.yaml`
+      if (!taken.has(next)) file = next
+    }
+    taken.add(file)
+    return { of, file, names: [of.system, of.property] }
+  })
+}
+
+/** Empty for a damaged file, so that it can be written again. */
+function saysIn(path: string): string {
+  try {
+    return String(partAt(readDocument(path).data, ["says"]))
+  } catch (error) {
+    if (error instanceof QuorateError) return ""
+    throw error
+  }
+}

@@ -1,0 +1,55 @@
+import { readFileSync } from "node:fs"
+import { join } from "node:path"
+import { expect, test } from "vitest"
+import { systems } from "../../../properties/systems.ts"
+import { sample } from "../../../test/thorough.ts"
+import { exhaustive } from "../../engine/index.ts"
+import { entryOf, readBugs } from "../../formats/spec/bugs.ts"
+import { packageRoot } from "../../support/package-root.ts"
+import type { Examined } from "./examine.ts"
+import { pairOf } from "./pair.ts"
+import { bugTraceAgain, bugTraceText, keptTraceText } from "./trace.ts"
+
+const bugs = readBugs(join(packageRoot, "spec/bugs"))
+const bug = entryOf("KAFKA-1028", { bugs, outOfScope: [] }) as (typeof bugs)[number]
+const pair = pairOf(bug, systems)
+const report = exhaustive(pair.before.model, [pair.before.property], {})
+
+const examined = { bug, pair, found: { report, violation: report.violation } } as Examined
+const fresh = bugTraceText(examined)
+
+/** The fresh trace with one text replaced. */
+function edited(from: string | RegExp, to: string): string {
+  expect(fresh).toMatch(from)
+  return fresh.replace(from, to)
+}
+
+test("a recorded trace that still holds stays, however it was found", () => {
+  const recorded = edited(/states: \d+/, "states: 7")
+  expect(bugTraceText(examined, recorded)).toBe(recorded)
+})
+
+test("it keeps the former value of a later choice, unless it is written again by name", () => {
+  const recorded = bugTraceText(examined, edited("  kafka: {", "  kafka: { offsetReset: earliest,"))
+  expect(recorded).toContain("offsetReset: earliest")
+  expect(bugTraceText(examined, recorded)).toBe(recorded)
+  expect(bugTraceAgain(bug, pair.before, recorded)).toBe(fresh)
+})
+
+test.each([
+  ["another configuration", "  kafka: {", "  kafka: { epochStart: onFirstAppend,"],
+  ["outdated changes", /(?<=changes:\n)/, "      gone: 1 → 2\n"],
+  ["a step that is not possible", /(?<=\nsteps:\n {2}- action: )\w+/, "Gone"],
+  ["a step too few", /(?<=\nsteps:\n) {2}- .*\n( {4}.*\n)+/, ""],
+])("a trace with %s is written again", (_, from, to) => {
+  expect(bugTraceText(examined, edited(from, to))).toBe(fresh)
+})
+
+test("steps that no longer break the promise are not kept", () => {
+  expect(bugTraceAgain(bug, pair.after, fresh)).toBeNull()
+})
+
+test.each(sample(bugs, ({ id }) => id))("the recorded trace of $id says what its steps change now", (one) => {
+  const recorded = readFileSync(join(packageRoot, "traces/bugs", `${one.id}.yaml`), "utf8")
+  expect(keptTraceText(one, pairOf(one, systems).before, recorded), `npm run traces -- ${one.id}`).toBe(recorded)
+})

@@ -1,0 +1,49 @@
+import { override } from "../../formats/spec/overrides.ts"
+import { type Scenario, withConfig } from "../../formats/spec/scenario.ts"
+import { isNone } from "./chosen-properties.ts"
+import { blame } from "./mixed/blame.ts"
+import { type MetDefect, metDefectOf } from "./mixed/report.ts"
+import { planOf } from "./mixed/search.ts"
+import { correctionsIn, newSubjects } from "./mixed/subjects.ts"
+import type { Outcome, Running } from "./outcome.ts"
+import { violationsOf } from "./outcome.ts"
+import { runEngine } from "./run-engine.ts"
+
+/** To learn whose fault a violation is, it need not be short. */
+const hasty = { extraRuns: 0, shrinkStatesMax: 0, certifyStatesMax: 0 } as const
+
+/** Runs one engine. Each time it meets a known defect, it corrects that one and begins again. */
+export function runBeyondDefects(scenario: Scenario, running: Running): Outcome {
+  const { system, config, knownDefects } = scenario
+  const { request, settings, shards, watch } = running
+  if (knownDefects.length === 0 || request.goal !== undefined || isNone(request.properties))
+    return runEngine(scenario, running)
+
+  function runWith(corrected: readonly string[], options = {}): Outcome {
+    const corrections = correctionsIn(scenario, { drawn: [], corrected })
+    const outcome = runEngine(withConfig(scenario, override(system, config, corrections)), running, options)
+    return { ...outcome, changed: corrections.map(({ text }) => text) }
+  }
+
+  // Shards and saved searches belong to one model, so they cannot change it on the way.
+  if ([shards, request.shard, request.checkpoint, request.known].some((one) => one !== undefined))
+    return runWith(knownDefects.map(({ id }) => id))
+  const plan = { ...planOf(scenario, {}), propertyNames: scenario.allProperties.map(({ name }) => name) }
+  const judging = { subjects: newSubjects(plan), knownDefects, shouldStop: watch.shouldStop }
+  const met: MetDefect[] = []
+  for (;;) {
+    const corrected = met.map(({ id }) => id)
+    const outcome = runWith(corrected, hasty)
+    const violations = violationsOf(outcome.report).filter(({ property }) => plan.propertyNames.includes(property))
+    const blamed = violations.map((violation) => blame(judging, { variation: { drawn: [], corrected }, violation }))
+    const more = knownDefects.flatMap((one) => {
+      const found = blamed.find(({ defect }) => defect === one.id)
+      return found === undefined ? [] : [metDefectOf(plan, judging.subjects, one, found)]
+    })
+    met.push(...more)
+    if (more.length > 0) continue
+    const mustShrink = outcome.report.violation !== undefined && settings.engine !== "exhaustive" && !watch.shouldStop()
+    const shrunk = mustShrink ? runWith(corrected) : outcome
+    return { ...(shrunk.report.verdict === outcome.report.verdict ? shrunk : outcome), met }
+  }
+}

@@ -1,0 +1,73 @@
+import { retrace, shorten } from "../../../engine/index.ts"
+import type { KnownDefect } from "../../../formats/spec/known-defects.ts"
+import type { Finding, Subjects, Variation } from "./subjects.ts"
+
+/** What a search knows, to decide whose fault a violation is. */
+export interface Judging {
+  readonly subjects: Subjects
+  readonly knownDefects: readonly KnownDefect[]
+  readonly shouldStop: () => boolean
+}
+
+/** A finding, and the known defect that it belongs to, if it belongs to one. */
+export interface Blamed extends Finding {
+  readonly defect?: string
+}
+
+/** States that it may cost to remove the needless steps of a trace. */
+const droppingMax = 2_000
+
+/** The same finding in a changed variation, if its steps break the promise there too. */
+export function movedTo(
+  subjects: Subjects,
+  { variation, violation }: Finding,
+  change: Partial<Variation>,
+): Finding | undefined {
+  const changed = { ...variation, ...change }
+  const subject = subjects(changed)
+  const again = subject && retrace(subject.model, subject.properties, violation)
+  const { shrunkFrom } = violation
+  return again && { variation: changed, violation: { ...again, ...(shrunkFrom !== undefined && { shrunkFrom }) } }
+}
+
+/** A finding without the steps that it does not need. */
+export function withoutNeedlessSteps(
+  { subjects, shouldStop }: Judging,
+  { variation, violation }: Finding,
+  statesMax = droppingMax,
+): Finding {
+  const subject = subjects(variation)
+  const options = { how: "dropping", statesMax, shouldStop } as const
+  return { variation, violation: subject ? shorten(subject.model, subject.properties, violation, options) : violation }
+}
+
+/**
+ * A violation belongs to a known defect if the correction of that defect removes it. Almost any correction derails a long trace,
+ * so the trace loses its needless steps first. A violation of no defect is returned with the corrections of all suspects.
+ */
+export function blame(judging: Judging, found: Finding): Blamed {
+  const { subjects, knownDefects } = judging
+  const { corrected } = found.variation
+  const { property, healing } = found.violation
+  const suspects = knownDefects
+    .filter(({ id, onlyStalls }) => !corrected.includes(id) && !(onlyStalls && healing === undefined))
+    .toSorted((a, b) => Number(b.property === property) - Number(a.property === property))
+    .map(({ id }) => id)
+  if (suspects.length === 0) return found
+  const despite = (finding: Finding, ids: readonly string[]) =>
+    movedTo(subjects, finding, { corrected: [...corrected, ...ids] })
+  const whole = despite(found, suspects)
+  if (whole !== undefined) return whole
+  const short = withoutNeedlessSteps(judging, found)
+  const remaining = despite(short, suspects)
+  if (remaining !== undefined) return remaining
+  const isRemovedBy = (ids: readonly string[]): boolean => despite(short, ids) === undefined
+  // Each try builds a model. So after the likeliest suspect, the others are halved.
+  let [cleared, enough] = isRemovedBy(suspects.slice(0, 1)) ? [0, 1] : [1, suspects.length]
+  while (cleared + 1 < enough) {
+    const middle = (cleared + enough) >> 1
+    if (isRemovedBy(suspects.slice(0, middle))) enough = middle
+    else cleared = middle
+  }
+  return { ...short, defect: suspects[enough - 1] as string }
+}

@@ -1,0 +1,44 @@
+import { isNotice, type Watch } from "../../../engine/index.ts"
+import { type DistinctStates, newDistinctStates } from "../../../engine/random/distinct-states.ts"
+import { jobCount } from "./jobs.ts"
+import type { Plan } from "./plan.ts"
+import type { Subject } from "./subjects.ts"
+import { nothing, type SearchTally, sum } from "./tally.ts"
+import type { JobOrder, JobResult } from "./work.ts"
+
+export const statesSeenMax = 1_000_000
+
+/** The results of a search so far. */
+export class Collected {
+  tally: SearchTally = nothing
+  readonly states: DistinctStates = newDistinctStates(statesSeenMax)
+  readonly #plan: Plan
+  readonly #watch: Partial<Watch>
+
+  constructor(plan: Plan, watch: Partial<Watch>) {
+    this.#plan = plan
+    this.#watch = watch
+  }
+
+  /** Adds results up to the first violation. Shards that take turns are not in order, so all of them count. */
+  add(results: Iterable<JobResult>): void {
+    for (const result of results) {
+      this.tally = sum(this.tally, result.tally)
+      for (const hashes of result.states) this.states.addAll(hashes)
+      const { runs, steps, depth, broken } = this.tally
+      const distinct = this.states.count()
+      this.#watch.onProgress?.({ runs, steps, depth, distinct, generated: runs + steps, frontier: 0 })
+      if (broken !== null && !this.#plan.isEndless) return
+    }
+  }
+
+  /** Runs the scenario's own cluster while one of its goals is missing. Small clusters and calm runs seldom reach some goals. */
+  reachGoals(own: Subject, work: (order: JobOrder) => JobResult, shouldStop: () => boolean): void {
+    const goals = own.properties.filter((one) => one.kind === "sometimes" && !isNotice(one))
+    const isOpen = (): boolean => this.tally.broken === null && goals.some(({ name }) => !this.tally.judged[name])
+    const corrected = this.#plan.knownDefects.map(({ id }) => id)
+    const end = 2 * this.#plan.runs
+    for (let number = jobCount(this.#plan); this.tally.runs < end && isOpen() && !shouldStop(); number += 1)
+      this.add([work({ number, corrected })])
+  }
+}

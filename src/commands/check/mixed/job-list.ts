@@ -1,0 +1,43 @@
+import type { Shard } from "../../../engine/index.ts"
+import { jobCount } from "./jobs.ts"
+import type { Plan } from "./plan.ts"
+
+/** The jobs that a search or one of its shards does, and the known defects that each corrects from its start. */
+export interface JobList {
+  readonly length: number
+  numberAt(position: number): number
+  /** False for a job that belongs to another shard. */
+  isOwn(number: number): boolean
+  /** A job needs the results of so many jobs, from the first on. */
+  needs(number: number): number
+  /** `metIn` has the number of the job that first met a defect. */
+  correctedIn(number: number, metIn: ReadonlyMap<string, number>): readonly string[]
+}
+
+/** The first jobs learn which known defects are frequent. Every shard does them, so that it corrects the same ones. */
+const openingJobs = 40
+
+/**
+ * To meet a known defect costs as much as dozens of runs. So a job corrects those that the first three quarters of the jobs before it
+ * have met, up to the end of the opening. Later, half of the jobs correct them all. Thus no job depends on its neighbours, and threads
+ * and shards change no result.
+ */
+export function jobListOf(plan: Plan, { index, count }: Shard = { index: 1, count: 1 }): JobList {
+  const jobs = jobCount(plan)
+  const ids = plan.knownDefects.map(({ id }) => id)
+  // A search without an end cannot be cut into ranges, so its shards take turns.
+  const stride = plan.isEndless ? count : 1
+  const from = plan.isEndless ? index - 1 : Math.floor((jobs * (index - 1)) / count)
+  const to = plan.isEndless ? jobs : Math.floor((jobs * index) / count)
+  const opening = ids.length === 0 ? 0 : Math.min(openingJobs, to)
+  const next = from + stride * Math.ceil(Math.max(0, opening - from) / stride)
+  const needs = (number: number): number => Math.min(opening, Math.floor((3 * number) / 4))
+  return {
+    length: opening + Math.ceil((to - next) / stride),
+    numberAt: (position) => (position < opening ? position : next + (position - opening) * stride),
+    isOwn: (number) => number >= from && (number - from) % stride === 0,
+    needs,
+    correctedIn: (number, metIn) =>
+      number >= 2 * openingJobs && number % 4 < 2 ? ids : ids.filter((id) => (metIn.get(id) ?? number) < needs(number)),
+  }
+}

@@ -1,0 +1,46 @@
+import { isNotice, type Property, propertiesNamed } from "../../../engine/index.ts"
+import { asPromise } from "../../../formats/spec/goal.ts"
+import { promisedDespite } from "../../../formats/spec/known-defects.ts"
+import type { Scenario } from "../../../formats/spec/scenario.ts"
+import { propertiesByName, type System } from "../../../formats/spec/system.ts"
+
+/** Everything that decides what a search does. It is plain data, so that other threads can do a part of it. */
+export interface PlanData
+  extends Pick<
+    Scenario,
+    "config" | "propertyNames" | "variations" | "knownDefects" | "unexcusedDefects" | "allowedLosses"
+  > {
+  /** A goal to look for, instead of a broken promise. */
+  readonly goal?: string | undefined
+  readonly seed: number
+  /** The random runs to make before the search goes deeper, or ends. */
+  readonly runs: number
+  /** States in a run at most. */
+  readonly depth: number | undefined
+  /** Whether the search goes on after those runs, until it is stopped. */
+  readonly isEndless: boolean
+  /** Whether it may make as many runs again, if the first ones have missed a goal. */
+  readonly insistsOnGoals: boolean
+}
+
+export interface Plan extends PlanData {
+  readonly system: System
+  /** Promises that a test adds to those of the system. */
+  readonly more?: readonly Property<object>[] | undefined
+}
+
+/** The properties that are judged in a variation. */
+export function propertiesOf(plan: Plan, config: unknown): readonly Property<object>[] {
+  const { system, propertyNames, knownDefects, unexcusedDefects = [], goal, more = [] } = plan
+  if (goal !== undefined)
+    return propertiesByName(system, config).flatMap((one) =>
+      one.kind === "sometimes" && one.name === goal ? [asPromise(one)] : [],
+    )
+  if (propertyNames === null)
+    return [...promisedDespite([...knownDefects, ...unexcusedDefects], system, config), ...more]
+  const notices = system
+    .properties(config)
+    .filter(isNotice)
+    .map(({ name }) => name)
+  return [...propertiesNamed(propertiesByName(system, config), [...propertyNames, ...notices]), ...more]
+}

@@ -1,0 +1,132 @@
+import { sameData } from "../../../engine/data.ts"
+import {
+  type Coverage,
+  isOutOfBudget,
+  type Property,
+  type RandomReport,
+  type Violation,
+} from "../../../engine/index.ts"
+import { randomReport } from "../../../engine/random/random-report.ts"
+import type { KnownDefect } from "../../../formats/spec/known-defects.ts"
+import { invariant } from "../../../support/errors.ts"
+import { partAt } from "../../../support/validate.ts"
+import { type Collected, statesSeenMax } from "./collect.ts"
+import type { Plan } from "./plan.ts"
+import { withFewCorrections, withOwnBudgets } from "./shrink-cluster.ts"
+import { clusterOf, correctionsIn, type Finding, type Subject, type Subjects } from "./subjects.ts"
+import type { SweepReport } from "./sweep.ts"
+import type { SearchedCell, SearchTally } from "./tally.ts"
+
+/** A violation with all that it needs to replay. */
+export interface Counterexample extends Pick<Subject, "config" | "model" | "properties"> {
+  readonly violation: Violation
+  /** How `config` differs from that of the scenario, as `--set` takes it. Budgets that the steps do not spend may be 0 too. */
+  readonly settings: readonly string[]
+}
+
+/** A known defect that a check has met. */
+export interface MetDefect extends Counterexample {
+  readonly id: string
+  readonly says: string
+}
+
+/** Input that a check without a violation has not used. */
+export interface Unused {
+  /** Changed rules on which no step depended, as `--set` takes them, and the runs that were compared to see that. */
+  readonly rules: readonly string[]
+  readonly comparedRuns: number
+  /** Budgets that no step spent. */
+  readonly budgets: readonly string[]
+}
+
+/** The report of `search`. Its counts are sums over all clusters. */
+export interface SearchReport extends RandomReport {
+  /** The different clusters in which runs were made. */
+  readonly clusters: number
+  /** Null where the search was too short to begin the sweep. */
+  readonly sweep: SweepReport | null
+  /** The sweep of the quorum alone, where the system has one. */
+  readonly quorumSweep?: SweepReport | null
+  /** The exhaustive search of the scenario as it is written. It has covered every run of so many `steps`. */
+  readonly shortSearch?: Pick<SearchedCell, "states" | "steps" | "isComplete"> | null
+  readonly knownDefects: readonly MetDefect[]
+  /** Absent after a violation, and if the search was stopped. */
+  readonly unused?: Unused
+  /** `violation`, with the cluster in which it happens. */
+  readonly counterexample?: Counterexample
+}
+
+export function counterexampleOf(plan: Plan, subjects: Subjects, { variation, violation }: Finding): Counterexample {
+  const subject = subjects(variation)
+  invariant(subject, "a finding has settings that fit together")
+  const { config, model, properties } = subject
+  const settings = [...clusterOf(plan, variation), ...correctionsIn(plan, variation)]
+    .filter(({ path }) => !sameData(partAt(config, path), partAt(plan.config, path)))
+    .map(({ text }) => text)
+  return { config, model, properties, violation, settings }
+}
+
+/** A known defect with a trace that has no budget and no correction that it does not need. */
+export function metDefectOf(plan: Plan, subjects: Subjects, { id, says }: KnownDefect, found: Finding): MetDefect {
+  return {
+    id,
+    says,
+    ...counterexampleOf(plan, subjects, withFewCorrections(subjects, withOwnBudgets(subjects, found))),
+  }
+}
+
+/** How a search ended, besides its tally. */
+export interface Ending {
+  readonly properties: readonly Property<object>[]
+  readonly isStopped: boolean
+  readonly violation: Violation | undefined
+}
+
+/** The part of a report that random runs have too. `own` is the scenario's own cluster. */
+export function randomReportOf(
+  { seed }: Plan,
+  own: Subject,
+  { tally, states }: Collected,
+  ending: Ending,
+): RandomReport {
+  const { runs, steps, depth, judged, healed } = tally
+  const { properties, isStopped, violation } = ending
+  const goals = properties
+    .filter(({ kind }) => kind === "sometimes")
+    .map(({ name }) => [name, judged[name] ?? 0] as const)
+  const report = randomReport(properties, { seed, statesSeenMax }, violation, {
+    ...{ runs, steps, depth, isStopped, distinct: states.count(), isFull: states.isFull() },
+    reached: new Map(goals.filter(([, times]) => times > 0)),
+    coverage: { ...actionsIn(tally, own), goals: Object.fromEntries(goals), healed },
+  })
+  // Not every cluster has every property.
+  return { ...report, properties: report.properties.map((one) => ({ ...one, runs: judged[one.name] ?? 0 })) }
+}
+
+/** The properties of the scenario's own cluster, the promises of the others, and their goals as far as runs have reached them. */
+export function propertiesIn(
+  { homes, judged }: SearchTally,
+  own: Subject,
+  subjects: Subjects,
+): readonly Property<object>[] {
+  const others = Object.entries(homes)
+    .filter(([name]) => own.properties.every((one) => one.name !== name))
+    .toSorted(([a], [b]) => (a < b ? -1 : 1))
+    .flatMap(([name, variation]) => subjects(variation, true)?.properties.filter((one) => one.name === name) ?? [])
+  return [...own.properties, ...others.filter(({ name, kind }) => kind !== "sometimes" || (judged[name] ?? 0) > 0)]
+}
+
+function actionsIn(
+  { taken, possible }: SearchTally,
+  { model }: Subject,
+): Pick<Coverage, "actions" | "neverEnabled" | "withoutBudget"> {
+  const names = [...new Set([...model.actions.map(({ name }) => name), ...Object.keys(taken).sort()])]
+  const withoutBudget = model.actions
+    .filter((action) => isOutOfBudget(action, model.initial) && !taken[action.name])
+    .map(({ name }) => name)
+  return {
+    actions: Object.fromEntries(names.map((name) => [name, taken[name] ?? 0])),
+    neverEnabled: names.filter((name) => withoutBudget.includes(name) || possible[name] === 0),
+    ...(withoutBudget.length > 0 && { withoutBudget }),
+  }
+}

@@ -1,0 +1,36 @@
+import { exhaustive, type Progress, type Violation } from "../../../engine/index.ts"
+import { type Subject, withOnly } from "./subjects.ts"
+import type { Cell } from "./sweep.ts"
+import type { SearchedCell } from "./tally.ts"
+
+/**
+ * Makes one small exhaustive search. A cell that a violation or `shouldStop` has ended does not count as searched. Healing
+ * leads far beyond the first levels, so it is judged only where all states of a scenario were visited.
+ */
+export function searchCell(
+  subject: Subject,
+  { of, number, actions, evaluationsMax, statesMax: maxStates }: Cell,
+  shouldStop: () => boolean,
+): { readonly searched?: SearchedCell; readonly violation?: Violation | undefined } {
+  const { model, properties } = withOnly(subject, actions)
+  const judged = properties.filter(({ kind }) => kind === "always" || kind === "alwaysNext")
+  const ofHealing = properties.filter(({ kind }) => kind === "afterHealing" && of === "scenario")
+  if (judged.length + ofHealing.length === 0) return {}
+  let [level, before] = [0, Number.POSITIVE_INFINITY]
+  let isSpent = false
+  // It ends between two levels, so that its result does not depend on how the engine slices its work.
+  const onProgress = ({ depth, evaluations = 0 }: Progress): void => {
+    if (depth === level) return
+    // In a whole scenario, one more level can cost ten times as much as all before it.
+    const growth = of === "scenario" && before > 0 ? Math.max(1, evaluations / before) : 1
+    isSpent ||= evaluations * growth > evaluationsMax
+    ;[level, before] = [depth, evaluations]
+  }
+  const report = exhaustive(model, judged, { maxStates, onProgress, shouldStop: () => isSpent || shouldStop() })
+  const { states, bounds, provedDepth = 1 } = report
+  const isComplete = bounds.length === 0
+  const heals = report.violation === undefined && isComplete && ofHealing.length > 0
+  const { violation } = heals ? exhaustive(model, ofHealing, { maxStates, shouldStop }) : report
+  if (violation !== undefined || shouldStop()) return { violation }
+  return { searched: { of, number, states: states.distinct, steps: provedDepth - 1, isComplete } }
+}

@@ -1,0 +1,106 @@
+import { checkOptions } from "../../../engine/check-options.ts"
+import type { Property, Shard, Watch } from "../../../engine/index.ts"
+import type { Scenario } from "../../../formats/spec/scenario.ts"
+import { invariant } from "../../../support/errors.ts"
+import type { Judging } from "./blame.ts"
+import { Collected } from "./collect.ts"
+import { jobListOf } from "./job-list.ts"
+import type { Plan } from "./plan.ts"
+import { counterexampleOf, metDefectOf, propertiesIn, randomReportOf, type SearchReport } from "./report.ts"
+import { resultsOf, type SearchCrew } from "./schedule.ts"
+import { shrinkFinding } from "./shrink-cluster.ts"
+import { newSubjects } from "./subjects.ts"
+import { newSweep } from "./sweep.ts"
+import type { SearchTally } from "./tally.ts"
+import { type JobResult, newWorker } from "./work.ts"
+
+/** Options of `search`. The scenario's `run` has the defaults of the first three. */
+export interface SearchOptions extends Partial<Watch> {
+  readonly runs?: number | undefined
+  readonly seed?: number | undefined
+  readonly depth?: number | undefined
+  /** Promises of your own, which are judged beside those of the scenario. */
+  readonly properties?: readonly Property<never>[]
+  /** Goes on after these runs, with more of them and a deeper sweep, until `shouldStop` returns true. */
+  readonly isEndless?: boolean
+}
+
+/** What only the command line needs. */
+export interface Sharing {
+  readonly crew?: SearchCrew | undefined
+  readonly shard?: Shard | undefined
+  /** The results of all shards. They take the place of the jobs. */
+  readonly results?: Iterable<JobResult> | undefined
+  /** Receives the first violation before it is shrunk. */
+  readonly onViolation?: (property: string, tally: SearchTally) => void
+}
+
+/** A report, and what a shard hands to `merge`. */
+export interface Searched {
+  readonly report: SearchReport
+  readonly properties: readonly Property<object>[]
+  readonly tally: SearchTally
+  readonly states: BigUint64Array | null
+}
+
+export function planOf(scenario: Scenario, options: SearchOptions): Plan {
+  const {
+    system,
+    config,
+    variations,
+    knownDefects,
+    unexcusedDefects = [],
+    allowedLosses,
+    propertyNames,
+    run,
+  } = scenario
+  const { runs = run.runs ?? 1_000, seed = run.seed ?? 1, depth = run.depth, isEndless = false } = options
+  checkOptions({ runs, seed, depth })
+  const more = options.properties as readonly Property<object>[] | undefined
+  const insistsOnGoals = options.runs === undefined && !isEndless
+  return {
+    ...{ system, config, variations, knownDefects, unexcusedDefects, allowedLosses, propertyNames, more },
+    ...{ runs, seed, depth, isEndless, insistsOnGoals },
+  }
+}
+
+export function searchBy(
+  plan: Plan,
+  watch: Partial<Watch>,
+  { crew, shard, results, onViolation }: Sharing = {},
+): Searched {
+  let isStopped = false
+  const shouldStop = (): boolean => (isStopped ||= watch.shouldStop?.() === true)
+  const subjects = newSubjects(plan)
+  const judging: Judging = { subjects, knownDefects: plan.knownDefects, shouldStop }
+  const own = subjects({ drawn: [], corrected: [] }, true)
+  invariant(own, "a scenario has a valid configuration")
+  const work = newWorker(plan, judging)
+  const collected = new Collected(plan, watch)
+  collected.add(results ?? resultsOf(work, jobListOf(plan, shard), shouldStop, crew))
+  if (plan.insistsOnGoals && shard === undefined) collected.reachGoals(own, work, shouldStop)
+  const { tally, states } = collected
+  if (tally.broken !== null) onViolation?.(tally.broken.violation.property, tally)
+  const shrunk = tally.broken && shrinkFinding(plan, judging, tally.broken)
+  const cut = isStopped && shrunk?.violation.shortest !== true ? { shrinkingStopped: true } : {}
+  const counterexample =
+    shrunk && counterexampleOf(plan, subjects, { ...shrunk, violation: { ...shrunk.violation, ...cut } })
+  const properties = propertiesIn(tally, own, subjects)
+  const knownDefects = plan.knownDefects.flatMap((defect) => {
+    const found = tally.met[defect.id]
+    return found === undefined ? [] : [metDefectOf(plan, subjects, defect, found)]
+  })
+  const sweepOf = (of: "faults" | "quorum") =>
+    tally.cells.some((cell) => cell.of === of) ? newSweep(plan, subjects, of).reportOn(tally.cells) : null
+  const whole = tally.cells.find(({ of }) => of === "scenario")
+  const report = {
+    ...randomReportOf(plan, own, collected, { properties, isStopped, violation: counterexample?.violation }),
+    clusters: Object.keys(tally.clusters).length,
+    sweep: sweepOf("faults"),
+    quorumSweep: sweepOf("quorum"),
+    shortSearch: whole ? { states: whole.states, steps: whole.steps, isComplete: whole.isComplete } : null,
+    knownDefects,
+    ...(counterexample && { counterexample }),
+  }
+  return { report, properties, tally, states: shard === undefined ? null : states.hashes() }
+}

@@ -1,0 +1,106 @@
+import { canSpend, isNotice, type Model, type Property, type Violation } from "../../../engine/index.ts"
+import { withAllowedLosses } from "../../../formats/spec/allowed-losses.ts"
+import { correctionsOf } from "../../../formats/spec/known-defects.ts"
+import { propertiesByName } from "../../../formats/spec/system.ts"
+import { type Alternative, settingsOf, varied } from "../../../formats/spec/variations.ts"
+import { QuorateError } from "../../../support/errors.ts"
+import { type Plan, propertiesOf } from "./plan.ts"
+
+/** How a configuration differs from that of the scenario. */
+export interface Variation {
+  /** For each list of `vary`, the number of an alternative. Empty for the scenario's own cluster. */
+  readonly drawn: readonly number[]
+  /** Further settings, by path: the timing and the size of a cell of the sweep. */
+  readonly settings?: Readonly<Record<string, unknown>>
+  /** The only faults and requests that may happen. All of the scenario if it is absent. */
+  readonly budgets?: Readonly<Record<string, number>>
+  /** The known defects that are corrected. */
+  readonly corrected: readonly string[]
+}
+
+/** A variation, built. */
+export interface Subject {
+  readonly config: unknown
+  readonly model: Model<object>
+  readonly properties: readonly Property<object>[]
+}
+
+/** A violation, and the variation in which its steps run. */
+export interface Finding {
+  readonly variation: Variation
+  readonly violation: Violation
+}
+
+/** Builds a variation. Undefined where its settings do not fit together. `isWatched`: the model also remembers what notices need. */
+export type Subjects = (variation: Variation, isWatched?: boolean) => Subject | undefined
+
+/** The last subjects are kept, because shrinking and blaming return to them. */
+const keptMax = 48
+
+export function newSubjects(plan: Plan): Subjects {
+  const kept = new Map<string, Subject | undefined>()
+  return (variation, isWatched = false) => {
+    const settings = settingsIn(plan, variation)
+    const key = JSON.stringify([settings.map(({ text }) => text), isWatched])
+    const subject = kept.has(key) ? kept.get(key) : build(plan, settings, isWatched)
+    kept.delete(key)
+    kept.set(key, subject)
+    if (kept.size > keptMax) kept.delete(kept.keys().next().value as string)
+    return subject
+  }
+}
+
+function build(plan: Plan, settings: Alternative, isWatched: boolean): Subject | undefined {
+  const { system, allowedLosses, goal } = plan
+  const plain = varied(system, plan.config, settings)
+  if (plain === undefined) return undefined
+  const watched = system.watched?.(plain) ?? plain
+  // The trace of a notice replays only in a model that remembers what it needs.
+  const isForNotice =
+    goal !== undefined && propertiesByName(system, plain).some((one) => one.name === goal && isNotice(one))
+  const config = isForNotice ? watched : plain
+  try {
+    const model = system.model(isWatched && goal === undefined ? watched : config)
+    return { config, model, properties: withAllowedLosses(model, propertiesOf(plan, config), allowedLosses) }
+  } catch (error) {
+    if (error instanceof QuorateError && error.code === "BAD_SPEC" && settings.length > 0) return undefined
+    throw error
+  }
+}
+
+export const correctionsIn = ({ knownDefects }: Pick<Plan, "knownDefects">, { corrected }: Variation): Alternative =>
+  correctionsOf(knownDefects.filter(({ id }) => corrected.includes(id)))
+
+/** The settings of a variation that are no budgets and no corrections. */
+export const clusterOf = (
+  { variations }: Pick<Plan, "variations">,
+  { drawn, settings = {} }: Variation,
+): Alternative => [...drawn.flatMap((index, list) => variations[list]?.[index] ?? []), ...settingsOf(settings)]
+
+function settingsIn(plan: Plan, variation: Variation): Alternative {
+  const { budgets } = variation
+  const only = Object.keys(budgets === undefined ? {} : budgetsIn(plan.config)).map(
+    (name) => [`budgets.${name}`, budgets?.[name] ?? 0] as const,
+  )
+  // An alternative that switches a budget off has the last word.
+  return [...settingsOf(Object.fromEntries(only)), ...clusterOf(plan, variation), ...correctionsIn(plan, variation)]
+}
+
+/** The budgets of a configuration that are above 0. */
+export function budgetsIn(config: unknown): Readonly<Record<string, number>> {
+  const { budgets = {} } = config as { readonly budgets?: Readonly<Record<string, number>> }
+  return Object.fromEntries(Object.entries(budgets).filter(([, times]) => times > 0))
+}
+
+/** The budgets of a subject that some step can spend. */
+export function spendable({ config, model }: Subject): Readonly<Record<string, number>> {
+  return Object.fromEntries(Object.entries(budgetsIn(config)).filter(([budget]) => canSpend(model, budget)))
+}
+
+/** A subject in which only some actions run. Its traces replay in the whole one. */
+export function withOnly(subject: Subject, names: readonly string[] | undefined): Subject {
+  const { model } = subject
+  return names === undefined
+    ? subject
+    : { ...subject, model: { ...model, actions: model.actions.filter(({ name }) => names.includes(name)) } }
+}

@@ -1,0 +1,160 @@
+import { dataText } from "../../../engine/data.ts"
+import type { SweepSetup } from "../../../formats/spec/system.ts"
+import { partAt } from "../../../support/validate.ts"
+import { type Combination, combinationsOf } from "./combinations.ts"
+import type { Plan } from "./plan.ts"
+import { budgetsIn, type Subject, type Subjects, spendable, type Variation, withOnly } from "./subjects.ts"
+import type { SearchedCell } from "./tally.ts"
+
+/** One tiny exhaustive search of the sweep. */
+export interface Cell {
+  readonly of: SearchedCell["of"]
+  /** The only actions that run. All if it is absent. */
+  readonly actions?: readonly string[] | undefined
+  /** Its place in the sweep. */
+  readonly number: number
+  readonly variation: Variation
+  /** It goes no deeper once the model's code has run so often. That takes most of its time, and states are cheap. */
+  readonly evaluationsMax: number
+  readonly statesMax: number
+}
+
+/** What a sweep has covered. It judges no promise about healing. */
+export interface SweepReport {
+  /** Its exhaustive searches, those of them that visited every state, and the states of all. */
+  readonly searches: number
+  readonly complete: number
+  readonly states: number
+  /** Each of the other searches covered at least every run of so many steps, and so many states. Null if there are none. */
+  readonly atLeast: { readonly steps: number; readonly states: number } | null
+  /** All kinds of faults and requests, by their budgets, in the order of the sweep. */
+  readonly kinds: readonly string[]
+  /** Every pair of the first so many kinds was searched, and the same for triples. */
+  readonly pairsOf: number
+  readonly triplesOf: number
+  /** How the clusters were made smaller: "on one partition". */
+  readonly about: string | null
+  /** In the sweep of a quorum: each of the first so many kinds was searched alone. */
+  readonly singlesOf?: number
+  /** The orders that were left out: the groups of messages that arrived at once in every search, and in some. */
+  readonly prompt?: { readonly always: readonly string[]; readonly sometimes: readonly string[] }
+}
+
+/** An ordered list of tiny exhaustive searches: each pair of kinds of faults, and then each triple. */
+export interface Sweep {
+  /** Undefined beyond the end, and where the scenario does not allow these faults together. */
+  cellAt(number: number, corrected: readonly string[]): Cell | undefined
+  reportOn(cells: readonly SearchedCell[]): SweepReport
+}
+
+/** A cluster with its timing, and the requests that every cell has. */
+interface Stage {
+  readonly drawn: readonly number[]
+  readonly settings: Readonly<Record<string, unknown>>
+  readonly work: Readonly<Record<string, number>>
+  readonly about: string | undefined
+  readonly actions: readonly string[] | undefined
+  readonly prompt: readonly string[]
+  readonly kinds: readonly string[]
+}
+
+/** The limits of a cell. After its last cell the sweep begins again with the next ones. */
+const rounds = [
+  { evaluationsMax: 5_000, statesMax: 100_000 },
+  { evaluationsMax: 50_000, statesMax: 1_000_000 },
+] as const
+
+/** The sweep takes so many alternatives of the first list of `vary`, and the first one of each other list. */
+const clustersMax = 2
+
+/** A quorum has faults of its own in every search, so its sweep begins with single kinds. */
+export function newSweep(plan: Plan, subjects: Subjects, of: "faults" | "quorum"): Sweep {
+  const allowed = budgetsIn(plan.config)
+  const stages = stagesOf(plan, subjects, of)
+  const kinds = Object.keys(allowed)
+    .filter((name) => stages.some((stage) => stage.kinds.includes(name)))
+    .toSorted((a, b) => (allowed[b] as number) - (allowed[a] as number))
+  const combinations = [
+    ...(of === "quorum" && kinds.length > 1 ? kinds.map((_, rank) => [rank]) : []),
+    ...combinationsOf(kinds.length),
+  ]
+  const cellsInRound = combinations.length * stages.length
+  const combinationAt = (number: number) =>
+    combinations[Math.floor((number % cellsInRound) / stages.length)] as Combination
+
+  function cellAt(number: number, corrected: readonly string[]): Cell | undefined {
+    const [limits, stage] = [rounds[Math.floor(number / cellsInRound)], stages[number % stages.length]]
+    if (limits === undefined || stage === undefined) return undefined
+    const names = combinationAt(number).map((rank) => kinds[rank] as string)
+    const times = (name: string): number => names.filter((one) => one === name).length
+    if (names.some((name) => !stage.kinds.includes(name) || times(name) > (allowed[name] as number))) return undefined
+    const budgets = { ...stage.work, ...Object.fromEntries(names.map((name) => [name, times(name)])) }
+    const { drawn, settings, actions } = stage
+    return { of, actions, number, variation: { drawn, settings, budgets, corrected }, ...limits }
+  }
+
+  function reportOn(cells: readonly SearchedCell[]): SweepReport {
+    const searched = cells.filter((cell) => cell.of === of)
+    const done = new Set(searched.map(({ number }) => number))
+    /** The rank of the first kind that some combination of this size still lacks. */
+    function covered(size: number): number {
+      for (let number = 0; number < cellsInRound; number += 1)
+        if (combinationAt(number).length === size && !done.has(number) && cellAt(number, []) !== undefined)
+          return combinationAt(number).at(-1) as number
+      return kinds.length
+    }
+    const cut = searched.filter(({ number, isComplete }) => !isComplete && !done.has(number + cellsInRound))
+    const least = (key: "steps" | "states"): number =>
+      cut.reduce((min, cell) => Math.min(min, cell[key]), Number.POSITIVE_INFINITY)
+    return {
+      searches: searched.length,
+      complete: searched.filter(({ isComplete }) => isComplete).length,
+      states: searched.reduce((sum, { states }) => sum + states, 0),
+      atLeast: cut.length === 0 ? null : { steps: least("steps"), states: least("states") },
+      ...{ kinds, pairsOf: covered(2), triplesOf: covered(3), about: stages[0]?.about ?? null },
+      ...(of === "quorum" && { singlesOf: covered(1) }),
+      prompt: promptIn(searched.map(({ number }) => stages[number % stages.length] as Stage)),
+    }
+  }
+
+  return { cellAt, reportOn }
+}
+
+function promptIn(stages: readonly Stage[]): NonNullable<SweepReport["prompt"]> {
+  const groups = [...new Set(stages.flatMap(({ prompt }) => prompt))].sort()
+  const always = groups.filter((group) => stages.every(({ prompt }) => prompt.includes(group)))
+  return { always, sometimes: groups.filter((group) => !always.includes(group)) }
+}
+
+function stagesOf(plan: Plan, subjects: Subjects, of: "faults" | "quorum"): readonly Stage[] {
+  const { system, variations } = plan
+  if (of === "quorum" && system.quorum === undefined) return []
+  const clusters: (readonly Stage[])[] = []
+  for (let first = 0; first < (variations[0]?.length ?? 1) && clusters.length < clustersMax; first += 1) {
+    const drawn = variations.map((_, list) => (list === 0 ? first : 0))
+    const subject = subjects({ drawn, corrected: [] }, true)
+    if (subject === undefined) continue
+    const setup = of === "quorum" ? system.quorum?.(subject.config) : (system.sweep?.(subject.config) ?? { work: {} })
+    if (setup !== undefined) clusters.push(stagesIn(plan, drawn, subject, setup))
+  }
+  return clusters.flat()
+}
+
+function stagesIn(
+  plan: Plan,
+  drawn: readonly number[],
+  subject: Subject,
+  { about, work, settings = [{}], actions }: SweepSetup & Pick<Cell, "actions">,
+): readonly Stage[] {
+  const allowed = budgetsIn(plan.config)
+  const stage = {
+    ...{ drawn, about, actions },
+    kinds: Object.keys(spendable(withOnly(subject, actions))).filter((name) => !(name in work)),
+    work: Object.fromEntries(Object.entries(work).map(([name, times]) => [name, Math.min(times, allowed[name] ?? 0)])),
+  }
+  return [...new Map(settings.map((one) => [dataText(one), one])).values()].map((one) => ({
+    ...stage,
+    settings: one,
+    prompt: [one.prompt ?? partAt(subject.config, ["prompt"]) ?? []].flat().map(String),
+  }))
+}

@@ -1,0 +1,108 @@
+import type { Property, RunTally } from "../../../engine/index.ts"
+import type { Finding, Subject, Variation } from "./subjects.ts"
+
+/** What some jobs of a search have done. Tallies add up, whichever thread or shard made them. */
+export interface SearchTally {
+  readonly runs: number
+  readonly steps: number
+  /** States on the longest run. */
+  readonly depth: number
+  readonly healed: { readonly runs: number; readonly steps: number }
+  /** How often each action ran. */
+  readonly taken: Readonly<Record<string, number>>
+  /** How often the runs spent each budget. */
+  readonly spent: Readonly<Record<string, number>>
+  /** By action that a run tried: in how many jobs it was possible. */
+  readonly possible: Readonly<Record<string, number>>
+  /** By property: the runs that judged it or, for a goal, reached it. */
+  readonly judged: Readonly<Record<string, number>>
+  /** By property: a variation that has it. */
+  readonly homes: Readonly<Record<string, Variation>>
+  /** By cluster, as the numbers of its alternatives: its runs. */
+  readonly clusters: Readonly<Record<string, number>>
+  /** The cells of the sweep that were searched, by their numbers. */
+  readonly cells: readonly SearchedCell[]
+  /** The first finding of each known defect. */
+  readonly met: Readonly<Record<string, NumberedFinding>>
+  /** The first finding of no known defect. */
+  readonly broken: NumberedFinding | null
+}
+
+export interface SearchedCell {
+  /** One of the two sweeps, or the search of the scenario as it is written. */
+  readonly of: "faults" | "quorum" | "scenario"
+  readonly number: number
+  readonly states: number
+  /** It has covered every run of so many steps. */
+  readonly steps: number
+  /** Whether the search visited all its states. */
+  readonly isComplete: boolean
+}
+
+/** A finding with the number of its job. */
+export interface NumberedFinding extends Finding {
+  readonly job: number
+}
+
+export const nothing: SearchTally = {
+  ...{ runs: 0, steps: 0, depth: 0, healed: { runs: 0, steps: 0 } },
+  ...{ taken: {}, spent: {}, possible: {}, judged: {}, homes: {}, clusters: {}, cells: [], met: {}, broken: null },
+}
+
+export function sum(a: SearchTally, b: SearchTally): SearchTally {
+  return {
+    runs: a.runs + b.runs,
+    steps: a.steps + b.steps,
+    depth: Math.max(a.depth, b.depth),
+    healed: { runs: a.healed.runs + b.healed.runs, steps: a.healed.steps + b.healed.steps },
+    taken: joined(a.taken, b.taken, plus),
+    spent: joined(a.spent, b.spent, plus),
+    possible: joined(a.possible, b.possible, plus),
+    judged: joined(a.judged, b.judged, plus),
+    homes: { ...b.homes, ...a.homes },
+    clusters: joined(a.clusters, b.clusters, plus),
+    cells: b.cells.length === 0 ? a.cells : [...a.cells, ...b.cells],
+    met: joined(a.met, b.met, earlier),
+    broken: a.broken === null || b.broken === null ? (a.broken ?? b.broken) : earlier(a.broken, b.broken),
+  }
+}
+
+const plus = (a: number, b: number): number => a + b
+
+const earlier = (a: NumberedFinding, b: NumberedFinding): NumberedFinding => (b.job < a.job ? b : a)
+
+function joined<T>(
+  a: Readonly<Record<string, T>>,
+  b: Readonly<Record<string, T>>,
+  join: (a: T, b: T) => T,
+): Readonly<Record<string, T>> {
+  const all = new Map(Object.entries(a))
+  for (const [name, value] of Object.entries(b)) all.set(name, all.has(name) ? join(all.get(name) as T, value) : value)
+  return Object.fromEntries(all)
+}
+
+/** The counts of some runs by name, because each variation has other actions and properties. */
+export function tallyOfRuns({ model, properties }: Subject, variation: Variation, made: RunTally): SearchTally {
+  const { runs, steps, depth, healed } = made
+  const goals = properties.filter(({ kind }) => kind === "sometimes")
+  const runsOf = (property: Property<object>): number =>
+    made.reached[goals.indexOf(property)] ?? (property.kind === "afterHealing" ? healed.runs : runs)
+  const taken = Object.fromEntries(model.actions.map(({ name }, index) => [name, made.taken[index] ?? 0]))
+  const tried = model.actions.filter(({ name }) => made.tried.includes(name))
+  return {
+    ...{ ...nothing, runs, steps, depth, healed, clusters: { [variation.drawn.join()]: runs } },
+    taken,
+    spent: spentBy(model, taken),
+    possible: Object.fromEntries(tried.map(({ name }) => [name, Number(made.possible.includes(name))])),
+    judged: Object.fromEntries(properties.map((one) => [one.name, runsOf(one)])),
+    homes: Object.fromEntries(properties.map(({ name }) => [name, variation])),
+  }
+}
+
+/** How often each budget was spent, given how often each action ran. */
+export function spentBy({ actions }: Subject["model"], taken: SearchTally["taken"]): SearchTally["spent"] {
+  const spent = new Map<string, number>()
+  for (const { name, spends } of actions)
+    if (spends !== undefined) spent.set(spends, (spent.get(spends) ?? 0) + (taken[name] ?? 0))
+  return Object.fromEntries(spent)
+}

@@ -1,0 +1,82 @@
+import type { Property, Shard } from "../../engine/index.ts"
+import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { isNone } from "./chosen-properties.ts"
+
+/** How to check a scenario. `run` has only the settings that replace those of the scenario. */
+export interface CheckOptions {
+  /** Undefined: those of the scenario. */
+  readonly properties?: readonly string[] | undefined
+  /** The goal to look for, instead of a broken promise. */
+  readonly goal?: string | undefined
+  readonly run: RunSettings
+  readonly budget?: number | undefined
+  /** Whether the strategy `mixed` uses all of the budget, because no number of runs was given. */
+  readonly isEndless: boolean
+  readonly maxMemory?: number | undefined
+  /** The file in which an exhaustive search is saved, and the seconds between two saves. */
+  readonly checkpoint?: string | undefined
+  readonly checkpointEvery?: number | undefined
+  /** The file of a saved search that random runs are compared with. */
+  readonly known?: string | undefined
+  /** The part of the random runs to make. */
+  readonly shard?: Shard | undefined
+  /** Whether states in which nothing more can happen are judged too. */
+  readonly deadlock: boolean
+  /** Whether known defects and allowed losses are violations. */
+  readonly strict: boolean
+  readonly search: SearchRequest
+  /** Promises that a test adds. Only the strategy `mixed` judges them, in one thread. */
+  readonly ownProperties?: readonly Property<never>[] | undefined
+}
+
+/** Options of exhaustive searches. Random runs have `workers` too. */
+interface SearchRequest {
+  readonly workers?: number | undefined
+  readonly symmetry?: "on" | "off" | undefined
+  readonly all?: boolean | undefined
+  readonly verify?: boolean | undefined
+}
+
+type Loose<T> = { readonly [K in keyof T]: T[K] | undefined }
+
+/** Only the settings that were given, so that they can replace those of the scenario. */
+export function givenSettings(settings: Loose<RunSettings>): RunSettings {
+  return Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined))
+}
+
+const ownOptions = {
+  random: ["maxStates"],
+  exhaustive: ["runs", "seed", "strategy"],
+} as const satisfies Record<"random" | "exhaustive", readonly (keyof RunSettings)[]>
+
+const spelled = { maxStates: "max-states", runs: "runs", seed: "seed", strategy: "strategy" } as const
+
+/** The settings of a run: those of the command line, then those of the scenario. Options of the other engine are refused. */
+export function settingsFor(scenario: Scenario, request: CheckOptions): RunSettings {
+  const engine = request.run.engine ?? scenario.run.engine ?? "random"
+  const other = engine === "random" ? "exhaustive" : "random"
+  const odd = [
+    ...ownOptions[engine].filter((option) => request.run[option] !== undefined).map((option) => spelled[option]),
+    ...(engine === "exhaustive" && request.known !== undefined ? ["known"] : []),
+    ...(engine === "exhaustive" && request.shard !== undefined ? ["shard"] : []),
+    ...(engine === "random" && request.checkpoint !== undefined ? ["checkpoint"] : []),
+    ...(engine === "random" ? searchOptions.filter((option) => isGiven(request.search[option])) : []),
+  ][0]
+  if (odd !== undefined) throw new QuorateError("USAGE", `--${odd} is for --engine ${other}, and this run is ${engine}`)
+  const settings = { ...scenario.run, ...request.run, engine }
+  return engine === "random" ? { ...settings, strategy: strategyFor(scenario, settings, request) } : settings
+}
+
+/** `mixed` draws faults by their budgets. It has no single model whose states could be compared or get stuck. */
+function strategyFor({ model }: Scenario, { strategy }: RunSettings, request: CheckOptions): RunSettings["strategy"] {
+  const odd = request.deadlock ? "deadlock" : request.known && "known"
+  if (odd && request.run.strategy === "mixed")
+    throw new QuorateError("USAGE", `--${odd} needs the runs of one model; leave out --strategy mixed`)
+  const fits = !odd && !isNone(request.properties) && model.actions.some(({ spends }) => spends !== undefined)
+  return strategy === undefined || (strategy === "mixed" && odd) ? (fits ? "mixed" : "swarm") : strategy
+}
+
+const searchOptions = ["symmetry", "all", "verify"] as const satisfies readonly (keyof SearchRequest)[]
+
+const isGiven = (value: unknown): boolean => value !== undefined && value !== "off" && value !== false

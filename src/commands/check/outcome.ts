@@ -1,0 +1,56 @@
+import type { KnownStates, Property, Report, RunTally, Verdict, Violation } from "../../engine/index.ts"
+import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
+import type { Host } from "./host.ts"
+import type { MetDefect, Unused } from "./mixed/report.ts"
+import type { Searched } from "./mixed/search.ts"
+import type { JobResult } from "./mixed/work.ts"
+import type { CheckOptions } from "./options.ts"
+import type { SavedIn } from "./saving.ts"
+import type { CheckWatch, Stopped } from "./watch.ts"
+
+/** What every way to check a scenario is given. */
+export interface Running {
+  readonly host: Host
+  readonly settings: RunSettings
+  readonly request: CheckOptions
+  readonly watch: CheckWatch
+  /** For `merge`: the results of all shards in their order, which take the place of the runs. Each strategy reads one list. */
+  readonly shards: { readonly tallies: Iterable<RunTally>; readonly results: Iterable<JobResult> } | undefined
+}
+
+/** The result of one engine, before `check` gives its verdict. */
+export interface Outcome {
+  /** With the configuration in which the violations replay. */
+  readonly scenario: Scenario
+  /** How that differs from the scenario as it was given, as `--set` takes it. */
+  readonly changed?: readonly string[]
+  readonly properties: readonly Property<object>[]
+  readonly report: Report
+  readonly workers: number
+  /** The known defects that it met. Absent where it did not look for them. */
+  readonly met?: readonly MetDefect[]
+  /** Set by the strategy `mixed`. */
+  readonly searched?: Searched
+  /** The states of a saved search that random runs are compared with. */
+  readonly known?: KnownStates | undefined
+  readonly checkpoint?: SavedIn | undefined
+}
+
+/** The violations of a report. */
+export function violationsOf(report: Report): readonly Violation[] {
+  if (report.engine === "exhaustive") return report.violations
+  return report.violation === undefined ? [] : [report.violation]
+}
+
+/** A finished check: the scenario, the settings, and the result. */
+export interface Checked extends Outcome {
+  readonly settings: RunSettings
+  /** The verdict of the report, or `undecided` if the run was stopped too early. */
+  readonly verdict: Verdict | "reached"
+  /** Whether it looked for a goal, and judged no promise. */
+  readonly isGoalSearch: boolean
+  readonly stopped: Stopped | undefined
+  /** Absent after a violation, in a shard, and where the check has decided nothing. */
+  readonly unused?: Unused | undefined
+  readonly seconds: number
+}

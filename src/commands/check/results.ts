@@ -1,0 +1,30 @@
+import { isNotice, type Property, type PropertyReport } from "../../engine/index.ts"
+import type { Checked } from "./outcome.ts"
+
+type Judged = Pick<Checked, "scenario" | "properties">
+
+/** Whether a verdict, of a check or of a property, gets a tick. */
+export const isFine = (verdict: string): boolean => ["holds", "holds-to-bound", "passed", "reached"].includes(verdict)
+
+const has = (properties: readonly Property<object>[], name: string): boolean =>
+  properties.some((one) => one.name === name)
+
+/** The results of the promises. One that no run has judged gets no tick. */
+export const promisesOf = ({ report }: Checked): readonly PropertyReport[] =>
+  report.properties
+    .filter(({ kind }) => kind !== "sometimes")
+    .map((one) => (one.runs === 0 && isFine(one.verdict) ? { ...one, verdict: "not-judged" } : one))
+
+export const goalsOf = ({ report, properties }: Checked): readonly PropertyReport[] =>
+  report.properties.filter(({ kind, name }) => kind === "sometimes" && !has(properties.filter(isNotice), name))
+
+/** Whether the check has everything that follows from its scenario, and not just some properties that were named. */
+export const judgesAll = ({ scenario: { system, config }, properties }: Judged): boolean =>
+  system.properties(config).every(({ name }) => has(properties, name))
+
+/** The promises and goals that were left out, because the scenario lacks what they need. */
+export function leftOut(checked: Judged): readonly Property<object>[] {
+  const { system, config } = checked.scenario
+  const others = judgesAll(checked) ? (system.unpromised?.(config) ?? []) : []
+  return others.filter((one) => !isNotice(one) && !has(checked.properties, one.name))
+}

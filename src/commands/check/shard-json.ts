@@ -1,0 +1,145 @@
+import { createHash } from "node:crypto"
+import { endianness } from "node:os"
+import { z } from "zod"
+import { dataText } from "../../engine/data.ts"
+import type { RunTally } from "../../engine/index.ts"
+import type { Override } from "../../formats/spec/overrides.ts"
+import { type Scenario, scenarioSchema } from "../../formats/spec/scenario.ts"
+import { invariant } from "../../support/errors.ts"
+import type { Searched } from "./mixed/search.ts"
+import type { SearchTally } from "./mixed/tally.ts"
+import type { JobResult } from "./mixed/work.ts"
+import type { CheckOptions } from "./options.ts"
+import type { Checked } from "./outcome.ts"
+
+const count = z.int().min(0)
+const names = z.array(z.string()).readonly()
+const counts = z.array(count).readonly()
+const settings = scenarioSchema.shape.run.unwrap()
+
+const ofAnyTally = {
+  steps: count,
+  states: z.string().nullable(),
+  broken: z.object({ property: z.string(), steps: count }).nullable(),
+}
+
+const runTally = z.object({
+  ...{ ...ofAnyTally, from: count, to: count, runs: count, depth: count },
+  healed: z.object({ runs: count, steps: count }),
+  ...{ taken: counts, tried: names, possible: names, reached: counts },
+})
+
+/** Of the strategy `mixed`. The checksum shows that this version wrote it. */
+const searchTally = z.object({ ...ofAnyTally, search: z.custom<SearchTally>() })
+
+/** The field `shard` of a report: all that `merge` reads. */
+export const shardSchema = z.object({
+  index: z.int().min(1),
+  count: z.int().min(1),
+  version: z.string(),
+  /** The check as it was written, so that `merge` needs no other file. */
+  source: z.object({ file: z.string(), text: z.string(), set: names, run: settings }),
+  /** What it came to. This is the same in all shards. */
+  check: settings.extend({
+    model: z.string(),
+    property: names.nullable(),
+    goal: z.string().nullable(),
+    deadlock: z.boolean(),
+    strict: z.boolean().optional(),
+    /** Whether it went on until its `--budget` was over. */
+    endless: z.boolean(),
+  }),
+  stopped: z.enum(["interrupted", "time", "memory"]).nullable(),
+  tally: z.union([runTally, searchTally]),
+  checksum: z.string(),
+})
+
+export type ShardJson = z.infer<typeof shardSchema>
+
+/** A hash of data, whatever the order of its keys. */
+export const digestOf = (data: unknown): string =>
+  createHash("sha256").update(dataText(data)).digest("hex").slice(0, 32)
+
+/** Identifies a model with its configuration and properties. Hashes of states are written in the byte order of the machine. */
+export function modelDigest(scenario: Scenario): string {
+  const { system, config, model, properties, allProperties, variations, knownDefects, allowedLosses } = scenario
+  const lists = [model.actions, properties, allProperties].map((list) => list.map(({ name }) => name))
+  return digestOf([
+    system.name,
+    JSON.parse(JSON.stringify([config, variations, knownDefects, allowedLosses])),
+    lists,
+    endianness(),
+  ])
+}
+
+/** The scenario of a shard as it was read, and the version of Quorate that read it. */
+export interface ShardOrigin {
+  readonly scenario: Scenario
+  readonly text: string
+  readonly version: string
+}
+
+/** The field `shard` for a finished check, if it was a shard. */
+export function shardJson(
+  { report, settings, stopped, searched }: Checked,
+  {
+    shard,
+    overrides,
+    run,
+    properties,
+    goal,
+    deadlock,
+    strict,
+    isEndless,
+  }: CheckOptions & { readonly overrides: readonly Override[] },
+  { scenario, text, version }: ShardOrigin,
+): ShardJson | undefined {
+  if (shard === undefined || report.engine !== "random") return undefined
+  const tally = searched === undefined ? report.tally : tallyOfSearch(searched)
+  if (tally === undefined) return undefined
+  const { states } = tally
+  const content = {
+    ...shard,
+    version,
+    source: { file: scenario.file, text, set: overrides.map((override) => override.text), run },
+    check: {
+      model: modelDigest(scenario),
+      ...settings,
+      ...{
+        seed: report.seed,
+        property: properties ?? null,
+        goal: goal ?? null,
+        deadlock,
+        strict,
+        endless: isEndless && searched !== undefined,
+      },
+    },
+    stopped: stopped ?? null,
+    tally: { ...tally, states: states && Buffer.from(states.buffer).toString("base64") },
+  }
+  return { ...content, checksum: digestOf(content) }
+}
+
+function tallyOfSearch({ tally, states }: Searched) {
+  const violation = tally.broken?.violation
+  const broken = violation === undefined ? null : { property: violation.property, steps: violation.length }
+  return { steps: tally.steps, states, broken, search: JSON.parse(JSON.stringify(tally)) as SearchTally }
+}
+
+/** The tally of a shard, as the engine takes it. */
+export function tallyIn({ tally }: ShardJson): RunTally {
+  invariant(!("search" in tally), "all shards have the same strategy")
+  return { ...tally, states: hashesIn(tally.states) }
+}
+
+/** The same for the strategy `mixed`. */
+export function resultIn({ tally, index }: ShardJson): JobResult {
+  invariant("search" in tally, "all shards have the same strategy")
+  return { number: index - 1, tally: tally.search, states: [hashesIn(tally.states)] }
+}
+
+function hashesIn(text: string | null): BigUint64Array | null {
+  if (text === null) return null
+  const bytes = new Uint8Array(Buffer.from(text, "base64"))
+  return new BigUint64Array(bytes.buffer, 0, Math.floor(bytes.length / 8))
+}

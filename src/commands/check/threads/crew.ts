@@ -1,0 +1,38 @@
+import type { Crew } from "../../../engine/exhaustive/options.ts"
+import { programOf } from "../../../engine/stages.ts"
+import type { Scenario } from "../../../formats/spec/scenario.ts"
+import type { Host } from "../host.ts"
+import type { SearchJob } from "./jobs.ts"
+
+/** How long the first thread of a search works alone. */
+interface Solo {
+  readonly joinsAt: number
+  readonly secondsMax: number
+}
+
+const usual: Solo = { joinsAt: 120_000, secondsMax: 3 }
+/** Each thread learns the stages of effects again. So a second thread gains little at first, and slows down a shorter search. */
+const secondsWithStages = 20
+
+function soloFor({ actions }: Scenario["model"], threads: number, verify: boolean): Solo {
+  if (verify || actions.every(({ effect }) => programOf(effect) === undefined)) return usual
+  return {
+    joinsAt: Number.POSITIVE_INFINITY,
+    secondsMax: Math.max(usual.secondsMax, secondsWithStages / (threads - 1)),
+  }
+}
+
+/** The other threads of a search. They build the same model from the same configuration. */
+export function crewOf(
+  { startSearch, now }: Pick<Host, "startSearch" | "now">,
+  { system, config, model, allowedLosses }: Scenario,
+  threads: number,
+  how: Pick<SearchJob, "symmetry" | "verify">,
+): Crew | undefined {
+  if (startSearch === undefined) return undefined
+  const start: Crew["start"] = (memory, properties) =>
+    startSearch({ system: system.name, config, properties, allowedLosses, memory, ...how }, threads)
+  const { joinsAt, secondsMax } = soloFor(model, threads, how.verify)
+  const overdueAt = now() + secondsMax
+  return { threads, start, joinsAt, isOverdue: () => now() >= overdueAt }
+}

@@ -1,0 +1,34 @@
+import type { RunCrew } from "../../../engine/index.ts"
+import type { Host } from "../host.ts"
+import type { CheckOptions } from "../options.ts"
+import { workersMax } from "./jobs.ts"
+
+/** Seconds. Each thread loads and warms up by itself, which pays only in a long check with enough work left. */
+const paysFrom = { whole: 10, left: 4 } as const
+/** Seconds over which the speed is measured. The first period does not count, because the code is still cold. */
+const period = 0.75
+/** Bytes that the limit on memory must have for each thread, at least. */
+const threadBytes = 512 * 1024 ** 2
+
+/** Decides how many threads make random runs: as many as `--workers` says, or all cores once the check proves to be long. */
+export function newThreadCount(
+  host: Pick<Host, "now" | "memory" | "cores">,
+  { search, budget = Number.POSITIVE_INFINITY, maxMemory }: Pick<CheckOptions, "search" | "budget" | "maxMemory">,
+): RunCrew["threads"] {
+  const { workers } = search
+  if (workers !== undefined) return () => workers
+  const start = host.now()
+  let last = { time: start, made: 0 }
+  return ({ made, left }) => {
+    const time = host.now()
+    if (made === 0) last = { time, made }
+    if (time - last.time < period) return 1
+    const secondsLeft = Math.min((left * (time - last.time)) / (made - last.made), start + budget - time)
+    const isLong = last.made > 0 && secondsLeft >= paysFrom.left && time - start + secondsLeft >= paysFrom.whole
+    last = { time, made }
+    if (!isLong) return 1
+    const { used, limit } = host.memory(maxMemory)
+    const fitting = Math.floor(limit / Math.max(threadBytes, 2 * used))
+    return Math.max(1, Math.min(host.cores ?? 1, workersMax, fitting))
+  }
+}

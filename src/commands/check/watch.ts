@@ -1,0 +1,54 @@
+import type { Watch } from "../../engine/index.ts"
+import type { RunSettings } from "../../formats/spec/scenario.ts"
+import type { Host } from "./host.ts"
+import type { CheckOptions } from "./options.ts"
+
+/** Why a check was stopped from outside. */
+export type Stopped = "interrupted" | "time" | "memory"
+
+/** Shows the progress of a check, and stops it at the limits on time and memory, or when the user interrupts it. */
+export interface CheckWatch extends Watch {
+  stopped(): Stopped | undefined
+  /** Removes the line of progress, and returns the seconds so far. */
+  end(): number
+}
+
+export interface ProgressLine {
+  readonly show: Watch["onProgress"]
+  readonly end: () => void
+}
+
+export function newCheckWatch(
+  host: Host,
+  { engine = "random" }: RunSettings,
+  request: CheckOptions,
+  progress: ProgressLine,
+): CheckWatch {
+  const { budget = Number.POSITIVE_INFINITY } = request
+  const start = host.now()
+  let stopped: Stopped | undefined
+
+  function reasonToStop(): Stopped | undefined {
+    if (host.isInterrupted()) return "interrupted"
+    if (budget < Number.POSITIVE_INFINITY && host.now() - start >= budget) return "time"
+    return engine === "exhaustive" || bytesLeft(host, request) > 0 ? undefined : "memory"
+  }
+
+  return {
+    shouldStop() {
+      stopped ??= reasonToStop()
+      return stopped !== undefined
+    },
+    onProgress: progress.show,
+    stopped: () => stopped,
+    end() {
+      progress.end()
+      return host.now() - start
+    },
+  }
+}
+
+export function bytesLeft(host: Host, { maxMemory }: CheckOptions, needed = 0): number {
+  const { used, limit } = host.memory(maxMemory, needed)
+  return limit - used
+}

@@ -1,0 +1,85 @@
+import { type ExhaustiveOptions, exhaustive, explore, type Violation, type Watch } from "../../engine/index.ts"
+import type { RunSettings } from "../../formats/spec/scenario.ts"
+import type { ModelWithPromises } from "./rule-change.ts"
+
+/** A broken promise, and how many steps it takes. */
+export interface Break {
+  readonly property: string
+  readonly length: number
+  /** Whether no shorter trace breaks it. */
+  readonly shortest: boolean
+}
+
+/** The result of checking a model for all promises that it breaks. */
+export interface Found {
+  readonly breaks: readonly Break[]
+  /** Runs made in the last round, which broke nothing new, and runs planned for it; both 0 after an exhaustive search. */
+  readonly runs: number
+  readonly runsMax: number
+  /** Whether it was stopped early. */
+  readonly isCut: boolean
+}
+
+/** The settings of runs that the scenario does not give. Shrinking is shorter than in a check, since many models are run. */
+const usual = { runs: 1_000, depth: 100, seed: 1 } as const
+const shrinking = { extraRuns: 0, shrinkStatesMax: 8_000, certifyStatesMax: 4_000 } as const
+
+/** The promises that a model breaks, each with the length of the shortest trace that the engine found. */
+export function breaksOf(
+  { model, promises }: ModelWithPromises,
+  settings: RunSettings & { readonly healEvery?: number },
+  watch: Watch & Pick<ExhaustiveOptions, "memoryLeft">,
+): Found {
+  if (settings.engine !== "exhaustive") return randomBreaks({ model, promises }, settings, watch)
+  const { depth, maxStates } = settings
+  const { memoryLeft, ...rest } = watch
+  const { verdict, violations, bounds } = exhaustive(model, promises, {
+    ...rest,
+    all: true,
+    ...(depth === undefined ? {} : { depth }),
+    ...(maxStates === undefined ? {} : { maxStates }),
+    ...(memoryLeft === undefined ? {} : { memoryLeft }),
+  })
+  const isCut = verdict === "undecided" || bounds.some(({ bound }) => bound !== "depth")
+  return { breaks: violations.map(breakOf), runs: 0, runsMax: 0, isCut }
+}
+
+/** Runs end at the first broken promise, so each further round leaves out the promises that are known to break. */
+function randomBreaks(
+  { model, promises }: ModelWithPromises,
+  {
+    runs = usual.runs,
+    depth = usual.depth,
+    seed = usual.seed,
+    strategy: given,
+    healEvery,
+  }: RunSettings & { readonly healEvery?: number },
+  watch: Watch,
+): Found {
+  const strategy = given === "mixed" ? "events" : given
+  const breaks: Break[] = []
+  let isStopped = false
+  const shouldStop = (): boolean => {
+    isStopped ||= watch.shouldStop()
+    return isStopped
+  }
+  for (let left = promises; ; left = left.filter(({ name }) => !breaks.some(({ property }) => property === name))) {
+    if (left.length === 0) return { breaks, runs, runsMax: runs, isCut: false }
+    const report = explore(model, left, {
+      ...watch,
+      ...shrinking,
+      ...{ shouldStop, runs, depth, seed },
+      ...(strategy === undefined ? {} : { strategy }),
+      ...(healEvery === undefined ? {} : { healEvery }),
+    })
+    if (report.violation === undefined) return { breaks, runs: report.runs, runsMax: runs, isCut: isStopped }
+    breaks.push(breakOf(report.violation))
+    if (isStopped) return { breaks, runs: 0, runsMax: runs, isCut: true }
+  }
+}
+
+const breakOf = ({ property, length, shortest }: Violation): Break => ({
+  property,
+  length,
+  shortest: shortest === true,
+})

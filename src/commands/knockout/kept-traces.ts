@@ -1,0 +1,81 @@
+import { existsSync, readdirSync } from "node:fs"
+import { join } from "node:path"
+import { withWholes } from "../../engine/index.ts"
+import { type RuleChoice, ruleChoicesIn } from "../../formats/spec/choices.ts"
+import type { System } from "../../formats/spec/system.ts"
+import { judgeTrace } from "../../formats/trace/judge.ts"
+import { laterChoices } from "../../formats/trace/later-choices.ts"
+import { readTrace, type Trace } from "../../formats/trace/read.ts"
+import { partAt } from "../../support/validate.ts"
+import type { Break } from "./breaks.ts"
+import { modelWith, withCurrentValues } from "./rule-change.ts"
+
+/** A trace of `traces/` that breaks its promise because of rules that are not the current ones. */
+export interface KeptTrace extends Break {
+  /** Its path within the package. */
+  readonly file: string
+  readonly system: System
+  readonly config: unknown
+  /** The changed rules and their values, by the id of the rule. */
+  readonly set: Readonly<Record<string, string>>
+}
+
+/**
+ * Replays the traces of wrong models and published bugs in `traces/`. In each, one changed rule, or several together, break a
+ * promise of a small scenario.
+ */
+export function readKeptTraces(root: string, systems: readonly System[]): readonly KeptTrace[] {
+  const folder = join(root, "traces")
+  const files = existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: "utf8" }) : []
+  return files
+    .filter((file) => file.endsWith(".yaml"))
+    .map((file) => file.replaceAll("\\", "/"))
+    .toSorted()
+    .flatMap((file) => {
+      const written = readTrace(join(folder, file), systems, [], root)
+      const hasChanges = Object.keys(changedRules(written.system, written.config)).length > 0
+      if (!hasChanges || judgeTrace(written).kind !== "violated") return []
+      const { property, data, system, config } = withoutLaterChoices(written)
+      const set = changedRules(system, config)
+      if (Object.keys(set).length === 0) return []
+      const length = data.steps.length
+      return [
+        {
+          file: `traces/${file}`,
+          property: property.name,
+          length,
+          shortest: data.found?.shortest === true,
+          system,
+          config,
+          set,
+        },
+      ]
+    })
+}
+
+/**
+ * An old trace has the former value of each choice that was added after it. Most of these have no part in its violation. They get
+ * their current value, so that they count as changed rules only if the trace needs them.
+ */
+function withoutLaterChoices(trace: Trace): Trace {
+  const later = laterChoices(trace.system).filter(
+    ({ path, values, before }) => before !== values[0] && partAt(trace.config, path) === before,
+  )
+  if (later.length === 0) return trace
+  return withCurrent(trace, later) ?? later.reduce((known, rule) => withCurrent(known, [rule]) ?? known, trace)
+}
+
+/** The trace with the current values of some choices, if all its steps still run and break its promise. */
+function withCurrent(trace: Trace, rules: readonly RuleChoice[]): Trace | undefined {
+  const config = withCurrentValues(trace.system, trace.config, rules)
+  const built = modelWith(trace.system, config, null)
+  const property = withWholes(built?.promises ?? []).find(({ name }) => name === trace.property.name)
+  if (built === undefined || property === undefined) return undefined
+  const changed = { ...trace, config, model: built.model, property }
+  return judgeTrace(changed).kind === "violated" ? changed : undefined
+}
+
+function changedRules(system: System, config: unknown): Readonly<Record<string, string>> {
+  const changed = ruleChoicesIn(system, config).filter(({ path, values }) => partAt(config, path) !== values[0])
+  return Object.fromEntries(changed.map(({ id, path }) => [id, String(partAt(config, path))]))
+}

@@ -1,0 +1,112 @@
+import type { Property } from "../../engine/index.ts"
+import type { Rule } from "../../formats/spec/rules.ts"
+import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
+import type { System } from "../../formats/spec/system.ts"
+import { breaksOf, type Found } from "./breaks.ts"
+import { type KeptTrace, readKeptTraces } from "./kept-traces.ts"
+import { type BrokenPromise, breaksNothing, type KnockoutRow, type SearchWatch } from "./row.ts"
+import { modelWith, type RuleChange, ruleChanges } from "./rule-change.ts"
+import { inSmallScenarios } from "./small-scenarios.ts"
+
+/** Which rule protects which promise. */
+export interface Knockout {
+  /** The promises that the scenario breaks without any change. The rest leaves them out. */
+  readonly unchanged: Found
+  readonly promises: readonly Property<object>[]
+  readonly rows: readonly KnockoutRow[]
+}
+
+export interface KnockoutOptions {
+  /** The folder that `traces/` is in. */
+  readonly root: string
+  readonly settings: RunSettings
+  readonly rules: readonly Rule[]
+  /** Makes the watch of the next search. All searches left share the remaining time, except the part kept for later. */
+  readonly watch: (searchesLeft: number, kept: number) => SearchWatch
+  /** Called when the result of a change is known. */
+  readonly onRow?: (row: KnockoutRow) => void
+}
+
+/** The share of the time that is kept for small scenarios. */
+const reserve = 0.25
+
+/** Changes each rule of a scenario to each of its other values, one at a time, and finds the promises that this breaks. */
+export function knockout(scenario: Scenario, systems: readonly System[], options: KnockoutOptions): Knockout {
+  const { system, config } = scenario
+  const keptTraces = readKeptTraces(options.root, systems)
+  const changes = ruleChanges(system, config)
+  const judged = new Set(scenario.properties.map(({ name }) => name))
+  const promises = system.properties(config).filter(({ name, kind }) => kind !== "sometimes" && judged.has(name))
+  const names = new Set(promises.map(({ name }) => name))
+  const share = (left: number) => options.watch(left, reserve)
+  const unchanged = breaksOf({ model: scenario.model, promises }, options.settings, share(changes.length + 1))
+  for (const { property } of unchanged.breaks) names.delete(property)
+
+  // Changes without a kept trace come first: if time runs out, the traces still tell something about the others.
+  const isInTrace = ({ rule, value }: RuleChange): boolean => keptTraces.some(({ set }) => set[rule.id] === value)
+  const order = [...changes.filter((change) => !isInTrace(change)), ...changes.filter(isInTrace)]
+  const known = new Map(
+    order.map((change, index) => {
+      const row = resultOf(change, scenario, names, keptTraces, options, share(order.length - index))
+      options.onRow?.(row)
+      return [change, row] as const
+    }),
+  )
+  const rows = changes.flatMap((change) => known.get(change) ?? [])
+  const unnoticed = rows.filter((row) => breaksNothing(row) && row.why === null)
+  return {
+    unchanged,
+    promises,
+    rows: rows.map((row) => {
+      if (!unnoticed.includes(row)) return row
+      const watch = options.watch(unnoticed.length - unnoticed.indexOf(row), 0)
+      const found = inSmallScenarios(row, keptTraces, names, system, watch)
+      if (found.broken.length > 0) options.onRow?.(found)
+      return found
+    }),
+  }
+}
+
+function resultOf(
+  change: RuleChange,
+  { system, config }: Scenario,
+  names: ReadonlySet<string>,
+  keptTraces: readonly KeptTrace[],
+  { settings, rules }: KnockoutOptions,
+  watch: SearchWatch,
+): KnockoutRow {
+  const { id } = change.rule
+  const ofChange = keptTraces.filter(({ set }) => set[id] === change.value)
+  const alone = ofChange.filter(({ set, property }) => Object.keys(set).length === 1 && names.has(property))
+  const built = modelWith(system, config, change)
+  const here =
+    built === undefined || watch.shouldStop()
+      ? null
+      : breaksOf({ ...built, promises: built.promises.filter(({ name }) => names.has(name)) }, settings, watch)
+  const all: readonly BrokenPromise[] = [
+    ...(here?.breaks ?? []).map((one) => ({ ...one, by: "here", file: null }) as const),
+    ...alone.map(
+      ({ property, length, shortest, file }) => ({ property, length, shortest, by: "trace", file }) as const,
+    ),
+  ]
+  const why = rules.find(({ choice, unnoticed }) => choice === id && unnoticed?.[change.value] !== undefined)
+  return {
+    change,
+    here,
+    isPossible: built !== undefined,
+    broken: bestOfEach(all),
+    together: ofChange.filter(({ set, property }) => Object.keys(set).length > 1 && names.has(property)),
+    small: { tried: 0, of: 0 },
+    why: why?.unnoticed?.[change.value] ?? null,
+  }
+}
+
+/** For each promise, the trace found in the scenario itself, or else the shortest one. */
+function bestOfEach(all: readonly BrokenPromise[]): readonly BrokenPromise[] {
+  const best = new Map<string, BrokenPromise>()
+  for (const one of all) {
+    const known = best.get(one.property)
+    if (known === undefined || (known.by !== "here" && one.length < known.length)) best.set(one.property, one)
+  }
+  return [...best.values()]
+}

@@ -1,0 +1,60 @@
+import { sameData } from "../../../engine/data.ts"
+import { ofTopic } from "../tape/changes.ts"
+import type { Result } from "./topics.ts"
+
+/**
+ * How much a comparison has covered. An event is a request, or the event of a server for one topic that exists: the kill of a
+ * broker counts once for each topic.
+ */
+export interface Counts {
+  readonly topics: number
+  /** The events after which the state was compared. */
+  readonly events: number
+  /** Those of them that changed the real topic. */
+  readonly changing: number
+  /** The same as `events`, but the event of a server counts once for all topics. */
+  readonly distinct: number
+  /** The events of servers among `distinct`. */
+  readonly ofServers: number
+  /** Not compared: events of a topic after its state has differed. */
+  readonly dropped: number
+  /** Compared only by their answer: nobody could describe the real cluster. */
+  readonly unseen: number
+  /** How often the fair schedule differed in state or answer, and another one came closer. */
+  readonly otherSchedule: number
+  /** The same for leader epochs. */
+  readonly otherScheduleForEpoch: number
+}
+
+export function countsOf(results: readonly Result[]): Counts {
+  const events = results.filter(isEvent)
+  const followed = events.filter((result) => result.followed !== undefined)
+  const compared = followed.filter(({ scene }) => scene.round.topics !== undefined)
+  const ofServers = compared.filter(({ scene }) => scene.round.server !== undefined)
+  const serverRounds = new Set(ofServers.map(({ scene }) => scene)).size
+  const avoided = results.flatMap((result) => result.followed?.avoided ?? [])
+  return {
+    topics: new Set(results.map(({ topic }) => topic)).size,
+    events: compared.length,
+    changing: compared.filter(isChange).length,
+    distinct: compared.length - ofServers.length + serverRounds,
+    ofServers: serverRounds,
+    dropped: events.length - followed.length,
+    unseen: followed.length - compared.length,
+    otherSchedule: avoided.filter((kind) => kind !== "epoch").length,
+    otherScheduleForEpoch: avoided.filter((kind) => kind === "epoch").length,
+  }
+}
+
+const isEvent = ({ topic, scene: { round, before } }: Result): boolean =>
+  ofTopic<unknown>(round.requests ?? before, topic) !== undefined
+
+const isChange = ({ topic, scene: { round, before } }: Result): boolean =>
+  !sameData(ofTopic(before, topic), ofTopic(round.topics, topic))
+
+/** The counts of several tapes together. */
+export function sumOf(all: readonly Counts[]): Counts {
+  const sum: Record<keyof Counts, number> = { ...countsOf([]) }
+  for (const counts of all) for (const [key, count] of Object.entries(counts)) sum[key as keyof Counts] += count
+  return sum
+}

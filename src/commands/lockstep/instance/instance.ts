@@ -1,0 +1,63 @@
+import { profileOf, systemCalled, withRulesOf } from "../../../driver/release.ts"
+import { dataText } from "../../../engine/data.ts"
+import { override, parseOverride } from "../../../formats/spec/overrides.ts"
+import * as kraft from "../../../model/kraft/index.ts"
+import * as zk from "../../../model/zk-mode/index.ts"
+import { cached } from "../../../support/collections.ts"
+import { QuorateError } from "../../../support/errors.ts"
+import { systemOf } from "../tape/stored.ts"
+import type { ClusterShape } from "../tape/tape.ts"
+import { type KafkaConfig, type Modelled, modelledBy } from "./modelled.ts"
+
+/** Every topic of a tape has a model of its own, and has this name there. */
+export const modelTopic = "orders"
+
+/** The model of a real cluster with one topic, which does not exist at first. All its processes have just been started. */
+export type Instance = Modelled
+
+/** The rules of the model. Default: the profile of the release that was recorded. */
+export interface Rules {
+  /** Another profile, such as `kafka-4.2`. */
+  readonly profile?: string
+  /** Single rules, as `--set` takes them: `kafka.isrShrink=silent`. */
+  readonly set?: readonly string[]
+}
+
+/** Each event gets these budgets afresh. */
+const oneOfEach = { brokerCrashes: 1, controlledShutdowns: 1, lostDisks: 1 }
+
+const instances = new Map<string, Instance>()
+
+/** `partitions` is the largest number that the topic ever has. Tapes of equal clusters share their instances. */
+export const instanceOf = (cluster: ClusterShape, partitions: number, rules: Rules): Instance =>
+  cached(instances, dataText([cluster, partitions, rules]), () =>
+    modelledBy(withRules(cluster, rules, configOf(cluster, partitions))),
+  )
+
+function configOf({ mode, brokers, quorum }: ClusterShape, partitions: number): KafkaConfig {
+  const topics = { [modelTopic]: { exists: false, expandsTo: partitions, replicationFactor: 1 } }
+  const kafka = { brokers, topics, consumer: "idle" }
+  const common = { start: "cold", inFlight: "kept" }
+  if (mode === "kraft") {
+    const budgets = { ...kraft.noKraftBudgets, ...oneOfEach, controllerFailovers: 1 }
+    return kraft.kraftClusterConfig.parse({ ...common, kafka, budgets })
+  }
+  return zk.clusterConfig.parse({
+    ...common,
+    kafka: { ...kafka, altersUncleanElection: true, removesReplicasOneByOne: true },
+    zookeeper: { servers: quorum },
+    budgets: { ...zk.noBudgets, ...oneOfEach, serverCrashes: 1, serverDiskLosses: 1 },
+  })
+}
+
+function withRules(
+  { mode, release }: ClusterShape,
+  { profile = release, set = [] }: Rules,
+  config: KafkaConfig,
+): KafkaConfig {
+  const name = systemOf(mode)
+  const named = profileOf(name, profile)
+  if (typeof named === "string") throw new QuorateError("USAGE", `no model can follow this tape: ${named}`)
+  const ofRelease = withRulesOf({ profiles: { kafka: profile }, metadata: { kind: mode } }, config)
+  return override(systemCalled(name), ofRelease, set.map(parseOverride)) as KafkaConfig
+}

@@ -1,0 +1,44 @@
+import { groupedBy } from "../../../support/collections.ts"
+import type { Comparison } from "./compare.ts"
+import { sumOf } from "./counts.ts"
+import { type Difference, seenIn, signatureOf } from "./difference.ts"
+import { seenText, storyLines } from "./words.ts"
+
+/** The differences of some tapes, the most frequent first and each with its shortest story. Then the totals. */
+export function comparisonLines(comparisons: readonly Comparison[]): readonly string[] {
+  const differences = comparisons.flatMap((comparison) => comparison.differences)
+  const groups = [...groupedBy(differences, signatureOf)].sort(([, a], [, b]) => b.length - a.length)
+  const lines = groups.flatMap(([signature, group]) => {
+    const shortest = group.reduce((best, one) => (one.story.length < best.story.length ? one : best))
+    return [`${group.length} × ${signature}`, ...differenceLines(shortest).map((line) => `  ${line}`), ""]
+  })
+  return [...lines, ...totalLines(comparisons)]
+}
+
+/** The story of a difference, and what each side showed in the end. */
+export function differenceLines({ topic, round, story, real, model }: Difference): readonly string[] {
+  const told = topic === null ? story.filter(({ server }) => server !== undefined) : story
+  return [
+    `${topic === null ? "All topics" : `Topic ${topic}`}, up to round ${round + 1}:`,
+    ...storyLines(told, (one) => seenIn(one, topic ?? "")).map((line) => `  ${line}`),
+    `Kafka: ${seenText(real)}`,
+    `Model: ${seenText(model)}`,
+  ]
+}
+
+/** What was compared, and how often it differed. */
+function totalLines(comparisons: readonly Comparison[]): readonly string[] {
+  const counts = sumOf(comparisons.map((comparison) => comparison.counts))
+  const { topics, events, changing, distinct, ofServers, dropped, unseen } = counts
+  const kinds = comparisons.flatMap(({ differences }) => differences.map(({ kind }) => kind))
+  const many = (kind: Difference["kind"]): number => kinds.filter((one) => one === kind).length
+  const share = (of: number): string => ((1000 * many("state")) / Math.max(of, 1)).toFixed(2)
+  return [
+    `Compared ${events} events on ${topics} topics. ${changing} changed their topic. The event of a server counts once for each topic.`,
+    `If it counts once for all topics, there are ${distinct} events, ${ofServers} of them of servers.`,
+    `The state differs after ${many("state")}: ${share(events)} in 1,000 events, or ${share(distinct)} by the second count.`,
+    `Only the answer differs after ${many("answer")}, and only a leader epoch after ${many("epoch")}.`,
+    `The model needed another schedule than the fair one ${counts.otherSchedule} times, and ${counts.otherScheduleForEpoch} more for a leader epoch.`,
+    `Not compared: ${dropped} events after their topic had differed, and the state after ${unseen} events at which nobody could describe the cluster.`,
+  ]
+}

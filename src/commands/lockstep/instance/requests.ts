@@ -1,0 +1,72 @@
+import type { Situation } from "../../../driver/driver.ts"
+import { changed } from "../../../engine/index.ts"
+import {
+  type BrokerId,
+  brokerProcess,
+  clientProcess,
+  type DataPlane,
+  type PartitionName,
+  partitionName,
+} from "../../../model/broker/index.ts"
+import { isUp } from "../../../model/broker/liveness.ts"
+import type { AdminRequest, Answered } from "../../../model/broker/requests.ts"
+import { send } from "../../../model/network/channels.ts"
+import { linkName } from "../../../model/network/state.ts"
+import type { PartitionView, Request, Write } from "../tape/tape.ts"
+import { type Instance, modelTopic } from "./instance.ts"
+import { finalAnswer } from "./modelled.ts"
+import { errorName, partitionViews } from "./view.ts"
+
+/** A request on its way. Its answer is known once the cluster is at rest. */
+export interface Sent {
+  readonly state: DataPlane
+  readonly answerAt: (atRest: DataPlane) => string
+}
+
+/** What the tape shows of the topic: when it was last seen before the request, and after it. */
+interface Shown {
+  readonly before: readonly PartitionView[] | undefined
+  readonly after: readonly PartitionView[] | undefined
+}
+
+export function sendRequest(instance: Instance, { state, hasQuorum }: Situation, request: Request, shown: Shown): Sent {
+  if (request.is === "write") {
+    const { partition = 0 } = request
+    return sendRecord(state, partitionName(modelTopic, partition), shown.before?.[partition]?.leader ?? null, request)
+  }
+  if (!hasQuorum) return { state, answerAt: () => "REQUEST_TIMED_OUT" }
+  const answered = withPlacement(instance, state, request, shown)
+  return { state: answered.state, answerAt: (atRest) => finalAnswer(answered, atRest) }
+}
+
+/** Kafka places a new partition at random. If the model accepts the request too, it gets the real placement. */
+function withPlacement(
+  instance: Instance,
+  state: DataPlane,
+  request: AdminRequest,
+  { after }: Shown,
+): Answered<DataPlane> {
+  const own = instance.administer(state, modelTopic, request)
+  if (request.is !== "add-partition" || request.replicas !== undefined || own.answer !== "NONE") return own
+  const index = partitionViews(instance, state, modelTopic)?.length ?? 0
+  const replicas = after?.[index]?.replicas
+  return replicas === undefined ? own : instance.administer(state, modelTopic, { ...request, replicas })
+}
+
+/** Client 1 sends one record to a broker. Its own actions must not run, so that the response stays in its channel. */
+export function sendRecord(state: DataPlane, partition: PartitionName, leader: BrokerId | null, write: Write): Sent {
+  if (leader === null || !isUp(state, leader)) return { state, answerAt: () => "NO_LEADER" }
+  const [client, broker] = [clientProcess(1), brokerProcess(leader)]
+  const back = linkName(broker, client)
+  const { record: value, acks } = write
+  return {
+    state: changed(state, ({ clientChannels }) => {
+      clientChannels[back] = []
+      send(clientChannels, client, broker, { kind: "Produce", partition, value, acks: acks === 1 ? "1" : "all" })
+    }),
+    answerAt({ clientChannels }) {
+      const response = clientChannels[back]?.find((one) => one.kind === "ProduceResponse" && one.value === value)
+      return response?.kind === "ProduceResponse" ? errorName(response.error ?? "NONE") : "REQUEST_TIMED_OUT"
+    },
+  }
+}

@@ -1,0 +1,55 @@
+import type { BrokerId } from "../../../model/broker/index.ts"
+import type { Topics } from "../tape/changes.ts"
+import type { Round, ServerEvent, Tape } from "../tape/tape.ts"
+
+/** A round, with what follows from the rounds around it. All topics share it. */
+export interface Scene {
+  readonly index: number
+  readonly round: Round
+  /** The topics as they were last seen before this round. */
+  readonly before: Topics
+  /** The servers that are paused after this round. */
+  readonly paused: Readonly<Record<ServerEvent["role"], readonly number[]>>
+  /** The running brokers that have a replica of any topic after this round. */
+  readonly hosts: readonly BrokerId[]
+  /** Whether a majority of the quorum runs after this round. */
+  readonly hasQuorum: boolean
+  /** Whether the quorum may have a new leader. A tape does not say which of its servers leads. */
+  readonly isFailover: boolean
+  /** With ZooKeeper: the next controller that the tape shows. The model cannot know who wins that race. */
+  readonly winner: BrokerId | undefined
+}
+
+const leaves = ({ is }: ServerEvent): boolean => is === "kill" || is === "stop" || is === "pause"
+
+export function scenesOf({ cluster, rounds }: Tape): readonly Scene[] {
+  /** The last event of each server that does not run. */
+  let away: readonly ServerEvent[] = []
+  let seen: Topics = {}
+  const hasMajority = (): boolean => away.filter(({ role }) => role === "quorum").length * 2 < cluster.quorum
+  const pausedIn = (role: ServerEvent["role"]): readonly number[] =>
+    away.filter((one) => one.is === "pause" && one.role === role).map(({ id }) => id)
+  const winners = winnersOf(rounds)
+  return rounds.map((round, index): Scene => {
+    const { server } = round
+    const [before, hadQuorum] = [seen, hasMajority()]
+    seen = round.topics ?? seen
+    away = away.filter(({ role, id }) => role !== server?.role || id !== server.id)
+    if (server !== undefined && leaves(server)) away = [...away, server]
+    const hasQuorum = hasMajority()
+    const isFailover = server?.role === "quorum" && hasQuorum && (leaves(server) || !hadQuorum)
+    const paused = { broker: pausedIn("broker"), quorum: pausedIn("quorum") }
+    return { index, round, before, paused, hosts: hostsIn(round), hasQuorum, isFailover, winner: winners[index] }
+  })
+}
+
+function hostsIn({ topics = {} }: Round): readonly BrokerId[] {
+  const views = Object.values(topics).flat()
+  return [...new Set(views.flatMap(({ logs }) => Object.keys(logs).map(Number)))]
+}
+
+function winnersOf(rounds: readonly Round[]): readonly (BrokerId | undefined)[] {
+  const winners = rounds.map(({ controller }) => controller)
+  for (let index = winners.length - 2; index >= 0; index -= 1) winners[index] ??= winners[index + 1]
+  return winners
+}

@@ -1,0 +1,69 @@
+import type { Driver, Situation, Trail } from "../../../driver/driver.ts"
+import { settle } from "../../../driver/settle.ts"
+import type { EnabledStep } from "../../../engine/index.ts"
+import type { BrokerId, DataPlane } from "../../../model/broker/index.ts"
+import { words } from "../../../model/schedule.ts"
+import { controllerIn, type Viewed } from "./view.ts"
+
+type Step = EnabledStep<DataPlane>
+type Steps = (step: Step) => boolean
+
+/** How the model comes to rest. Without `late` and `never`, it is the fair schedule. */
+export interface Schedule {
+  /** With ZooKeeper: the broker that wins the next race to be the controller. */
+  readonly winner: BrokerId | undefined
+  /** These steps wait until nothing else can happen. */
+  readonly late?: Steps
+  readonly never?: Steps
+}
+
+/** The recorder sends its requests itself, so the model's client does nothing, and gets no other request served. */
+const clientActions = words(`
+  RetryProduce HandleProduceResponse ConnectionTimesOut RequestTimesOut RequestMetadata HandleMetadata
+  HandleMetadataResponse HandleConsumerFetch HandleConsumerFetchResponse HandleConsumerListOffsets
+  HandleConsumerListOffsetsResponse ValidatePosition HandleConsumerOffsetsForLeaderEpoch
+  HandleConsumerOffsetsForLeaderEpochResponse`)
+
+/** While some steps wait, a request may be refused again and again. */
+const earlyStepsMax = 300
+
+const brokerOf = ({ choice }: Step): BrokerId | undefined => {
+  const { broker, follower } = choice as { readonly broker?: BrokerId; readonly follower?: BrokerId }
+  return broker ?? follower
+}
+
+export function atRest(instance: Driver & Viewed, from: Situation, { winner, late, never }: Schedule): Situation {
+  // While nobody is the controller, the losers of the race receive nothing from ZooKeeper.
+  const losesRace = (step: Step, state: DataPlane): boolean =>
+    step.action === "HandleZooKeeper" &&
+    winner !== undefined &&
+    brokerOf(step) !== winner &&
+    controllerIn(instance, state) === undefined
+  const waits = (step: Step, state: DataPlane): boolean => never?.(step) === true || losesRace(step, state)
+  const waitsLonger = (step: Step, state: DataPlane): boolean => late?.(step) === true || waits(step, state)
+  const without = clientActions
+  const early = late ? settle(instance, from, { without, waits: waitsLonger, stepsMax: earlyStepsMax }) : from
+  return settle(instance, early, { without, waits })
+}
+
+/** What can be late in a run that took these steps: each action, each broker, and each action at one broker. */
+export function delaysIn(trail: Trail | null): readonly Steps[] {
+  const steps = trail?.steps ?? []
+  const traits: readonly ((step: Step) => unknown)[] = [
+    ({ action }) => action,
+    brokerOf,
+    (step) => `${step.action} ${brokerOf(step)}`,
+  ]
+  return traits.flatMap((traitOf) =>
+    [...new Set(steps.map(traitOf))].map((trait) => (step: Step) => traitOf(step) === trait),
+  )
+}
+
+/**
+ * Another topic can lock a broker out, and the model of this one cannot know. The controller then fails at the broker's
+ * registration, or at the heartbeat that would unfence it.
+ */
+export const lockOuts = (brokers: readonly BrokerId[]): readonly Steps[] =>
+  ["RegisterBroker", "SendHeartbeat"].map(
+    (action) => (step) => step.action === action && brokers.some((broker) => broker === brokerOf(step)),
+  )

@@ -1,0 +1,76 @@
+import { applyEvent } from "../../../driver/apply.ts"
+import { withQuorum } from "../../../driver/controllers.ts"
+import { withCuts } from "../../../driver/cuts.ts"
+import type { Situation } from "../../../driver/driver.ts"
+import { frozen } from "../../../engine/data.ts"
+import { findStep, take } from "../../../engine/walk.ts"
+import { type BrokerId, brokerProcess, replicaName } from "../../../model/broker/index.ts"
+import { controllerProcess } from "../../../model/kraft/names.ts"
+import { serverProcess } from "../../../model/zookeeper/state.ts"
+import { invariant } from "../../../support/errors.ts"
+import type { ServerEvent } from "../tape/tape.ts"
+import type { Instance } from "./instance.ts"
+import type { Scene } from "./scenes.ts"
+
+/** The model right after the event of a server. Undefined if that cannot happen to the server. */
+export function afterServerEvent(
+  instance: Instance,
+  before: Situation,
+  event: ServerEvent,
+  scene: Scene,
+): Situation | undefined {
+  const situation = withPauses(instance, before, scene)
+  if (event.role === "quorum" && instance.mode === "kraft")
+    return withQuorum(instance, situation, scene.isFailover ? "failover" : "none")
+  if (event.is === "pause" || event.is === "resume") return situation
+  if (event.role === "quorum") return applyEvent(instance, situation, ofZooKeeper[event.is], { server: event.id })
+  const broker = event.id
+  if (event.is === "start-empty") return startedEmpty(instance, situation, broker)
+  if (event.is === "start") return applyEvent(instance, situation, "RestartBroker", { broker })
+  // A broker that has not finished its start has nothing to hand over.
+  const stopping = event.is === "stop" ? applyEvent(instance, situation, "ShutDownBroker", { broker }) : undefined
+  return stopping ?? applyEvent(instance, situation, "CrashBroker", { broker })
+}
+
+const ofZooKeeper = {
+  kill: "CrashServer",
+  stop: "CrashServer",
+  start: "RestartServer",
+  "start-empty": "RestartServerWithoutDisk",
+} as const
+
+/** A paused process reaches nobody, and its messages wait. So does the KRaft controller while it has no majority. */
+function withPauses({ atRest, mode }: Instance, situation: Situation, { paused, hasQuorum }: Scene): Situation {
+  const { links, budgets } = atRest.state
+  const ofQuorum = mode === "zookeeper" ? paused.quorum.map(serverProcess) : hasQuorum ? [] : [controllerProcess]
+  const silent = [...paused.broker.map(brokerProcess), ...ofQuorum]
+  const state = frozen({ ...situation.state, links, budgets })
+  const healed = { ...situation, state, hasQuorum: hasQuorum || mode === "zookeeper" }
+  return withCuts(healed, (process) => silent.includes(process))
+}
+
+/** The model lets only a broker with records lose its disk. */
+const startedEmpty = (instance: Instance, situation: Situation, broker: BrokerId): Situation | undefined =>
+  situation.state.brokers[broker]?.status === "crashed"
+    ? forOtherTopics(instance, situation, "RestartBrokerWithoutDisk", broker)
+    : undefined
+
+/**
+ * A broker writes one file with the high watermarks of all replicas in use. So the replicas of other topics make it forget the
+ * high watermark of a log that it no longer uses.
+ */
+export function withCheckpoints(instance: Instance, situation: Situation, { hosts }: Scene): Situation {
+  const { checkpoints, replicas } = situation.state
+  const hasUnused = (broker: BrokerId): boolean =>
+    Object.keys(checkpoints[broker] ?? {}).some((partition) => !replicas[replicaName(broker, partition)]?.inUse)
+  return hosts
+    .filter(hasUnused)
+    .reduce((now, id) => forOtherTopics(instance, now, "CheckpointHighWatermarks", id), situation)
+}
+
+/** Takes a step whose guard would hold if the model had the other topics of the tape. */
+function forOtherTopics({ model }: Instance, situation: Situation, action: string, broker: BrokerId): Situation {
+  const step = findStep(model, situation.state, { action, choice: { broker } })
+  invariant(step, `no step ${action} of broker ${broker}`)
+  return { ...situation, state: take(situation.state, step) }
+}

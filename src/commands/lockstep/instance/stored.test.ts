@@ -1,0 +1,67 @@
+import { describe, expect, it } from "vitest"
+import { knownDifferences } from "../../../../test/known-differences.ts"
+import { isThorough, some } from "../../../../test/thorough.ts"
+import { packageRoot } from "../../../support/package-root.ts"
+import { readTape } from "../tape/read.ts"
+import { storedTapes } from "../tape/stored.ts"
+import type { Tape } from "../tape/tape.ts"
+import { compareTape, topicsOf } from "./compare.ts"
+import { signatureOf } from "./difference.ts"
+import type { Rules } from "./instance.ts"
+import { comparisonLines } from "./report.ts"
+
+const tapes = storedTapes(packageRoot).filter(({ system }) => system !== "zookeeper")
+
+/** `npm test` follows only the first topics of each tape. */
+const topicsMax = isThorough ? Number.POSITIVE_INFINITY : 4
+
+const differsInState = (tape: Tape, topic: string, rules: Rules): boolean =>
+  compareTape(tape, { ...rules, topics: (name) => name === topic }).differences.some(({ kind }) => kind === "state")
+
+/** Whether some stored topic agrees with the rules of its release, and not with the wrong ones. */
+const isNoticed = (release: string, system: string, wrong: Rules): boolean =>
+  tapes
+    .filter((stored) => stored.release === release && stored.system === system)
+    .some(({ file }) => {
+      const tape = readTape(file)
+      return topicsOf(tape).some((topic) => differsInState(tape, topic, wrong) && !differsInState(tape, topic, {}))
+    })
+
+describe("the stored tapes", () => {
+  it.each(some(tapes))("$name differs from the model only where that is known", ({ name, file }) => {
+    const tape = readTape(file)
+    const all = topicsOf(tape)
+    const topics = all.slice(0, topicsMax)
+    const isFollowed = (topic: string | null): boolean =>
+      topic === null ? topics.length === all.length : topics.includes(topic)
+    const comparison = compareTape(tape, { topics: isFollowed })
+    const found = comparison.differences.map((one) => `${one.topic} ${one.round + 1}: ${signatureOf(one)}`)
+    const known = knownDifferences
+      .filter((one) => one.tape === name && isFollowed(one.topic))
+      .map(({ topic, round, is }) => `${topic} ${round}: ${is}`)
+    expect(found.sort(), comparisonLines([comparison]).join("\n")).toEqual(known.sort())
+    expect(comparison.counts.events).toBeGreaterThan(0)
+  })
+
+  it.each(
+    some<readonly [string, string, string]>([
+      ["kafka-4.4.0", "kraft", "kafka-4.2"],
+      ["kafka-3.9.1", "cluster", "kafka-2.0"],
+    ]),
+  )("of %s show that the model %s has the wrong profile %s", (release, system, profile) => {
+    expect(isNoticed(release, system, { profile })).toBe(true)
+  })
+
+  it.each(
+    some<readonly [string, string, string]>([
+      ["kafka-4.4.0", "kraft", "kraft.uncleanStop=unnoticed"],
+      ["kafka-3.9.1", "cluster", "kafka.offlineIsr=emptied"],
+    ]),
+  )("of %s show that the model %s has the wrong rule %s", (release, system, rule) => {
+    expect(isNoticed(release, system, { set: [rule] })).toBe(true)
+  })
+
+  it("have the tape of each known difference", () => {
+    expect(knownDifferences.filter(({ tape }) => !tapes.some(({ name }) => name === tape))).toEqual([])
+  })
+})

@@ -1,0 +1,109 @@
+import type { Trail } from "../../../driver/driver.ts"
+import type { BrokerId, DataPlane } from "../../../model/broker/index.ts"
+import { isUp } from "../../../model/broker/liveness.ts"
+import type { Schedule } from "../instance/schedules.ts"
+import { controllerIn } from "../instance/view.ts"
+import { enact, expectedRounds, type Pauses, type Progress } from "../stage/enact.ts"
+import type { OutsideEvent } from "../stage/events.ts"
+import { observed } from "../stage/expectation.ts"
+import type { Cue } from "../stage/plan.ts"
+import type { Setting } from "../stage/setting.ts"
+import type { Round } from "../tape/tape.ts"
+import { brokerOf, isKill, timerOf } from "./events.ts"
+import { lateAnswers, withOpenWrite } from "./open-writes.ts"
+import { isTimer, readsSingleBatch, waitsFor } from "./waiting.ts"
+
+export const pausesIn = ({ pauses }: Progress): Pauses => pauses ?? { paused: [], held: [] }
+
+/**
+ * Lets an event happen while brokers may be paused, and lets all other processes come to rest. Undefined if a real cluster cannot
+ * do that. The steps in `late` wait until nothing else can happen.
+ */
+export function enactWithPauses(
+  setting: Setting,
+  before: Progress,
+  event: OutsideEvent,
+  real: readonly Round[],
+  late?: Schedule["late"],
+): Progress | undefined {
+  if (!isPossible(setting, before, event)) return undefined
+  const pauses = pausesAfter(pausesIn(before), event)
+  const waits = waitsFor(pauses.paused, pauses.held)
+  const never: Schedule["never"] = (step) =>
+    waits(step) || (event.action === "Resume" && readsSingleBatch(step, brokerOf(event)))
+  const after = enact(setting, before, event, real, { never, ...(late && { late }) })
+  if (after === undefined || (before.pauses === undefined && pauses.paused.length === 0)) return after
+  if (pauses.held.length > 0 && !isKill(event) && !hasWitness(after.situation.state, pauses)) return undefined
+  const added = after.cues.slice(before.cues.length)
+  const cues = added.map((cue) => timed(setting, before, { ...after, pauses }, event, cue))
+  return { ...after, pauses, cues: [...before.cues, ...cues] }
+}
+
+function isPossible(setting: Setting, before: Progress, event: OutsideEvent): boolean {
+  const { state, hasQuorum } = before.situation
+  const { paused, held } = pausesIn(before)
+  const [broker, timer] = [brokerOf(event), timerOf(event)]
+  if (event.action === "Pause")
+    return hasQuorum && staysUp(state, broker) && !paused.includes(broker) && controllerIn(setting, state) !== broker
+  if (event.action === "Resume") return paused.includes(broker)
+  // The timers of all held brokers run at once.
+  if (timer !== undefined)
+    return held.length === 0 ? timer.of === "session" && !paused.includes(broker) : `${held}` === `${broker}`
+  if (event.action === "ShutDownBroker" && paused.includes(broker)) return false
+  if (event.action === "Produce") return !paused.some((one) => leadsTarget(setting, state, event, one))
+  // Sessions start again with a new leader of the quorum.
+  return held.length === 0 || !/(Controller|Server)$/.test(event.action)
+}
+
+/** Whether a broker runs, and has not begun to stop. */
+const staysUp = (state: DataPlane, broker: BrokerId): boolean =>
+  isUp(state, broker) && state.brokers[broker]?.shutdown === null
+
+/** When a paused leader resumes, a write that waits in its socket races with the metadata. */
+function leadsTarget(setting: Setting, state: DataPlane, { choice }: OutsideEvent, broker: BrokerId): boolean {
+  const { partition } = choice as { readonly partition: string }
+  return setting.metadata(state).partitions.some((one) => one.partition === partition && one.leader === broker)
+}
+
+function pausesAfter({ paused, held }: Pauses, event: OutsideEvent): Pauses {
+  const broker = brokerOf(event)
+  const without = (brokers: readonly BrokerId[]): readonly BrokerId[] => brokers.filter((one) => one !== broker)
+  const including = (brokers: readonly BrokerId[]): readonly BrokerId[] => [...without(brokers), broker].toSorted()
+  if (event.action === "Pause") return { paused: including(paused), held: including(held) }
+  if (event.action === "ExpireSession") return { paused: including(paused), held: without(held) }
+  return event.action === "Resume" || isKill(event)
+    ? { paused: without(paused), held: without(held) }
+    : { paused, held }
+}
+
+const brokersIn = ({ brokers }: DataPlane): readonly BrokerId[] => Object.keys(brokers).map(Number)
+
+/** A client needs one broker that answers, to see when the next event can follow. Only a kill is over at once. */
+const hasWitness = (state: DataPlane, { paused }: Pauses): boolean =>
+  brokersIn(state).some((broker) => isUp(state, broker) && !paused.includes(broker))
+
+const hasTimerFired = (trail: Trail | null, since: Trail | null): boolean =>
+  trail !== null && trail !== since && (trail.steps.some(isTimer) || hasTimerFired(trail.before, since))
+
+/** Adds to a cue how to play it, and takes from its expectation the logs that a client cannot read. */
+function timed(setting: Setting, before: Progress, after: Progress, event: OutsideEvent, cue: Cue): Cue {
+  const { state, trail } = after.situation
+  const { paused, held } = pausesIn(after)
+  const wasHeld = pausesIn(before).held.length > 0
+  const endsAtOnce = wasHeld && event.action === "Resume" && !hasTimerFired(trail, before.situation.trail)
+  const isInPause = held.length > 0 || endsAtOnce
+  const timer = wasHeld ? timerOf(event) : undefined
+  const move = timer === undefined ? cue.move : { requests: {} }
+  const how = { step: cue.step, move, ...(isInPause && { isInPause }), ...(timer && { timer }) }
+  if (cue.expected === undefined) return how
+  const stopping = brokersIn(state).filter((broker) => isUp(state, broker) && !staysUp(state, broker))
+  const { topics, answers } = cue.expected
+  const isSeen = isInPause ? hasWitness(state, pausesIn(after)) : topics !== undefined
+  const expected = {
+    ...move,
+    ...(answers && { answers }),
+    ...(isSeen && observed(setting, state, [...paused, ...stopping])),
+    ...lateAnswers(expectedRounds(before.cues), state),
+  }
+  return { ...how, expected: isInPause ? withOpenWrite(expected) : expected }
+}

@@ -1,0 +1,29 @@
+import type { Step } from "../../../engine/index.ts"
+import type { BrokerId } from "../../../model/broker/index.ts"
+import type { OutsideEvent } from "../stage/events.ts"
+import type { Cue } from "../stage/plan.ts"
+
+/** The model has no such actions, because any of its processes can be slow. A plan needs them. */
+export const pause = (broker: BrokerId): OutsideEvent => ({ action: "Pause", choice: { broker }, step: null })
+export const resume = (broker: BrokerId): OutsideEvent => ({ action: "Resume", choice: { broker }, step: null })
+
+interface Subject {
+  readonly broker?: BrokerId
+  readonly follower?: BrokerId
+  /** With ZooKeeper, a session belongs to a client such as `broker2`. */
+  readonly client?: string
+}
+
+/** The broker that an event happens to. */
+export function brokerOf({ choice }: Pick<Step, "choice">): BrokerId {
+  const { broker, follower, client } = choice as Subject
+  return broker ?? follower ?? Number(/\d+$/.exec(`${client}`))
+}
+
+/** The timer that fires in a step, if the step is a fault that a pause can cause. */
+export function timerOf(step: Step): Cue["timer"] {
+  if (step.action === "ExpireSession") return { of: "session", broker: brokerOf(step) }
+  return step.action === "ShrinkIsrOfSlowFollower" ? { of: "lag", broker: brokerOf(step) } : undefined
+}
+
+export const isKill = ({ action }: Step): boolean => action === "CrashBroker" || action === "RemoveBroker"

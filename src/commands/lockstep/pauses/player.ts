@@ -1,0 +1,161 @@
+import { History } from "../../../wire/recorder/history.ts"
+import { answerMs } from "../real/ask.ts"
+import { SpoiledRound } from "../real/errors.ts"
+import type { Status } from "../real/playable.ts"
+import { type Observed, RealCluster } from "../real/real-cluster.ts"
+import { type RealOptions, sessionMsOf } from "../real/settings.ts"
+import { deviations } from "../stage/expectation.ts"
+import { type Cue, type Plan, type StagedRound, stillOpen } from "../stage/plan.ts"
+import type { Move, Round, ServerEvent } from "../tape/tape.ts"
+import { Silences } from "./silences.ts"
+import { type Times, timesFor } from "./times.ts"
+import { Writer } from "./writer.ts"
+
+/** How a plan is played. */
+export interface PlayerOptions extends RealOptions {
+  /** How many times longer than usual the sessions are. */
+  readonly room?: number
+  /** Gets the writes and their answers. */
+  readonly history?: History
+}
+
+/** A cluster that differs from the model and stands still for so long will not agree later. In milliseconds. */
+const stuckMs = 8000
+
+/** An open write outlasts each run. */
+const openMs = 3_600_000
+
+/** Plays the cues of a plan on real servers. During a pause there is no rest, so it waits for the state that a cue expects. */
+export class Player {
+  readonly cluster: RealCluster
+  readonly #times: Times | undefined
+  readonly #writer: Writer
+  readonly #silences = new Silences(() => performance.now())
+  /** The brokers that began to stop during a pause. They may have to wait for its end. */
+  readonly #stops = new Map<number, Promise<void>>()
+  #topics: Round["topics"]
+
+  private constructor(cluster: RealCluster, times: Times | undefined, history: History) {
+    this.cluster = cluster
+    this.#times = times
+    this.#writer = new Writer({ connect: (broker) => cluster.kafka.connect(broker, answerMs) }, history)
+  }
+
+  static async start({ cluster, cues }: Pick<Plan, "cluster" | "cues">, options: PlayerOptions = {}): Promise<Player> {
+    const { room = 1, history = new History("kafka", {}), ...others } = options
+    const times = timesFor(cues, room)
+    const settings = { ...others.settings, ...(times?.lagMs && { "replica.lag.time.max.ms": times.lagMs }) }
+    const sessionMs = times?.sessionMs ?? room * sessionMsOf(cluster, others)
+    return new Player(await RealCluster.start(cluster, { ...others, settings, sessionMs }), times, history)
+  }
+
+  /** Throws `SpoiledRound` if the result says nothing about Kafka. */
+  async play(cue: Cue): Promise<StagedRound> {
+    const round = cue.isInPause ? await this.#inPause(cue) : await this.#untilRest(cue)
+    this.#topics = round.topics ?? this.#topics
+    this.#writer.take([...Object.keys(round.late ?? {}).map(Number), ...answeredRecords(round)])
+    return round
+  }
+
+  /** Ends all pauses, starts all brokers that are down, and waits for rest. */
+  async heal(): Promise<void> {
+    await this.#actOnAll("paused", "resume")
+    await this.#stopped()
+    await this.#actOnAll("down", "start")
+    this.#topics = (await this.cluster.rest()).topics
+  }
+
+  async #actOnAll(status: Status, is: ServerEvent["is"]): Promise<void> {
+    for (const [index, one] of this.cluster.statuses.broker.entries())
+      if (one === status) await this.cluster.act({ is, role: "broker", id: index + 1 })
+  }
+
+  async close(): Promise<void> {
+    this.#writer.close()
+    await this.cluster.close()
+  }
+
+  async #untilRest({ move }: Cue): Promise<StagedRound> {
+    if (this.#silences.longestMs > (this.#times?.sessionMs ?? Number.POSITIVE_INFINITY)) throw overlongPause()
+    this.#silences.clear()
+    const isResume = move.server?.is === "resume"
+    if (!isResume) await this.#stopped()
+    const written = this.#write(move, answerMs - 5000)
+    if (written === undefined && !isResume) return this.#withAnswers(await this.cluster.play(move))
+    if (move.server !== undefined) await this.cluster.act(move.server)
+    await Promise.all([written, this.#stopped()])
+    return this.#withAnswers({ ...move, ...(await this.cluster.rest()) })
+  }
+
+  async #stopped(): Promise<void> {
+    await Promise.all(this.#stops.values())
+    this.#stops.clear()
+  }
+
+  async #inPause({ move, expected, timer }: Cue): Promise<StagedRound> {
+    const begun = await this.#begin(move)
+    if (!this.cluster.statuses.broker.includes("up")) return this.#withAnswers(begun)
+    const roundWith = (observed: Observed): StagedRound => this.#withAnswers({ ...begun, ...this.#visible(observed) })
+    const missing = (observed: Observed): readonly string[] =>
+      expected === undefined ? [] : deviations(roundWith(observed), expected).flatMap(({ fields }) => fields)
+    const { sessionMs = 0, lagMs = sessionMs } = this.#times ?? {}
+    const observed = await this.cluster.until(missing, stuckMs + (timer === undefined ? 0 : 1.5 * lagMs))
+    const differs = missing(observed).length > 0
+    if (timer !== undefined) this.#silences.clear()
+    if (differs && this.#silences.longestMs - stuckMs > 0.9 * lagMs) throw overlongPause()
+    return roundWith(observed)
+  }
+
+  /** Waits neither for the end of a stop, nor for the answer to a write. */
+  async #begin(move: Move): Promise<Round> {
+    if (move.server !== undefined) await this.#signal(move.server)
+    else if (this.#write(move, openMs) === undefined)
+      return { ...move, answers: await this.cluster.send(move.requests) }
+    return move
+  }
+
+  async #signal(event: ServerEvent): Promise<void> {
+    this.#silences.note(event)
+    if (event.is === "stop") return void this.#stops.set(event.id, this.cluster.stopInTime(event.id))
+    if (event.is.startsWith("start")) await this.#stops.get(event.id)
+    if (event.is !== "resume") this.#stops.delete(event.id)
+    await this.cluster.act(event)
+  }
+
+  /** Undefined unless the move is a write to a leader that is up. */
+  #write({ requests = {} }: Move, waitMs: number): Promise<void> | undefined {
+    const [topic = "", write] = Object.entries(requests)[0] ?? []
+    if (write?.is !== "write") return undefined
+    const { partition = 0 } = write
+    const leader = this.#topics?.[topic]?.[partition]?.leader ?? 0
+    if (this.cluster.statuses.broker[leader - 1] !== "up") return undefined
+    return this.#writer.send(leader, `${topic}-${partition}`, write, waitMs)
+  }
+
+  /** Adds the answer to the round's own write, and those to earlier ones. */
+  #withAnswers(round: Round): StagedRound {
+    const late = new Map(this.#writer.answers)
+    const [topic = "", write] = Object.entries(round.requests ?? {})[0] ?? []
+    const own = write?.is === "write" && { answers: { [topic]: late.get(write.record) ?? stillOpen } }
+    if (write?.is === "write") late.delete(write.record)
+    return { ...own, ...round, ...(late.size > 0 && { late: Object.fromEntries(late) }) }
+  }
+
+  /** Nobody can say when a broker that stops is gone, so its logs are not compared. */
+  #visible({ topics = {}, ...others }: Observed): Observed {
+    const running = ([broker]: readonly [string, unknown]): boolean => !this.#stops.has(Number(broker))
+    const shown = Object.entries(topics).map(([topic, views]) => [
+      topic,
+      views.map((view) => ({ ...view, logs: Object.fromEntries(Object.entries(view.logs).filter(running)) })),
+    ])
+    return { ...others, topics: Object.fromEntries(shown) }
+  }
+}
+
+const overlongPause = (): SpoiledRound =>
+  new SpoiledRound("disturbed", "a pause took so long that the cluster noticed it.")
+
+const answeredRecords = ({ requests = {}, answers = {} }: Round): readonly number[] =>
+  Object.entries(requests).flatMap(([topic, request]) =>
+    request.is === "write" && answers[topic] !== stillOpen ? [request.record] : [],
+  )

@@ -1,0 +1,44 @@
+import type { History } from "../../../wire/recorder/history.ts"
+import type { Partition } from "../../../wire/recorder/kafka/calls/call.ts"
+import { produce } from "../../../wire/recorder/kafka/calls/logs.ts"
+import { type Cluster, KafkaClient } from "../../../wire/recorder/kafka/client.ts"
+import type { Write } from "../tape/tape.ts"
+
+/** A write that has no answer from Kafka, because its connection broke. */
+const isLost = (error: string): boolean => error === "NETWORK_EXCEPTION" || error === "BROKER_NOT_AVAILABLE"
+
+/** Sends records, each on a connection of its own, so that one write can wait while others go on. */
+export class Writer {
+  readonly #cluster: Cluster
+  readonly #history: History
+  readonly #clients: KafkaClient[] = []
+  readonly #answers = new Map<number, string>()
+
+  constructor(cluster: Cluster, history: History) {
+    this.#cluster = cluster
+    this.#history = history
+  }
+
+  /** Kafka's answers that have come and were not taken yet, by record. */
+  get answers(): ReadonlyMap<number, string> {
+    return this.#answers
+  }
+
+  /** The leader waits for its followers for `wait` milliseconds. */
+  async send(leader: number, partition: Partition, { record, acks }: Write, wait: number): Promise<void> {
+    const client = new KafkaClient(this.#cluster, this.#history, this.#clients.length + 1)
+    this.#clients.push(client)
+    const outcome = await client.record(leader, produce(partition, [`${record}`], { acks: acks ? "1" : "all", wait }))
+    const answer = outcome.type === "ok" ? "NONE" : `${outcome.error}`
+    if (!isLost(answer)) this.#answers.set(record, answer)
+  }
+
+  /** A round has shown the answers to these records. */
+  take(records: Iterable<number>): void {
+    for (const record of records) this.#answers.delete(record)
+  }
+
+  close(): void {
+    for (const client of this.#clients) client.close()
+  }
+}

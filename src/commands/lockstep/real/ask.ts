@@ -1,0 +1,19 @@
+import type { KafkaCluster } from "../../../servers/kafka-cluster.ts"
+import type { Answers, Api, Requests } from "../../../wire/kafka/messages.ts"
+
+/** In milliseconds. Only a server that hangs takes this long, even on a busy machine. */
+export const answerMs = 60_000
+
+/** Sends one request. Undefined if no answer came. */
+export function ask<A extends Api>(
+  kafka: KafkaCluster,
+  server: number,
+  api: A,
+  request: Requests[A],
+  timeout = answerMs,
+): Promise<Answers[A] | undefined> {
+  return kafka.ask(server, api, request, { timeout, connectTimeout: answerMs })
+}
+
+/** The types of resources that have settings. */
+export const resourceTypes = { topic: 2, broker: 4 } as const

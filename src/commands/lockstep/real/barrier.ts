@@ -1,0 +1,54 @@
+import { setTimeout as sleep } from "node:timers/promises"
+import type { KafkaCluster } from "../../../servers/kafka-cluster.ts"
+import { answerMs, ask, resourceTypes } from "./ask.ts"
+import type { Sight } from "./look.ts"
+import { fetchWaitMs } from "./settings.ts"
+
+/** A setting of all brokers that has no effect while it is large. */
+const name = "max.connections"
+const allBrokers = { resourceType: resourceTypes.broker, resourceName: "" }
+
+/**
+ * Shows that the servers have done all work that was queued. Brokers apply changes in order. So a broker that shows a new
+ * value of a setting has applied each earlier change, also one that no answer shows.
+ */
+export class Barrier {
+  readonly #kafka: KafkaCluster
+  #count = 1_000_000
+
+  constructor(kafka: KafkaCluster) {
+    this.#kafka = kafka
+  }
+
+  /** False if a server did not get that far. */
+  async pass({ told, controller }: Sight): Promise<boolean> {
+    const brokers = [...told.keys()]
+    const admin = controller ?? brokers[0]
+    // A dead controller keeps its role until its session ends, and nothing is decided meanwhile.
+    if (admin === undefined || !told.has(admin)) return true
+    const value = `${++this.#count}`
+    const resources = [{ ...allBrokers, configs: [{ name, value }] }]
+    const answer = await ask(this.#kafka, admin, "IncrementalAlterConfigs", { resources })
+    if (answer?.responses[0]?.errorCode !== 0) return false
+    if ((await Promise.all(brokers.map((broker) => this.#shows(broker, value)))).includes(false)) return false
+    // This request waits in the controller's queue, behind the work that those changes gave it.
+    return (await ask(this.#kafka, admin, "ListPartitionReassignments", { topics: null }))?.errorCode === 0
+  }
+
+  /** The same, and the fetches that were open have ended too. So leaders know how far their followers have copied. */
+  async drain(sight: Sight): Promise<boolean> {
+    if (!(await this.pass(sight))) return false
+    await sleep(2 * fetchWaitMs)
+    return this.pass(sight)
+  }
+
+  async #shows(broker: number, value: string): Promise<boolean> {
+    const resources = [{ ...allBrokers, configurationKeys: [name] }]
+    for (const end = performance.now() + answerMs; performance.now() < end; await sleep(60)) {
+      const answer = await ask(this.#kafka, broker, "DescribeConfigs", { resources })
+      if (answer === undefined) return false
+      if (answer.results[0]?.configs[0]?.value === value) return true
+    }
+    return false
+  }
+}

@@ -1,0 +1,100 @@
+import type { KafkaCluster } from "../../../servers/kafka-cluster.ts"
+import { lineOf } from "../../../servers/releases.ts"
+import type { ServerProcesses } from "../../../servers/server-processes.ts"
+import type { PartitionMetadata } from "../../../wire/kafka/messages.ts"
+import { ask } from "./ask.ts"
+import { type Assigned, type Quorum, type Stored, sorted, type Told } from "./quorum.ts"
+
+const metadataLog = { topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] }
+
+/** Controllers that are processes of their own. Their node ids follow those of the brokers. */
+export class KraftQuorum implements Quorum {
+  readonly processes: ServerProcesses
+  readonly #kafka: KafkaCluster
+
+  constructor(kafka: KafkaCluster) {
+    this.processes = kafka.processes
+    this.#kafka = kafka
+  }
+
+  nameOf(id: number): string {
+    return `${this.#nodeOf(id)}`
+  }
+
+  start(id: number): void {
+    this.#kafka.restart(this.#nodeOf(id))
+  }
+
+  replaceDisk(id: number): void {
+    this.#kafka.replaceDisk(this.#nodeOf(id))
+  }
+
+  async leaderOf(up: readonly number[]): Promise<number | undefined> {
+    const describe = (id: number) => ask(this.#kafka, this.#nodeOf(id), "DescribeQuorum", { topics: [metadataLog] })
+    const answers = (await Promise.all(up.map(describe))).map((answer) => answer?.topics[0]?.partitions[0])
+    const [led, rival] = answers.filter((answer) => answer?.errorCode === 0)
+    if (led === undefined || rival !== undefined || answers.includes(undefined) || led.highWatermark < 0)
+      return undefined
+    const current = led.currentVoters.filter(({ logEndOffset }) => logEndOffset >= led.highWatermark)
+    const allFollow = up.every((id) => current.some(({ replicaId }) => replicaId === this.#nodeOf(id)))
+    return allFollow ? up.find((id) => this.#nodeOf(id) === led.leaderId) : undefined
+  }
+
+  /** Only brokers describe topics, so one must be up. */
+  async read(told: Told): Promise<Stored | string> {
+    const [broker = 0] = told.keys()
+    const [described, moves] = await Promise.all([
+      this.#describe(broker, told),
+      ask(this.#kafka, broker, "ListPartitionReassignments", { topics: null }),
+    ])
+    if (described === undefined || moves?.errorCode !== 0) return `broker ${broker} does not describe the topics`
+    const assigned = (topic: string, partition: PartitionMetadata): Assigned => {
+      const moving = moves.topics.find(({ name }) => name === topic)?.partitions
+      const move = moving?.find(({ partitionIndex }) => partitionIndex === partition.partitionIndex)
+      return {
+        leader: partition.leaderId < 0 ? null : partition.leaderId,
+        epoch: partition.leaderEpoch,
+        isr: sorted(partition.isrNodes),
+        replicas: partition.replicaNodes,
+        adding: sorted(move?.addingReplicas ?? []),
+        removing: sorted(move?.removingReplicas ?? []),
+        elr: sorted(partition.eligibleLeaderReplicas ?? []),
+      }
+    }
+    const topics = described.map(({ name, partitions }): [string, readonly Assigned[]] => {
+      const inOrder = partitions.toSorted((a, b) => a.partitionIndex - b.partitionIndex)
+      return [`${name}`, inOrder.map((partition) => assigned(`${name}`, partition))]
+    })
+    return { topics: new Map(topics), unfinished: replicasWithoutDisk(told) }
+  }
+
+  async close(): Promise<void> {}
+
+  /** Eligible leader replicas came with 4.0, and only `DescribeTopicPartitions` shows them. */
+  async #describe(broker: number, told: Told): Promise<readonly DescribedTopic[] | undefined> {
+    if (lineOf(this.#kafka.plan.release) < 400) return told.get(broker)?.topics
+    const answer = await ask(this.#kafka, broker, "DescribeTopicPartitions", { topics: [] })
+    return answer?.nextCursor === null ? answer.topics : undefined
+  }
+
+  #nodeOf(id: number): number {
+    return this.#kafka.plan.brokers.length + id
+  }
+}
+
+interface DescribedTopic {
+  readonly name: string | null
+  readonly partitions: readonly PartitionMetadata[]
+}
+
+/** A broker with a new disk tells the controller which replicas are on it. Until then they count as offline. */
+function replicasWithoutDisk(told: Told): readonly string[] {
+  const [metadata] = told.values()
+  return (metadata?.topics ?? []).flatMap(({ name, partitions }) =>
+    partitions.flatMap(({ partitionIndex, offlineReplicas }) =>
+      offlineReplicas
+        .filter((broker) => told.has(broker))
+        .map((broker) => `${name}-${partitionIndex} is offline on broker ${broker}`),
+    ),
+  )
+}

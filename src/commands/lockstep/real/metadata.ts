@@ -1,0 +1,43 @@
+import type { PartitionMetadata } from "../../../wire/kafka/messages.ts"
+import type { PartitionView } from "../tape/tape.ts"
+import type { Sight } from "./look.ts"
+import { sorted, type Told } from "./quorum.ts"
+
+/** Why the brokers do not know yet who is up. Undefined if they do. No cluster rests like that. */
+export function disagreementIn(told: Told, controller?: number): string | undefined {
+  const up = [...told.keys()]
+  for (const [broker, { brokers, controllerId }] of told) {
+    const known = sorted(brokers.map(({ nodeId }) => nodeId))
+    if (`${known}` !== `${up}`) return `broker ${broker} knows the brokers [${known}], and [${up}] are up`
+    if (controller !== undefined && controllerId !== controller) return `broker ${broker} does not know the controller`
+  }
+  return undefined
+}
+
+/** The partitions of which a broker has other metadata than the controller. */
+export function staleMetadata({ topics, told }: Sight): readonly string[] {
+  return [...told].flatMap(([broker, metadata]) => {
+    const known = new Map(metadata.topics.map(({ name, partitions }) => [name, partitions]))
+    return [...topics].flatMap(([topic, views]) =>
+      views.flatMap((view, index) => {
+        const partition = known.get(topic)?.find(({ partitionIndex }) => partitionIndex === index)
+        const isCurrent = view.epoch < 0 || (partition !== undefined && isSame(partition, view, [...told.keys()]))
+        return isCurrent ? [] : [`broker ${broker} has old metadata of ${topic}-${index} in epoch ${view.epoch}`]
+      }),
+    )
+  })
+}
+
+/** Metadata names no leader that is down. */
+function isSame(
+  partition: PartitionMetadata,
+  { leader, epoch, isr, replicas }: PartitionView,
+  up: readonly number[],
+): boolean {
+  return (
+    partition.leaderId === (up.find((broker) => broker === leader) ?? -1) &&
+    partition.leaderEpoch === epoch &&
+    `${sorted(partition.isrNodes)}` === `${isr}` &&
+    `${partition.replicaNodes}` === `${replicas}`
+  )
+}

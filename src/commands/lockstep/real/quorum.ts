@@ -1,0 +1,34 @@
+import type { ServerProcesses } from "../../../servers/server-processes.ts"
+import type { Answers } from "../../../wire/kafka/messages.ts"
+import type { PartitionView } from "../tape/tape.ts"
+
+/** A partition as the controller has it. One that never had a leader has the epoch -1 with ZooKeeper. */
+export type Assigned = Omit<PartitionView, "logs" | "end">
+
+/** What the controller has decided so far. */
+export interface Stored {
+  readonly topics: ReadonlyMap<string, readonly Assigned[]>
+  /** With ZooKeeper: the broker that is the controller. */
+  readonly controller?: number
+  /** Work that the controller should still do. */
+  readonly unfinished: readonly string[]
+}
+
+/** What each broker that is up answers to a request for all metadata. */
+export type Told = ReadonlyMap<number, Answers["Metadata"]>
+
+/** The KRaft controllers or the ZooKeeper servers of a cluster, with ids from 1 on. */
+export interface Quorum {
+  readonly processes: ServerProcesses
+  /** The name of a server's process. */
+  nameOf(id: number): string
+  start(id: number): void
+  replaceDisk(id: number): void
+  /** The server that leads, once all of these follow it. */
+  leaderOf(up: readonly number[]): Promise<number | undefined>
+  /** A text says what is missing for an answer. */
+  read(told: Told): Promise<Stored | string>
+  close(): Promise<void>
+}
+
+export const sorted = (brokers: Iterable<number>): readonly number[] => [...brokers].sort((a, b) => a - b)

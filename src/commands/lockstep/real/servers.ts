@@ -1,0 +1,120 @@
+import { setTimeout as sleep } from "node:timers/promises"
+import { upTo } from "../../../model/up-to.ts"
+import { jarsOf } from "../../../servers/jars.ts"
+import { KafkaCluster } from "../../../servers/kafka-cluster.ts"
+import { usesZooKeeper } from "../../../servers/kafka-settings.ts"
+import { checkRelease } from "../../../servers/releases.ts"
+import type { ServerProcesses } from "../../../servers/server-processes.ts"
+import { untilStarted } from "../../../servers/waiting.ts"
+import { ZooKeeperEnsemble } from "../../../servers/zookeeper-ensemble.ts"
+import { QuorateError } from "../../../support/errors.ts"
+import type { ClusterShape, ServerEvent } from "../tape/tape.ts"
+import { SpoiledRound } from "./errors.ts"
+import { KraftQuorum } from "./kraft-quorum.ts"
+import { canDescribe, hasQuorum, type Status, type Statuses, statusAfter, upOf, whyImpossible } from "./playable.ts"
+import type { Quorum } from "./quorum.ts"
+import { type RealOptions, sessionMsOf, settingsFor } from "./settings.ts"
+import { ZooKeeperQuorum } from "./zookeeper-quorum.ts"
+
+const serversMax = 9
+
+/** The processes of a cluster, and the status that the events have given each. */
+export class Servers {
+  readonly kafka: KafkaCluster
+  readonly quorum: Quorum
+  readonly #statuses: { readonly broker: Status[]; readonly quorum: Status[] }
+
+  private constructor(shape: ClusterShape, kafka: KafkaCluster, quorum: Quorum) {
+    this.kafka = kafka
+    this.quorum = quorum
+    this.#statuses = { broker: upTo(shape.brokers).map(() => "up"), quorum: upTo(shape.quorum).map(() => "up") }
+  }
+
+  static async start(shape: ClusterShape, options: RealOptions): Promise<Servers> {
+    const { release, mode } = shape
+    checkRelease(release, mode)
+    if (![shape.brokers, shape.quorum].every((count) => upTo(serversMax).includes(count)))
+      throw new QuorateError(
+        "USAGE",
+        `A real cluster has 1 to ${serversMax} brokers, and as many servers in its quorum.`,
+      )
+    await jarsOf(release, options.say)
+    const settings = { ...settingsFor(sessionMsOf(shape, options)), ...options.settings }
+    const plan = { ...options, release, brokers: upTo(shape.brokers), settings }
+    if (mode === "kraft") {
+      const controllers = upTo(shape.quorum).map((id) => shape.brokers + id)
+      const kafka = await KafkaCluster.start({ ...plan, controllers })
+      return new Servers(shape, kafka, new KraftQuorum(kafka))
+    }
+    const ensemble = await ZooKeeperEnsemble.start(shape.quorum, release)
+    try {
+      const kafka = await KafkaCluster.start({
+        ...plan,
+        controllers: [],
+        zookeeper: ensemble.url.replace(/^\w+:\/\//, ""),
+      })
+      return new Servers(shape, kafka, new ZooKeeperQuorum(ensemble))
+    } catch (error) {
+      await ensemble.close()
+      throw error
+    }
+  }
+
+  get statuses(): Statuses {
+    return { broker: [...this.#statuses.broker], quorum: [...this.#statuses.quorum] }
+  }
+
+  get canDescribe(): boolean {
+    return canDescribe(this.#statuses, usesZooKeeper(this.kafka.plan) ? "zookeeper" : "kraft")
+  }
+
+  async quorumLeader(): Promise<number | undefined> {
+    return hasQuorum(this.#statuses) ? this.quorum.leaderOf(this.up("quorum")) : undefined
+  }
+
+  /** The servers that should run, and are not paused. */
+  up(role: ServerEvent["role"]): readonly number[] {
+    return upOf(this.#statuses[role])
+  }
+
+  /** The servers that should run, and have ended by themselves. */
+  ended(role: ServerEvent["role"]): readonly number[] {
+    return this.up(role).filter((id) => {
+      const [processes, name] = this.processOf(role, id)
+      return processes.hasEnded(name)
+    })
+  }
+
+  processOf(role: ServerEvent["role"], id: number): readonly [processes: ServerProcesses, name: string] {
+    return role === "broker" ? [this.kafka.processes, `${id}`] : [this.quorum.processes, this.quorum.nameOf(id)]
+  }
+
+  /** Signals or starts a process. It waits only for the end of a process that is killed or stopped. */
+  async act(event: ServerEvent): Promise<void> {
+    const { is, role, id } = event
+    const obstacle = whyImpossible(this.#statuses, event)
+    if (obstacle !== undefined) throw new QuorateError("USAGE", `Cannot ${is}: ${obstacle}.`)
+    this.#statuses[role][id - 1] = statusAfter(event)
+    if (is === "start-empty") (role === "broker" ? this.kafka : this.quorum).replaceDisk(id)
+    const [processes, name] = this.processOf(role, id)
+    if (is === "stop") await stopInTime(processes, name)
+    else if (is !== "start" && is !== "start-empty") await processes[is](name)
+    else if (role === "broker") this.kafka.restart(id)
+    else this.quorum.start(id)
+  }
+
+  /** A broker counts as up until its controlled shutdown is over. */
+  async stopInTime(id: number): Promise<void> {
+    await this.kafka.processes.stop(`${id}`)
+    this.#statuses.broker[id - 1] = "down"
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([this.kafka.close(), this.quorum.close()])
+  }
+}
+
+async function stopInTime(processes: ServerProcesses, name: string): Promise<void> {
+  const isLate = await Promise.race([processes.stop(name), sleep(untilStarted.seconds * 1000, true, { ref: false })])
+  if (isLate) throw new SpoiledRound("restless", `a server does not stop.\n${processes.lastLines(name)}`)
+}

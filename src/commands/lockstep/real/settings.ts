@@ -1,0 +1,54 @@
+import type { ClusterPlan } from "../../../servers/kafka-settings.ts"
+import type { Settings } from "../../../servers/server-processes.ts"
+import type { ClusterShape } from "../tape/tape.ts"
+
+/** What a run may set differently. */
+export interface RealOptions extends Pick<ClusterPlan, "settings" | "features" | "classes"> {
+  /** The length of a broker's session. A longer one suits a busy machine, but each kill takes that long. */
+  readonly sessionMs?: number
+  /** Gets a line before a release is downloaded. By default, the line goes to stderr. */
+  readonly say?: (line: string) => void
+}
+
+/** A broker needs two thirds of its session to notice that its ZooKeeper server is paused, and then has to find another. */
+export function sessionMsOf({ mode, quorum }: ClusterShape, { sessionMs }: RealOptions): number {
+  return sessionMs ?? (mode === "zookeeper" && quorum > 1 ? 12_000 : 5000)
+}
+
+/** A follower leaves the ISR long after it loses its session. So the two timers do not race, and a slow one has time. */
+export const lagMsOf = (sessionMs: number): number => sessionMs + 15_000
+
+/** With KRaft, a broker forwards a request again if the controller has not answered in this time. */
+export const forwardMs = 20_000
+
+/** How long the fetch of a follower waits at a leader that has no new record. */
+export const fetchWaitMs = 150
+
+const never = 24 * 3_600_000
+
+/** Kafka's timers either fire within a round, or never. */
+export function settingsFor(sessionMs: number): Settings {
+  return {
+    "broker.session.timeout.ms": sessionMs,
+    "zookeeper.session.timeout.ms": sessionMs,
+    "replica.lag.time.max.ms": lagMsOf(sessionMs),
+    "broker.heartbeat.interval.ms": 400,
+    "replica.fetch.wait.max.ms": fetchWaitMs,
+    "replica.fetch.backoff.ms": 100,
+    "replica.high.watermark.checkpoint.interval.ms": 250,
+    "replica.socket.timeout.ms": 20_000,
+    "controller.socket.timeout.ms": forwardMs,
+    "controlled.shutdown.retry.backoff.ms": 200,
+    "controller.quorum.election.timeout.ms": 700,
+    "controller.quorum.election.backoff.max.ms": 300,
+    "controller.quorum.fetch.timeout.ms": 2500,
+    // A slow start must not end a broker.
+    "initial.broker.registration.timeout.ms": never,
+    "zookeeper.connection.timeout.ms": never,
+    "auto.leader.rebalance.enable": false,
+    "unclean.leader.election.interval.ms": never,
+    // These make many partitions cheap.
+    "log.cleaner.enable": false,
+    "log.index.size.max.bytes": 4096,
+  }
+}

@@ -1,0 +1,95 @@
+import { usesZooKeeper } from "../../../servers/kafka-settings.ts"
+import { lineOf } from "../../../servers/releases.ts"
+import type { ServerEvent } from "../tape/tape.ts"
+import { SpoiledRound } from "./errors.ts"
+import type { Views } from "./look.ts"
+import { hasQuorum, statusAfter } from "./playable.ts"
+import { ServerLogs } from "./server-logs.ts"
+import type { Servers } from "./servers.ts"
+import { isRefused, isSessionOver, machineTrouble, sessionsBegun, slowFollowers } from "./signs.ts"
+
+/** Notices what happens to servers in a round beside its events. */
+export class Watch {
+  readonly #servers: Servers
+  readonly #logs: ServerLogs
+  /** The events of brokers in this round. */
+  #events: ServerEvent[] = []
+  #lockedOut: number[] = []
+
+  constructor(servers: Servers) {
+    this.#servers = servers
+    this.#logs = new ServerLogs(servers)
+  }
+
+  note(event: ServerEvent): void {
+    if (event.role === "broker") this.#events.push(event)
+  }
+
+  /** Finds servers that ended by themselves. It also ends a broker that cannot register, as its own timer would later. */
+  async checkProcesses(): Promise<void> {
+    const servers = this.#servers
+    for (const id of servers.ended("quorum")) {
+      const [processes, name] = servers.processOf("quorum", id)
+      throw new SpoiledRound("disturbed", `server ${id} of the quorum has ended.\n${processes.lastLines(name)}`)
+    }
+    const refused = this.#joining.filter(
+      (id) => servers.up("broker").includes(id) && isRefused(this.#logs.of("broker", id)),
+    )
+    for (const id of new Set([...servers.ended("broker"), ...refused])) {
+      const trouble = machineTrouble(this.#logs.of("broker", id))
+      if (trouble !== undefined) throw new SpoiledRound("disturbed", `broker ${id} has ended with "${trouble}".`)
+      await servers.act({ is: "kill", role: "broker", id })
+      this.#lockedOut.push(id)
+    }
+  }
+
+  /**
+   * The brokers whose sessions have yet to end, where no metadata shows it. From 4.0 on, KRaft fences a broker that has
+   * stopped in order once more. And after the last broker, nobody is left to ask.
+   */
+  openSessions(): readonly string[] {
+    const { kafka, statuses } = this.#servers
+    if (usesZooKeeper(kafka.plan) || !hasQuorum(statuses)) return []
+    const isHidden = ({ is, id }: ServerEvent): boolean => {
+      if (statuses.broker[id - 1] === "up") return false
+      return is === "stop" ? lineOf(kafka.plan.release) >= 400 : !statuses.broker.includes("up")
+    }
+    return this.#events
+      .filter((event) => isHidden(event) && !isSessionOver(this.#logs.ofAll("quorum"), event.id))
+      .map(({ id }) => `the session of broker ${id} goes on`)
+  }
+
+  /** Throws if a healthy broker has lost its session or its place in an ISR. Returns the brokers that are locked out. */
+  endRound(topics: Views): readonly number[] {
+    const printed = this.#logs.ofAll("broker") + this.#logs.ofAll("quorum")
+    const slow = this.#slowFollower(topics)
+    const lost = this.#servers
+      .up("broker")
+      .find((id) => sessionsBegun(printed, id) > this.#joining.filter((one) => one === id).length)
+    const lockedOut = this.#lockedOut
+    this.beginRound()
+    if (lost !== undefined) throw new SpoiledRound("disturbed", `broker ${lost} was healthy, and lost its session.`)
+    if (slow !== undefined) throw new SpoiledRound("disturbed", `broker ${slow} was healthy, and fell out of an ISR.`)
+    return lockedOut
+  }
+
+  beginRound(): void {
+    this.#logs.beginRound()
+    this.#events = []
+    this.#lockedOut = []
+  }
+
+  /** A follower that is back in the ISR was only slow. A leader that wakes from a pause finds all slow, but has no say. */
+  #slowFollower(topics: Views): number | undefined {
+    const healthy = this.#servers.up("broker").filter((broker) => this.#events.every(({ id }) => id !== broker))
+    return healthy
+      .flatMap((id) => slowFollowers(this.#logs.of("broker", id)))
+      .find(({ topic, index, broker }) => healthy.includes(broker) && topics.get(topic)?.[index]?.isr.includes(broker))
+      ?.broker
+  }
+
+  /** A broker for each start and each end of a pause in this round. */
+  get #joining(): readonly number[] {
+    return this.#events.filter((event) => statusAfter(event) === "up").map(({ id }) => id)
+  }
+}

@@ -1,0 +1,54 @@
+import { rmSync } from "node:fs"
+import { join } from "node:path"
+import type { ServerProcesses } from "../../../servers/server-processes.ts"
+import type { ZooKeeperEnsemble } from "../../../servers/zookeeper-ensemble.ts"
+import { modeOf, zookeeperName } from "../../../servers/zookeeper-server.ts"
+import { Session } from "../../../wire/zookeeper/session.ts"
+import { answerMs } from "./ask.ts"
+import type { Quorum, Stored, Told } from "./quorum.ts"
+import { readZnodes } from "./znodes.ts"
+
+/** The ZooKeeper servers of a cluster. */
+export class ZooKeeperQuorum implements Quorum {
+  readonly processes: ServerProcesses
+  readonly #ensemble: ZooKeeperEnsemble
+
+  constructor(ensemble: ZooKeeperEnsemble) {
+    this.processes = ensemble.processes
+    this.#ensemble = ensemble
+  }
+
+  nameOf(id: number): string {
+    return zookeeperName({ id })
+  }
+
+  start(id: number): void {
+    this.#ensemble.restart(this.nameOf(id))
+  }
+
+  replaceDisk(id: number): void {
+    rmSync(join(this.processes.home(this.nameOf(id)), "version-2"), { recursive: true, force: true })
+  }
+
+  async leaderOf(up: readonly number[]): Promise<number | undefined> {
+    const modes = await Promise.all(this.#ensemble.servers.filter(({ id }) => up.includes(id)).map(modeOf))
+    const leaders = up.filter((_, index) => modes[index] !== "follower")
+    return leaders.length === 1 && !modes.includes(undefined) ? leaders[0] : undefined
+  }
+
+  async read(told: Told): Promise<Stored | string> {
+    const server = this.#ensemble.servers.find(({ id }) => this.processes.isRunning(this.nameOf(id)))
+    const session = new Session(answerMs, { onWatch: () => {}, onDisconnect: () => {} })
+    try {
+      const isConnected = server !== undefined && (await session.connect(server.clientPort)) === "connected"
+      const stored = isConnected ? await readZnodes(session, [...told.keys()]) : undefined
+      return stored !== undefined && session.isConnected ? stored : "ZooKeeper does not answer"
+    } finally {
+      await session.close()
+    }
+  }
+
+  close(): Promise<void> {
+    return this.#ensemble.close()
+  }
+}

@@ -1,0 +1,60 @@
+import { heal, runFairly } from "../../../engine/healing.ts"
+import { replay, type Step } from "../../../engine/index.ts"
+import { applyStep, initialState } from "../../../engine/walk.ts"
+import { withValue } from "../../../formats/spec/profiled-config.ts"
+import { brokenAt } from "../../../formats/trace/judge.ts"
+import type { Trace } from "../../../formats/trace/read.ts"
+import { stepText } from "../../../formats/trace/steps.ts"
+import { outsideEvents } from "./events.ts"
+import { type Obstacle, obstacle } from "./plan.ts"
+import type { Departure } from "./setting.ts"
+
+const stepsMax = 2_000
+
+/** Whether the promise is broken at rest, if the steps run as written up to `exact`, and from then on with rest after each event. */
+function showsAtRest(
+  { model, property }: Pick<Trace, "model" | "property">,
+  steps: readonly Step[],
+  exact: number,
+): boolean {
+  const protocol = model.actions.filter(({ kind }) => kind === "protocol")
+  const rest = (from: object): object => runFairly(protocol, from, stepsMax).state
+  const start = initialState(model)
+  let state = rest(replay(model, steps.slice(0, exact)).states.at(-1) ?? start)
+  if (brokenAt(property, state, start, steps[exact - 1]) !== null) return true
+  for (const event of outsideEvents({ model }, steps.slice(exact))) {
+    const before = state
+    state = rest(applyStep(model, before, event) ?? before)
+    if (brokenAt(property, state, before, event) !== null) return true
+  }
+  return property.kind === "afterHealing" && property.broken(heal(model, state, stepsMax, property).state) !== null
+}
+
+/** The step of a trace that needs exact timing. Undefined if the violation stays with rest after each event. */
+export function timingObstacle(trace: Trace, length: number): Obstacle | undefined {
+  const steps = trace.data.steps.slice(0, length)
+  const { name, kind } = trace.property
+  if (showsAtRest(trace, steps, 0)) return undefined
+  if (!showsAtRest(trace, steps, length))
+    return obstacle(
+      length === 0 ? null : length,
+      kind === "afterHealing"
+        ? `${name} is broken only if the messages after the last step arrive in a certain order.`
+        : `${name} is broken only for a moment. The violation is gone once the cluster has come to rest.`,
+    )
+  let [gone, shown] = [0, length]
+  while (shown - gone > 1) {
+    const middle = (gone + shown) >> 1
+    if (showsAtRest(trace, steps, middle)) shown = middle
+    else gone = middle
+  }
+  const step = stepText(steps[gone] as Step)
+  return obstacle(shown, `${step} needs exact timing. If the cluster comes to rest before it, ${name} is not broken.`)
+}
+
+/** The departures of which each alone takes the violation away. */
+export const neededDepartures = (trace: Trace, length: number, all: readonly Departure[]): readonly Departure[] =>
+  all.filter(({ id, inCluster }) => {
+    const model = trace.system.model(withValue(trace.config, id.split("."), inCluster))
+    return !showsAtRest({ model, property: trace.property }, trace.data.steps.slice(0, length), 0)
+  })

@@ -1,0 +1,58 @@
+import type { Step } from "../../../engine/index.ts"
+import type { Trace } from "../../../formats/trace/read.ts"
+import { brokerProcess } from "../../../model/broker/index.ts"
+import { controllerProcess } from "../../../model/kraft/names.ts"
+import { linkName } from "../../../model/network/state.ts"
+
+/** A fault, a repair or a request. The cluster does all other steps by itself. */
+export interface OutsideEvent extends Step {
+  /** Its number in the trace. Null for an event that follows the steps of the trace. */
+  readonly step: number | null
+}
+
+/** The outside events among some steps of a trace, which count from 1. */
+export function outsideEvents({ model }: Pick<Trace, "model">, steps: readonly Step[]): readonly OutsideEvent[] {
+  const inside = new Set(model.actions.filter(({ kind }) => kind === "protocol").map(({ name }) => name))
+  return steps.flatMap(({ action, choice }, index) => (inside.has(action) ? [] : [{ action, choice, step: index + 1 }]))
+}
+
+const ofController = (action: string, { step }: OutsideEvent): OutsideEvent => ({ action, choice: { voter: 1 }, step })
+
+const controllerEvents: ReadonlyMap<string, string> = new Map([
+  ["CutLink", "CrashController"],
+  ["HealLink", "RestartController"],
+])
+
+/**
+ * With `kraft.grain: log`, one process stands for all controllers. One real controller plays it: a failover restarts it, and it is
+ * down while it is cut off from every broker.
+ */
+export function withOneController(
+  events: readonly OutsideEvent[],
+  brokers: readonly number[],
+): readonly OutsideEvent[] {
+  const [first, ...later] = events
+  if (first === undefined) return []
+  if (first.action === "ChangeController")
+    return [
+      ofController("CrashController", first),
+      ofController("RestartController", first),
+      ...withOneController(later, brokers),
+    ]
+  const links = brokers
+    .map(brokerProcess)
+    .flatMap((broker) => [linkName(broker, controllerProcess), linkName(controllerProcess, broker)])
+  const changed = events
+    .slice(0, links.length)
+    .filter(({ action }) => action === first.action)
+    .map(linkOf)
+  const action = controllerEvents.get(first.action)
+  return action !== undefined && links.every((link) => changed.includes(link))
+    ? [ofController(action, first), ...withOneController(events.slice(links.length), brokers)]
+    : [first, ...withOneController(later, brokers)]
+}
+
+function linkOf({ choice }: Step): string {
+  const { from, to } = choice as { readonly from: string; readonly to: string }
+  return linkName(from, to)
+}

@@ -1,0 +1,103 @@
+import { judgeTrace } from "../../../formats/trace/judge.ts"
+import type { Trace } from "../../../formats/trace/read.ts"
+import { stepText } from "../../../formats/trace/steps.ts"
+import { upTo } from "../../../model/up-to.ts"
+import type { KafkaConfig } from "../instance/modelled.ts"
+import { withPauses } from "../pauses/search.ts"
+import { neededDepartures, timingObstacle } from "./blame.ts"
+import { type OutsideEvent, outsideEvents, withOneController } from "./events.ts"
+import { whyNoMove } from "./moves.ts"
+import { departureNotes, departuresText, leftOutNote } from "./notes.ts"
+import { type Obstacle, obstacle, type Plan, type Symptom } from "./plan.ts"
+import { type Rehearsal, rehearse } from "./rehearse.ts"
+import { releaseFor } from "./releases.ts"
+import { hasOneController, type Setting, settingFor } from "./setting.ts"
+import { unplayable } from "./statuses.ts"
+import { symptoms } from "./symptoms.ts"
+
+/**
+ * Turns a trace into moves for real servers, and tries them in the model. It starts no server. Without `release`, it takes the
+ * release that is nearest to the trace.
+ */
+export function planOf(trace: Trace, release?: string): Plan | Obstacle {
+  const { system } = trace
+  if (system.name !== "kraft" && system.name !== "cluster")
+    return obstacle(null, `Only traces of the models kraft and cluster can be staged. This one is of ${system.name}.`)
+  if ((trace.config as KafkaConfig).transactions !== undefined)
+    return obstacle(null, "A trace with transactions cannot be staged, because no move sends their requests.")
+  const chosen = releaseFor(trace, release)
+  const found = planFor(trace, chosen)
+  return { ...found, notes: [...departureNotes(trace, chosen), ...(found.notes ?? [])] }
+}
+
+function planFor(trace: Trace, release: string): Plan | Obstacle {
+  const judgement = judgeTrace(trace)
+  if (judgement.kind === "refused")
+    return obstacle(
+      judgement.refusal.index + 1,
+      `The model refuses ${stepText(judgement.refusal.step)}: ${judgement.refusal.why}.`,
+    )
+  if (!("step" in judgement)) return obstacle(null, `In the model, these steps do not show ${trace.property.name}.`)
+  const leftOut = "leftOut" in judgement ? judgement.leftOut[0] : undefined
+  if (leftOut !== undefined)
+    return obstacle(leftOut.index + 1, `With --set, the model refuses ${stepText(leftOut.step)}.`)
+  const events = eventsOf(trace, judgement.step)
+  const impossible = events.map(impossibility).find((found) => found !== undefined)
+  return impossible ?? planIn(trace, settingFor(trace, release), events, judgement.step)
+}
+
+function eventsOf(trace: Trace, length: number): readonly OutsideEvent[] {
+  const config = trace.config as KafkaConfig
+  const events = outsideEvents(trace, trace.data.steps.slice(0, length))
+  return hasOneController(config) ? withOneController(events, upTo(config.kafka.brokers)) : events
+}
+
+function impossibility(event: OutsideEvent): Obstacle | undefined {
+  const why = whyNoMove(event)
+  return why === undefined ? undefined : obstacle(event.step, `${stepText(event)} ${why}.`)
+}
+
+function planIn(trace: Trace, setting: Setting, given: readonly OutsideEvent[], length: number): Plan | Obstacle {
+  const atRest = rehearse(setting, given)
+  if (atRest.symptom !== undefined) return planWith(setting, given, atRest, atRest.symptom)
+  const events = hasSymptom(setting) ? withPauses(setting, given) : undefined
+  const paused = events && rehearse(setting, events)
+  if (events === undefined || paused?.symptom === undefined) return whyNotShown(trace, setting, atRest, length)
+  return planWith(setting, events, paused, paused.symptom)
+}
+
+const hasSymptom = ({ properties }: Setting): boolean => properties.some(({ name }) => symptoms.has(name))
+
+function planWith(
+  setting: Setting,
+  events: readonly OutsideEvent[],
+  { cues, leftOut }: Rehearsal,
+  symptom: Symptom,
+): Plan | Obstacle {
+  return (
+    unplayable(setting.cluster, cues) ?? {
+      ...{ cluster: setting.cluster, cues, symptom },
+      along(rounds) {
+        const again = rehearse(setting, events, rounds)
+        return again.symptom && again.cues
+      },
+      notes: leftOut.map(leftOutNote),
+    }
+  )
+}
+
+function whyNotShown(trace: Trace, setting: Setting, { broken, leftOut }: Rehearsal, length: number): Obstacle {
+  const last = length === 0 ? null : length
+  const unseen = broken ?? (hasSymptom(setting) ? undefined : trace.property.name)
+  if (unseen !== undefined)
+    return obstacle(
+      last,
+      `The model shows ${unseen}, but the admin client of replay cannot see that in a cluster at rest.`,
+    )
+  const timing = timingObstacle(trace, length)
+  if (timing !== undefined)
+    return obstacle(timing.step, `${timing.reason} The search for pauses that show it found none.`)
+  const needed = neededDepartures(trace, length, setting.departures)
+  const gone = `In the model of ${setting.cluster.release}, these events do not show ${trace.property.name}.`
+  return obstacle(leftOut[0]?.step ?? last, needed.length === 0 ? gone : `${gone} They need ${departuresText(needed)}.`)
+}

@@ -1,0 +1,29 @@
+import { existsSync } from "node:fs"
+import { join } from "node:path"
+import { readTrace, type Trace } from "../../../formats/trace/read.ts"
+import { packageRoot } from "../../../support/package-root.ts"
+import { isObstacle, type Obstacle, type Plan } from "./plan.ts"
+import { planOf } from "./planner.ts"
+
+/** A plan or an obstacle, and the trace that it is about. */
+export interface Planned {
+  readonly trace: Trace
+  readonly plan: Plan | Obstacle
+}
+
+/** The plan of a trace. If the shortest trace of a bug cannot be staged, `traces/real` may have a longer one of the same bug. */
+export function planOrStandIn(given: Trace, release?: string): Planned {
+  const plan = planOf(given, release)
+  const trace = isObstacle(plan) ? standInFor(given) : undefined
+  if (trace === undefined) return { trace: given, plan }
+  const other = planOf(trace, release)
+  const note = `This trace stands in for ${given.file}, the shortest trace of the same defect, which cannot be staged.`
+  return { trace, plan: { ...other, notes: [note, ...(other.notes ?? [])] } }
+}
+
+function standInFor({ file, system, overrides }: Trace): Trace | undefined {
+  const name = /^traces\/bugs\/([\w-]+\.yaml)$/.exec(file)?.[1]
+  const other = `traces/real/${name}`
+  if (name === undefined || overrides.length > 0 || !existsSync(join(packageRoot, other))) return undefined
+  return { ...readTrace(join(packageRoot, other), [system]), file: other }
+}

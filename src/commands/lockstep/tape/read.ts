@@ -1,0 +1,80 @@
+import type { z } from "zod"
+import { readText } from "../../../support/file.ts"
+import { dotted, refusal } from "../../../support/problem.ts"
+import { check } from "../../../support/validate.ts"
+import { ofTopic, type Topics, withChanges } from "./changes.ts"
+import { headLine, type RoundLine, roundLine } from "./lines.ts"
+import type { ClusterShape, Move, Round, Tape } from "./tape.ts"
+
+/** A day of recording is smaller. */
+const bytesMax = 256 * 1024 * 1024
+
+/** Ends the reading with what is wrong in a line. */
+type Refuse = (...says: readonly string[]) => never
+
+const refuseAt =
+  (file: string, line: number): Refuse =>
+  (...all) => {
+    const problems = all.map((says) => ({ line, column: 1, says }))
+    throw refusal("BAD_TRACE", file, problems)
+  }
+
+/** The tape in a file. Fails with BAD_TRACE at the first line that is wrong. */
+export const readTape = (file: string): Tape => parseTape(readText(file, bytesMax), file)
+
+/** The same for a text. `file` names it in messages. */
+export function parseTape(text: string, file: string): Tape {
+  const [first = "", ...others] = text.trimEnd().split("\n")
+  const { format: _, ...head } = parsed(headLine, first, refuseAt(file, 1))
+  let seen: Topics = {}
+  const rounds = others.map((one, at): Round => {
+    const refuse = refuseAt(file, at + 2)
+    const line = parsed(roundLine, one, refuse)
+    const { changed = {}, unseen, controller, lockedOut } = line
+    seen = withChanges(seen, changed)
+    return {
+      ...moveIn(line, head.cluster, refuse),
+      ...(unseen === undefined && { topics: seen }),
+      ...(controller !== undefined && { controller }),
+      ...(lockedOut !== undefined && { lockedOut }),
+    }
+  })
+  return { ...head, rounds }
+}
+
+/** The first line of a tape of any format, as far as a schema describes it. */
+export const readHead = <T>(file: string, schema: z.ZodType<T>): T =>
+  parsed(schema, readText(file, bytesMax).split("\n", 1)[0] ?? "", refuseAt(file, 1))
+
+/** A file of another kind of tape: a head, and then one round in each line. */
+export function readLines<Head, Line>(file: string, head: z.ZodType<Head>, round: z.ZodType<Line>): [Head, Line[]] {
+  const [first = "", ...others] = readText(file, bytesMax).trimEnd().split("\n")
+  return [parsed(head, first, refuseAt(file, 1)), others.map((line, at) => parsed(round, line, refuseAt(file, at + 2)))]
+}
+
+function parsed<T>(schema: z.ZodType<T>, line: string, refuse: Refuse): T {
+  const checked = check(schema, jsonIn(line, refuse))
+  if (checked.ok) return checked.value
+  return refuse(...checked.mistakes.map(({ path, says }) => (path.length === 0 ? says : `${dotted(path)}: ${says}`)))
+}
+
+function jsonIn(line: string, refuse: Refuse): unknown {
+  try {
+    return JSON.parse(line)
+  } catch {
+    return refuse("expected a line of a tape, which is one JSON object")
+  }
+}
+
+function moveIn(line: RoundLine, cluster: ClusterShape, refuse: Refuse): Move & Pick<Round, "answers"> {
+  const { server, requests, errors = {} } = line
+  const unasked = Object.keys(errors).find((topic) => ofTopic(requests, topic) === undefined)
+  if (unasked !== undefined) return refuse(`errors.${unasked}: expected a request for this topic, found none`)
+  if (requests !== undefined && server === undefined) {
+    const answers = Object.keys(requests).map((topic) => [topic, ofTopic(errors, topic) ?? "NONE"])
+    return { requests, answers: Object.fromEntries(answers) }
+  }
+  if (requests !== undefined || server === undefined) return refuse("expected either `server` or `requests`")
+  const most = server.role === "broker" ? cluster.brokers : cluster.quorum
+  return server.id <= most ? { server } : refuse(`server.id: expected at most ${most}, found ${server.id}`)
+}

@@ -1,0 +1,69 @@
+import type { AdminRequest } from "../../../model/broker/requests.ts"
+
+/** What happened on real servers, round by round. The model follows it later, without Java. */
+export interface Tape {
+  readonly cluster: ClusterShape
+  /** The seed that drew the events. A tape of a written story has none. */
+  readonly seed?: number
+  /** At first all servers run, and there is no topic. */
+  readonly rounds: readonly Round[]
+}
+
+/** Brokers have the ids 1 to `brokers`. The servers of the quorum are processes of their own, and count from 1 too. */
+export interface ClusterShape {
+  /** Such as `kafka-4.4.0`. */
+  readonly release: string
+  readonly mode: "kraft" | "zookeeper"
+  readonly brokers: number
+  /** The number of KRaft controllers, or of ZooKeeper servers. */
+  readonly quorum: number
+}
+
+/** `stop` is a controlled shutdown. `start-empty` has a new disk. A `pause` outlasts the session, and ends with `resume`. */
+export interface ServerEvent {
+  readonly is: "kill" | "stop" | "start" | "start-empty" | "pause" | "resume"
+  readonly role: "broker" | "quorum"
+  readonly id: number
+}
+
+/** One record, sent to the leader that the last round showed. Without `acks` it waits for all replicas in the ISR. */
+export interface Write {
+  readonly is: "write"
+  readonly partition?: number
+  readonly record: number
+  readonly acks?: 1
+}
+
+export type Request = AdminRequest | Write
+
+/** One event of a server, or at most one request for each topic. The topics share the servers, and nothing else. */
+export type Move =
+  | { readonly server: ServerEvent; readonly requests?: never }
+  | { readonly requests: { readonly [topic: string]: Request }; readonly server?: never }
+
+/** A move, and the cluster once it has come to rest. */
+export type Round = Move & {
+  /** For each request: the name of Kafka's error, or `NONE`. A write to a partition without a leader has `NO_LEADER`. */
+  readonly answers?: { readonly [topic: string]: string }
+  /** The partitions of each topic that exists. Absent while nobody can say, as without a quorum. */
+  readonly topics?: { readonly [topic: string]: readonly PartitionView[] }
+  /** With ZooKeeper: the broker that won the race to be the controller. */
+  readonly controller?: number
+  /** Brokers that could not register in this round, or that ended by themselves. From then on they count as killed. */
+  readonly lockedOut?: readonly number[]
+}
+
+/** A partition at rest. Lists of brokers are sorted, except `replicas`. */
+export interface PartitionView {
+  readonly leader: number | null
+  readonly epoch: number
+  readonly isr: readonly number[]
+  readonly replicas: readonly number[]
+  readonly adding: readonly number[]
+  readonly removing: readonly number[]
+  readonly elr: readonly number[]
+  /** The records on each replica that runs and is not paused. */
+  readonly logs: { readonly [broker: number]: readonly number[] }
+  /** What the leader answers to ListOffsets for the latest offset: the high watermark, or the name of an error. */
+  readonly end: number | string | null
+}

@@ -1,0 +1,102 @@
+import { cached } from "../../support/collections.ts"
+import { type Failure, nothing, theseFail, thisRack } from "./failures.ts"
+import { type Layout, nameOf, racksOf, type Topic } from "./layout.ts"
+import { firstLike, type Placement, placementOf } from "./placements.ts"
+import { sharedGroupsOf } from "./rows.ts"
+import type { Fate } from "./runs/outcome.ts"
+import { tried } from "./tried.ts"
+
+/** From the worst to the mildest. If reads stop, writes do too. */
+const harms = ["records", "reads", "writes"] as const
+
+export type Harm = (typeof harms)[number]
+
+/** From the most urgent to the least: the harm is there now, or it needs the failure of one broker, or of one rack. */
+const causes = ["nothing", "broker", "rack"] as const
+
+/** One failure that harms a topic. */
+export interface Risk {
+  readonly cause: (typeof causes)[number]
+  /** `broker 3`, `rack a` or `nothing`. It is `a broker` or `a rack` if the input does not show where the topic is. */
+  readonly fails: string
+  readonly harm: Harm
+  /** Empty if the input does not list them. */
+  readonly partitions: readonly number[]
+}
+
+export interface TopicAtRisk {
+  readonly topic: string
+  /** How many partitions it has, if the input lists them. */
+  readonly partitions: number | null
+  /** The worst comes first. */
+  readonly risks: readonly [Risk, ...Risk[]]
+}
+
+const harmOf = ({ keepsRecords, reads, writes }: Fate): Harm | undefined =>
+  harms[[keepsRecords, reads, writes].indexOf(false)]
+
+/** A harm to a group of partitions, by the failure of the broker or the rack of the copy at some position. */
+interface Weakness extends Pick<Risk, "cause" | "harm"> {
+  readonly position: number
+}
+
+/** A broker without a copy cannot stop a partition, and neither can its rack. */
+function weaknessesOf(layout: Layout, placement: Placement): readonly Weakness[] {
+  const racks = racksOf(layout)
+  const harmBy = (failure: Failure): Harm | undefined => {
+    const [way] = tried(layout, placement, failure)
+    return way && harmOf(way.fate)
+  }
+  const now = harmBy(nothing)
+  const worse = (cause: Risk["cause"], position: number, failure: Failure): readonly Weakness[] => {
+    const harm = harmBy(failure)
+    return harm === undefined || harm === now ? [] : [{ cause, harm, position }]
+  }
+  const ofCopies = placement.copies.flatMap(({ broker }, position) => {
+    const { rack = "" } = broker
+    const isFirstInRack = placement.copies.findIndex((copy) => copy.broker.rack === rack) === position
+    const servers = isFirstInRack ? racks.get(rack) : undefined
+    return [
+      ...worse("broker", position, theseFail([firstLike(placement, broker)])),
+      ...(servers === undefined ? [] : worse("rack", position, thisRack("fail", rack, servers))),
+    ]
+  })
+  return [...(now === undefined ? [] : [{ cause: "nothing", harm: now, position: 0 } as const]), ...ofCopies]
+}
+
+/** The topics that stop or lose records now, or after the failure of one broker or one rack. The worst comes first. */
+export function topicsAtRisk(layout: Layout, topics: readonly Topic[]): readonly TopicAtRisk[] {
+  const found = new Map<Topic, Map<string, Risk & { readonly partitions: number[] }>>()
+  for (const { example, members } of sharedGroupsOf(layout, topics)) {
+    const weaknesses = weaknessesOf(layout, example)
+    for (const { topic, partition } of weaknesses.length === 0 ? [] : members) {
+      const copies = partition && placementOf(layout, topic, partition).copies
+      const risks = cached(found, topic, () => new Map())
+      for (const { cause, harm, position } of weaknesses) {
+        const broker = copies?.[position]?.broker
+        const known = broker && (cause === "rack" ? `rack ${broker.rack}` : nameOf(broker))
+        const fails = cause === "nothing" ? cause : (known ?? `a ${cause}`)
+        const risk = cached(risks, `${harm} ${fails}`, () => ({ cause, fails, harm, partitions: [] }))
+        if (partition !== undefined) risk.partitions.push(partition.index)
+      }
+    }
+  }
+  const listed = [...found].flatMap(([{ name, partitions }, risks]): readonly TopicAtRisk[] => {
+    for (const risk of risks.values()) risk.partitions.sort((a, b) => a - b)
+    const sorted = [...risks.values()].sort((a, b) => byDanger(a, b) || byName(a.fails, b.fails))
+    // Of the ways in which a topic may be placed, the worst one counts.
+    const isFirst = (risk: Risk): boolean => sorted.find(({ fails }) => fails === risk.fails) === risk
+    const [worst, ...others] = partitions === undefined ? sorted.filter(isFirst) : sorted
+    return name === null || worst === undefined
+      ? []
+      : [{ topic: name, partitions: partitions?.length ?? null, risks: [worst, ...others] }]
+  })
+  return listed.sort((a, b) => byDanger(a.risks[0], b.risks[0]) || byName(a.topic, b.topic))
+}
+
+const byName = new Intl.Collator("en", { numeric: true }).compare
+
+const byDanger = (a: Risk, b: Risk): number =>
+  causes.indexOf(a.cause) - causes.indexOf(b.cause) ||
+  harms.indexOf(a.harm) - harms.indexOf(b.harm) ||
+  b.partitions.length - a.partitions.length

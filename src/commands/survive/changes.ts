@@ -1,0 +1,144 @@
+import { upTo } from "../../model/up-to.ts"
+import { modelledMost, type TopicSettings } from "./cluster.ts"
+import { brokersOf, kindNames, type Layout, racksOf, type Server, type Topic, votersOf } from "./layout.ts"
+
+/** A change that an operator can make. */
+export interface Change {
+  readonly says: string
+  readonly changed: Layout
+}
+
+/**
+ * The changes of a cluster whose topics all have the same settings. Settings come first, then more copies, then more processes. A
+ * single copy is never enough, so `min.insync.replicas` stays above 1.
+ */
+export function changesOf(layout: Layout, settings: TopicSettings): readonly Change[] {
+  const { uncleanElection, minInsyncReplicas, replicationFactor } = settings
+  const brokers = brokersOf(layout).length
+  const when = (isPossible: boolean, says: string, changed: () => Layout): readonly Change[] =>
+    isPossible ? [{ says, changed: changed() }] : []
+  const fewer = minInsyncReplicas - 1
+  const more = [replicationFactor + 1, replicationFactor + 2].filter((copies) => copies <= modelledMost)
+  const isShown = [...layout.topics, layout.offsets].some(({ partitions }) => partitions !== undefined)
+  const hasRacks = racksOf(layout).size > 0
+  return [
+    ...when(
+      layout.servers.some(({ isEphemeral }) => isEphemeral),
+      "persistent storage",
+      () => ({ ...layout, servers: layout.servers.map(({ isEphemeral: _, ...server }) => server) }),
+    ),
+    ...when(
+      layout.servers.some(({ unknownSeats }) => unknownSeats),
+      "all ZooKeeper servers in zookeeper.connect",
+      () => ({
+        ...layout,
+        servers: layout.servers.map(({ unknownSeats: _, ...server }) => server),
+      }),
+    ),
+    ...when(uncleanElection, "unclean.leader.election.enable=false", () =>
+      withSettings(layout, { uncleanElection: false }),
+    ),
+    ...when(isShown, "all brokers running, and all copies in sync", () => inSync(layout)),
+    ...when((isShown || !layout.isRackAware) && hasRacks, "copies spread over the racks", () =>
+      withEachTopic({ ...inSync(layout), isRackAware: true }, ({ partitions: _, ...topic }) => topic),
+    ),
+    ...when(fewer > 1, `min.insync.replicas=${fewer}`, () => withSettings(layout, { minInsyncReplicas: fewer })),
+    ...more.flatMap((copies) =>
+      when(copies <= brokers, `${copies} copies of each partition`, () => withCopies(layout, copies)),
+    ),
+    ...internalChanges(layout),
+    ...[brokers + 1, brokers + 2].flatMap((count) => [
+      { says: `${count} brokers`, changed: withBrokers(layout, count) },
+      ...when(
+        count > replicationFactor && count <= Math.min(replicationFactor + 2, modelledMost),
+        `${count} brokers and ${count} copies`,
+        () => withCopies(withBrokers(layout, count), count),
+      ),
+    ]),
+    ...quorumChanges(layout, settings),
+  ]
+}
+
+const withEachTopic = (layout: Layout, change: (topic: Topic) => Topic): Layout => ({
+  ...layout,
+  topics: layout.topics.map(change),
+  offsets: change(layout.offsets),
+  transactions: layout.transactions && change(layout.transactions),
+})
+
+const withSettings = (layout: Layout, settings: Partial<Topic>): Layout => ({
+  ...layout,
+  topics: layout.topics.map((topic) => ({ ...topic, ...settings })),
+})
+
+const withCopies = (layout: Layout, replicationFactor: number): Layout =>
+  withSettings(layout, { replicationFactor, partitions: undefined })
+
+const inSync = (layout: Layout): Layout =>
+  withEachTopic({ ...layout, servers: layout.servers.map(({ isDown: _, ...server }) => server) }, (topic) => ({
+    ...topic,
+    partitions: topic.partitions?.map((one) => ({
+      ...one,
+      leader: one.leader ?? one.replicas[0] ?? null,
+      isr: one.replicas,
+    })),
+  }))
+
+/** Kafka's own topics get three copies, or as many as there are brokers. */
+function internalChanges(layout: Layout): readonly Change[] {
+  const replicationFactor = Math.min(3, brokersOf(layout).length)
+  return (["offsets", "transactions"] as const).flatMap((key) => {
+    const topic = layout[key]
+    if (topic === null || topic.replicationFactor === replicationFactor || replicationFactor < 2) return []
+    const changed = { ...layout, [key]: { ...topic, replicationFactor, partitions: undefined } }
+    return [{ says: `${replicationFactor} copies of ${topic.name}`, changed }]
+  })
+}
+
+/** New servers get the next ids, and the storage of the first server of their kind. Each goes to the rack that has fewest of them. */
+function added(layout: Layout, kind: Server["kind"], count: number): readonly Server[] {
+  const last = layout.servers.reduce((most, { id }) => Math.max(most, id), 0)
+  const all = layout.servers.filter((one) => one.kind === kind)
+  const inRack = (rack: string): number => all.filter((one) => one.rack === rack).length
+  for (const next of upTo(count)) {
+    const [rack] = [...racksOf(layout).keys()].sort((a, b) => inRack(a) - inRack(b))
+    all.push({ kind, id: last + next, rack, isEphemeral: all[0]?.isEphemeral, unknownSeats: all[0]?.unknownSeats })
+  }
+  return all.slice(all.length - count)
+}
+
+const withBrokers = (layout: Layout, count: number): Layout => ({
+  ...layout,
+  servers: [...layout.servers, ...added(layout, "broker", count - brokersOf(layout).length)],
+})
+
+/** The next odd number of voters: an even one survives no more than one less. Groups are left as they are. */
+function quorumChanges(layout: Layout, { replicationFactor }: TopicSettings): readonly Change[] {
+  const { metadata } = layout
+  const voters = votersOf(layout).length
+  const count = voters + 1 + (voters % 2)
+  if (metadata.kind === "kraft" && metadata.onBrokers) {
+    if (count > 3) return []
+    const larger = withBrokers(layout, Math.max(count, brokersOf(layout).length))
+    const next = brokersOf(larger)
+      .filter(({ seat }) => seat === undefined)
+      .slice(0, count - voters)
+    const servers = larger.servers.map((one) =>
+      next.includes(one) ? { ...one, seat: voters + next.indexOf(one) + 1 } : one,
+    )
+    const changed = { ...larger, servers, metadata: { ...metadata, controllers: count } }
+    const says = `${count} controllers on ${brokersOf(larger).length} brokers`
+    const withMore =
+      replicationFactor < count ? [{ says: `${says}, and ${count} copies`, changed: withCopies(changed, count) }] : []
+    return [{ says, changed }, ...withMore]
+  }
+  if (metadata.kind === "zookeeper" && (metadata.groups !== undefined || count > modelledMost)) return []
+  const kind = metadata.kind === "kraft" ? "controller" : "zookeeper"
+  const more = added(layout, kind, count - voters).map((one, index) => ({ ...one, seat: voters + index + 1 }))
+  const changed = {
+    ...layout,
+    servers: [...layout.servers, ...more],
+    metadata: metadata.kind === "kraft" ? { ...metadata, controllers: count } : { ...metadata, servers: count },
+  }
+  return [{ says: `${count} ${kindNames[kind]}s`, changed }]
+}

@@ -1,0 +1,35 @@
+import type { Profiles } from "../../driver/release.ts"
+/** The servers that keep the cluster's metadata, beside the brokers or on them. */
+export type Metadata =
+  | {
+      readonly kind: "zookeeper"
+      readonly servers: number
+      /** By seat: the voters are numbered from 1 on. */
+      readonly groups?: readonly (readonly number[])[]
+      readonly weights?: Readonly<Record<string, number>>
+    }
+  | {
+      readonly kind: "kraft"
+      readonly controllers: number
+      /** Whether some controllers run in the processes of brokers (`process.roles=broker,controller`). */
+      readonly onBrokers: boolean
+    }
+
+/** The settings of a topic that decide what it survives. */
+export interface TopicSettings {
+  readonly replicationFactor: number
+  readonly minInsyncReplicas: number
+  readonly uncleanElection: boolean
+}
+
+/** A cluster in numbers, with topics of one kind. */
+export interface Cluster extends TopicSettings {
+  readonly brokers: number
+  /** The racks of the brokers, if they are known. */
+  readonly racks?: readonly string[]
+  readonly metadata: Metadata
+  readonly profiles?: Profiles
+}
+
+/** The most copies of a partition, and the most ZooKeeper servers, that the model has. */
+export const modelledMost = 7

@@ -1,0 +1,200 @@
+import { groupedBy } from "../../support/collections.ts"
+import { counted } from "../../support/text.ts"
+import {
+  brokersOf,
+  hasDistinctSeats,
+  isQuorumIn,
+  kindNames,
+  type Layout,
+  nameOf,
+  racksOf,
+  type Server,
+  votersOf,
+} from "./layout.ts"
+import type { Placement } from "./placements.ts"
+import { firstLike, rackTraitsOf, traitsOf } from "./placements.ts"
+import type { Incident } from "./runs/run.ts"
+import { selections } from "./selections.ts"
+
+/** The cluster that a failure meets, and the brokers of the partition that is watched, with its leader first. */
+export interface Scope {
+  readonly layout: Layout
+  readonly replicas: readonly Server[]
+  readonly down: readonly Server[]
+  /** With it, followers in the same state stand for each other. */
+  readonly placement?: Placement | undefined
+}
+
+/** Something that can happen to a cluster in several ways, such as the failure of one broker, whichever it is. */
+export interface Failure {
+  readonly says: string
+  /** The incidents of each way that can differ for the partition. */
+  readonly cases: (scope: Scope) => readonly (readonly Incident[])[]
+  /** The servers that it names. */
+  readonly named?: readonly Server[]
+}
+
+export const nothing: Failure = { says: "nothing", cases: () => [[]] }
+
+const incident =
+  (does: Incident["does"], says: string) =>
+  (server: Server): Incident => ({ does, servers: [server], says: `${nameOf(server)} ${says}` })
+
+export const failureOf = incident("fail", "fails")
+const shutdownOf = incident("shutDown", "shuts down")
+
+const emptyDisk = (server: Server): string => (server.isEphemeral ? " with an empty disk" : "")
+
+export const returnOf = (server: Server): Incident => incident("comeBack", `comes back${emptyDisk(server)}`)(server)
+
+const lateReturnOf = (server: Server): Incident =>
+  incident("comeBackLate", `comes back${emptyDisk(server)}, and has not caught up yet`)(server)
+
+export const returnWithoutDisk = (server: Server): Incident => ({
+  ...returnOf({ ...server, isEphemeral: true }),
+  servers: [server],
+  losesDisk: true,
+})
+
+/** So many processes of one kind fail one after another. */
+export const someFail = (kind: Server["kind"], count: number): Failure => ({
+  says: counted(count, kindNames[kind]),
+  cases: (scope) => choicesOf(scope, kind, count).map((servers) => servers.map(failureOf)),
+})
+
+/** These processes fail one after another. */
+export const theseFail = (servers: readonly Server[]): Failure => ({
+  says: servers.map(nameOf).join(" and "),
+  cases: () => [servers.map(failureOf)],
+  named: servers,
+})
+
+/** What happens to all processes of a rack in the same moment: they fail, or they run on and nobody else reaches them. */
+export type RackFault = "fail" | "cutOff"
+
+const rackIncident = (does: RackFault, rack: string, servers: readonly Server[]): Incident => ({
+  does,
+  servers,
+  says: `rack ${rack} ${does === "fail" ? "fails" : "is cut off"}`,
+})
+
+/** So many racks, one after another. */
+export const someRacks = (does: RackFault, count: number): Failure => ({
+  says: `${counted(count, "rack")}${does === "fail" ? "" : " cut off"}`,
+  cases({ layout, replicas, down }) {
+    const racks = [...racksOf(layout)].filter(([, servers]) => servers.some((one) => !down.includes(one)))
+    const pools = groupedBy(racks, ([rack, servers]) =>
+      replicas.some((replica) => replica.rack === rack)
+        ? `of ${rack}`
+        : `${brokersOf({ servers }).length} ${rackTraitsOf(layout, servers)}`,
+    )
+    return selections([...pools.values()], count)
+      .flatMap((chosen) => (count === 1 ? [chosen] : [chosen, chosen.toReversed()]))
+      .map((chosen) => chosen.map(([rack, servers]) => rackIncident(does, rack, servers)))
+  },
+})
+
+export const thisRack = (does: RackFault, rack: string, servers: readonly Server[]): Failure => ({
+  says: `rack ${rack}`,
+  cases: () => [[rackIncident(does, rack, servers)]],
+  named: servers,
+})
+
+/** Brokers run, but no client reaches them. */
+export const brokersWithoutClients = (count: number): Failure => ({
+  says: `${counted(count, "broker")} cut off from clients`,
+  cases: (scope) =>
+    choicesOf(scope, "broker", count).map((servers) =>
+      servers.map((server) => ({
+        does: "loseClients",
+        servers: [server],
+        says: `no client reaches ${nameOf(server)}`,
+      })),
+    ),
+})
+
+/** Brokers fail, and then come back together with empty disks. Both moments count. */
+export const disksFail = (count: number): Failure => ({
+  says: counted(count, "disk"),
+  cases: (scope) =>
+    choicesOf(scope, "broker", count).flatMap((servers) => {
+      const says = `${servers.map(nameOf).join(" and ")} ${servers.length === 1 ? "comes" : "come"} back with an empty disk`
+      const failures = servers.map(failureOf)
+      return [failures, [...failures, { does: "comeBack", servers, says, losesDisk: true }]]
+    }),
+})
+
+/** Each running broker in turn shuts down, while those before it are back. */
+export const rollingRestart: Failure = { says: "rolling restart", cases: (scope) => restartsOf(scope, returnOf) }
+
+/** The same, but the next broker stops as soon as the last one runs. */
+export const hastyRestart: Failure = {
+  says: "  without waiting for the ISR",
+  cases: (scope) => restartsOf(scope, lateReturnOf),
+}
+
+/** A broker that lags catches up when it is restarted. So it comes last, which is the worst order. */
+function restartsOf(scope: Scope, comesBack: (server: Server) => Incident): readonly (readonly Incident[])[] {
+  const brokers = poolsOf({ ...scope, placement: undefined }, "broker").flatMap((pool) => pool.slice(0, 1))
+  const restarts = brokers.map((last, index) => [
+    ...brokers.slice(0, index).flatMap((before) => [shutdownOf(before), comesBack(before)]),
+    shutdownOf(last),
+  ])
+  // Voters are restarted too. That matters only if one of them has all the metadata, and loses it.
+  const forgetful = votersOf(scope.layout).filter(
+    (voter) => voter.kind !== "broker" && voter.isEphemeral && isQuorumIn(scope.layout, [voter]),
+  )
+  const cases = [...restarts, ...forgetful.map((voter) => [{ ...shutdownOf(voter), does: "fail" } as const])]
+  return cases.length === 0 ? [[]] : cases
+}
+
+/** One failure after another, in every way. */
+export const both = (says: string, first: Failure, second: Failure): Failure => ({
+  says,
+  cases: (scope) =>
+    first.cases(second.named?.length ? { ...scope, placement: undefined } : scope).flatMap((before) => {
+      const down = before.reduce(downAfter, scope.down)
+      return second.cases({ ...scope, down }).map((after) => [...before, ...after])
+    }),
+  named: [...(first.named ?? []), ...(second.named ?? [])],
+})
+
+const downAfter = (down: readonly Server[], { does, servers }: Incident): readonly Server[] =>
+  does.startsWith("comeBack") ? down.filter((one) => !servers.includes(one)) : [...down, ...servers]
+
+/** The running processes of a kind. Those of one pool can stand for each other. Replicas have pools of their own. */
+function poolsOf({ layout, replicas, down, placement }: Scope, kind: Server["kind"]): readonly (readonly Server[])[] {
+  const { metadata } = layout
+  const running = (kind === "broker" ? brokersOf(layout) : votersOf(layout)).filter((one) => !down.includes(one))
+  // ZooKeeper's servers differ in whether they lead, and in their groups. The last one leads at first.
+  const isUnique = ({ seat }: Server): boolean =>
+    metadata.kind === "zookeeper" && kind === "zookeeper" && (hasDistinctSeats(layout) || seat === metadata.servers)
+  // The rack of a voter matters if a rack fails too. A quorum of dozens would have too many choices for that.
+  const isSmall = votersOf(layout).length <= 9
+  const rackOf = ({ seat, rack }: Server): string | undefined => (isSmall && seat !== undefined ? rack : "")
+  const others = groupedBy(
+    running.filter((one) => !replicas.includes(one)),
+    (one) => (isUnique(one) ? one : `${one.kind} ${traitsOf(one)} ${rackOf(one)}`),
+  )
+  const copies = groupedBy(
+    replicas.filter((one) => running.includes(one)),
+    (one) => (placement ? firstLike(placement, one) : one),
+  )
+  return [...copies.values(), ...others.values()]
+}
+
+/**
+ * The choices of processes that can differ in what they lead to. Replicas fail in the order in which they would lead. It does most
+ * harm if the quorum is gone before that, or if the last one loses its disk, so these orders are tried too.
+ */
+function choicesOf(scope: Scope, kind: Server["kind"], count: number): readonly (readonly Server[])[] {
+  const ranks: readonly ((server: Server) => number)[] = [
+    () => 0,
+    (server) => (server.seat === undefined ? 2 : Number(scope.replicas.includes(server))),
+    (server) => Number(server.isEphemeral === true),
+  ]
+  const orders = selections(poolsOf(scope, kind), count).flatMap((servers) =>
+    ranks.map((rank) => servers.toSorted((a, b) => rank(a) - rank(b))),
+  )
+  return [...groupedBy(orders, (servers) => servers.map(nameOf).join()).values()].map(([first]) => first)
+}

@@ -1,0 +1,103 @@
+import type { Profiles } from "../../driver/release.ts"
+import { isHierarchicalQuorum, majority } from "../../model/quorum/index.ts"
+import { upTo } from "../../model/up-to.ts"
+import { seatsOf } from "../../model/zookeeper/groups.ts"
+import type { Cluster, Metadata, TopicSettings } from "./cluster.ts"
+import type { ObservedPartition } from "./files/setting.ts"
+
+/** A process that can fail. A combined node is one broker with a seat, so it fails as a whole. */
+export interface Server {
+  readonly kind: "broker" | "controller" | "zookeeper"
+  readonly id: number
+  /** Its number among the voters of the quorum, from 1 on. */
+  readonly seat?: number | undefined
+  readonly rack?: string | undefined
+  /** Whether it comes back with an empty disk. */
+  readonly isEphemeral?: boolean | undefined
+  /** Whether it is down before anything fails. */
+  readonly isDown?: boolean | undefined
+  /** The seats of the ZooKeeper servers that a broker has no address of. */
+  readonly unknownSeats?: readonly number[] | undefined
+}
+
+export interface Topic extends TopicSettings {
+  /** Null stands for the topics that will be created with the brokers' defaults. */
+  readonly name: string | null
+  /** Without them, the topic may be on any brokers that Kafka would choose. */
+  readonly partitions?: readonly ObservedPartition[] | undefined
+}
+
+/** A real cluster: its processes with their ids, and its topics. */
+export interface Layout {
+  readonly servers: readonly Server[]
+  readonly metadata: Metadata
+  readonly profiles?: Profiles | undefined
+  /** Whether Kafka knows the racks, and spreads the copies of a new partition over them. */
+  readonly isRackAware: boolean
+  /** The topics of applications. There is at least one. */
+  readonly topics: readonly Topic[]
+  /** `__consumer_offsets`. */
+  readonly offsets: Topic
+  /** `__transaction_state`. Null before Kafka 0.11. */
+  readonly transactions: Topic | null
+  /** Whether the input configures or lists transactions. Only then does a requirement count them. */
+  readonly usesTransactions: boolean
+}
+
+/** What operators call each kind of process. */
+export const kindNames = { broker: "broker", zookeeper: "ZooKeeper server", controller: "controller" } as const
+
+export const nameOf = ({ kind, id }: Server): string => `${kindNames[kind]} ${id}`
+
+export const brokersOf = ({ servers }: Pick<Layout, "servers">): readonly Server[] =>
+  servers.filter(({ kind }) => kind === "broker")
+
+export const votersOf = ({ servers }: Pick<Layout, "servers">): readonly Server[] =>
+  servers.filter(({ seat }) => seat !== undefined)
+
+/** Whether it matters which of ZooKeeper's servers fail, and not only how many. */
+export const hasDistinctSeats = ({ metadata, servers }: Layout): boolean =>
+  metadata.kind === "zookeeper" &&
+  (metadata.groups !== undefined || servers.some((one) => one.unknownSeats !== undefined))
+
+/** The processes of each rack. It is empty if the racks are not known. */
+export function racksOf(layout: Pick<Layout, "servers">): ReadonlyMap<string, readonly Server[]> {
+  const racks = new Map<string, Server[]>()
+  for (const server of layout.servers)
+    if (server.rack !== undefined) racks.set(server.rack, [...(racks.get(server.rack) ?? []), server])
+  return racks
+}
+
+/** Whether the voters among some servers are enough to commit metadata. */
+export function isQuorumIn({ metadata }: Pick<Layout, "metadata">, servers: Iterable<Server>): boolean {
+  const present = [...servers].flatMap(({ seat }) => seat ?? [])
+  if (metadata.kind === "kraft") return present.length >= majority(metadata.controllers)
+  const seats = seatsOf(metadata)
+  const voters = upTo(metadata.servers).map((id) => ({ id, group: 1, weight: 1, ...seats?.[id] }))
+  return isHierarchicalQuorum(present, voters)
+}
+
+/** A topic that no tool has shown, and that has more copies than there are brokers, cannot be created. */
+export const canExist = (layout: Pick<Layout, "servers">, { partitions, replicationFactor }: Topic): boolean =>
+  partitions !== undefined || replicationFactor <= brokersOf(layout).length
+
+/** Kafka's own topics that count for a verdict. That for transactions does only if the cluster uses them. */
+export const internalTopicsOf = ({ offsets, transactions, usesTransactions }: Layout): Needed => ({
+  groups: [offsets],
+  transactions: usesTransactions && transactions !== null ? [transactions] : [],
+})
+
+type Needed = Readonly<Record<"groups" | "transactions", readonly Topic[]>>
+
+/** The numbers of a cluster, for the topics with some settings. */
+export function summaryOf(layout: Layout, settings: TopicSettings): Cluster {
+  const { replicationFactor, minInsyncReplicas, uncleanElection } = settings
+  const { metadata, profiles } = layout
+  const brokers = brokersOf(layout)
+  const racks = brokers.flatMap(({ rack }) => rack ?? [])
+  return {
+    ...{ brokers: brokers.length, replicationFactor, minInsyncReplicas, uncleanElection, metadata },
+    ...(profiles && { profiles }),
+    ...(racks.length > 0 && { racks }),
+  }
+}

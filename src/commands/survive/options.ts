@@ -1,0 +1,76 @@
+import { z } from "zod"
+import { QuorateError } from "../../support/errors.ts"
+import { dotted } from "../../support/problem.ts"
+import { check } from "../../support/validate.ts"
+import type { Given } from "./understand/given.ts"
+
+/** The cluster to examine, and what to find out. Without files and texts, it is the default cluster. */
+export interface SurviveOptions extends Given {
+  /** Paths of files and folders, and `-` for standard input. */
+  readonly files?: readonly string[] | undefined
+  /** The contents of further files, by their names: `{ "topics.txt": output }`. */
+  readonly texts?: Readonly<Record<string, string>> | undefined
+  /** The profiles of a Compose file to start. */
+  readonly composeProfiles?: readonly string[] | undefined
+  /** The failures that must be survived: `any broker`, `a rack and a disk`. */
+  readonly require?: readonly string[] | undefined
+  /** How many events a story has at most; 5 by default. */
+  readonly events?: number | undefined
+}
+
+/** How to reach a running cluster. Files may add to it, such as a `zoo.cfg`. */
+export interface LiveOptions extends SurviveOptions {
+  /** For TLS and SASL: the path of a `client.properties`, or its settings. */
+  readonly clientProperties?: string | Readonly<Record<string, string>> | undefined
+  /** Also read the settings of brokers that the URL does not name, at the addresses that they advertise. */
+  readonly allowAdvertised?: boolean | undefined
+  /** Seconds that an answer may take; 10 by default. */
+  readonly timeout?: number | undefined
+}
+
+/** The largest value of each number. The smallest is 1. */
+export const most = {
+  brokers: 1_000,
+  replicationFactor: 7,
+  minInsyncReplicas: 7,
+  zookeeper: 7,
+  controllers: 99,
+  racks: 7,
+  events: 8,
+} as const
+
+/** A mistake would quote the value, so `clientProperties` is left to its reader. */
+export const checkLiveOptions = (options: LiveOptions): void =>
+  checkOptions(options, {
+    clientProperties: z.unknown(),
+    allowAdvertised: z.boolean(),
+    timeout: z.number().positive().max(3600),
+  })
+
+/** Refuses options that no caller can mean. Types do not reach JavaScript, or values from a file. */
+export function checkOptions(options: SurviveOptions, more: z.ZodRawShape = {}): void {
+  const names = z.array(z.string())
+  const schema = z.strictObject({
+    ...Object.fromEntries(Object.entries(most).map(([name, limit]) => [name, z.int().min(1).max(limit)])),
+    uncleanElection: z.boolean(),
+    kafka: z.string(),
+    cluster: z.string(),
+    files: names,
+    texts: z.record(z.string(), z.string()),
+    composeProfiles: names,
+    require: names,
+    ...more,
+  })
+  const checked = check(schema.partial(), options)
+  if (!checked.ok) {
+    const lines = checked.mistakes.map(({ path, says }) => `survive: ${dotted(path) || "options"}: ${says}`)
+    throw new QuorateError("USAGE", lines.join("\n"))
+  }
+  // An empty list is probably a pattern that matched nothing. The answer would be about another cluster.
+  const { files, texts } = options
+  if ((files ?? texts) !== undefined && !files?.length && Object.keys(texts ?? {}).length === 0)
+    throw new QuorateError(
+      "USAGE",
+      "survive: expected a file or a text, found none. For the default cluster, leave out files and texts",
+    )
+}

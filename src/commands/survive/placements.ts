@@ -1,0 +1,150 @@
+import { cached, groupedBy } from "../../support/collections.ts"
+import { invariant } from "../../support/errors.ts"
+import { modelledMost, type TopicSettings } from "./cluster.ts"
+import type { ObservedPartition } from "./files/setting.ts"
+import { brokersOf, canExist, hasDistinctSeats, type Layout, racksOf, type Server, type Topic } from "./layout.ts"
+
+/** A copy of a partition. An `eligible` one has left the ISR, and still has every acknowledged record (KIP-966). */
+export interface Copy {
+  readonly broker: Server
+  readonly state: "inSync" | "eligible" | "behind"
+}
+
+/** Where a partition is now. */
+export interface Placement extends Omit<TopicSettings, "replicationFactor"> {
+  /** The leader comes first, and then the rest of the ISR. */
+  readonly copies: readonly Copy[]
+  readonly hasLeader: boolean
+}
+
+/** A partition of a topic. Without `partition`, it is one of the ways in which the topic may be placed. */
+export interface Member {
+  readonly topic: Topic
+  readonly partition?: ObservedPartition
+}
+
+/** Partitions that behave the same in every failure, except for the ids of their brokers. */
+export interface Group {
+  readonly example: Placement
+  readonly members: readonly Member[]
+}
+
+/** Brokers with the same traits can stand for each other, as long as no rack fails. */
+export const traitsOf = ({ seat, isEphemeral, isDown, unknownSeats = [] }: Server): string =>
+  `${seat === undefined ? "" : "v"}${isEphemeral ? "e" : ""}${isDown ? "d" : ""}${unknownSeats}`
+
+/** The first follower in the ISR that can stand for a broker of a partition, or else that broker. */
+export function firstLike({ copies }: Placement, broker: Server): Server {
+  const followers = copies.slice(1).flatMap((copy) => (copy.state === "inSync" ? copy.broker : []))
+  const isAlike = (one: Server): boolean => one.rack === broker.rack && traitsOf(one) === traitsOf(broker)
+  return (followers.includes(broker) && followers.find(isAlike)) || broker
+}
+
+/** Racks with the same traits can stand for each other: they have the same part of the quorum. */
+export function rackTraitsOf(layout: Layout, servers: readonly Server[]): string {
+  const voters = servers.filter(({ seat }) => seat !== undefined)
+  const areDistinct = hasDistinctSeats(layout)
+  return voters
+    .map((voter) => (areDistinct ? String(voter.seat) : traitsOf(voter)))
+    .sort()
+    .join("+")
+}
+
+const brokersById = new WeakMap<Layout["servers"], ReadonlyMap<number, Server>>()
+
+/** Where a partition is that a tool has shown. A reassignment may add more copies than the model has. Then some that lag are left out. */
+export function placementOf(layout: Layout, topic: Topic, partition: ObservedPartition): Placement {
+  const byId = cached(brokersById, layout.servers, () => new Map(brokersOf(layout).map((one) => [one.id, one])))
+  const { leader, replicas, isr, elr = [] } = partition
+  const copies = replicas.map((id): Copy => {
+    const broker = byId.get(id)
+    invariant(broker, `no broker ${id}`)
+    if (id === leader || (isr.includes(id) && (leader === null || !broker.isDown))) return { broker, state: "inSync" }
+    return { broker, state: elr.includes(id) ? "eligible" : "behind" }
+  })
+  const rank = ({ broker, state }: Copy): number =>
+    broker.id === leader ? 0 : { inSync: 1, behind: 2, eligible: 3 }[state]
+  const sorted = copies.sort((a, b) => rank(a) - rank(b)).slice(0, modelledMost)
+  const { minInsyncReplicas, uncleanElection } = topic
+  const hasLeader = sorted[0]?.broker.id === leader && !sorted[0]?.broker.isDown
+  return { minInsyncReplicas, uncleanElection, copies: sorted, hasLeader }
+}
+
+/**
+ * Sorts the partitions of some topics into groups, so that the model runs once for each group. A failure that names some servers
+ * needs separate groups for them.
+ */
+export function groupsOf(layout: Layout, topics: readonly Topic[], named: readonly Server[] = []): readonly Group[] {
+  const shapeOf = shapesIn(layout, named)
+  const groups = new Map<string, { readonly example: Placement; readonly members: Member[] }>()
+  const add = (example: Placement, member: Member): void => {
+    const { minInsyncReplicas, uncleanElection, hasLeader, copies } = example
+    const key = `${minInsyncReplicas} ${uncleanElection} ${hasLeader} ${shapeOf(copies)}`
+    cached(groups, key, () => ({ example, members: [] })).members.push(member)
+  }
+  const possible = new Map<number, readonly (readonly Copy[])[]>()
+  for (const topic of topics) {
+    for (const partition of topic.partitions ?? []) add(placementOf(layout, topic, partition), { topic, partition })
+    if (topic.partitions !== undefined || !canExist(layout, topic)) continue
+    const { minInsyncReplicas, uncleanElection } = topic
+    const count = topic.replicationFactor
+    for (const copies of cached(possible, count, () => possibleCopies(layout, count, shapeOf)))
+      add({ minInsyncReplicas, uncleanElection, copies, hasLeader: copies[0]?.state === "inSync" }, { topic })
+  }
+  return [...groups.values()]
+}
+
+type ShapeOf = (copies: readonly Copy[]) => string
+
+/** The shape of a placement has the state and the traits of each copy, and shows which copies share a rack. */
+function shapesIn(layout: Layout, named: readonly Server[]): ShapeOf {
+  const racks = new Map([...racksOf(layout)].map(([rack, servers]) => [rack, rackTraitsOf(layout, servers)]))
+  const traits = new Map(
+    brokersOf(layout).map((broker) => [
+      broker,
+      `${traitsOf(broker)}/${racks.get(broker.rack ?? "") ?? ""}/${named.indexOf(broker)}`,
+    ]),
+  )
+  return (copies) => {
+    let shape = ""
+    for (const { broker, state } of copies) {
+      const firstInRack = copies.findIndex((other) => other.broker.rack === broker.rack)
+      shape += `${state}/${traits.get(broker)}/${firstInRack} `
+    }
+    return shape
+  }
+}
+
+/**
+ * One placement of each shape that Kafka may give to a new partition. Any broker may lead. If Kafka knows the racks, it
+ * spreads the copies evenly over them (`AdminUtils.assignReplicasToBrokersRackAware`, `StripedReplicaPlacer`).
+ */
+function possibleCopies(layout: Layout, count: number, shapeOf: ShapeOf): readonly (readonly Copy[])[] {
+  const all = brokersOf(layout).map((broker): Copy => ({ broker, state: broker.isDown ? "behind" : "inSync" }))
+  const racks = groupedBy(all, ({ broker }) => broker.rack)
+  // Racks of one shape may still differ in their brokers, so the key includes these brokers.
+  const contents = new Map<Copy, string>()
+  for (const copies of racks.values()) {
+    const shapes = copies.map((copy) => shapeOf([copy])).sort()
+    for (const copy of copies) contents.set(copy, shapes.join())
+  }
+  const longer = (copies: readonly Copy[]): readonly (readonly Copy[])[] => {
+    const free = [...racks.values()]
+      .map((inRack) => ({ left: inRack.filter((one) => !copies.includes(one)), size: inRack.length }))
+      .filter(({ left }) => left.length > 0)
+    const fewest = Math.min(...free.map(({ left, size }) => size - left.length))
+    return free.flatMap(({ left, size }) =>
+      layout.isRackAware && size - left.length > fewest ? [] : left.map((one) => [...copies, one]),
+    )
+  }
+  const distinct = (placements: readonly (readonly Copy[])[], keyOf: ShapeOf): readonly (readonly Copy[])[] =>
+    [...groupedBy(placements, keyOf).values()].map(([first]) => first)
+  const numbers = [...new Set(contents.values())]
+  const keyOf: ShapeOf = (copies) => shapeOf(copies) + copies.map((one) => numbers.indexOf(contents.get(one) ?? ""))
+  let found: readonly (readonly Copy[])[] = [[]]
+  for (let length = 0; length < count; length += 1) found = distinct(found.flatMap(longer), keyOf)
+  const upFirst = found.map((copies) =>
+    copies.toSorted((a, b) => Number(a.state === "behind") - Number(b.state === "behind")),
+  )
+  return distinct(upFirst, shapeOf)
+}

@@ -1,0 +1,117 @@
+import type { Driver, Situation, Trail } from "../../../driver/driver.ts"
+import { settle } from "../../../driver/settle.ts"
+import type { ActionKind, Step, Summary } from "../../../engine/index.ts"
+import { take } from "../../../engine/walk.ts"
+import { type DrawnArrow, together } from "../../../formats/picture/arrows.ts"
+import { drawStep } from "../../../formats/picture/picture.ts"
+import { isUp } from "../../../model/broker/liveness.ts"
+import { partition } from "./one-partition.ts"
+import { storedPartition } from "./records.ts"
+
+/** An event of a story, and how the partition is once the cluster has settled. */
+export interface Chapter {
+  readonly event: string
+  /** Null if no living broker leads. */
+  readonly leader: number | null
+  readonly isr: readonly number[]
+  /** What a picture shows of it. Only a page needs that. */
+  readonly draw: () => Scene
+  /** The run of the model up to here. Only a trace needs that. */
+  readonly retrace: () => Retraced
+}
+
+/** The steps of a model from its start state on. */
+export interface Retraced {
+  readonly driver: Driver
+  readonly steps: readonly Step[]
+  /** What follows once the faults have stopped. */
+  readonly healing: readonly Step[]
+  /** The real ids of the model's brokers 1, 2, … */
+  readonly brokers: readonly number[]
+}
+
+/** An event as a picture shows it. */
+export interface Scene {
+  readonly kind: ActionKind
+  /** Each process before the event, and after it. */
+  readonly before: Summary
+  readonly after: Summary
+  readonly arrows: readonly DrawnArrow[]
+  /** What happened one after another, without steps that only prepared something. */
+  readonly happened: readonly string[]
+}
+
+/** The real brokers of a model's brokers 1, 2, …, and how the model was before an event. */
+interface Before {
+  readonly replicas: readonly { readonly id: number }[]
+  readonly driver: Driver
+  readonly situation: Situation
+}
+
+export function chapterOf({ replicas, driver, situation }: Before, after: Situation, event: string): Chapter {
+  const { leader, isr = [] } = storedPartition(driver, after.state) ?? {}
+  const realId = (broker: number): number => replicas[broker - 1]?.id ?? broker
+  return {
+    event,
+    leader: leader != null && isUp(after.state, leader) ? realId(leader) : null,
+    isr: isr.map(realId),
+    draw: () => renumbered(sceneOf(driver, situation, after), realId),
+    retrace: () => ({
+      driver,
+      steps: trailsBetween(null, after.trail).flatMap(({ steps }) => steps),
+      healing: settle(driver, { ...after, lagging: [] }, { heals: true }).trail?.steps ?? [],
+      brokers: driver.brokers.map(realId),
+    }),
+  }
+}
+
+/** The facts of a summary that are ids of brokers. */
+const idFacts = ["leader", "ISR", "ELR", "controller"]
+
+/** Ids of brokers in a sentence. With ZooKeeper, a controller has the id of its broker. */
+const idsInText = /\b(?:brokers?|controller|leader|ISR|replicas|target) \d+(?:(?:, ?| and )\d+)*/g
+
+/** A scene with the real ids of its brokers. */
+function renumbered(scene: Scene, realId: (broker: number) => number): Scene {
+  const ids = (text: string): string => text.replaceAll(/\d+/g, (id) => String(realId(Number(id))))
+  const named = (text: string): string => text.replaceAll(idsInText, ids)
+  const summary = (columns: Summary): Summary =>
+    Object.fromEntries(
+      Object.entries(columns).map(([name, value]) => [named(name), idFacts.includes(name) ? ids(value) : value]),
+    )
+  return {
+    kind: scene.kind,
+    before: summary(scene.before),
+    after: summary(scene.after),
+    arrows: scene.arrows.map((arrow) => ({ ...arrow, from: named(arrow.from), to: named(arrow.to) })),
+    happened: scene.happened.map(named),
+  }
+}
+
+const where = { partition }
+
+function sceneOf({ model }: Driver, before: Situation, after: Situation): Scene {
+  const steps = trailsBetween(before.trail, after.trail).flatMap(({ from, steps }) => {
+    let state = from
+    return steps.map((step) => {
+      const was = state
+      state = take(state, step)
+      return drawStep(model, [was, state], step, where)
+    })
+  })
+  const major = steps.filter(({ isMinor }) => !isMinor)
+  const summary = ({ state }: Situation): Summary => model.story?.summary(state, where) ?? {}
+  return {
+    kind: steps[0]?.kind ?? "protocol",
+    before: summary(before),
+    after: summary(after),
+    arrows: together(major.flatMap(({ arrows }) => arrows)),
+    happened: major.map(({ says }) => says),
+  }
+}
+
+function trailsBetween(before: Trail | null, after: Trail | null): readonly Trail[] {
+  const trails: Trail[] = []
+  for (let trail = after; trail !== null && trail !== before; trail = trail.before) trails.unshift(trail)
+  return trails
+}

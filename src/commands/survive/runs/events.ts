@@ -1,0 +1,139 @@
+import { applyEvent } from "../../../driver/apply.ts"
+import { type QuorumChange, withQuorum } from "../../../driver/controllers.ts"
+import { withCuts } from "../../../driver/cuts.ts"
+import type { Driver, Situation } from "../../../driver/driver.ts"
+import { crash, startAgain } from "../../../driver/processes.ts"
+import { settle, settleWithClients } from "../../../driver/settle.ts"
+import { type BrokerId, brokerProcess, clientProcess, type DataPlane } from "../../../model/broker/index.ts"
+import { controllerProcess } from "../../../model/kraft/names.ts"
+import { serverProcess } from "../../../model/zookeeper/state.ts"
+import { cached } from "../../../support/collections.ts"
+import { write } from "./clients.ts"
+import { partition } from "./one-partition.ts"
+
+/** Something that happens to the processes of the model, after which the cluster settles. */
+export interface Event {
+  readonly does: Deed
+  readonly brokers?: readonly BrokerId[]
+  /** Of the brokers that come back, these have an empty disk. */
+  readonly emptied?: readonly BrokerId[]
+  /** ZooKeeper servers. */
+  readonly servers?: readonly number[]
+  /** `inside`: the majority of the controllers is among the processes that are cut off. */
+  readonly quorum?: QuorumChange | "inside"
+}
+
+export type Deed = keyof typeof deeds
+
+type Effect = (driver: Driver, situation: Situation, event: Required<Event>) => Situation | undefined
+
+/** How followers get records. */
+const copying = ["HandleFetch", "HandleFetchResponse", "RetryFetch"]
+
+const quorumAfter = (driver: Driver, situation: Situation, { quorum }: Required<Event>): Situation =>
+  withQuorum(driver, situation, quorum === "inside" ? "none" : quorum)
+
+function comeBack(
+  driver: Driver,
+  situation: Situation,
+  event: Required<Event>,
+  lagging: readonly BrokerId[],
+): Situation {
+  const started = startAgain(driver, startAgain(driver, situation, event.emptied, "withoutDisk"), event.brokers)
+  return settleWithClients(driver, { ...quorumAfter(driver, started, event), lagging })
+}
+
+/** With acks=1 the leader alone acknowledges a record. No follower has copied it yet. */
+function writeToLeader(driver: Driver, situation: Situation): Situation | undefined {
+  const sent = applyEvent(driver, situation, "Produce", { partition, acks: "1" })
+  const isAnswered = ({ clients }: DataPlane): boolean => clients[clientProcess(1)]?.pipeline.requests.length === 0
+  return sent && settle(driver, sent, { without: copying, until: isAnswered })
+}
+
+const deeds = {
+  fail: (driver, situation, event) =>
+    settle(driver, quorumAfter(driver, crash(driver, situation, event.brokers, event.servers), event)),
+
+  /** A combined node stops its broker first, and then its controller. */
+  shutDown(driver, situation, event) {
+    const stopping = event.brokers.reduce(
+      (now, broker) => applyEvent(driver, now, "ShutDownBroker", { broker }) ?? crash(driver, now, [broker]),
+      situation,
+    )
+    return settle(driver, quorumAfter(driver, settle(driver, stopping), event))
+  },
+
+  comeBack(driver, situation, event) {
+    const lagging = situation.lagging.filter((broker) => !event.brokers.includes(broker))
+    return comeBack(driver, situation, event, lagging)
+  },
+
+  /** Brokers start again, and do not catch up, as if they had much to copy. */
+  comeBackLate: (driver, situation, event) =>
+    comeBack(driver, situation, event, [...situation.lagging, ...event.brokers]),
+
+  /** Brokers have no address of some ZooKeeper servers. */
+  forget(driver, situation, { brokers, servers }) {
+    const links = brokers.flatMap((broker) => servers.map((server) => [brokerProcess(broker), serverProcess(server)]))
+    const cut = [...links, ...links.map((link) => link.toReversed())].reduce(
+      (now, [from, to]) => applyEvent(driver, now, "CutLink", { from, to }) ?? now,
+      situation,
+    )
+    return settle(driver, cut)
+  },
+  /** A firewall keeps clients from a broker. It reaches all others, so it stays registered and keeps its partitions. */
+  loseClients(driver, situation, { brokers }) {
+    const hidden = brokers.map(brokerProcess)
+    return settle(
+      driver,
+      withCuts(situation, (a, b) => hidden.includes(a) && b === clientProcess(1)),
+    )
+  },
+
+  /** The processes of a site run on, and reach only each other. Clients are elsewhere. */
+  cutOff(driver, situation, event) {
+    const inside = [...event.brokers.map(brokerProcess), ...event.servers.map(serverProcess)]
+    if (event.quorum === "inside") inside.push(controllerProcess)
+    const cut = withCuts(situation, (a, b) => inside.includes(a) && !inside.includes(b))
+    return settle(driver, quorumAfter(driver, cut, event))
+  },
+
+  /** A record that is refused cannot be lost, so then nothing has happened. */
+  write(driver, situation) {
+    const written = write(driver, situation)
+    return written.isAcknowledged ? written.situation : undefined
+  },
+
+  /** A record for consumers, if acks=all writes never work. */
+  writeUnpromised(driver, situation) {
+    const written = writeToLeader(driver, situation)
+    return written && settle(driver, written)
+  },
+
+  writeEarly(driver, situation) {
+    const written = writeToLeader(driver, situation)
+    return written && { ...written, early: [...written.early, written.state.counters.records] }
+  },
+
+  /** All brokers stop in one moment, before their disks have the last record. Kafka leaves it to the system when to write. */
+  losePower(driver, situation, { brokers, emptied }) {
+    const off = startAgain(driver, crash(driver, situation, brokers), emptied, "withoutDisk")
+    return settle(driver, startAgain(driver, off, brokers, "withoutTail"))
+  },
+} satisfies Readonly<Record<string, Effect>>
+
+const known = new WeakMap<Situation, Map<string, Situation | undefined>>()
+
+/**
+ * The cluster at rest after an event. Undefined if it cannot happen. Rows, stories and partitions share many events, and each is
+ * computed once.
+ */
+export function following(driver: Driver, situation: Situation, event: Event): Situation | undefined {
+  const { does, brokers = [], emptied = [], servers = [], quorum = "none" } = event
+  if (!does.startsWith("write") && brokers.length + servers.length === 0 && quorum === "none") return situation
+  const events = cached(known, situation, () => new Map<string, Situation | undefined>())
+  const effect: Effect = deeds[does]
+  return cached(events, `${does} ${brokers} ${emptied} ${servers} ${quorum}`, () =>
+    effect(driver, situation, { does, brokers, emptied, servers, quorum }),
+  )
+}

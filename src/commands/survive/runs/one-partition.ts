@@ -1,0 +1,59 @@
+import { type Driver, newDriver } from "../../../driver/driver.ts"
+import { withRulesOf } from "../../../driver/release.ts"
+import { kraftCluster, kraftClusterConfig, metadataInLog, noKraftBudgets } from "../../../model/kraft/index.ts"
+import { clusterConfig, cluster as clusterModel, metadataInZooKeeper, noBudgets } from "../../../model/zk-mode/index.ts"
+import { cached } from "../../../support/collections.ts"
+import { type Cluster, modelledMost } from "../cluster.ts"
+
+/** The partition that is written and read, and the topic that is created, to see whether that still works. */
+export const partition = "orders-0"
+export const newTopic = "created"
+
+/** What a model is made of. Brokers without a copy change nothing for a partition, so the model has one broker for each copy. */
+export type Modelled = Omit<Cluster, "brokers" | "racks">
+
+/** More than any run here needs, so that no event is refused because its budget is spent. */
+const plenty = 100
+
+const anything = {
+  ...{ brokerCrashes: plenty, controlledShutdowns: plenty, lostDisks: plenty, lostTails: plenty },
+  ...{ records: plenty, topicsCreated: plenty, cuts: plenty },
+}
+
+const drivers = new Map<string, Driver>()
+
+/** The model of one partition at rest, in which broker 1 leads and anything may happen. Equal settings share one. */
+export function driverOf(modelled: Modelled): Driver {
+  const { replicationFactor, minInsyncReplicas, uncleanElection, metadata, profiles } = modelled
+  const quorum = metadata.kind === "kraft" ? null : metadata
+  const key = JSON.stringify([replicationFactor, minInsyncReplicas, uncleanElection, quorum, profiles])
+  return cached(drivers, key, () => driverWith(modelled))
+}
+
+/** The same with a list of what may happen, and how often. */
+export function driverWith(modelled: Modelled, allowed?: Readonly<Record<string, number>>): Driver {
+  const { metadata, uncleanElection, replicationFactor } = modelled
+  const minInsyncReplicas = Math.min(modelled.minInsyncReplicas, modelledMost)
+  const topic = { partitions: 1, replicationFactor, minInsyncReplicas }
+  const kafka = {
+    brokers: replicationFactor,
+    acks: ["all", "1"],
+    uncleanElection: uncleanElection ? "on" : "off",
+    topics: { orders: { ...topic, startIndex: 0 }, [newTopic]: { ...topic, exists: false } },
+  }
+  const common = { kafka, start: "settled", inFlight: "kept" }
+  if (metadata.kind === "kraft") {
+    const ofKraft = { ...noKraftBudgets, ...(allowed ?? { ...anything, controllerFailovers: plenty }) }
+    const config = kraftClusterConfig.parse({ ...common, budgets: ofKraft, prompt: ["clients", "checkpoints"] })
+    return newDriver(modelled, withRulesOf(modelled, config), kraftCluster, metadataInLog)
+  }
+  const { kind: _, ...zookeeper } = metadata
+  const ofZooKeeper = { ...noBudgets, ...(allowed ?? { ...anything, serverCrashes: plenty }) }
+  const config = clusterConfig.parse({
+    ...common,
+    zookeeper,
+    budgets: ofZooKeeper,
+    prompt: ["clients", "zookeeper", "control", "checkpoints"],
+  })
+  return newDriver(modelled, withRulesOf(modelled, config), clusterModel, metadataInZooKeeper)
+}

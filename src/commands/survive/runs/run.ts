@@ -1,0 +1,144 @@
+import type { Driver, Situation } from "../../../driver/driver.ts"
+import type { BrokerId } from "../../../model/broker/index.ts"
+import { isQuorumIn, type Layout, type Server, votersOf } from "../layout.ts"
+import type { Placement } from "../placements.ts"
+import { type Chapter, chapterOf } from "./chapter.ts"
+import { type Deed, type Event, following } from "./events.ts"
+import { driverOf } from "./one-partition.ts"
+
+/** Something that happens to some processes of the real cluster. */
+export interface Incident {
+  readonly says: string
+  readonly does: Deed
+  readonly servers: readonly Server[]
+  /** Whether they come back with an empty disk, even if their storage is persistent. */
+  readonly losesDisk?: true
+}
+
+/** One partition of a real cluster after some incidents. The model's brokers 1, 2, … have its copies. */
+export interface Run {
+  readonly layout: Layout
+  readonly replicas: readonly Server[]
+  /** Where the partition was before the first incident. */
+  readonly placement: Placement
+  readonly driver: Driver
+  readonly situation: Situation
+  readonly down: readonly Server[]
+  /** They run, and reach only each other. */
+  readonly cutOff: readonly Server[]
+  /** Whether a quorum of voters has come back with empty disks. They then agree that there are no topics. */
+  readonly hasLostMetadata: boolean
+  readonly story: readonly Chapter[]
+}
+
+/** While no ZooKeeper server fails, one of them does what they all do together, and is much faster. */
+const quorumFor = ({ metadata, servers }: Layout, needsEnsemble: boolean): Layout["metadata"] =>
+  metadata.kind === "kraft" || needsEnsemble || servers.some(({ kind, isDown }) => kind === "zookeeper" && isDown)
+    ? metadata
+    : { kind: "zookeeper", servers: 1 }
+
+const zooKeeperSeats = (servers: readonly Server[]): readonly number[] =>
+  servers.flatMap(({ kind, seat }) => (kind === "zookeeper" ? (seat ?? []) : []))
+
+/** A partition with all its copies in sync, before any record. */
+export function emptyRun(layout: Layout, placement: Placement, needsEnsemble = false): Run {
+  const { copies, minInsyncReplicas, uncleanElection } = placement
+  const metadata = quorumFor(layout, needsEnsemble)
+  const driver = driverOf({
+    ...{ replicationFactor: copies.length, minInsyncReplicas, uncleanElection },
+    metadata,
+    ...(layout.profiles && { profiles: layout.profiles }),
+  })
+  const replicas = copies.map(({ broker }) => broker)
+  const situation = (metadata === layout.metadata ? replicas : []).reduce(
+    (now, { unknownSeats: servers }, index) =>
+      (servers && following(driver, now, { does: "forget", brokers: [index + 1], servers })) ?? now,
+    driver.atRest,
+  )
+  return { layout, replicas, placement, driver, situation, down: [], cutOff: [], hasLostMetadata: false, story: [] }
+}
+
+/**
+ * A partition as it is now, with an acknowledged record. A copy that has left the ISR lacks the records that could be
+ * acknowledged since then.
+ */
+export function presentRun(layout: Layout, placement: Placement, needsEnsemble = false): Run {
+  const run = emptyRun(layout, placement, needsEnsemble)
+  const { driver } = run
+  const { copies, hasLeader } = placement
+  const ids = (isWanted: (copy: Placement["copies"][number]) => boolean): readonly BrokerId[] =>
+    copies.flatMap((copy, index) => (isWanted(copy) ? [index + 1] : []))
+  const leaving = ids(({ state }) => state !== "inSync").flatMap((id): readonly Event[] => [
+    { does: copies[id - 1]?.state === "eligible" ? "shutDown" : "fail", brokers: [id] },
+    { does: "write" },
+  ])
+  const last: Event = hasLeader
+    ? { does: "comeBackLate", brokers: ids(({ state, broker }) => state !== "inSync" && !broker.isDown) }
+    : { does: "fail", brokers: ids(({ state }) => state === "inSync") }
+  const down = layout.servers.filter(({ isDown }) => isDown)
+  const quorum = quorumIn({ ...run, down }) === "none" ? "lost" : "none"
+  const written =
+    following(driver, run.situation, { does: "write" }) ?? following(driver, run.situation, { does: "writeUnpromised" })
+  const situation = [...leaving, last, { does: "fail", servers: zooKeeperSeats(down), quorum } as const].reduce(
+    (now, event) => following(driver, now, event) ?? now,
+    written ?? run.situation,
+  )
+  return { ...run, situation, down }
+}
+
+/** Where the voters that run have a quorum: among the processes that clients reach, or among those that are cut off. */
+export function quorumIn({ layout, down, cutOff }: Pick<Run, "layout" | "down" | "cutOff">): Side {
+  const running = votersOf(layout).filter((voter) => !down.includes(voter))
+  const has = (isCutOff: boolean): boolean =>
+    isQuorumIn(
+      layout,
+      running.filter((voter) => cutOff.includes(voter) === isCutOff),
+    )
+  return has(false) ? "outside" : has(true) ? "inside" : "none"
+}
+
+type Side = "outside" | "inside" | "none"
+
+/** The numbers that the model has for the brokers among some servers. */
+export const modelIds = ({ replicas }: Run, servers: readonly Server[]): readonly BrokerId[] =>
+  replicas.flatMap((replica, index) => (servers.includes(replica) ? [index + 1] : []))
+
+/** Whether the voters that come back with empty disks, now or later, are a quorum. */
+export const losesMetadata = ({ layout, down }: Run, emptied: readonly Server[] = []): boolean =>
+  isQuorumIn(
+    layout,
+    down.filter((server) => server.isEphemeral || emptied.includes(server)),
+  )
+
+const returns: readonly Deed[] = ["comeBack", "comeBackLate"]
+
+/** The run after an incident. Undefined if that cannot happen. */
+export function after(run: Run, incident: Incident): Run | undefined {
+  const { does, servers, says, losesDisk } = incident
+  const isStop = does === "fail" || does === "shutDown"
+  const isReturn = returns.includes(does)
+  const changing = servers.filter((server) => run.down.includes(server) === isReturn)
+  if ((isStop || isReturn) && changing.length === 0) return undefined
+  const down = isStop ? [...run.down, ...changing] : run.down.filter((one) => !isReturn || !changing.includes(one))
+  const cutOff = does === "cutOff" ? [...run.cutOff, ...changing] : run.cutOff
+  const emptied = isReturn || does === "losePower" ? changing.filter((one) => losesDisk || one.isEphemeral) : []
+  const situation = following(run.driver, run.situation, {
+    does,
+    brokers: modelIds(run, changing),
+    emptied: modelIds(run, emptied),
+    servers: zooKeeperSeats(changing),
+    quorum: quorumChange(run, { ...run, down, cutOff }, isReturn || does === "loseClients" ? [] : changing),
+  })
+  if (situation === undefined) return undefined
+  const hasLostMetadata = run.hasLostMetadata || (isReturn && losesMetadata(run, emptied))
+  const story = [...run.story, chapterOf(run, situation, says)]
+  return { ...run, situation, down, cutOff, hasLostMetadata, story }
+}
+
+/** ZooKeeper's servers are processes of the model. It has all controllers as one process, so they are counted here. */
+function quorumChange(before: Run, now: Run, gone: readonly Server[]): NonNullable<Event["quorum"]> {
+  if (before.driver.hasZooKeeper) return "none"
+  const [was, is] = [quorumIn(before), quorumIn(now)]
+  if (was === is) return is !== "none" && gone.some(({ seat }) => seat !== undefined) ? "failover" : "none"
+  return ({ none: "lost", outside: "back", inside: "inside" } as const)[is]
+}

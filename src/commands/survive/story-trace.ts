@@ -1,0 +1,42 @@
+import { systemCalled } from "../../driver/release.ts"
+import { enabledAmong } from "../../engine/walk.ts"
+import { withValue } from "../../formats/spec/profiled-config.ts"
+import { propertiesByName } from "../../formats/spec/system.ts"
+import { baselineFor } from "../../formats/trace/baseline.ts"
+import { judgeTrace } from "../../formats/trace/judge.ts"
+import type { TraceData } from "../../formats/trace/trace.ts"
+import type { Chapter } from "./runs/chapter.ts"
+
+/** What the model calls each ending of a story. The first promise or notice that the steps show names the trace. */
+const endings = {
+  records: ["acknowledged-records-survive", "a-lost-disk-costs-an-acknowledged-record", "a-record-with-acks-1-is-lost"],
+  writes: ["writes-go-on"],
+} as const
+
+export type Ending = keyof typeof endings
+
+/** A story as a trace. Undefined if its ending comes from outside the model of one partition, as lost metadata does. */
+export function storyTrace(story: readonly Chapter[], ending: Ending): TraceData | undefined {
+  const run = story.at(-1)?.retrace()
+  if (run === undefined) return undefined
+  const system = systemCalled(run.driver.hasZooKeeper ? "cluster" : "kraft")
+  const config = withValue(run.driver.config, ["kafka", "remembersAcks1"], true) as TraceData["config"]
+  const model = system.model(config)
+  const properties = propertiesByName(system, config)
+  // A record may prove lost only when its partition has a leader again.
+  const all = ending === "records" ? [...run.steps, ...run.healing] : run.steps
+  const steps = enabledAmong(model, all).map(({ action, choice }) => ({ action, choice })) as TraceData["steps"]
+  const shared = { model: system.name, baseline: baselineFor(system.name, config), config, steps }
+  for (const property of endings[ending].flatMap((name) => properties.filter((one) => one.name === name))) {
+    const data = { ...shared, property: property.name, says: summary(story, run.brokers) }
+    const judgement = judgeTrace({ data, system, config, model, property, file: "", notes: [], overrides: [] })
+    if ("step" in judgement) return { ...data, steps: steps.slice(0, Math.max(judgement.step, run.steps.length)) }
+  }
+  return undefined
+}
+
+function summary(story: readonly Chapter[], brokers: readonly number[]): string {
+  const events = story.map(({ event }) => event).join("; ")
+  const isRenamed = brokers.some((id, index) => id !== index + 1)
+  return `A story of quorate survive: ${events}${isRenamed ? `. In this trace, the brokers ${brokers.join(", ")} count from 1` : ""}`
+}

@@ -1,0 +1,91 @@
+import { groupedBy } from "../../../support/collections.ts"
+import { list } from "../../../support/nearest.ts"
+import type { Address } from "../../../wire/dial.ts"
+import { addressesOf } from "../../../wire/kafka/addresses.ts"
+import type { Greeting } from "../../../wire/kafka/bootstrap.ts"
+import { Connection, type OpenOptions } from "../../../wire/kafka/connection.ts"
+import type { Answers } from "../../../wire/kafka/messages.ts"
+import { asTrouble, Trouble } from "../../../wire/trouble.ts"
+import { addressText } from "../../../wire/url.ts"
+import type { ConfiguredTopic, Observed } from "../files/setting.ts"
+import { replicaIds } from "../understand/parts.ts"
+import { type Config, configsOf } from "./configs.ts"
+import { notAuthorized, read, type Visit } from "./visit.ts"
+
+type Running = Answers["Metadata"]["brokers"]
+
+/** All brokers with their racks. Metadata lists those that run. The others have copies, or are registered and fenced. */
+export async function brokersOf(
+  { connection, place }: Visit,
+  running: Running,
+  topics: readonly ConfiguredTopic[],
+): Promise<readonly Observed[]> {
+  const showsFenced = (connection.versionOf("DescribeCluster") ?? 0) >= 2
+  const cluster = showsFenced ? await read(connection, "DescribeCluster", { includeFencedBrokers: true }) : ""
+  const racks = new Map<number, string | null>([
+    ...[...replicaIds(topics)].map((id) => [id, null] as const),
+    ...(typeof cluster === "string" ? [] : cluster.brokers.map(({ brokerId, rack }) => [brokerId, rack] as const)),
+    ...running.map(({ nodeId, rack }) => [nodeId, rack] as const),
+  ])
+  const up = new Set(running.map(({ nodeId }) => nodeId))
+  return [...racks].map(([id, rack]) => ({ id, role: "broker", isUp: up.has(id), ...place, ...(rack && { rack }) }))
+}
+
+const keys = [
+  ...["default.replication.factor", "min.insync.replicas", "unclean.leader.election.enable"],
+  ...["offsets.topic.replication.factor", "transaction.state.log.replication.factor", "transaction.state.log.min.isr"],
+  ...["process.roles", "zookeeper.connect", "controller.quorum.voters", "controller.quorum.bootstrap.servers"],
+  "inter.broker.protocol.version",
+]
+
+const connectionsMost = 50
+
+interface Ways extends OpenOptions {
+  /** The addresses of the URL. */
+  readonly given: readonly Address[]
+  /** The connections to those that answer. */
+  readonly greetings: readonly Greeting[]
+  readonly allowAdvertised: boolean
+}
+
+/** The settings of the brokers, by their ids. A broker shows only its own. */
+export async function settingsOfBrokers(
+  visit: Visit,
+  running: Running,
+  ways: Ways,
+): Promise<ReadonlyMap<number, readonly Config[]>> {
+  const found = new Map<number, readonly Config[]>()
+  const reasons = new Map<number, string>()
+  const ask = async (connection: Connection, ids: readonly number[]): Promise<void> => {
+    for (const [id, configs] of await configsOf(connection, "broker", ids.map(String), keys))
+      if (typeof configs !== "string") found.set(Number(id), configs)
+      else if (ids.length === 1 || configs !== "INVALID_REQUEST") reasons.set(Number(id), configs)
+  }
+  const missing = (): Running => running.filter(({ nodeId }) => !found.has(nodeId))
+  const known = [...addressesOf(running, ways.given, false).addresses]
+  for (const { address, connection } of ways.greetings) {
+    const id = known.find(([, at]) => at === address)?.[0]
+    // Behind a load balancer it is any broker, and it refuses the ids of the others.
+    await ask(connection, id === undefined ? missing().map(({ nodeId }) => nodeId) : [id])
+  }
+  const askAdvertised = async ({ nodeId, host, port }: Running[number]): Promise<void> => {
+    const connection = await Connection.open({ host, port }, ways).catch(asTrouble)
+    if (connection instanceof Trouble) reasons.set(nodeId, `${addressText({ host, port })}: ${connection.message}`)
+    else await ask(connection, [nodeId]).finally(() => connection.close())
+  }
+  const others = ways.allowAdvertised ? missing().filter(({ nodeId }) => reasons.get(nodeId) !== notAuthorized) : []
+  for (let start = 0; start < others.length; start += connectionsMost)
+    await Promise.all(others.slice(start, start + connectionsMost).map(askAdvertised))
+  noteUnread(visit, missing(), reasons, found.size > 0)
+  return found
+}
+
+function noteUnread(visit: Visit, unread: Running, reasons: ReadonlyMap<number, string>, hasOthers: boolean): void {
+  const notAsked = "no address of the URL leads there; add one, or pass --allow-advertised"
+  const assumed = hasOthers ? "Those of another broker are assumed" : "Defaults are assumed"
+  for (const [why, brokers] of groupedBy(unread, ({ nodeId }) => reasons.get(nodeId) ?? notAsked)) {
+    const ids = brokers.map(({ nodeId }) => nodeId).sort((a, b) => a - b)
+    const names = `${ids.length === 1 ? "broker" : "brokers"} ${list(ids.map(String), 8)}`
+    visit.note(`the settings of ${names} were not read (${why}). ${assumed}`, hasOthers ? undefined : "unset")
+  }
+}

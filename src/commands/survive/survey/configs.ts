@@ -1,0 +1,51 @@
+import type { Connection } from "../../../wire/kafka/connection.ts"
+import type { Answers } from "../../../wire/kafka/messages.ts"
+import type { Place, Setting } from "../files/setting.ts"
+import { read, refusedBy } from "./visit.ts"
+
+export type Config = Answers["DescribeConfigs"]["results"][number]["configs"][number]
+
+const resourceTypes = { topic: 2, broker: 4 } as const
+
+/** The numbers of Kafka's `ConfigSource`. Those between the two are the brokers'. */
+export const sources = { topic: 1, kafka: 5 } as const
+
+const batchSize = 1000
+
+/** Some settings of each topic or broker, or why they cannot be read. */
+export async function configsOf(
+  connection: Connection,
+  kind: keyof typeof resourceTypes,
+  names: readonly string[],
+  keys: readonly string[],
+): Promise<ReadonlyMap<string, readonly Config[] | string>> {
+  const all = new Map<string, readonly Config[] | string>()
+  const common = { resourceType: resourceTypes[kind], configurationKeys: keys }
+  for (let start = 0; start < names.length; start += batchSize) {
+    const batch = names.slice(start, start + batchSize)
+    const resources = batch.map((resourceName) => ({ ...common, resourceName }))
+    const answer = await read(connection, "DescribeConfigs", { resources, includeSynonyms: kind === "broker" })
+    const results = new Map(typeof answer === "string" ? [] : answer.results.map((one) => [one.resourceName, one]))
+    for (const name of batch) {
+      const result = results.get(name)
+      if (result === undefined) all.set(name, typeof answer === "string" ? answer : "the answer left them out")
+      else if (result.errorCode !== 0) all.set(name, refusedBy(result.errorCode))
+      else
+        all.set(
+          name,
+          result.configs.filter((config) => keys.includes(config.name) && config.value),
+        )
+    }
+  }
+  return all
+}
+
+/** Whether a topic has a setting from the brokers or from Kafka. */
+export const isInherited = ({ configSource, isDefault }: Config): boolean => isDefault || configSource > sources.topic
+
+export const settingFrom = ({ name, value, configSource, isDefault }: Config, place: Place): Setting => ({
+  name,
+  value: value ?? "",
+  ...place,
+  ...((isDefault || configSource === sources.kafka) && { suppliedBy: "Kafka" }),
+})

@@ -1,0 +1,35 @@
+import { compareVersions } from "../../../formats/spec/versions.ts"
+import type { Setting } from "../files/setting.ts"
+import { type Config, sources } from "./configs.ts"
+import type { Visit } from "./visit.ts"
+
+/** The first level of `metadata.version` in each release. Source: `MetadataVersion` of Kafka 3.9 and 4.4. */
+const firstLevels = {
+  ...{ "3.0": 1, "3.1": 2, "3.2": 3, "3.3": 4, "3.4": 8, "3.5": 9, "3.6": 12, "3.7": 15, "3.8": 20, "3.9": 21 },
+  ...{ "4.0": 22, "4.1": 26, "4.2": 28, "4.3": 30, "4.4": 31 },
+}
+
+/** The release whose rules apply. No request names it, but the newest formats that a broker knows do. */
+export function releaseOf(visit: Visit, configs: readonly Config[]): Setting | undefined {
+  const { connection, place } = visit
+  const level = connection.offered.supportedFeatures.find(({ name }) => name === "metadata.version")?.maxVersion ?? 0
+  const release = Object.entries(firstLevels).findLast(([, first]) => first <= level)?.[0] ?? byProtocol(configs)
+  if (release === undefined) {
+    visit.note(
+      "the server does not show a release of Apache Kafka. Its current rules are assumed; --kafka VERSION sets others",
+    )
+    return undefined
+  }
+  // An upgrade does not turn them on.
+  const lacksEligible =
+    compareVersions(release, "4.1") >= 0 && connection.levelOf("eligible.leader.replicas.version") === 0
+  if (lacksEligible) visit.note(`this is Kafka ${release} without eligible leader replicas, so the rules of 4.0 apply`)
+  return { name: "version", value: lacksEligible ? "4.0" : release, ...place }
+}
+
+/** With ZooKeeper, the default of `inter.broker.protocol.version` is the release. */
+function byProtocol(configs: readonly Config[]): string | undefined {
+  const config = configs.find(({ name }) => name === "inter.broker.protocol.version")
+  const value = config?.synonyms.find(({ source }) => source === sources.kafka)?.value ?? config?.value
+  return /^\d\.\d{1,2}/.exec(value ?? "")?.[0]
+}

@@ -1,0 +1,102 @@
+import { groupedBy } from "../../../support/collections.ts"
+import { list } from "../../../support/nearest.ts"
+import type { Answers, PartitionMetadata } from "../../../wire/kafka/messages.ts"
+import type { ConfiguredTopic, ObservedPartition, Setting } from "../files/setting.ts"
+import { isWhole, topicSettings } from "../files/tools/seen-topics.ts"
+import { type Config, configsOf, isInherited, settingFrom } from "./configs.ts"
+import { read, type Visit } from "./visit.ts"
+
+type Listed = Answers["Metadata"]["topics"][number]
+
+interface Topics {
+  readonly topics: readonly ConfiguredTopic[]
+  /** The brokers' values, as the topics show them. */
+  readonly defaults: readonly Setting[]
+}
+
+/** The topics with their partitions and settings. `needsMinimum` is false if an option replaces `min.insync.replicas`. */
+export async function topicsOf(visit: Visit, listed: readonly Listed[], needsMinimum: boolean): Promise<Topics> {
+  const { connection, place } = visit
+  const sorted = listed.toSorted((a, b) => (a.name < b.name ? -1 : 1))
+  const [sound, broken] = [sorted.filter(isSound), sorted.filter((topic) => !isSound(topic))]
+  if (broken.length > 0) visit.note(`the cluster gave no valid partitions for ${list(namesOf(broken), 3)}`, "unseen")
+  const configs = await configsOf(connection, "topic", namesOf(sound), topicSettings)
+  noteUnread(visit, configs, needsMinimum)
+  const detailed = await withEligibleLeaders(visit, sound)
+  const defaults = new Map<string, Setting>()
+  const topics = sound.map(({ name, partitions }): ConfiguredTopic => {
+    const found = configs.get(name) ?? []
+    const shown = typeof found === "string" ? [] : found
+    for (const config of shown.filter(isInherited)) defaults.set(config.name, settingFrom(config, place))
+    const own = shown.filter((config) => !isInherited(config)).map((config) => settingFrom(config, place))
+    const [minInsyncReplicas, uncleanElection] = topicSettings.map((key) => own.find((one) => one.name === key))
+    const copies = partitions.reduce((least, one) => Math.min(least, one.replicaNodes.length), Infinity)
+    return {
+      name,
+      ...place,
+      replicationFactor: { name: "ReplicationFactor", value: String(copies), ...place },
+      ...(minInsyncReplicas && { minInsyncReplicas }),
+      ...(uncleanElection && { uncleanElection }),
+      partitions: partitions
+        .map((one) => observed(detailed.get(keyOf(name, one)) ?? one))
+        .sort((a, b) => a.index - b.index),
+    }
+  })
+  return { topics, defaults: [...defaults.values()] }
+}
+
+const namesOf = (topics: readonly Listed[]): readonly string[] => topics.map(({ name }) => name)
+
+const keyOf = (topic: string | null, { partitionIndex }: PartitionMetadata): string => `${topic}-${partitionIndex}`
+
+function observed(partition: PartitionMetadata): ObservedPartition {
+  const { partitionIndex: index, leaderId, replicaNodes: replicas, isrNodes: isr, eligibleLeaderReplicas } = partition
+  const elr = eligibleLeaderReplicas?.filter((id) => replicas.includes(id)) ?? []
+  return { index, leader: leaderId < 0 ? null : leaderId, replicas, isr, ...(elr.length > 0 && { elr }) }
+}
+
+const areIds = (ids: readonly number[]): boolean =>
+  ids.length <= 1000 && new Set(ids).size === ids.length && ids.every((id) => id >= 0)
+
+const isValid = (partition: PartitionMetadata): boolean =>
+  areIds(partition.replicaNodes) && areIds(partition.isrNodes) && isWhole(observed(partition))
+
+const isSound = ({ errorCode, partitions }: Listed): boolean =>
+  errorCode === 0 && partitions.length > 0 && partitions.every(isValid)
+
+function noteUnread(visit: Visit, configs: ReadonlyMap<string, readonly Config[] | string>, isDoubt: boolean): void {
+  const unread = [...configs].flatMap(([name, why]) => (typeof why === "string" ? { name, why } : []))
+  for (const [why, topics] of groupedBy(unread, (one) => one.why)) {
+    const names = topics.map(({ name }) => name)
+    const says = `the settings of ${list(names, 3)} could not be read (${why})`
+    if (isDoubt) visit.note(`${says}. The defaults are assumed; --min-isr N sets min.insync.replicas`, "topic settings")
+    else visit.note(says)
+  }
+}
+
+/** Metadata lacks the eligible leader replicas (KIP-966). Only a partition with a short ISR can have any. */
+async function withEligibleLeaders(
+  visit: Visit,
+  all: readonly Listed[],
+): Promise<ReadonlyMap<string, PartitionMetadata>> {
+  const found = new Map<string, PartitionMetadata>()
+  if (visit.connection.levelOf("eligible.leader.replicas.version") === 0) return found
+  const topics = all.filter(({ partitions }) => partitions.some((one) => one.isrNodes.length < one.replicaNodes.length))
+  const missing = new Set(topics.flatMap(({ name, partitions }) => partitions.map((one) => keyOf(name, one))))
+  let cursor: Answers["DescribeTopicPartitions"]["nextCursor"] = null
+  while (missing.size > 0) {
+    const before = missing.size
+    const page: Answers["DescribeTopicPartitions"] | string = await read(visit.connection, "DescribeTopicPartitions", {
+      topics,
+      cursor,
+    })
+    for (const { name, partitions } of typeof page === "string" ? [] : page.topics)
+      for (const one of partitions)
+        if (isValid(one) && missing.delete(keyOf(name, one))) found.set(keyOf(name, one), one)
+    if (typeof page === "string" || missing.size === before) break
+    cursor = page.nextCursor
+  }
+  if (missing.size > 0)
+    visit.note("the eligible leader replicas of some partitions could not be read. None are assumed")
+  return found
+}

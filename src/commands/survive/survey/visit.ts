@@ -1,0 +1,43 @@
+import type { Connection } from "../../../wire/kafka/connection.ts"
+import { errorName } from "../../../wire/kafka/errors.ts"
+import type { Answers, Requests } from "../../../wire/kafka/messages.ts"
+import type { Gap, Note, Place } from "../files/setting.ts"
+
+/** None of these changes a cluster. */
+type ReadingApi = "DescribeCluster" | "DescribeConfigs" | "DescribeQuorum" | "DescribeTopicPartitions"
+
+/** The answer, or why there is none. */
+export async function read<A extends ReadingApi>(
+  connection: Connection,
+  api: A,
+  request: Requests[A],
+): Promise<Answers[A] | string> {
+  const answer = await connection.call(api, request)
+  if (typeof answer !== "string") return answer
+  return answer === "UNSUPPORTED_VERSION" ? notOffered(api) : (connection.trouble?.message ?? answer)
+}
+
+export const notOffered = (api: ReadingApi): string => `the server does not offer ${api}`
+
+export const notAuthorized = "this user is not authorized"
+
+/** Why an answer with this error code has no data. */
+export const refusedBy = (code: number): string =>
+  errorName(code).endsWith("AUTHORIZATION_FAILED") ? notAuthorized : errorName(code)
+
+/** The reading of one cluster through one of its brokers, and all that there is to say about its gaps. */
+export class Visit {
+  readonly connection: Connection
+  /** The URL of that broker. It has no lines. */
+  readonly place: Place
+  readonly notes: Note[] = []
+
+  constructor(connection: Connection, url: string) {
+    this.connection = connection
+    this.place = { file: url, line: 0 }
+  }
+
+  note(says: string, gap?: Gap): void {
+    this.notes.push({ ...this.place, says, gap })
+  }
+}

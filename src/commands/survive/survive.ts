@@ -1,0 +1,93 @@
+import { QuorateError } from "../../support/errors.ts"
+import { printable } from "../../support/printable.ts"
+import { readInputs } from "./files/read-inputs.ts"
+import type { Described } from "./files/setting.ts"
+import { checkOptions, type SurviveOptions } from "./options.ts"
+import { failureIn, NotInCluster } from "./required-failure.ts"
+import { type Question, type Survival, survivalOf } from "./survival.ts"
+import { type Reading, type Understood, understand } from "./understand/understand.ts"
+
+/** A value without its functions, as JSON has it. */
+type Plain<T> = T extends readonly (infer Item)[]
+  ? readonly Plain<Item>[]
+  : T extends object
+    ? { readonly [K in keyof T as T[K] extends () => unknown ? never : K]: Plain<T[K]> }
+    : T
+
+/** What one cluster survives. */
+export interface ClusterReport extends Plain<Survival> {
+  /** What the input calls the cluster. It may be empty. */
+  readonly name: string
+  /** Which settings were read, assumed or left out. */
+  readonly settings: Reading
+}
+
+/** The first cluster of the input, and the others. `quorate survive --json` prints this. */
+export interface SurviveReport extends ClusterReport {
+  readonly otherClusters: readonly ClusterReport[]
+}
+
+/** Which failures stop a cluster, and which lose a record. Wrong input is a `QuorateError`. */
+export function survive(options: SurviveOptions = {}): SurviveReport {
+  return withPrintableErrors(() => {
+    checkOptions(options)
+    return reportOf(answersTo(options))
+  })
+}
+
+/** A cluster, and what it survives. */
+export interface Answer extends Understood {
+  readonly survival: Survival
+  /** `Cluster east (1 of 2)`. It is empty if the input has only one. */
+  readonly title: string
+}
+
+/** Escapes control characters in errors, because a message may quote a file or its name. */
+export function withPrintableErrors<T>(work: () => T): T {
+  try {
+    return work()
+  } catch (error) {
+    return throwPrintable(error)
+  }
+}
+
+export function throwPrintable(error: unknown): never {
+  if (!(error instanceof QuorateError)) throw error
+  throw new QuorateError(error.code, error.message.split("\n").map(printable).join("\n"), { cause: error })
+}
+
+/** An answer for each cluster of the input. There is at least one. */
+export function answersTo(
+  { files = [], texts = {}, composeProfiles = [], require: required = [], events = 5, ...given }: SurviveOptions,
+  live: readonly Described[] = [],
+): readonly Answer[] {
+  if (given.zookeeper !== undefined && given.controllers !== undefined)
+    throw new QuorateError(
+      "USAGE",
+      "survive: expected --zookeeper or --controllers, found both: a cluster has one of them",
+    )
+  const clusters = understand([...readInputs(files, { texts, composeProfiles }), ...live], given)
+  return clusters
+    .map((cluster) => ({ cluster, requires: requiredOf(cluster, clusters.length, required) }))
+    .map(({ cluster, requires }, index): Answer => {
+      const title = clusters.length === 1 ? "" : `Cluster ${cluster.name} (${index + 1} of ${clusters.length})`
+      return { ...cluster, title, survival: survivalOf(cluster, { events, requires }) }
+    })
+}
+
+/** A requirement is for every cluster of the input, so it must fit each of them. */
+const requiredOf = ({ name, layout }: Understood, clusters: number, texts: readonly string[]): Question["requires"] =>
+  texts.map((text) => {
+    try {
+      return [printable(text), failureIn(layout, text)]
+    } catch (error) {
+      if (!(error instanceof NotInCluster) || clusters === 1) throw error
+      throw new QuorateError("USAGE", `cluster ${name}: ${error.message}. To ask about one cluster, add --cluster NAME`)
+    }
+  })
+
+/** The answers as plain data, without the functions that draw a story and keep its states in memory. */
+export function reportOf(all: readonly Answer[]): SurviveReport {
+  const [first, ...otherClusters] = all.map(({ name, survival, reading }) => ({ name, ...survival, settings: reading }))
+  return JSON.parse(JSON.stringify({ ...first, otherClusters }))
+}

@@ -1,0 +1,51 @@
+import { compareVersions } from "../../../formats/spec/versions.ts"
+import { type Default, defaultCopies, defaultMinimum } from "./defaults.ts"
+import type { Findings } from "./findings.ts"
+import type { KafkaNode } from "./nodes.ts"
+import type { Parts } from "./parts.ts"
+import { rolesOf, settingOf } from "./values.ts"
+
+/** A setting of the brokers, and the value of a separate controller that differs. Both settings have the default 1. */
+function disagreement(nodes: readonly KafkaNode[], { name, read }: Default<number>) {
+  const setting = nodes.flatMap((node) => (node.isBroker && settingOf(node, name)) || []).find((one) => !one.suppliedBy)
+  if (setting === undefined) return undefined
+  const controllers = nodes.filter((node) => !node.isBroker && rolesOf(node).isController)
+  const values = controllers.map((node) => settingOf(node, name)).map((own) => (own === undefined ? 1 : read(own)))
+  const value = values.find((one) => one !== read(setting))
+  return value === undefined ? undefined : { setting, value, controllers }
+}
+
+/** The controller fills in the copies of a topic that an admin client creates (`ReplicationControlManager.createTopic`). */
+export function noteControllerCopies(nodes: readonly KafkaNode[], findings: Findings): void {
+  const found = disagreement(nodes, defaultCopies)
+  if (found === undefined) return
+  const says = `default.replication.factor is ${found.value} on the controllers. That applies if kafka-topics --create names no number of copies; --replication ${found.value} gives the table for it`
+  findings.note(found.setting, says)
+}
+
+/**
+ * The processes whose `min.insync.replicas` counts. In a cluster that is formatted with eligible leader replicas, as from Kafka 4.1
+ * on, the first controller stores its own value as the dynamic default of all brokers. That wins over their files, as
+ * `kafka-configs --describe --all` shows on Kafka 4.4.0.
+ */
+export function decidersOfMinimum(
+  nodes: readonly KafkaNode[],
+  { defaults, observed }: Parts,
+  release: string | undefined,
+  findings: Findings,
+): readonly KafkaNode[] {
+  const brokers = nodes.filter(({ isBroker }) => isBroker)
+  const found = disagreement(nodes, defaultMinimum)
+  const isShown = [...defaults, ...observed.flatMap(({ settings = [] }) => settings)].some(
+    (one) => one === found?.setting,
+  )
+  if (found === undefined || isShown || compareVersions(release ?? "4.1", "4.1") < 0) return brokers
+  const { setting, value, controllers } = found
+  const rule = `min.insync.replicas is ${value} on the controllers. In a cluster that was formatted with Kafka 4.1 or later, that wins over the brokers' ${setting.value}`
+  const other =
+    release === undefined
+      ? `--min-isr ${value} gives the table for that`
+      : `For an older one, add --min-isr ${setting.value}`
+  findings.note(setting, `${rule}. ${other}`, release === undefined ? "min.insync.replicas" : undefined)
+  return release === undefined ? brokers : controllers
+}

@@ -1,0 +1,171 @@
+import { upTo } from "../../../model/up-to.ts"
+import { list } from "../../../support/nearest.ts"
+import { counted } from "../../../support/text.ts"
+import { type Metadata, modelledMost } from "../cluster.ts"
+import { mistakeAt } from "../files/mistake.ts"
+import type { Configured, Place, Setting } from "../files/setting.ts"
+import type { Server } from "../layout.ts"
+import { addressIn, isServerLine, zooKeeperOf } from "./addresses.ts"
+import type { Findings } from "./findings.ts"
+import type { Parts } from "./parts.ts"
+import { type HasSettings, idIn, mistakeIn, rackOf, settingOf } from "./values.ts"
+
+/** ZooKeeper's voters. */
+export interface Ensemble {
+  readonly metadata: Extract<Metadata, { kind: "zookeeper" }>
+  readonly servers: readonly Server[]
+}
+
+/** So many servers, of which nothing else is known. */
+export const plainEnsemble = (servers: number): Ensemble => ({
+  metadata: { kind: "zookeeper", servers },
+  servers: upTo(servers).map((id) => ({ kind: "zookeeper", id, seat: id })),
+})
+
+/** The ensemble that files describe: by the servers in its own configuration, its processes, or the brokers' addresses of it. */
+export function ensembleFrom(
+  { ensembles, stopped, candidates }: Parts,
+  brokers: readonly HasSettings[],
+  findings: Findings,
+): Ensemble | undefined {
+  const [own = [], second] = ensembles
+  if (second?.[0] !== undefined) {
+    const says = `the brokers use ${ensembles.length} ZooKeeper servers or ensembles that do not list each other, so each has its own data. The table is for ${own[0]?.name}; if they are one ensemble, add --zookeeper N`
+    findings.note(second[0], says, "voters")
+  }
+  const [listed = []] = own
+    .map(({ settings }) => settings.filter(({ name }) => isServerLine(name)))
+    .toSorted((a, b) => b.length - a.length)
+  const [first] = own
+  if (first === undefined) return ofAddresses(brokers, findings)
+  const count = own.reduce((sum, one) => (one.isAlone ? Math.max(sum, 1) : sum + one.count), 0)
+  if (listed.length === 0 && count === 0) return ofAddresses(brokers, findings)
+  const ensemble = listed.length > 0 ? withVotes(listed, own, findings) : ofCount(first, count, findings)
+  if (candidates !== undefined) noteChoice(first, candidates, brokers, findings)
+  if (listed.length > 0 && count > listed.length) noteUnlisted(listed, own, findings)
+  const running = new Set(own.flatMap(serverIds))
+  // All servers with the network of their machine are at localhost.
+  const down = listed
+    .filter((line) => {
+      const { host } = addressIn(line.value)
+      return stopped.includes(host) && !(host === "localhost" && running.has(numberIn(line)))
+    })
+    .map(numberIn)
+  const elsewhere = listed.length - count - down.length
+  if (elsewhere > 0 && !first.isAlone) findings.assume(`${counted(elsewhere, "ZooKeeper server")} running elsewhere`)
+  const ephemeral = own.find((one) => one.ephemeral !== undefined)?.ephemeral
+  if (ephemeral !== undefined) findings.take({ ...ephemeral, name: "storage", value: "" }, "ephemeral")
+  const servers = ensemble.servers.map((server): Server => {
+    const process = own.find((one) => serverIds(one).includes(server.id))
+    // Without ids, the servers come in the order of their processes.
+    const described = process ?? own.flatMap((one) => upTo(one.count).map(() => one))[(server.seat ?? 1) - 1]
+    return {
+      ...server,
+      rack: described && rackOf(described)?.value.trim(),
+      isEphemeral: (described ?? first).ephemeral !== undefined,
+      isDown: down.includes(server.id),
+    }
+  })
+  return { ...ensemble, servers }
+}
+
+export const serverIds = (server: Configured): readonly (number | undefined)[] =>
+  server.ids ?? [idIn(settingOf(server, "myid"))]
+
+/** Says that no address leads to the ensemble. The file of a server has no host name, so the only one needs no note. */
+function noteChoice(
+  chosen: Configured,
+  candidates: Parts["ensembles"],
+  brokers: readonly HasSettings[],
+  findings: Findings,
+): void {
+  const hosts = [...new Set(brokers.flatMap((one) => zooKeeperOf(one).addresses.map(({ host }) => host)))]
+  if (candidates.length === 1 && (chosen.hosts === undefined || hosts.length === 0)) return
+  const cause =
+    hosts.length === 0
+      ? "the files do not show which ZooKeeper the brokers use"
+      : `found no ZooKeeper server at ${list(hosts, 3)}, which zookeeper.connect names`
+  const place = brokers.map((one) => settingOf(one, "zookeeper.connect")).find(Boolean) ?? chosen
+  findings.note(place, `${cause}. That of ${chosen.name} is assumed; for another ensemble, add --zookeeper N`, "voters")
+}
+
+/** Names the servers beyond the list. If their ids do not show which these are, it names all. */
+function noteUnlisted(listed: readonly Setting[], own: readonly Configured[], findings: Findings): void {
+  const numbers = new Set<number | undefined>(listed.map(numberIn))
+  const beyond = own.filter((one) => serverIds(one).some((id) => !numbers.has(id)))
+  const names = list([...new Set((beyond.length > 0 ? beyond : own).map(({ name }) => name))], 8)
+  findings.note(
+    listed[0],
+    `the list has ${counted(listed.length, "ZooKeeper server")}, but more run: see ${names}. The table is for the list; if they all vote, add --zookeeper N`,
+    "voters",
+  )
+}
+
+function ofCount(place: Place, count: number, findings: Findings): Ensemble {
+  if (count > modelledMost)
+    throw mistakeAt(place, `expected at most ${modelledMost} ZooKeeper servers that vote, found ${count}`)
+  findings.count(place, "ZooKeeper servers", count)
+  return plainEnsemble(count)
+}
+
+/** One name may stand for a whole ensemble, so a single address proves nothing. */
+function ofAddresses(brokers: readonly HasSettings[], findings: Findings): Ensemble | undefined {
+  const [most] = brokers.toSorted((a, b) => zooKeeperOf(b).addresses.length - zooKeeperOf(a).addresses.length)
+  const setting = most && settingOf(most, "zookeeper.connect")
+  if (most === undefined || setting === undefined) return undefined
+  const count = Math.max(zooKeeperOf(most).addresses.length, 1)
+  if (count === 1) {
+    findings.assume("1 ZooKeeper server behind the one address in zookeeper.connect")
+    findings.guess(
+      "voters",
+      "any number of servers may be behind the one address in zookeeper.connect. Add a zoo.cfg, or --zookeeper N",
+    )
+  }
+  return ofCount(setting, count, findings)
+}
+
+export const numberIn = ({ name }: Setting): number => Number(name.slice(name.lastIndexOf(".") + 1))
+
+/** Voters with their groups and weights. They get their seats in the order of their numbers. */
+function withVotes(listed: readonly Setting[], own: readonly Configured[], findings: Findings): Ensemble {
+  const observers = own
+    .filter((one) => settingOf(one, "peerType")?.value === "observer")
+    .map((one) => idIn(settingOf(one, "myid")))
+  const voters = listed
+    .filter((server) => !/:observer\b/i.test(server.value))
+    .toSorted((a, b) => numberIn(a) - numberIn(b))
+  const [first] = voters
+  if (first === undefined) throw mistakeIn(listed[0] as Setting, "a server that votes")
+  const { metadata } = ofCount(first, voters.length, findings)
+  if (listed.length > voters.length)
+    findings.note(
+      first,
+      `${counted(listed.length - voters.length, "observer")} of ZooKeeper left out, because observers do not vote`,
+    )
+  if (voters.some((voter) => observers.includes(numberIn(voter))))
+    findings.note(
+      first,
+      "a server has peerType=observer, but its line in the list does not end in :observer. ZooKeeper goes by the list, so it votes",
+    )
+  const servers = voters.map((voter, index): Server => ({ kind: "zookeeper", id: numberIn(voter), seat: index + 1 }))
+  const seatOf = (setting: Setting, id: number): number => {
+    const seat = servers.find((server) => server.id === id)?.seat
+    if (seat !== undefined) return seat
+    throw mistakeIn(setting, `voters that have a line server.N (${servers.map((server) => server.id).join(", ")})`)
+  }
+  const isGroup = ({ name }: Setting): boolean => /^group\.\d+$/.test(name)
+  const { settings = [] } = own.find((one) => one.settings.some(isGroup)) ?? {}
+  const lines = settings.filter(isGroup)
+  if (lines[0] === undefined) return { metadata, servers }
+  findings.count(lines[0], "groups", lines.length)
+  const groups = lines.map((group) => group.value.split(":").map((id) => seatOf(group, Number(id))))
+  if (groups.flat().sort().join() !== upTo(voters.length).join())
+    throw mistakeIn(lines[0], "each voter in exactly one group")
+  const weighed = settings.filter(({ name }) => /^weight\.\d+$/.test(name))
+  const wrong = weighed.find(({ value }) => !/^\d{1,2}$/.test(value.trim()))
+  if (wrong !== undefined) throw mistakeIn(wrong, "a weight from 0 to 99")
+  const weights = Object.fromEntries(weighed.map((weight) => [seatOf(weight, numberIn(weight)), Number(weight.value)]))
+  if (weighed[0] !== undefined && upTo(voters.length).every((seat) => weights[seat] === 0))
+    throw mistakeIn(weighed[0], "some voter with a weight above 0")
+  return { metadata: { ...metadata, groups, weights }, servers }
+}

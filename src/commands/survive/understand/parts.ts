@@ -1,0 +1,127 @@
+import { groupedBy } from "../../../support/collections.ts"
+import { QuorateError } from "../../../support/errors.ts"
+import { list, suggestion } from "../../../support/nearest.ts"
+import { mistakeAt } from "../files/mistake.ts"
+import type { Configured, ConfiguredTopic, Described, Observed, Place, Setting, Unused } from "../files/setting.ts"
+import { clustersOf, type Processes } from "./clusters.ts"
+import { idIn, rolesOf, settingOf } from "./values.ts"
+
+/** All that the input says of one cluster. */
+export interface Parts extends Processes {
+  readonly name: string
+  readonly topics: readonly ConfiguredTopic[]
+  readonly observed: readonly Observed[]
+  readonly defaults: readonly Setting[]
+  readonly kraft: Place | undefined
+  readonly release: Setting | undefined
+  /** The host names of servers that do not start. */
+  readonly stopped: readonly string[]
+}
+
+type Named = Processes & { readonly name: string; readonly label: string | undefined }
+
+/** The ids that a file gives to a process. */
+export const idsOf = (process: Configured): readonly number[] => {
+  const id = idIn(settingOf(process, "node.id")) ?? idIn(settingOf(process, "broker.id"))
+  return process.ids ?? (id === undefined || process.count > 1 ? [] : [id])
+}
+
+/** The brokers that have a copy of some partition. */
+export function replicaIds(topics: readonly ConfiguredTopic[]): ReadonlySet<number> {
+  const ids = new Set<number>()
+  for (const { partitions = [] } of topics)
+    for (const { replicas } of partitions) for (const id of replicas) ids.add(id)
+  return ids
+}
+
+function named(processes: Processes): Named {
+  const all = [...processes.kafka, ...processes.ensembles.flat()]
+  const label = processes.kafka[0]?.cluster
+  const first = processes.kafka.find((one) => rolesOf(one).isBroker) ?? all[0]
+  return { ...processes, label, name: label ?? first?.name ?? "" }
+}
+
+/** Sorts the input into clusters, and names the parts that belong to none. With `wanted`, only that cluster is left. */
+export function partsOf(
+  described: readonly Described[],
+  wanted: string | undefined,
+): { readonly clusters: readonly Parts[]; readonly unused: readonly Unused[] } {
+  const processes = described.flatMap((one) => one.processes ?? [])
+  const topics = described.flatMap((one) => one.topics ?? [])
+  const observed = described.flatMap((one) => one.observed ?? [])
+  const defaults = described.flatMap((one) => one.defaults ?? [])
+  const kraft = described.find((one) => one.kraft !== undefined)?.kraft
+  const all = allClusters(processes, topics)
+  const clusters = wanted === undefined ? all : [chosen(all, wanted)]
+  const shown = [...topics.filter(({ cluster }) => cluster === undefined), ...observed, ...defaults]
+  const ids = [...replicaIds(topics), ...observed.map(({ id }) => id)]
+  const fitting = clusters.filter(({ kafka }) => ids.length > 0 && ids.every((id) => kafka.flatMap(idsOf).includes(id)))
+  const ownerOf = (place: Place): Named | undefined => {
+    // A service of a Compose file may create topics.
+    const creator = processes.findLast(({ file, line }) => file === place.file && line <= place.line)
+    if (creator !== undefined && all.length > 1) return all.find(({ kafka }) => kafka.includes(creator))
+    const [only, other] = clusters.length === 1 ? clusters : fitting
+    if (only !== undefined && other === undefined) return only
+    const names = list(clusters.map(({ name }) => name))
+    throw mistakeAt(
+      place,
+      `expected one cluster for this, found ${clusters.length}; choose it with --cluster: ${names}`,
+    )
+  }
+  const owners = new Map(shown.map((part) => [part, ownerOf(part)]))
+  const topicsOf = groupedBy(topics, (topic) =>
+    topic.cluster === undefined
+      ? owners.get(topic)
+      : (all.find(({ label }) => label === topic.cluster) ??
+        (all.length === 1 && all[0]?.label === undefined ? all[0] : undefined)),
+  )
+  const isObserved = (cluster: Named): boolean => observed.some((one) => owners.get(one) === cluster)
+  const inUse = new Set(all.flatMap(({ ensembles }) => ensembles.flat()))
+  const spare = processes.filter((one) => one.kind === "zookeeper" && !inUse.has(one))
+  return {
+    clusters: clusters.map((cluster) => ({
+      ...cluster,
+      topics: topicsOf.get(cluster) ?? [],
+      observed: observed.filter((one) => owners.get(one) === cluster),
+      defaults: defaults.filter((one) => owners.get(one) === cluster),
+      kraft,
+      release: isObserved(cluster) ? described.find((one) => one.release !== undefined)?.release : undefined,
+      stopped: described.flatMap((one) => one.stopped ?? []).map((host) => host.toLowerCase()),
+    })),
+    unused: [
+      ...spare.map(({ file, line, name }) => ({ file, line, name, kind: "ZooKeeper server without brokers" })),
+      ...(topicsOf.get(undefined) ?? []).map(({ file, line, name, cluster }) => {
+        return { file, line, name: `${name} (${cluster})`, kind: "topic of another cluster" }
+      }),
+      ...all
+        .filter((cluster) => !clusters.includes(cluster))
+        .flatMap(({ name, kafka }) =>
+          kafka.slice(0, 1).map(({ file, line }) => ({ file, line, name, kind: "cluster" })),
+        ),
+    ],
+  }
+}
+
+/** Without processes, the topics say which clusters there are. */
+function allClusters(processes: readonly Configured[], topics: readonly ConfiguredTopic[]): readonly Named[] {
+  if (processes.length > 0) return clustersOf(processes).map(named)
+  const labels = [...new Set(topics.flatMap(({ cluster }) => cluster ?? []))]
+  return (labels.length === 0 ? [undefined] : labels).map((label) => ({
+    kafka: [],
+    ensembles: [],
+    label,
+    name: label ?? "",
+  }))
+}
+
+function chosen(clusters: readonly Named[], wanted: string): Named {
+  const found =
+    clusters.find(({ name }) => name === wanted) ??
+    clusters.find(({ kafka }) => kafka.some(({ name }) => name === wanted))
+  if (found !== undefined) return found
+  const names = clusters.map(({ name }) => name).filter((name) => name !== "")
+  throw new QuorateError(
+    "USAGE",
+    `--cluster: expected the name of a cluster in the input, found ${wanted}${suggestion(wanted, names)}`,
+  )
+}

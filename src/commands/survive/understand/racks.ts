@@ -1,0 +1,55 @@
+import { upTo } from "../../../model/up-to.ts"
+import { list } from "../../../support/nearest.ts"
+import { printable } from "../../../support/printable.ts"
+import type { Setting } from "../files/setting.ts"
+import { brokersOf, nameOf, type Server } from "../layout.ts"
+import type { Findings } from "./findings.ts"
+import type { Given } from "./given.ts"
+
+/**
+ * Gives each server its rack, or none of them. Servers without a rack of their own go to the brokers' racks in turn. A broker that
+ * is down needs none: tools do not show it, and it cannot fail again. `setting` is one of those that name a rack.
+ */
+export function inRacks(
+  servers: readonly Server[],
+  setting: Setting | undefined,
+  given: Given,
+  findings: Findings,
+): readonly Server[] {
+  const { racks } = given
+  const own = ({ rack }: Server): string | undefined =>
+    racks === undefined && rack !== undefined ? printable(rack) : undefined
+  const brokers = brokersOf({ servers }).filter(({ isDown }) => racks !== undefined || !isDown)
+  const names =
+    racks === undefined ? [...new Set(brokers.flatMap((one) => own(one) ?? []))].sort() : upTo(racks).map(String)
+  const without = brokers.filter((broker) => own(broker) === undefined)
+  if (names.length === 0 || (without.length > 0 && racks === undefined && given.brokers === undefined)) {
+    if (setting !== undefined)
+      findings.note(setting, `racks are left out, because there is none for ${list(without.map(nameOf), 3)}`)
+    return servers.map((server) => ({ ...server, rack: undefined }))
+  }
+  if (racks === undefined && setting !== undefined) findings.take(setting, String(names.length), "racks")
+  if (racks !== undefined && setting !== undefined)
+    findings.note(setting, `--racks ${racks} replaces the racks of the input`)
+  if (without.length > 0)
+    findings.assume(`${racks === undefined ? "new brokers" : "brokers"} in the racks in turn, by their ids`)
+  const others = servers.filter((server) => server.kind !== "broker" && own(server) === undefined)
+  if (others[0] !== undefined)
+    findings.assume(`${others[0].kind === "zookeeper" ? "ZooKeeper servers" : "controllers"} spread over the racks`)
+  if (others[0] !== undefined && racks === undefined) {
+    const option = `--${others[0].kind === "zookeeper" ? "zookeeper" : "controllers"} ${others.length}`
+    findings.guess(
+      "racks of voters",
+      `the input does not show the racks of the quorum. If its servers go round the brokers' racks, add ${option}`,
+    )
+  }
+  const turnOf = (server: Server): number => (server.kind === "broker" ? without : others).indexOf(server)
+  // At best the voters have a site of their own, which does not fail.
+  if (findings.lean(["racks of voters"], { best: true }))
+    return servers.map((server) => ({ ...server, rack: own(server) ?? names[without.indexOf(server) % names.length] }))
+  const crowded = findings.lean(["racks of voters"], { worst: findings.rack ?? names[0] })
+  return servers.map((server) => ({
+    ...server,
+    rack: own(server) ?? (others.includes(server) ? crowded : undefined) ?? names[turnOf(server) % names.length],
+  }))
+}

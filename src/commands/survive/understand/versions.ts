@@ -1,0 +1,66 @@
+import type { Profiles } from "../../../driver/release.ts"
+import { profileOf } from "../../../driver/release.ts"
+import { compareVersions } from "../../../formats/spec/versions.ts"
+import { QuorateError } from "../../../support/errors.ts"
+import type { Metadata } from "../cluster.ts"
+import type { Configured, Setting } from "../files/setting.ts"
+import type { Findings } from "./findings.ts"
+import type { Given } from "./given.ts"
+import type { Parts } from "./parts.ts"
+
+type Versioned = Pick<Configured, "version">
+
+const versionsOf = (processes: readonly Versioned[]): readonly Setting[] =>
+  processes.flatMap(({ version }) => version ?? []).sort((a, b) => compareVersions(a.value, b.value))
+
+const kafkaOf = ({ kafka, release }: Parts): readonly Versioned[] => (release ? [{ version: release }] : kafka)
+
+/** The release of Kafka. During an upgrade there are two, and the old one has more of the bugs. */
+export const releaseOf = (parts: Parts, given: Given): string | undefined =>
+  given.kafka?.replace(/^\D*/, "") ?? versionsOf(kafkaOf(parts))[0]?.value
+
+/** The versions whose rules apply, with what there is to say of them. */
+export function profilesFrom(parts: Parts, given: Given, { kind }: Metadata, findings: Findings): Profiles | undefined {
+  const system = kind === "kraft" ? "kraft" : "cluster"
+  // The last release that refuses all writes if the minimum is above the copies.
+  const release = given.kafka ?? findings.lean(["release"], { worst: "3.6" })
+  const kafka = release === undefined ? oldest(kafkaOf(parts), system, findings) : ofOption(release, system)
+  const zookeeper = kind === "kraft" ? undefined : oldest(parts.ensembles.flat(), "zookeeper", findings)
+  if (kafka === undefined && zookeeper === undefined) return undefined
+  return { ...(kafka !== undefined && { kafka }), ...(zookeeper !== undefined && { zookeeper }) }
+}
+
+function ofOption(release: string, system: "cluster" | "kraft"): string {
+  const found = profileOf(system, release)
+  if (typeof found === "string") throw new QuorateError("USAGE", `--kafka: ${found}`)
+  return found.profile.name
+}
+
+/** The first release that each model has rules for. They are closer to an older release than the current ones are. */
+const earliest = { cluster: "0.10.2", kraft: "3.3", zookeeper: "3.4.14" } as const
+
+function oldest(
+  processes: readonly Versioned[],
+  system: keyof typeof earliest,
+  findings: Findings,
+): string | undefined {
+  const [version, ...others] = versionsOf(processes)
+  if (version === undefined) return undefined
+  const { value } = version
+  const name = system === "zookeeper" ? "ZooKeeper" : "Kafka"
+  const note = (says: string): void => findings.note(version, `${name} ${value}: ${says}`)
+  const own = profileOf(system, value)
+  const isOlder = typeof own === "string" && compareVersions(value, earliest[system]) < 0
+  const found = isOlder ? profileOf(system, earliest[system]) : own
+  if (typeof found === "string") {
+    note(
+      `${system === "cluster" ? "Kafka 4 has no ZooKeeper, so this cannot start" : found}. The current rules are assumed`,
+    )
+    return undefined
+  }
+  findings.take(version, value, name)
+  if (isOlder) note(`the oldest rules that there are apply, those of ${found.profile.name}`)
+  const newer = others.find((one) => one.value !== value)
+  if (newer !== undefined) note(`others have ${newer.value}. The rules are those of ${value}`)
+  return found.profile.name
+}

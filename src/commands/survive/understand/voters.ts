@@ -1,0 +1,125 @@
+import { list } from "../../../support/nearest.ts"
+import { counted } from "../../../support/text.ts"
+import { controllersOf, votersIn } from "./addresses.ts"
+import type { Findings } from "./findings.ts"
+import { freeIds, type KafkaNode, nodeLike } from "./nodes.ts"
+import type { Parts } from "./parts.ts"
+import { type HasSettings, settingOf } from "./values.ts"
+
+/** Whether the input shows controllers, or brokers that need them. `process.roles=broker` alone does not: Strimzi has it with ZooKeeper. */
+export const showsKraft = (nodes: readonly KafkaNode[], { observed, kraft }: Parts): boolean =>
+  kraft !== undefined ||
+  observed.some(({ role }) => role !== "broker") ||
+  nodes.some(
+    (node) =>
+      node.isController ||
+      (controllersOf(node).length > 0 && (hasRoles(node) || !settingOf(node, "zookeeper.connect"))),
+  )
+
+export const hasRoles = (process: HasSettings): boolean => settingOf(process, "process.roles") !== undefined
+
+/**
+ * The processes of a cluster with KRaft, in which exactly the voters are controllers. The quorum itself knows best who votes, and
+ * then the static list. `controller.quorum.bootstrap.servers` says only where to ask.
+ */
+export function withVoters(nodes: readonly KafkaNode[], parts: Parts, findings: Findings): readonly KafkaNode[] {
+  const ids = voterIds(nodes, parts, findings)
+  const described = nodes.filter(({ isController }) => isController)
+  const idle = described.filter(({ id }) => !ids.includes(id))
+  if (idle[0] !== undefined)
+    findings.note(
+      settingOf(idle[0], "process.roles"),
+      `${counted(idle.length, "controller")} not among the voters (${list(
+        idle.map(({ id }) => String(id)),
+        8,
+      )})`,
+    )
+  const stopped = stoppedVoters(nodes, parts).filter((id) => ids.includes(id))
+  const missing = ids.filter((id) => !stopped.includes(id) && !nodes.some((node) => node.id === id))
+  // The voters that the input lacks are like the others. If it shows only the quorum, and that has few observers, they are brokers too.
+  const known = nodes.filter(({ id }) => ids.includes(id))
+  const isOnlyQuorum =
+    parts.observed.every(({ role }) => role !== "broker") && parts.topics.length + parts.kafka.length === 0
+  const isBroker = known.length > 0 ? known.every((one) => one.isBroker) : isOnlyQuorum && nodes.length < 3
+  if (missing.length > 0 && (known.length > 0 || parts.observed.some(({ role }) => role === "controller"))) {
+    const which = `${missing.length === 1 ? "controller" : "controllers"} ${list(missing.map(String), 8)}`
+    findings.assume(`${which} ${isBroker ? "on brokers" : "apart from the brokers"}`)
+  }
+  return [
+    ...nodes
+      .map((node) => ({ ...node, isController: ids.includes(node.id) }))
+      .filter((one) => one.isBroker || one.isController),
+    ...stopped
+      .filter((id) => !nodes.some((node) => node.id === id))
+      .map((id) => nodeLike(described[0], id, { isBroker: false, isController: true })),
+    ...missing.map((id) => nodeLike(described[0], id, { isBroker, isController: true })),
+  ]
+}
+
+/** The voters whose services the files do not start. */
+export const stoppedVoters = (nodes: readonly KafkaNode[], { stopped }: Parts): readonly number[] => [
+  ...new Set(
+    nodes
+      .flatMap(votersIn)
+      .flatMap(({ id, host }) => (stopped.includes(host) && host !== "localhost" ? (id ?? []) : [])),
+  ),
+]
+
+const toListVoters = "Add the output of kafka-metadata-quorum describe --status, or --controllers N"
+
+function voterIds(nodes: readonly KafkaNode[], { observed, kafka }: Parts, findings: Findings): readonly number[] {
+  const seen = observed.filter(({ role }) => role === "controller")
+  const shown = [...new Set(seen.map(({ id }) => id))]
+  if (seen[0] !== undefined) {
+    findings.count(seen[0], "controllers", shown.length)
+    return shown
+  }
+  const [longest] = nodes.toSorted((a, b) => controllersOf(b).length - controllersOf(a).length)
+  const voters = longest === undefined ? [] : votersIn(longest)
+  const setting = longest && settingOf(longest, "controller.quorum.voters")
+  const listed = [...new Set(voters.flatMap(({ id }) => id ?? []))]
+  if (setting !== undefined && listed.length === voters.length && listed.length > 0) {
+    if (nodes.map(votersIn).some(({ length }) => length > 0 && length < voters.length))
+      findings.note(
+        setting,
+        `the processes have different lists of voters. The longest is used. ${toListVoters}`,
+        "voters",
+      )
+    findings.take(setting, String(listed.length), "controllers")
+    return listed
+  }
+  const described = nodes.filter(({ isController }) => isController)
+  const isWhole = described.length > 0 && kafka.some(({ isAlone, count }) => !isAlone && count > 0)
+  const addresses = longest === undefined ? 0 : Math.max(voters.length, controllersOf(longest).length - voters.length)
+  const count = Math.max(described.length, isWhole && addresses < 2 ? 0 : addresses) || 3
+  const place = described[0] && settingOf(described[0], "process.roles")
+  if (isWhole && place !== undefined) findings.count(place, "controllers", count)
+  const where = described.length === 0 ? " apart from the brokers" : ""
+  if (!isWhole || count > described.length) findings.assume(counted(count, "controller") + where)
+  if (!isWhole && addresses < 2) findings.guess("voters", `the input does not list the voters. ${toListVoters}`)
+  const ids = described.map(({ id }) => id)
+  return [
+    ...ids,
+    ...freeIds(
+      nodes.map(({ id }) => id),
+      count - ids.length,
+    ),
+  ]
+}
+
+/** The same with so many voters as an option says. They run on brokers if the files have that. */
+export function withVoterCount(nodes: readonly KafkaNode[], count: number): readonly KafkaNode[] {
+  const model = nodes.find(({ isController }) => isController)
+  const candidates = model?.isBroker ? nodes : nodes.filter(({ isController }) => isController)
+  const voters = candidates.toSorted((a, b) => Number(b.isController) - Number(a.isController)).slice(0, count)
+  const more = freeIds(
+    nodes.map(({ id }) => id),
+    count - voters.length,
+  )
+  return [
+    ...nodes
+      .map((node) => ({ ...node, isController: voters.includes(node) }))
+      .filter((one) => one.isBroker || one.isController),
+    ...more.map((id) => nodeLike(model, id, { isBroker: false, isController: true })),
+  ]
+}

@@ -1,0 +1,41 @@
+import { cached } from "../../support/collections.ts"
+import type { Failure } from "./failures.ts"
+import type { Gap } from "./files/setting.ts"
+import type { Layout } from "./layout.ts"
+import { failureIn, NotInCluster } from "./required-failure.ts"
+import { type Judged, judged } from "./requirement.ts"
+import type { Understood } from "./understand/understand.ts"
+
+/**
+ * Judges a requirement, and consults the doubts. A ✓ must also hold for the worst cluster that the input allows, and a ✗ for the best.
+ * Otherwise it is undecided, and names the doubts that change the answer.
+ */
+export function verdictOn({ layout, doubts, leaning }: Understood, requires: string, failure: Failure): Judged {
+  const usual = judged(layout, requires, failure)
+  const towards = usual.isMet ? "worst" : "best"
+  const known = new Map<string, boolean>()
+  const changes = (gaps: readonly Gap[]): boolean =>
+    cached(known, gaps.join(), () => {
+      if (gaps.includes("anything") || (usual.isMet && gaps.includes("unseen"))) return true
+      const relevant = gaps.filter((gap) => gap !== "unseen")
+      if (relevant.length === 0) return false
+      const other = leaning({ towards, gaps: relevant, rack: failure.named?.[0]?.rack })
+      const same = sameFailureIn(other, requires, failure)
+      return same === undefined || judged(other, requires, same).isMet !== usual.isMet
+    })
+  const all = [...new Set(doubts.map(({ gap }) => gap))]
+  if (!changes(all)) return usual
+  const decisive = doubts.filter(({ gap }) => changes([gap]) || !changes(all.filter((other) => other !== gap)))
+  const named = (decisive.length > 0 ? decisive : doubts).map(({ says }) => says)
+  return { ...usual, isMet: false, doubts: named, broken: null, topics: [], story: null, breaches: [] }
+}
+
+/** Undefined if the other cluster lacks a process that the requirement names. */
+function sameFailureIn(other: Layout, requires: string, failure: Failure): Failure | undefined {
+  try {
+    return failure.named?.length ? failureIn(other, requires) : failure
+  } catch (error) {
+    if (error instanceof NotInCluster) return undefined
+    throw error
+  }
+}

@@ -1,0 +1,52 @@
+import type { Feature, StrictModel } from "../../oracle/strict/core/feature.ts"
+import { protocolRules, surplusRules } from "../../oracle/strict/core/protocol.ts"
+import type { Rule } from "../../oracle/strict/core/rule.ts"
+import { kafkaModel } from "../../oracle/strict/kafka/index.ts"
+import { zooKeeperModel } from "../../oracle/strict/zookeeper/index.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { suggestion } from "../../support/nearest.ts"
+import type { ServerUrl } from "../../wire/url.ts"
+import { kafkaPromises } from "./concurrent/kafka/promises.ts"
+import { concurrency, type Promises, rulesIn } from "./concurrent/promises.ts"
+import { zooKeeperPromises } from "./concurrent/zookeeper/promises.ts"
+
+export type LiveSystem = ServerUrl["system"]
+
+export const models: Readonly<Record<LiveSystem, StrictModel>> = { kafka: kafkaModel, zookeeper: zooKeeperModel }
+
+export const promises: Readonly<Record<LiveSystem, Promises>> = { kafka: kafkaPromises, zookeeper: zooKeeperPromises }
+
+export const liveSystems = Object.keys(models) as readonly LiveSystem[]
+
+type Row = Pick<Feature<unknown, unknown>, "name" | "rules" | "lacks">
+
+/** The rows of the first phase. */
+export function strictRowsOf(system: LiveSystem): readonly Row[] {
+  const rules = { ...protocolRules, ...(system === "kafka" && surplusRules) }
+  return [{ name: "protocol", rules }, ...models[system].features]
+}
+
+/** The rows of a report. They hold all rules that a test of this system can check. */
+function rowsOf(system: LiveSystem): readonly Row[] {
+  return [...strictRowsOf(system), { name: concurrency, rules: rulesIn(promises[system]) }]
+}
+
+export interface ListedRule extends Rule {
+  readonly system: LiveSystem
+  readonly feature: string
+}
+
+/** The rules of some systems: all, or those of some features. */
+export function rulesOf(systems: readonly LiveSystem[], features?: readonly string[]): readonly ListedRule[] {
+  const rows = systems.flatMap((system) => rowsOf(system).map((row) => ({ system, ...row })))
+  const names = new Set(rows.map(({ name }) => name))
+  const unknown = features?.find((name) => !names.has(name))
+  if (unknown !== undefined)
+    throw new QuorateError("USAGE", `expected a feature, found ${unknown || "nothing"}${suggestion(unknown, names)}`)
+  return rows
+    .filter(({ name }) => features?.includes(name) ?? true)
+    .flatMap(({ system, name, rules }) => Object.values(rules).map((rule) => ({ system, feature: name, ...rule })))
+}
+
+/** The name of the rule in the id of a divergence. */
+export const ruleIn = (id: string): string => id.replace(/\/[\w-]+$/, "")

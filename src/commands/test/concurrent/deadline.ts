@@ -1,0 +1,59 @@
+import { setTimeout as sleep } from "node:timers/promises"
+import type { Outcome } from "../../../wire/recorder/history.ts"
+
+class TooLate extends Error {}
+
+/** Bounds one stage of the phase, whatever the server does. */
+export class Deadline {
+  readonly #isOver: () => boolean
+  /** The last error of each thing that the stage waits for. */
+  readonly #awaited = new Map<string, string>()
+  #hasRun = false
+
+  constructor(isOver: () => boolean) {
+    this.#isOver = isOver
+  }
+
+  get isOver(): boolean {
+    return this.#hasRun || this.#isOver()
+  }
+
+  /** Returns when the stage ends or the time is over. In that case it returns what the stage still waited for. */
+  async run(stage: (deadline: Deadline) => Promise<void>): Promise<string | undefined> {
+    const watch = async (): Promise<never> => {
+      while (!this.isOver) await sleep(50)
+      throw new TooLate()
+    }
+    try {
+      await Promise.race([stage(this), watch()])
+      return undefined
+    } catch (error) {
+      if (!(error instanceof TooLate)) throw error
+      const [[what, last] = ["the clients", "no answer"]] = this.#awaited
+      return `${what} (${last})`
+    } finally {
+      this.#hasRun = true
+    }
+  }
+
+  /** Sends a request until it succeeds. If the time runs out first, the stage ends here. */
+  async insist<Observed>(what: string, send: () => Promise<Outcome<Observed>>): Promise<Observed> {
+    this.#awaited.set(what, "no answer")
+    for (let pause = 20; !this.isOver; pause = Math.min(2 * pause, 300)) {
+      const outcome = await send()
+      if (outcome.type === "ok") {
+        this.#awaited.delete(what)
+        return outcome
+      }
+      if (outcome.error !== undefined) this.#awaited.set(what, outcome.error)
+      await sleep(pause)
+    }
+    throw new TooLate()
+  }
+}
+
+/** Says whether so many milliseconds have passed since this call. */
+export function after(milliseconds: number): () => boolean {
+  const end = performance.now() + milliseconds
+  return () => performance.now() > end
+}

@@ -1,0 +1,113 @@
+import { QuorateError } from "../../../support/errors.ts"
+import { History } from "../../../wire/recorder/history.ts"
+import { defaults, type TestOptions } from "../options.ts"
+import type { TestReport } from "../report.ts"
+import type { Server } from "../server.ts"
+import { after } from "./deadline.ts"
+import { Phase } from "./phase.ts"
+import { concurrency, type Promises } from "./promises.ts"
+import { checkRecord, saveRecord } from "./record.ts"
+import { type Results, resultsOf, withoutHistory } from "./results.ts"
+
+export type Findings = Pick<TestReport, "features" | "divergences" | "stoppedBy">
+
+/** The second phase of a test: several clients work at once, and the judge reads their history. */
+export class Together {
+  readonly notes: string[] = []
+  requests = 0
+  isUndecided = false
+  readonly #history: History
+  readonly #promises: Promises
+  readonly #options: TestOptions
+  readonly #isChosen: boolean
+  #error: QuorateError | undefined
+
+  /** Refuses options that cannot work, before the test connects. */
+  constructor(system: TestReport["system"], promises: Promises, options: TestOptions) {
+    const { fault, record, replay, features, seed = defaults.seed } = options
+    this.#history = new History(system, {}, { seed })
+    this.#promises = promises
+    this.#options = options
+    this.#isChosen = replay === undefined && features?.includes(concurrency) !== false
+    if (!this.#isChosen && (fault ?? record) !== undefined)
+      throw new QuorateError("USAGE", `a fault and a record need the feature ${concurrency}, and no replay`)
+    if (record !== undefined) checkRecord(record)
+  }
+
+  /** Adds its row and its divergences to those of the first phase. */
+  async run(server: Server, first: Findings): Promise<Findings> {
+    const { row, divergences, requests, isUndecided } = await this.#results(server, first)
+    if (divergences.length > 1)
+      this.notes.push("The divergences of the concurrent clients may have one cause. Begin with the first.")
+    this.requests = requests
+    this.isUndecided = isUndecided
+    const isInterrupted = this.#isChosen && this.#options.shouldStop?.() === true
+    return {
+      ...first,
+      ...(isInterrupted && { stoppedBy: "interrupt" }),
+      features: [...first.features, row],
+      divergences: [...first.divergences, ...divergences],
+    }
+  }
+
+  async #results(server: Server, first: Findings): Promise<Results> {
+    const {
+      seed = defaults.seed,
+      faults = defaults.faults,
+      fault,
+      known = [],
+      shouldStop = () => false,
+    } = this.#options
+    if (!this.#isChosen) return withoutHistory(this.#promises, "not chosen")
+    if (first.stoppedBy === "server" || shouldStop()) return withoutHistory(this.#promises, "the test had stopped")
+    const bar = server.bars?.(concurrency)
+    if (bar !== undefined) return withoutHistory(this.#promises, bar)
+    const history = this.#history
+    const timeout = (this.#options.timeout ?? defaults.timeout) * 1000
+    const workload = server.together({
+      history,
+      seed,
+      timeout,
+      hasFaults: fault !== undefined,
+      mayUse: (feature) => this.#mayUse(feature, first, server.barsTogether?.(feature)),
+      hasBroken: (rule) => first.divergences.some(({ id }) => id === rule),
+      note: (text) => this.notes.push(text),
+    })
+    const isPhaseOver = after(Math.max(11_500, timeout))
+    const course = await new Phase(workload, history, { timeout, fault, faults, shouldStop }).run(() =>
+      server.isAlive(),
+    )
+    this.#error = course.error
+    if (fault !== undefined && history.isLong)
+      this.notes.push("The faults ended early, because the history grew too long.")
+    const isLate = fault === undefined ? isPhaseOver : after(6 * timeout)
+    return resultsOf(this.#promises, history.lines, course, { known, isLate: () => isLate() || shouldStop() })
+  }
+
+  /** After the cleanup: writes the record, and throws the error of a fault that has failed. */
+  end(leftovers: readonly string[]): void {
+    if (this.#options.record !== undefined) saveRecord(this.#options.record, this.#history)
+    if (this.#error === undefined) return
+    if (leftovers.length > 0) this.#error.message += `\nThe test could not remove ${leftovers.join(", ")}.`
+    throw this.#error
+  }
+
+  #mayUse(feature: string, first: Findings, bar: string | undefined): boolean {
+    const reason = reasonAgainst(feature, first, this.#options.features) ?? bar
+    if (reason !== undefined)
+      this.notes.push(`The concurrent clients left out the feature ${feature}, because ${reason}.`)
+    return reason === undefined
+  }
+}
+
+/** If the second phase alone was chosen, it uses all features. */
+function reasonAgainst(
+  feature: string,
+  { features, divergences }: Findings,
+  chosen: TestOptions["features"],
+): string | undefined {
+  if (features.some(({ name, status }) => name === feature && status === "not offered")) return "it is not offered"
+  if (chosen?.includes(feature) === false && chosen.some((name) => name !== concurrency)) return "it was not chosen"
+  const broken = divergences.find((one) => one.feature === feature && one.rule.kind === "guarantee")
+  return broken && `it broke the rule ${broken.id}`
+}

@@ -1,0 +1,126 @@
+import { invariant } from "../../../../support/errors.ts"
+import { split } from "../../../../wire/recorder/kafka/calls/call.ts"
+import { metadata } from "../../../../wire/recorder/kafka/calls/topics.ts"
+import { KafkaClient } from "../../../../wire/recorder/kafka/client.ts"
+import { Router } from "../../../../wire/recorder/kafka/router.ts"
+import type { Brokers } from "../../kafka/brokers.ts"
+import type { Leader } from "../../options.ts"
+import { Hindered, NoAnswer } from "../../server.ts"
+import type { Deadline } from "../deadline.ts"
+import type { Assignment, Workload } from "../workload.ts"
+import { createTopics, isWholeAt, type Topics } from "./topics.ts"
+import { type Clients, startClients } from "./workload/clients.ts"
+import { readOffsets, readPartition, writeOne } from "./workload/final-reads.ts"
+
+const oneReplica =
+  "The partitions have one replica. Kafka acknowledges a write before it is on the disk. So one replica keeps its records when " +
+  "its process is killed, but may lose the last ones when its machine loses power. After such a fault, Kafka fails this test too."
+
+/** Producers, consumers and transactions on four new partitions. */
+export class KafkaWorkload implements Workload {
+  readonly #brokers: Brokers
+  readonly #assignment: Assignment
+  readonly #routers: Router[] = []
+  readonly #admin: Router
+  #created: Topics | undefined
+  #clients: Clients | undefined
+
+  constructor(brokers: Brokers, assignment: Assignment) {
+    this.#brokers = brokers
+    this.#assignment = assignment
+    this.#admin = this.#connect("admin")
+  }
+
+  async prepare(deadline: Deadline): Promise<void> {
+    const { history, hasFaults, hasBroken, note } = this.#assignment
+    this.#created = await createTopics(this.#brokers, this.#admin, deadline)
+    const { config } = this.#created
+    const gaps = hasBroken("offsets-have-no-gaps") && { gaps: true, compaction: false }
+    history.describe({ config: { ...config, ...gaps, reset: "earliest" } })
+    if (hasFaults && config.replicationFactor === 1) note(oneReplica)
+    if (config.uncleanElection === true) note("The topic allows unclean elections, so lost records were not judged.")
+  }
+
+  async work(isOver: () => boolean): Promise<void> {
+    const { seed, mayUse, hasBroken } = this.#assignment
+    const transactions = mayUse("transactions")
+    const level = this.#brokers.offer.levels["transaction.version"] ?? 0
+    const link = this.#brokers.newLink()
+    const stage = {
+      partitions: this.#topics.partitions,
+      uses: {
+        offsets: mayUse("offsets") && !hasBroken("latest-offset-is-the-next-offset"),
+        metadata: mayUse("metadata"),
+        idempotence: mayUse("idempotence"),
+        transactions,
+        committedOffsets: mayUse("committed-offsets"),
+      },
+      // All producers must agree on the protocol, or fencing can fail.
+      hasKip890: transactions && level >= 2 && mayUse("transactions-kip-890"),
+      transactionTimeout: this.#brokers.terms.transactionTimeout,
+      connect: (process: string) => this.#connect(process),
+      group: (name: string) => link.group(name),
+      transactionalId: (name: string) => link.named(name),
+    }
+    this.#assignment.history.describe({ hasKip890: stage.hasKip890 })
+    this.#clients = startClients(stage, seed, isOver)
+    await this.#clients.done
+  }
+
+  /** The leader of the first partition. */
+  async leader(): Promise<Leader | undefined> {
+    const [partition] = this.#topics.partitions
+    const admin = this.#admin
+    admin.learn(await admin.client.send(admin.anyBroker(), metadata([split(partition)[0]])))
+    const id = admin.leaderOf(partition) ?? -1
+    const address = this.#brokers.addresses.get(id)
+    return address && { id, host: address.host, port: address.port }
+  }
+
+  async recover(deadline: Deadline): Promise<void> {
+    for (const broker of this.#brokers.ids)
+      await deadline.insist(`broker ${broker}`, () => isWholeAt(broker, this.#admin, this.#topics))
+    for (const partition of this.#topics.partitions) await writeOne(this.#admin, partition, deadline)
+  }
+
+  async settle(deadline: Deadline): Promise<void> {
+    const producers = this.#clients?.producers ?? []
+    await Promise.all(producers.map((one) => deadline.insist("the end of a transaction", () => one.settle())))
+  }
+
+  async readToEnd(deadline: Deadline): Promise<void> {
+    const lag = this.#assignment.timeout / 5
+    let count = 0
+    const reader = (): Router => this.#connect(`final${++count}`)
+    await Promise.all([
+      ...this.#topics.partitions.map((partition) => readPartition(reader(), partition, lag, deadline)),
+      ...[...(this.#clients?.groups ?? [])].map(([group, partitions]) =>
+        readOffsets(reader(), group, partitions, deadline),
+      ),
+    ])
+  }
+
+  close(): void {
+    for (const { client } of this.#routers) client.close()
+  }
+
+  get #topics(): Topics {
+    invariant(this.#created !== undefined, "clients work only on topics that exist")
+    return this.#created
+  }
+
+  #connect(process: string): Router {
+    const connect = (broker: number) =>
+      this.#brokers.connect(broker).catch((error: unknown) => {
+        if (error instanceof NoAnswer || error instanceof Hindered) return undefined
+        throw error
+      })
+    const onThrottled = this.#brokers.noteThrottling.bind(this.#brokers)
+    const router = new Router(
+      new KafkaClient({ connect, onThrottled }, this.#assignment.history, process),
+      this.#brokers.ids,
+    )
+    this.#routers.push(router)
+    return router
+  }
+}

@@ -1,0 +1,44 @@
+import { promises } from "../../../../oracle/history/kafka/promises.ts"
+import type { Rule } from "../../../../oracle/strict/core/rule.ts"
+import { firstSentence, type Promises } from "../promises.ts"
+import { countsOf, type Judged, type KafkaLine, progressOf } from "./counts.ts"
+
+const delivery = "Kafka's design, Message Delivery Semantics"
+const replication = "Kafka's design, Replication"
+const transactional = "KafkaConsumer, Reading Transactional Messages"
+const position = "KafkaConsumer, Offsets and Consumer Position"
+
+const sources: Readonly<Record<Judged, string>> = {
+  "acknowledged-records-survive": replication,
+  "consumers-read-what-stays": replication,
+  "consumers-read-what-was-sent": delivery,
+  "records-appear-once": delivery,
+  "records-keep-their-order": "Kafka's introduction, on the order in a partition",
+  "sequences-are-in-order": "ProducerAppendInfo.checkSequence",
+  "logs-have-no-gaps": "LogValidator.assignOffsetsNonCompressed",
+  "one-leader-per-epoch": "PartitionRegistration.merge",
+  "only-committed-is-visible": transactional,
+  "one-outcome": transactional,
+  "transactions-end": "KafkaProducer.initTransactions",
+  "successors-fence": "KafkaProducer.initTransactions",
+  "polls-go-forward": position,
+  "polls-skip-nothing": position,
+  "committed-offsets-were-sent": "KafkaProducer.sendOffsetsToTransaction",
+  "acknowledged-offsets-survive": "Kafka's implementation, Consumer Offset Tracking",
+  "processed-once": delivery,
+}
+
+/** Applications work without these. */
+const conventions: readonly string[] = ["logs-have-no-gaps", "one-leader-per-epoch"] satisfies Judged[]
+
+const rules = Object.entries(sources).map(([name, source]): [string, Rule] => {
+  const kind = conventions.includes(name) ? "convention" : "guarantee"
+  return [name, { name, kind, says: firstSentence(promises[name as Judged]), source }]
+})
+
+export const kafkaPromises: Promises<KafkaLine> = {
+  rules: Object.fromEntries(rules),
+  judgesAll: true,
+  progress: progressOf,
+  counts: countsOf,
+}

@@ -1,0 +1,79 @@
+import type { Partition } from "../../../../../wire/recorder/kafka/calls/call.ts"
+import type { Group } from "../../../../../wire/recorder/kafka/consumer.ts"
+import type { Router } from "../../../../../wire/recorder/kafka/router.ts"
+import { TransactionalProducer } from "../../../../../wire/recorder/kafka/transactional-producer.ts"
+import { copyRecords } from "./copies.ts"
+import { pollAndCommit } from "./polls.ts"
+import { resendBatches } from "./resends.ts"
+import { sendSingleRequests } from "./single-requests.ts"
+import { runTransactions } from "./transactions.ts"
+import type { Uses, Work } from "./work.ts"
+
+/** No transaction writes to the first. The next two are mixed. The last gets the copies of their records. */
+export type Partitions = readonly [plain: Partition, mixed: Partition, mixed: Partition, output: Partition]
+
+export interface Stage {
+  readonly partitions: Partitions
+  readonly uses: Uses
+  readonly hasKip890: boolean
+  /** In milliseconds. */
+  readonly transactionTimeout?: number
+  /** Makes a new process of the history. */
+  connect(process: string): Router
+  /** The id of a group of the test. */
+  group(name: string): string
+  transactionalId(name: string): string
+}
+
+/** Clients at work. */
+export interface Clients {
+  readonly done: Promise<unknown>
+  readonly producers: readonly TransactionalProducer[]
+  /** Each with the partitions for which it commits offsets. */
+  readonly groups: ReadonlyMap<Group, readonly Partition[]>
+}
+
+/** Starts all clients that the features in use allow. */
+export function startClients(stage: Stage, seed: number, isOver: () => boolean): Clients {
+  const { partitions, uses, connect } = stage
+  const [plain, first, second, output] = partitions
+  const [mixed, inputs] = [
+    [first, second],
+    [plain, first, second],
+  ]
+  const producers: TransactionalProducer[] = []
+  const groups = new Map<Group, readonly Partition[]>()
+  let count = 0
+  const on = (some: readonly Partition[]): Work => ({ seed: seed * 10 + count++, partitions: some, uses, isOver })
+  const producer = (router: Router, name: string): TransactionalProducer => {
+    const one = new TransactionalProducer(
+      router,
+      stage.transactionalId(name),
+      stage.hasKip890,
+      stage.transactionTimeout,
+    )
+    producers.push(one)
+    return one
+  }
+  const group = (name: string, some: readonly Partition[]): Group => {
+    const one = { id: uses.committedOffsets ? stage.group(name) : name, spare: output }
+    if (uses.committedOffsets) groups.set(one, some)
+    return one
+  }
+  const pair = (name: string) => [producer(connect(`${name}1`), name), producer(connect(`${name}2`), name)] as const
+
+  const working = [
+    sendSingleRequests(connect("plain1"), on([plain])),
+    sendSingleRequests(connect("plain2"), on(inputs)),
+    pollAndCommit(connect("reader1"), group("reader1", inputs).id, "read_committed", on(inputs)),
+    pollAndCommit(connect("reader2"), group("reader2", inputs).id, "read_uncommitted", on(inputs)),
+  ]
+  if (uses.idempotence) working.push(resendBatches(connect("idempotent"), on(inputs)))
+  if (uses.transactions) working.push(runTransactions(pair("a"), on(mixed)), runTransactions(pair("b"), on(mixed)))
+  if (uses.transactions && uses.committedOffsets) {
+    const router = connect("copier")
+    const copier = { router, producer: producer(router, "copier"), group: group("copier", mixed), output }
+    working.push(copyRecords(copier, on(mixed)))
+  }
+  return { done: Promise.all(working), producers, groups }
+}

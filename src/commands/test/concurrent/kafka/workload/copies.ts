@@ -1,0 +1,56 @@
+import * as fc from "fast-check"
+import type { Partition } from "../../../../../wire/recorder/kafka/calls/call.ts"
+import { Consumer, type Group, latestCommitted } from "../../../../../wire/recorder/kafka/consumer.ts"
+import type { Router } from "../../../../../wire/recorder/kafka/router.ts"
+import type { TransactionalProducer } from "../../../../../wire/recorder/kafka/transactional-producer.ts"
+import { weighted } from "../../random.ts"
+import { batchSize, repeat, type Work } from "./work.ts"
+
+const steps = fc.record({ count: batchSize, ending: weighted([4, "commit"], [1, "abort"]) })
+
+interface Copier {
+  readonly router: Router
+  readonly producer: TransactionalProducer
+  readonly group: Group
+  readonly output: Partition
+}
+
+/** An application that writes one output for each committed input, and commits its offsets in the same transaction. */
+export async function copyRecords({ router, producer, group, output }: Copier, work: Work): Promise<void> {
+  const consumer = new Consumer(router, "read_committed")
+  await consumer.assign(work.partitions)
+  /** Whether the consumer has passed inputs whose outputs may not be committed. */
+  let isAhead = false
+
+  const rewind = async (): Promise<boolean> => {
+    for (const partition of work.partitions) {
+      const answer = await latestCommitted(router, group, partition)
+      if (answer.type !== "ok") return false
+      await consumer.seek(partition, Math.max(0, answer.offset))
+    }
+    isAhead = false
+    return true
+  }
+
+  const copy = async (partition: Partition, offsets: readonly number[]): Promise<boolean> => {
+    for (const offset of offsets) if (!(await producer.produce(output, 1, { partition, offset }))) return false
+    return producer.sendOffset(group.id, { partition, offset: consumer.positionIn(partition) })
+  }
+
+  await repeat(work, steps, async ({ count, ending }) => {
+    if (!producer.isReady && !(await producer.init())) return false
+    if (isAhead && !(await rewind())) return false
+    const answer = await consumer.poll(count)
+    if (answer.type !== "ok") return false
+    const inputs = work.partitions.filter((partition) => partition in answer.polled)
+    if (inputs.length === 0) return true
+
+    isAhead = true
+    await producer.begin()
+    for (const partition of inputs)
+      if (!(await copy(partition, answer.polled[partition]?.map(([offset]) => offset) ?? []))) return false
+    if (!(await producer.end(ending))) return false
+    isAhead = ending === "abort"
+    return true
+  })
+}

@@ -1,0 +1,95 @@
+import { setTimeout as sleep } from "node:timers/promises"
+import type { KafkaRecord } from "../../../../../wire/kafka/records.ts"
+import type { Outcome } from "../../../../../wire/recorder/history.ts"
+import type { Partition } from "../../../../../wire/recorder/kafka/calls/call.ts"
+import { fetchFrom, type Isolation, type Position, produce } from "../../../../../wire/recorder/kafka/calls/logs.ts"
+import { Consumer, type Group, latestCommitted } from "../../../../../wire/recorder/kafka/consumer.ts"
+import type { Router } from "../../../../../wire/recorder/kafka/router.ts"
+import { after, type Deadline } from "../../deadline.ts"
+
+const final = true
+
+/** No workload writes so many records to a partition. */
+const mostRecords = 200_000
+
+/** Writes one more record. Once a leader has acknowledged it, the leader shows all records before it. */
+export function writeOne(
+  router: Router,
+  partition: Partition,
+  deadline: Deadline,
+): Promise<{ readonly offset: number }> {
+  const { client } = router
+  return deadline.insist(`a write to ${partition}`, () =>
+    router.atLeader(partition, (leader) => client.record(leader, produce(partition, client.newValues(1)))),
+  )
+}
+
+/** Reads a partition to its end, by fetches and by polls. Readers may get the last record `lag` milliseconds late. */
+export async function readPartition(
+  router: Router,
+  partition: Partition,
+  lag: number,
+  deadline: Deadline,
+): Promise<void> {
+  let { offset: last } = await writeOne(router, partition, deadline)
+  const what = `a read of ${partition}`
+  let isWhole = true
+  for (const isolation of ["read_uncommitted", "read_committed"] as const) {
+    const { next } = await deadline.insist(what, () =>
+      router.client.recordWork("fetch", { partition, offset: 0, isolation, final }, () =>
+        fetchAll(router, { partition, offset: last }, isolation, lag),
+      ),
+    )
+    isWhole &&= next > last
+    // A write that got no answer may have come even later.
+    last = Math.max(last, next - 1)
+  }
+  if (!isWhole) return
+
+  const consumer = new Consumer(router, "read_committed")
+  await consumer.assign([partition])
+  await deadline.insist(what, async () => {
+    // The final poll comes only at the end, because an earlier one may bring nothing but aborted records.
+    for (let from = -1; from < consumer.positionIn(partition); ) {
+      from = consumer.positionIn(partition)
+      const answer = await consumer.poll(1000, from > last ? { final } : {})
+      if (answer.type !== "ok" || from > last) return answer
+    }
+    return { type: "ok" }
+  })
+}
+
+/** A server may answer in pages. The history gets them as one read, so that the judge sees a hole between two pages. */
+async function fetchAll(
+  router: Router,
+  { partition, offset: last }: Position,
+  isolation: Isolation,
+  lag: number,
+): Promise<Outcome<{ readonly records: readonly KafkaRecord[]; readonly next: number }>> {
+  let records: readonly KafkaRecord[] = []
+  let next = 0
+  for (let isStuck = after(lag); next <= last; ) {
+    const wasStuck = isStuck()
+    const page = await router.atLeader(partition, (leader) =>
+      router.client.send(leader, fetchFrom(partition, next, { isolation })),
+    )
+    if (page.type !== "ok") return page
+    records = records.concat(page.records)
+    if (records.length > mostRecords) return { type: "fail", error: "too many records" }
+    if (page.next > next) isStuck = after(lag)
+    else if (wasStuck) break
+    else await sleep(20)
+    next = page.next
+  }
+  return { type: "ok", records, next }
+}
+
+export async function readOffsets(
+  router: Router,
+  group: Group,
+  partitions: readonly Partition[],
+  deadline: Deadline,
+): Promise<void> {
+  for (const partition of partitions)
+    await deadline.insist(`the offsets of ${group.id}`, () => latestCommitted(router, group, partition, { final }))
+}

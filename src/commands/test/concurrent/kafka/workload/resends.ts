@@ -1,0 +1,84 @@
+import { setTimeout as sleep } from "node:timers/promises"
+import * as fc from "fast-check"
+import type { CallOptions } from "../../../../../wire/kafka/connection.ts"
+import type { Sequence } from "../../../../../wire/kafka/records.ts"
+import type { Partition } from "../../../../../wire/recorder/kafka/calls/call.ts"
+import { produce } from "../../../../../wire/recorder/kafka/calls/logs.ts"
+import { initProducer } from "../../../../../wire/recorder/kafka/calls/transactions.ts"
+import type { Router } from "../../../../../wire/recorder/kafka/router.ts"
+import { pick, weighted } from "../../random.ts"
+import { batchSize, repeat, type Work } from "./work.ts"
+
+const steps = fc.record({
+  f: weighted([10, "write"], [3, "lose the answer"], [6, "send an old batch"], [1, "raise the epoch"]),
+  /** Picks a partition, or an old batch. */
+  drawn: fc.nat(),
+  count: batchSize,
+})
+
+interface Batch {
+  readonly partition: Partition
+  readonly values: readonly string[]
+  readonly producer: Sequence
+}
+
+/** An idempotent producer. It raises its epoch by itself, as Kafka's own producer does. */
+class IdempotentProducer {
+  readonly #router: Router
+  readonly #id: bigint
+  readonly #sequences = new Map<Partition, number>()
+  readonly #acknowledged: Batch[] = []
+  #epoch = 0
+
+  constructor(router: Router, id: bigint) {
+    this.#router = router
+    this.#id = id
+  }
+
+  raiseEpoch(): void {
+    this.#epoch += 1
+    this.#sequences.clear()
+  }
+
+  /** Sends a new batch until it is acknowledged. To give up would leave a gap in the sequence, so that takes a new epoch. */
+  async write(partition: Partition, count: number, firstTry: CallOptions): Promise<boolean> {
+    const sequence = this.#sequences.get(partition) ?? 0
+    const values = this.#router.client.newValues(count)
+    const batch = { partition, values, producer: { id: this.#id, epoch: this.#epoch, sequence } }
+    for (let tries = 0; tries < 5; tries += 1) {
+      await sleep(tries * 100)
+      if (!(await this.#send(batch, tries === 0 ? firstTry : {}))) continue
+      this.#sequences.set(partition, sequence + count)
+      this.#acknowledged.push(batch)
+      return true
+    }
+    this.raiseEpoch()
+    return false
+  }
+
+  /** A partition remembers five batches of the present epoch. It refuses older ones. */
+  async sendAgain(drawn: number): Promise<void> {
+    if (this.#acknowledged.length > 0) await this.#send(pick(this.#acknowledged.slice(-20), drawn), {})
+  }
+
+  async #send({ partition, values, producer }: Batch, options: CallOptions): Promise<boolean> {
+    const call = { ...produce(partition, values, { producer }), ...options }
+    return (await this.#router.atLeader(partition, (leader) => this.#router.client.record(leader, call))).type === "ok"
+  }
+}
+
+/** A client that sends batches again: after an error, after it has cut the connection, and long after their answers. */
+export function resendBatches(router: Router, work: Work): Promise<void> {
+  let producer: IdempotentProducer | undefined
+  return repeat(work, steps, async ({ f, drawn, count }) => {
+    if (producer === undefined) {
+      const given = await router.client.record(router.anyBroker(), initProducer())
+      if (given.type !== "ok") return false
+      producer = new IdempotentProducer(router, BigInt(given.producer.id))
+    }
+    if (f === "raise the epoch") producer.raiseEpoch()
+    else if (f === "send an old batch") await producer.sendAgain(drawn)
+    else return producer.write(pick(work.partitions, drawn), count, f === "write" ? {} : { timeout: 0 })
+    return true
+  })
+}

@@ -1,0 +1,46 @@
+import * as fc from "fast-check"
+import type { Api } from "../../../../../wire/kafka/messages.ts"
+import { type Call, type Partition, split } from "../../../../../wire/recorder/kafka/calls/call.ts"
+import { fetchFrom, offsets, produce } from "../../../../../wire/recorder/kafka/calls/logs.ts"
+import { metadata } from "../../../../../wire/recorder/kafka/calls/topics.ts"
+import type { Router } from "../../../../../wire/recorder/kafka/router.ts"
+import { pick, weighted } from "../../random.ts"
+import { batchSize, repeat, type Work } from "./work.ts"
+
+const steps = fc.record({
+  f: weighted([45, "produce"], [35, "fetch"], [4, "offsets"], [11, "metadata"]),
+  partition: fc.nat(),
+  count: batchSize,
+  acks: weighted([8, "all"], [1, "1"], [1, "0"]),
+  isolation: fc.constantFrom("read_committed", "read_uncommitted"),
+  /** A stray request goes to any server, not to the leader that the client knows. */
+  isStray: weighted([9, false], [1, true]),
+})
+
+/** A client that writes and reads without idempotence. */
+export function sendSingleRequests(router: Router, work: Work): Promise<void> {
+  const { client } = router
+  const positions = new Map<Partition, number>()
+
+  return repeat(work, steps, async ({ f, count, acks, isolation, isStray, ...drawn }) => {
+    const partition = pick(work.partitions, drawn.partition)
+    const send = <A extends Api, Observed>(call: Call<A, Observed>) =>
+      router.atLeader(partition, (leader) => client.record(isStray ? router.anyBroker() : leader, call))
+    if ((f === "offsets" || f === "metadata") && !work.uses[f]) return true
+    switch (f) {
+      case "produce":
+        return (await send(produce(partition, client.newValues(count), { acks }))).type !== "fail"
+      case "fetch": {
+        const answer = await send(fetchFrom(partition, positions.get(partition) ?? 0, { isolation }))
+        if (answer.type === "ok") positions.set(partition, answer.next)
+        else if (answer.error === "OFFSET_OUT_OF_RANGE") positions.delete(partition)
+        return answer.type === "ok"
+      }
+      case "offsets":
+        return (await send(offsets(partition, isStray ? "earliest" : "latest"))).type === "ok"
+      case "metadata":
+        router.learn(await client.record(router.anyBroker(), metadata([split(partition)[0]])))
+        return true
+    }
+  })
+}

@@ -1,0 +1,37 @@
+import * as fc from "fast-check"
+import type { TransactionalProducer } from "../../../../../wire/recorder/kafka/transactional-producer.ts"
+import { pick, weighted } from "../../random.ts"
+import { batchSize, repeat, type Work } from "./work.ts"
+
+const steps = fc.record({
+  batches: fc.array(fc.record({ partition: fc.nat(), count: batchSize }), { minLength: 1, maxLength: 4 }),
+  ending: weighted([5, "commit"], [3, "abort"], [1, "lose the answer"], [1, "abandon"], [2, "get fenced"]),
+})
+
+type Pair = readonly [TransactionalProducer, TransactionalProducer]
+
+/** Two producers with one transactional id. They take turns, and each one fences the other. */
+export async function runTransactions([first, second]: Pair, work: Work): Promise<void> {
+  let [producer, successor] = [first, second]
+
+  await repeat(work, steps, async ({ batches, ending }) => {
+    if (!producer.isReady && !(await producer.init())) return false
+    await producer.begin()
+    for (const { partition, count } of batches)
+      if (!(await producer.produce(pick(work.partitions, partition), count))) return false
+    if (ending === "commit" || ending === "abort") return producer.end(ending)
+    if (ending === "lose the answer") {
+      await producer.end("commit", { timeout: 0 })
+      return producer.end("commit")
+    }
+
+    const replaced = producer
+    ;[producer, successor] = [successor, replaced]
+    if (!(await producer.init())) return false
+    if (ending === "get fenced") {
+      await replaced.produce(pick(work.partitions, 0), 1)
+      await replaced.end("commit")
+    }
+    return true
+  })
+}

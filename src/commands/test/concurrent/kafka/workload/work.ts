@@ -1,0 +1,43 @@
+import { setTimeout as sleep } from "node:timers/promises"
+import * as fc from "fast-check"
+import type { Partition } from "../../../../../wire/recorder/kafka/calls/call.ts"
+import { endless } from "../../random.ts"
+
+/** The features of the first phase that clients use beside writing and reading. */
+export interface Uses {
+  readonly offsets: boolean
+  readonly metadata: boolean
+  readonly idempotence: boolean
+  readonly transactions: boolean
+  readonly committedOffsets: boolean
+}
+
+/** What one client works on. */
+export interface Work {
+  readonly seed: number
+  readonly partitions: readonly Partition[]
+  readonly uses: Uses
+  /** The work ends soon after this says so. */
+  readonly isOver: () => boolean
+}
+
+/** The number of records in a batch. */
+export const batchSize = fc.integer({ min: 1, max: 3 })
+
+/** Runs drawn steps until the work is over. It never stops at a step that fails, but waits longer after each one. */
+export async function repeat<Step>(
+  { seed, isOver }: Work,
+  steps: fc.Arbitrary<Step>,
+  run: (step: Step) => Promise<boolean>,
+): Promise<void> {
+  let delay = 100
+  for (const [step, pause] of endless(fc.tuple(steps, fc.integer({ min: 5, max: 60 })), seed)) {
+    if (isOver()) return
+    await sleep(pause)
+    if (await run(step)) delay = 100
+    else {
+      await sleep(delay)
+      delay = Math.min(2 * delay, 800)
+    }
+  }
+}

@@ -1,0 +1,46 @@
+import { cached } from "../../../support/collections.ts"
+
+/** The fields that each line of a history has. */
+export interface Line {
+  readonly process?: string | number
+  readonly type?: string
+  readonly f?: string
+  readonly op?: number
+  readonly error?: string
+  readonly final?: boolean
+}
+
+/** A request and its answer. An event is both. */
+export interface Operation<L extends Line = Line> {
+  readonly request: L
+  readonly answer: L
+  /** Whether the process still waited for another answer when it sent the request. */
+  readonly wasPipelined: boolean
+  /** The earlier operation of the same process that was answered last. */
+  readonly previous: Operation<L> | undefined
+}
+
+/** Joins each answer in the lines of a history with its request. */
+export function operationsOf<L extends Line>(lines: readonly L[]): readonly Operation<L>[] {
+  const processes = new Map<unknown, Process<L>>()
+  return lines.flatMap((line) => {
+    const process = cached(processes, line.process, (): Process<L> => ({ open: new Map() }))
+    const { open, latest } = process
+    if (line.type === "event") return [{ request: line, answer: line, wasPipelined: false, previous: latest }]
+    if (line.type === "invoke") open.set(line.op, { request: line, wasPipelined: open.size > 0 })
+    const sent = open.get(line.op)
+    if (sent === undefined || line.type === "invoke") return []
+    open.delete(line.op)
+    process.latest = { ...sent, answer: line, previous: latest }
+    return [process.latest]
+  })
+}
+
+interface Process<L extends Line> {
+  readonly open: Map<number | undefined, Pick<Operation<L>, "request" | "wasPipelined">>
+  latest?: Operation<L>
+}
+
+export function succeeded({ request, answer }: Operation, ...fs: readonly string[]): boolean {
+  return answer.type === "ok" && fs.includes(request.f ?? "")
+}

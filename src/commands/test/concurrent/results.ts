@@ -1,0 +1,138 @@
+import { judgeHistory } from "../../../oracle/history/judge-history.ts"
+import { historyOf } from "../../../oracle/history/read/history.ts"
+import type { HistoryReport, HistoryViolation, ToldOperation } from "../../../oracle/history/report.ts"
+import { printable } from "../../../oracle/strict/core/text.ts"
+import { groupedBy } from "../../../support/collections.ts"
+import { QuorateError } from "../../../support/errors.ts"
+import { counted } from "../../../support/text.ts"
+import { ownPrefix } from "../options.ts"
+import type { Divergence, FeatureResult } from "../report.ts"
+import { type Line, type Operation, operationsOf } from "./operations.ts"
+import type { Course } from "./phase.ts"
+import { concurrency, type Promises, rulesIn, servesAgain } from "./promises.ts"
+
+/** What the second phase adds to the report. */
+export interface Results {
+  readonly row: FeatureResult
+  readonly divergences: readonly Divergence[]
+  readonly requests: number
+  /** The judge gave no verdict. */
+  readonly isUndecided: boolean
+}
+
+type Found = Pick<Divergence, "rule" | "lines" | "expected">
+
+/** With fewer acknowledged writes, or fewer reads that show data, a history says too little. */
+const fewest = 10
+
+export function withoutHistory(promises: Promises, reason: string): Results {
+  const unchecked = Object.values(rulesIn(promises)).map((rule) => ({ ...rule, checks: 0, failures: 0 }))
+  const row = { name: concurrency, status: "not checked", reason, rules: unchecked } as const
+  return { row, divergences: [], requests: 0, isUndecided: false }
+}
+
+/** Judges a history, and counts the answers that each rule was held against. */
+export function resultsOf(
+  promises: Promises,
+  lines: readonly string[],
+  course: Course,
+  { known, isLate }: { readonly known: readonly string[]; readonly isLate: () => boolean },
+): Results {
+  const parsed = lines.map((line) => JSON.parse(line))
+  const report = judged(lines, isLate)
+  const undecided = typeof report === "string" ? report : undefined
+  const { violation, others = [], leftOut = [] } = typeof report === "string" ? ({} as Partial<HistoryReport>) : report
+  const violations = violation === undefined ? [] : [violation, ...others]
+  const found = [...violations.flatMap((one) => foundIn(one, promises)), ...outageIn(course)]
+  const byRule = groupedBy(found, ({ rule }) => rule.name)
+
+  const reach = undecided === undefined ? (promises.judgesAll ? undefined : violation?.line) : 0
+  const operations = operationsOf<Line>(parsed.slice(0, reach))
+  const counts: Readonly<Record<string, number>> = {
+    ...promises.counts(operations, parsed[0].config),
+    [servesAgain.name]: course.recoveries + outageIn(course).length,
+  }
+  const rules = Object.values(rulesIn(promises)).map((rule) => {
+    const failures = Number(byRule.has(rule.name))
+    return { ...rule, checks: Math.max(counts[rule.name] ?? 0, failures), failures }
+  })
+  const divergences = [...byRule].map(([id, [first]]) => ({
+    id,
+    ...first,
+    feature: concurrency,
+    isKnown: known.includes(id),
+  }))
+  const reason =
+    undecided ?? course.unfinished ?? leftOut.find(({ isDoubt }) => isDoubt)?.why ?? tooLittleIn(operations, promises)
+  const status =
+    found.length > 0
+      ? { status: "diverges" as const }
+      : reason === undefined
+        ? { status: "passed" as const }
+        : { status: "not checked" as const, reason: printable(reason) }
+  return {
+    row: { name: concurrency, ...status, rules },
+    divergences,
+    requests: parsed.filter(({ type }) => type === "invoke").length,
+    isUndecided: undecided !== undefined,
+  }
+}
+
+/** The report of the judge, or why it gives no verdict. Even if it is late, the judge gets the CPU time that a usual history needs. */
+function judged(lines: readonly string[], isLate: () => boolean): HistoryReport | string {
+  const start = process.cpuUsage()
+  const microseconds = 1_500_000 + 200 * lines.length
+  try {
+    const report = judgeHistory(historyOf(lines), {
+      shouldStop: () => isLate() && process.cpuUsage(start).user > microseconds,
+    })
+    // The phase knows by itself if it did not get to its final reads.
+    return report.verdict === "undecided" &&
+      (report.stoppedAt !== undefined || !report.leftOut.some(({ isDoubt }) => isDoubt))
+      ? "the judge is undecided. Record the history, and give it to quorate judge"
+      : report
+  } catch (error) {
+    if (error instanceof QuorateError) return `an answer cannot be judged: ${error.message}`
+    throw error
+  }
+}
+
+const prefixes = new RegExp(`${ownPrefix}[\\da-f]+-`, "g")
+
+/** A text of the judge, with `…` for the prefix that all names of a test have. */
+const shortly = (text: string): string => printable(text.replaceAll(prefixes, "…"))
+
+function foundIn({ promise, operation, matters, allowed }: HistoryViolation, { rules }: Promises): readonly Found[] {
+  // The one consumer with final polls follows a final fetch. If it stops early, it has skipped the rest.
+  const name = promise?.name === "consumers-reach-the-end" ? "polls-skip-nothing" : promise?.name
+  // The last rule is the widest.
+  const rule = rules[name ?? ""] ?? Object.values(rules).at(-1)
+  const before = matters.filter(({ lines }) => lines[0] !== operation.lines[0])
+  const lineOf = ({ process, request, answer }: ToldOperation) => ({
+    request: shortly(`client ${process} ${request}`),
+    answer: shortly(answer),
+  })
+  const expected = shortly(allowed.join(", or ")) || "an answer that agrees with the others"
+  return rule === undefined ? [] : [{ rule, lines: [...before, operation].map(lineOf), expected }]
+}
+
+function outageIn({ outage }: Course): readonly Found[] {
+  if (outage === undefined) return []
+  const lines = [
+    { request: outage.after, answer: "ended" },
+    { request: outage.waited, answer: printable(outage.awaited) },
+  ]
+  return [{ rule: servesAgain, lines, expected: "every server serves again" }]
+}
+
+function tooLittleIn(operations: readonly Operation[], promises: Promises): string | undefined {
+  const { writes, reads } = promises.progress(operations)
+  if (Math.min(writes, reads) >= fewest) return undefined
+  const errors = groupedBy(
+    operations.flatMap(({ answer }) => answer.error ?? []),
+    (error) => error,
+  )
+  const [usual] = [...errors.values()].toSorted((a, b) => b.length - a.length)
+  const done = `only ${counted(writes, "write")} and ${counted(reads, "read")} succeeded`
+  return usual === undefined ? done : `${done}. The most frequent error was ${usual[0]}`
+}

@@ -1,0 +1,61 @@
+import { spawn } from "node:child_process"
+import { once } from "node:events"
+import { closeSync, fstatSync, mkdtempSync, openSync, readSync, rmSync } from "node:fs"
+import { tmpdir } from "node:os"
+import { join } from "node:path"
+import { printable } from "../../../oracle/strict/core/text.ts"
+import type { Fault, FaultRound } from "../options.ts"
+
+/**
+ * The fault of `--fault`: the shell runs the command as the user typed it.
+ *
+ * The command may leave a server running. So it gets a process group of its own, which Ctrl-C does not reach. It writes to a file,
+ * because a pipe would keep us waiting, and would break when we exit.
+ */
+export function shellFault(command: string): Fault {
+  return async (at, signal) => {
+    const output = namelessFile()
+    try {
+      const env = { ...process.env, ...variablesOf(at) }
+      const stdio = ["ignore", output, output] as const
+      const shell = spawn(command, {
+        shell: true,
+        detached: true,
+        env,
+        stdio: [...stdio],
+        signal,
+        killSignal: "SIGKILL",
+      })
+      const [code, killedBy] = await once(shell, "exit")
+      if (code === 0) return
+      const end = code === null ? `was ended by ${killedBy}` : `exited with code ${code}`
+      throw new Error([`the command ${end}`, ...lastLines(output)].join("\n  "))
+    } finally {
+      closeSync(output)
+    }
+  }
+}
+
+function variablesOf({ round, leader }: FaultRound): NodeJS.ProcessEnv {
+  return {
+    QUORATE_ROUND: `${round}`,
+    QUORATE_LEADER_ID: `${leader?.id ?? ""}`,
+    QUORATE_LEADER_HOST: leader?.host ?? "",
+    QUORATE_LEADER_PORT: `${leader?.port ?? ""}`,
+  }
+}
+
+/** The file is gone once the last process has closed it. */
+function namelessFile(): number {
+  const folder = mkdtempSync(join(tmpdir(), "quorate-fault-"))
+  const file = openSync(join(folder, "output"), "a+")
+  rmSync(folder, { recursive: true })
+  return file
+}
+
+function lastLines(file: number): readonly string[] {
+  const end = Buffer.alloc(2000)
+  const length = readSync(file, end, 0, end.length, Math.max(0, fstatSync(file).size - end.length))
+  const lines = end.toString("utf8", 0, length).split(/\r?\n/)
+  return lines.filter(Boolean).slice(-10).map(printable)
+}

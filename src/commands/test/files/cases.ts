@@ -1,0 +1,75 @@
+import { stringify } from "yaml"
+import { z } from "zod"
+import { readText } from "../../../support/file.ts"
+import { printable } from "../../../support/printable.ts"
+import { refusal } from "../../../support/problem.ts"
+import { checkDocument, partAt } from "../../../support/validate.ts"
+import { parseText, type SpecDocument } from "../../../support/yaml/document.ts"
+import type { LiveSystem } from "../catalog.ts"
+import type { SavedCase } from "../options.ts"
+import type { Divergence, TestReport } from "../report.ts"
+import { inOrder, titles } from "../words/sentences.ts"
+import { caseSchema, idSchema } from "./schemas.ts"
+
+const format = "quorate-cases/1"
+
+/** The report of a server that breaks every rule is smaller. */
+export const bytesMax = 4 * 1024 * 1024
+
+/** The divergences of a test as YAML. The requests stand in comments, because only the calls are read again. */
+export function casesText(report: TestReport): string {
+  const cases = inOrder(report).flatMap((one) => ["", ...caseLines(one, report).map((line) => `  ${line}`)])
+  return [
+    "# To run these cases again: quorate test URL --replay FILE",
+    "# To accept them:           quorate test URL --known FILE",
+    `format: ${format}`,
+    `system: ${report.system}`,
+    cases.length === 0 ? "divergences: []" : "divergences:",
+    ...cases,
+    "",
+  ].join("\n")
+}
+
+function caseLines(
+  { id, rule, lines, expected, calls, without }: Divergence,
+  { system }: TestReport,
+): readonly string[] {
+  const story = lines.map(({ request, answer }) => `  ${request} → ${answer}`)
+  const inFlow = (value: unknown): string =>
+    stringify(value, { collectionStyle: "flow", lineWidth: 0, compat: "yaml-1.1" }).trim()
+  return [
+    ...[`${rule.says}.`, ...story, `  ${titles[system]}: ${expected}`].map((line) => `# ${comment(line)}`),
+    `- id: ${id}`,
+    ...(without === undefined ? [] : [`  without: ${inFlow(without)}`]),
+    ...(calls === undefined ? [] : [calls.length === 0 ? "  calls: []" : "  calls:"]),
+    ...(calls ?? []).map((call) => `    - ${inFlow(call)}`),
+  ]
+}
+
+/** YAML forbids a few more characters than a terminal obeys. */
+const comment = (text: string): string => printable(text).replaceAll(/[\p{Cs}\ufeff\ufffe\uffff]/gu, "\ufffd")
+
+/** Reads the cases that `--save` wrote, or the output of `--json`. A divergence of concurrent clients has no calls, and is left out. */
+export function readCases(file: string, system: LiveSystem): readonly SavedCase[] {
+  const document = parseText(readText(file, bytesMax), file)
+  const schema = caseSchema(system)
+  const cases = idsIn(document, system).flatMap((_, index) => {
+    const at = ["divergences", index]
+    return partAt(document.data, [...at, "calls"]) === undefined ? [] : [checkDocument(document, schema, { at })]
+  })
+  if (cases.length > 0) return cases
+  const says = "expected a divergence with calls, found none. So there is nothing to replay"
+  throw refusal("BAD_SPEC", file, [{ ...document.place(["divergences"], "key"), says }])
+}
+
+/** The ids of the divergences in saved cases or in a report. */
+export function idsIn(document: SpecDocument, system: LiveSystem): readonly string[] {
+  if (partAt(document.data, ["divergences"]) === undefined) {
+    const says = "expected the cases of quorate test --save, or the output of quorate test --json, found no divergences"
+    throw refusal("BAD_SPEC", document.file, [{ line: 1, column: 1, says }])
+  }
+  const ofUrl = z.string().refine((given) => given === system, `${system}, as in the URL`)
+  checkDocument(document, z.object({ format: z.literal(format).optional(), system: ofUrl }))
+  const divergences = z.array(z.object({ id: idSchema(system) }))
+  return checkDocument(document, z.object({ divergences })).divergences.map(({ id }) => id)
+}

@@ -1,0 +1,129 @@
+import { setTimeout as sleep } from "node:timers/promises"
+import type { Offer } from "../../../oracle/strict/kafka/state.ts"
+import type { Address } from "../../../wire/dial.ts"
+import { Connection } from "../../../wire/kafka/connection.ts"
+import { type Api, apis } from "../../../wire/kafka/messages.ts"
+import { commonVersions, type Offered } from "../../../wire/kafka/negotiation.ts"
+import { asTrouble, Trouble } from "../../../wire/trouble.ts"
+import { addressText } from "../../../wire/url.ts"
+import type { VersionUse } from "../report.ts"
+import type { Reach } from "../server.ts"
+import { Hindered, NoAnswer } from "../server.ts"
+import { Turns } from "../turns.ts"
+import type { Contact } from "./contact.ts"
+import { Openings } from "./groups/openings.ts"
+import { Link } from "./link.ts"
+import { below } from "./terms/settings.ts"
+import { type Terms, usualTerms } from "./terms/terms.ts"
+
+/** Settings and quotas with which a broker closes or delays new connections. The test stays far below `manyConnections`. */
+const connectionLimits = [
+  "max.connections.per.ip",
+  "max.connections",
+  "max.connection.creation.rate",
+  "connection_creation_rate",
+]
+const manyConnections = 500
+
+/** The brokers of a cluster, each with the one address that we may connect to. */
+export class Brokers {
+  readonly ids: readonly number[]
+  readonly first: number
+  readonly offer: Offer
+  readonly addresses: ReadonlyMap<number, Address>
+  /** In milliseconds. */
+  readonly timeout: number
+  readonly prefix: string
+  /** The names that are still to be removed. A name is added before the request that creates it. */
+  readonly created = { topics: new Set<string>(), groups: new Set<string>() }
+  /** A request to remove something got no answer. Then runs leave that to the end of the test. */
+  isRemovalStuck = false
+  readonly hasAuthorizer: boolean
+  readonly terms: Terms
+  readonly turns = new Turns(Number.POSITIVE_INFINITY)
+  /** A broker has refused a connection, so the test opens as few as it can. */
+  isCrowded = false
+  /** The end of the longest pause that a quota has asked for, and the APIs that got one. */
+  throttledUntil = 0
+  readonly throttled = new Set<Api>()
+  readonly openings: Openings = new Openings(this)
+  readonly #reach: Reach
+  readonly #offered: Offered
+  readonly #used = new Map<Api, Set<number>>()
+  #links = 0
+
+  constructor({ addresses, offered, hasAuthorizer }: Contact, reach: Reach) {
+    this.addresses = addresses
+    this.ids = [...addresses.keys()]
+    this.first = this.ids[0] ?? 0
+    this.timeout = reach.timeout
+    this.prefix = reach.prefix
+    this.hasAuthorizer = hasAuthorizer
+    this.terms = usualTerms(addresses.size)
+    this.#reach = reach
+    this.#offered = offered
+    this.offer = {
+      brokers: addresses.size,
+      versions: Object.fromEntries((Object.keys(apis) as Api[]).map((api) => [api, commonVersions(offered, api)])),
+      levels: Object.fromEntries(offered.finalizedFeatures.map(({ name, maxVersionLevel }) => [name, maxVersionLevel])),
+    }
+  }
+
+  /** No name of one link begins with the topic of another one. `isOver` ends its waiting. */
+  newLink(isOver: () => boolean = () => false, without: readonly string[] = []): Link {
+    this.#links += 1
+    return new Link(this, `${this.prefix}-${this.#links}t`, isOver, without)
+  }
+
+  /** Tries again for a while if a limit on connections may be in the way. Throws `Hindered` or `NoAnswer`. */
+  async connect(broker: number, isOver: () => boolean = () => false): Promise<Connection> {
+    const address = this.addresses.get(broker)
+    if (address === undefined) throw new NoAnswer(`the answer names broker ${broker}, which the cluster does not have`)
+    const end = performance.now() + this.timeout / 4
+    for (;;) {
+      const opened = await Connection.open(address, this.#reach).catch(asTrouble)
+      if (!(opened instanceof Trouble)) return opened
+      const limit = ["closedByServer", "timedOut"].includes(opened.kind) ? this.#connectionLimit() : undefined
+      if (limit === undefined) throw new NoAnswer(`${addressText(address)}: ${opened.message}`)
+      this.isCrowded = true
+      this.turns.halve()
+      this.terms.notes.add(`The test ran fewer runs at once, because ${limit}`)
+      if (performance.now() > end || isOver()) throw new Hindered(limit)
+      await sleep(100)
+    }
+  }
+
+  #connectionLimit(): string | undefined {
+    const { settings } = this.terms
+    const effect = "limits connections"
+    const general = connectionLimits.map((name) => settings.blame(name, below(manyConnections), effect)).find(Boolean)
+    return (general ?? settings.blame("max.connections.per.ip.overrides", Boolean, effect))?.message
+  }
+
+  /** Whether the next request will arrive well before the login ends, and before the broker calls the connection idle. */
+  isFresh({ isOpen, loginAge, idleTime }: Connection): boolean {
+    return (
+      isOpen &&
+      loginAge < 0.5 &&
+      (idleTime < 100 || idleTime < this.terms.settings.least("connections.max.idle.ms") / 2)
+    )
+  }
+
+  noteThrottling(api: Api, pause: number): void {
+    this.throttled.add(api)
+    this.throttledUntil = Math.max(this.throttledUntil, performance.now() + pause)
+  }
+
+  noteUse(api: Api, version: number): void {
+    this.#used.set(api, (this.#used.get(api) ?? new Set<number>()).add(version))
+  }
+
+  versions(): readonly VersionUse[] {
+    return this.#offered.apiKeys.flatMap(({ apiKey, minVersion, maxVersion }) => {
+      const found = [...this.#used].find(([api]) => apis[api].key === apiKey)
+      if (found === undefined) return []
+      const [api, used] = found
+      return [{ api, offered: [minVersion, maxVersion] as const, used: [...used].sort((a, b) => a - b) }]
+    })
+  }
+}

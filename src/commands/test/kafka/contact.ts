@@ -1,0 +1,74 @@
+import { printable } from "../../../oracle/strict/core/text.ts"
+import { QuorateError } from "../../../support/errors.ts"
+import type { Address } from "../../../wire/dial.ts"
+import { addressesOf, refuseStrangers } from "../../../wire/kafka/addresses.ts"
+import { bootstrap, type Greeting } from "../../../wire/kafka/bootstrap.ts"
+import { deniedAmong, type Visibility, visibilityOn } from "../../../wire/kafka/hidden-topics.ts"
+import type { Answers } from "../../../wire/kafka/messages.ts"
+import type { Offered } from "../../../wire/kafka/negotiation.ts"
+import { asTrouble } from "../../../wire/trouble.ts"
+import { addressText } from "../../../wire/url.ts"
+import { ownPrefix } from "../options.ts"
+import type { Reach } from "../server.ts"
+import { lacking } from "./terms/refusals.ts"
+
+/** A cluster that may be tested. */
+export interface Contact {
+  /** By the id of the broker. */
+  readonly addresses: ReadonlyMap<number, Address>
+  readonly offered: Offered
+  readonly hasAuthorizer: boolean
+}
+
+/** Meets the servers at the given addresses with requests that change nothing, and refuses a cluster that is not safe to test. */
+export async function contact(given: readonly Address[], reach: Reach): Promise<Contact> {
+  const greetings = await Promise.all(given.map((address) => greet(address, reach)))
+  refuseStrangers(greetings)
+  const [{ connection, metadata, hasAuthorizer, gap }] = greetings as [Greeting & Visibility]
+  if (!reach.allowShared) refuseShared(metadata, gap)
+
+  const { addresses, missing } = addressesOf(metadata.brokers, given, reach.allowAdvertised)
+  if (missing.length > 0)
+    throw new QuorateError(
+      "USAGE",
+      `the cluster has brokers at addresses that the URL does not name: ${printable(missing.map(addressText).join(","))}\n` +
+        "The test needs all brokers. Add them to the URL with commas, or pass --allow-advertised.",
+    )
+  const advertised = [...addresses.values()].filter((address) => !given.includes(address))
+  await Promise.all(advertised.map((address) => greet(address, reach)))
+  return { addresses, offered: connection.offered, hasAuthorizer }
+}
+
+async function greet(address: Address, reach: Reach): Promise<Greeting & Visibility> {
+  const greeting = await bootstrap(address, { ...reach, listsTopics: !reach.allowShared }).catch((error) => {
+    throw new QuorateError("UNREACHABLE", printable(`${addressText(address)}: ${asTrouble(error).message}`))
+  })
+  const denied = await deniedAmong(greeting.connection, [reach.prefix])
+  const visibility = await visibilityOn(greeting.connection)
+  greeting.connection.close()
+  if (denied.length === 0) return { ...greeting, ...visibility }
+  throw new QuorateError(
+    "UNREACHABLE",
+    `${addressText(address)}: ${lacking("Describe", "topics")}\n` +
+      `Allow all operations on the topics, groups and transactional ids with the prefix ${ownPrefix}, and DescribeConfigs on the cluster.`,
+  )
+}
+
+/** Topics of other tests do not count, so that several can run at once. */
+function refuseShared({ topics }: Answers["Metadata"], gap: string | undefined): void {
+  const foreign = topics
+    .filter(({ isInternal }) => !isInternal)
+    .map(({ name }) => name ?? "")
+    .filter((name) => !name.startsWith("__") && !name.startsWith(ownPrefix))
+  if (foreign.length === 0 && gap === undefined) return
+  const more = foreign.length > 3 ? ` and ${foreign.length - 3} more` : ""
+  const found =
+    foreign.length > 0
+      ? `holds other people's topics: ${foreign.slice(0, 3).join(", ")}${more}`
+      : `may hold other people's topics: ${gap}`
+  throw new QuorateError(
+    "USAGE",
+    `the cluster ${printable(found)}\n` +
+      "The test would not touch them, but its requests can crash a server. If this is no production cluster, pass --allow-shared.",
+  )
+}

@@ -1,0 +1,74 @@
+import { randomBytes } from "node:crypto"
+import type { Answer } from "../../../../oracle/strict/core/exchange.ts"
+import type { Consumer, ConsumerOperations } from "../../../../oracle/strict/kafka/operations/groups.ts"
+import { only } from "../../../../wire/kafka/messages.ts"
+import type { Calls } from "../calls.ts"
+import type { Link } from "../link.ts"
+import { refusal } from "../refusal.ts"
+import { usualTimeout } from "../terms/terms.ts"
+import type { Group, Roster } from "./group.ts"
+
+interface Assignment {
+  readonly topicPartitions: readonly { readonly topicId: string; readonly partitions: readonly number[] }[]
+}
+
+/** The group subscribes to one topic. */
+const partitionsOf = ({ topicPartitions }: Assignment): readonly number[] =>
+  topicPartitions.flatMap(({ partitions }) => partitions).sort((a, b) => a - b)
+
+async function heartbeat(link: Link, group: Group, consumer: Consumer): Promise<Answer<Consumer>> {
+  const { name, epoch, partitions } = consumer
+  const isNew = epoch === 0
+  link.relyOn("group.consumer.session.timeout.ms")
+  // From version 1 on, a member chooses its own id (KIP-1082).
+  if (isNew && link.version("ConsumerGroupHeartbeat") >= 1)
+    group.memberIds.set(name, randomBytes(16).toString("base64url"))
+  if (isNew) group.exits.set(name, (last) => heartbeat(last, group, { name, epoch: -1, partitions: [] }))
+  const owned = link.seen === undefined || partitions.length === 0 ? [] : [{ topicId: link.seen.topicId, partitions }]
+  const request = {
+    ...group.identify({ name }),
+    memberEpoch: epoch,
+    topicPartitions: epoch < 0 ? null : owned,
+    // librdkafka sends the empty pattern too, and its mock cluster dies without it.
+    ...(isNew && {
+      rebalanceTimeoutMs: usualTimeout,
+      subscribedTopicNames: [link.topic],
+      subscribedTopicRegex: "",
+    }),
+  }
+  return group.ask(link, async (broker) => {
+    const { errorCode, memberId, memberEpoch, assignment } = await link.call(broker, "ConsumerGroupHeartbeat", request)
+    if (isNew && memberId) group.memberIds.set(name, memberId)
+    if (epoch < 0) group.exits.delete(name)
+    // An answer has an assignment only if that has changed.
+    if (assignment !== null) group.assigned.set(name, partitionsOf(assignment))
+    return refusal(errorCode) ?? { name, epoch: memberEpoch, partitions: group.assigned.get(name) ?? [] }
+  })
+}
+
+export function consumerCalls(link: Link, roster: Roster): Calls<keyof ConsumerOperations> {
+  return {
+    async consumerHeartbeats({ group, consumers: senders }) {
+      const consumers: Consumer[] = []
+      for (const sender of senders) {
+        const answer = await heartbeat(link, roster.get(group), sender)
+        if (answer.error !== undefined) return { error: answer.error }
+        consumers.push(answer)
+      }
+      return { consumers }
+    },
+    describeConsumers({ group: name }) {
+      const group = roster.get(name)
+      return group.ask(link, async (broker) => {
+        const { groups } = await link.call(broker, "ConsumerGroupDescribe", { groupIds: [group.id] })
+        const { errorCode, members } = only(groups)
+        const consumers = members.map(({ memberId, memberEpoch, assignment }) => ({
+          name: group.nameOf(memberId),
+          epoch: memberEpoch,
+          partitions: partitionsOf(assignment),
+        }))
+        return refusal(errorCode) ?? { consumers: consumers.sort((a, b) => a.name.localeCompare(b.name, "en")) }
+      })
+    },
+  }
+}

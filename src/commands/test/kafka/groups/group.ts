@@ -1,0 +1,72 @@
+import type { Answer } from "../../../../oracle/strict/core/exchange.ts"
+import type { Sender } from "../../../../oracle/strict/kafka/operations/offsets.ts"
+import type { Link } from "../link.ts"
+
+/** A group, and the ids of the members that the model calls m1, m2 and so on. */
+export class Group {
+  readonly id: string
+  readonly memberIds = new Map<string, string>()
+  /** Its members use JoinGroup, and not the heartbeats of KIP-848. */
+  isClassic = false
+  /** The last assignment of each member of KIP-848. */
+  readonly assigned = new Map<string, readonly number[]>()
+  /** The members that have joined and not left, each with the request that makes it leave. */
+  readonly exits = new Map<string, (link: Link) => Promise<unknown>>()
+  /** The joins that were sent. One may still wait, and add a member when the others have left. */
+  readonly joins: Promise<unknown>[] = []
+
+  constructor(id: string) {
+    this.id = id
+  }
+
+  /** An id that we do not know stays as it is. */
+  nameOf(memberId: string): string {
+    return [...this.memberIds].find(([, id]) => id === memberId)?.[0] ?? memberId
+  }
+
+  /** The fields with which a request names the group and its sender. */
+  identify({ name, instance }: Pick<Sender, "name" | "instance">): Identity {
+    return { groupId: this.id, memberId: this.memberIds.get(name) ?? "", groupInstanceId: instance ?? null }
+  }
+
+  /** Sends a request to the coordinator, and again while that is not ready. */
+  ask<Given extends Answer<object>>(
+    link: Link,
+    send: (broker: number) => Promise<Given>,
+  ): Promise<Given | { readonly error: string }> {
+    return link.atCoordinator("group", this.id, send)
+  }
+
+  /** Lets all members leave, so that the group can be deleted. */
+  async empty(link: Link): Promise<void> {
+    for (const exit of this.exits.values()) await exit(link)
+    await Promise.allSettled(this.joins)
+    for (const exit of this.exits.values()) await exit(link)
+  }
+}
+
+interface Identity {
+  readonly groupId: string
+  readonly memberId: string
+  readonly groupInstanceId: string | null
+}
+
+/** The groups of a run, by the names that the model gives them. */
+export class Roster {
+  readonly #link: Link
+  readonly #groups = new Map<string, Group>()
+
+  constructor(link: Link) {
+    this.#link = link
+  }
+
+  get(name: string): Group {
+    return this.#groups.get(name) ?? this.add(name, new Group(this.#link.group(name)))
+  }
+
+  add(name: string, group: Group): Group {
+    this.#groups.set(name, group)
+    this.#link.cleanups.push(() => group.empty(this.#link))
+    return group
+  }
+}

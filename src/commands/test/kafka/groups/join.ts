@@ -1,0 +1,112 @@
+import type { Answer } from "../../../../oracle/strict/core/exchange.ts"
+import {
+  type ClassicOperations,
+  type Joiner,
+  metadataOf,
+  type Round,
+} from "../../../../oracle/strict/kafka/operations/groups.ts"
+import type { Answers } from "../../../../wire/kafka/messages.ts"
+import type { Link } from "../link.ts"
+import { refusal } from "../refusal.ts"
+import type { Terms } from "../terms/terms.ts"
+import type { Group } from "./group.ts"
+import { labelled, labelOf } from "./labels.ts"
+import { allUnlessRefused, heartbeat, leave, protocolType } from "./member.ts"
+
+/** Milliseconds that the first join of a group may wait for more members. No join waits beyond its rebalance timeout. */
+const initialDelay = ({ settings, sessionTimeout }: Terms): number =>
+  settings.areHidden ? sessionTimeout : Math.max(3000, ...settings.numbers("group.initial.rebalance.delay.ms"))
+
+interface Joined extends Pick<Round, "idRequired"> {
+  readonly name: string
+  readonly answer: Answers["JoinGroup"]
+}
+
+/** Joins as a client does: again with the id that the first answer gives. */
+function join(link: Link, group: Group, member: Joiner, channel: number): Promise<Answer<Joined>> {
+  const { name, instance, rebalanceTimeout } = member
+  const { terms } = link.brokers
+  const sessionTimeoutMs = terms.sessionTimeout
+  const minVersion = instance === undefined ? Number(rebalanceTimeout !== undefined) : 5
+  const sending = { minVersion, channel: `member ${channel}`, waits: initialDelay(terms) }
+  const needsId = !group.memberIds.has(name) && instance === undefined && link.version("JoinGroup", sending) >= 4
+  const send = async (broker: number): Promise<Answers["JoinGroup"]> => {
+    const request = {
+      ...group.identify(member),
+      sessionTimeoutMs,
+      rebalanceTimeoutMs: rebalanceTimeout ?? sessionTimeoutMs,
+      protocolType,
+      protocols: member.protocols.map((one) => ({ name: one, metadata: labelled(metadataOf(member, one)) })),
+    }
+    const answer = await link.call(broker, "JoinGroup", request, sending)
+    if (answer.memberId !== "") {
+      group.memberIds.set(name, answer.memberId)
+      group.exits.set(name, (last) => leave(last, group, member))
+    }
+    return answer
+  }
+  const joined = group.ask<Answer<Joined>>(link, async (broker) => {
+    const first = await send(broker)
+    const idRequired = refusal(first.errorCode)?.error === "MEMBER_ID_REQUIRED"
+    const answer = idRequired ? await send(broker) : first
+    return refusal(answer.errorCode) ?? { name, answer, ...(needsId && { idRequired }) }
+  })
+  group.joins.push(joined)
+  return joined
+}
+
+/** The answers side by side. */
+async function roundOf(group: Group, joins: readonly Promise<Answer<Joined>>[]): Promise<Answer<Round>> {
+  const joined = await allUnlessRefused(joins)
+  if ("error" in joined) return joined
+  const distinct = <Value>(of: (answer: Answers["JoinGroup"]) => Value): Value[] => [
+    ...new Set(joined.map(({ answer }) => of(answer))),
+  ]
+  const generations = distinct(({ generationId }) => generationId)
+  if (generations.length > 1) return { generations }
+  const leaders = distinct(({ leader }) => group.nameOf(leader))
+  const leading = joined.find(({ name }) => leaders.length === 1 && leaders[0] === name)
+  const entries = leading?.answer.members.map(({ memberId, metadata }) => [group.nameOf(memberId), labelOf(metadata)])
+  const idRequired = joined[0]?.idRequired
+  return {
+    generations,
+    leaders,
+    ...(entries && {
+      protocols: distinct(({ protocolName }) => protocolName ?? ""),
+      metadata: Object.fromEntries(entries),
+    }),
+    ...(idRequired !== undefined && { idRequired }),
+  }
+}
+
+/** One member joins, and the others when a heartbeat tells them to. */
+export async function joinRound(
+  link: Link,
+  group: Group,
+  { member, others, generation }: Omit<ClassicOperations["joinGroup"]["request"], "group">,
+): Promise<Answer<Round>> {
+  group.isClassic = true
+  // A broker may keep a new connection waiting, and that must not count as the time of the rebalance.
+  await group.ask(link, async (broker) => {
+    for (let channel = 0; channel <= others.length; channel += 1) await link.connection(broker, `member ${channel}`)
+    return {}
+  })
+  const first = join(link, group, member, 0)
+  const [watcher] = others
+  if (watcher === undefined) return roundOf(group, [first])
+
+  let isAnswered = false
+  void Promise.allSettled([first]).then(() => {
+    isAnswered = true
+  })
+  const end = performance.now() + link.brokers.timeout / 2
+  const { error } = await link.until(
+    () => heartbeat(link, group, { ...watcher, epoch: generation }, { isAside: true }),
+    (answer) => answer.error !== undefined || isAnswered || performance.now() > end,
+  )
+  const othersAlerted = error !== undefined
+  if (!othersAlerted && !isAnswered) return { othersAlerted }
+  const later = othersAlerted ? others.map((other, index) => join(link, group, other, index + 1)) : []
+  const round = await roundOf(group, [first, ...later])
+  return { ...round, othersAlerted }
+}

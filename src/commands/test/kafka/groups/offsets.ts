@@ -1,0 +1,126 @@
+import type { Answer } from "../../../../oracle/strict/core/exchange.ts"
+import { largeMetadata } from "../../../../oracle/strict/kafka/groups/offsets.ts"
+import type { OffsetOperations } from "../../../../oracle/strict/kafka/operations/offsets.ts"
+import { Garbled } from "../../../../wire/garbled.ts"
+import { uuid } from "../../../../wire/kafka/fields.ts"
+import { only } from "../../../../wire/kafka/messages.ts"
+import type { Calls } from "../calls.ts"
+import type { Link } from "../link.ts"
+import { topicIdOf } from "../logs/routing.ts"
+import { isNotYet, refusal } from "../refusal.ts"
+import type { Group, Roster } from "./group.ts"
+
+type Fetch = OffsetOperations["fetchOffsets"]
+
+/** Version 0 of OffsetCommit and OffsetFetch keeps offsets in ZooKeeper, where no request can remove them. */
+const firstVersion = 1
+
+/** The lowest version that has all the features which a request uses. */
+const since = (...versions: readonly (number | false)[]): number => Math.max(firstVersion, ...versions.map(Number))
+
+const topicOf = (link: Link) => ({ name: link.topic, topicId: topicIdOf(link) ?? uuid.fallback })
+
+/** From version 10 on, a request needs the id of the topic. */
+const lastVersion = (link: Link): number | undefined => (topicIdOf(link) === undefined ? 9 : undefined)
+
+async function commit(
+  link: Link,
+  group: Group,
+  broker: number,
+  { offsets, member }: OffsetOperations["commitOffsets"]["request"],
+): Promise<Answer<object>> {
+  if (offsets.some(({ metadata }) => metadata.length >= largeMetadata)) link.require("largeRecords")
+  const { settings } = link.brokers.terms
+  link.relyOn(
+    "offsets.retention.minutes",
+    60_000 * (settings.areHidden ? 1 : settings.least("offsets.retention.minutes")),
+  )
+  const partitions = offsets.map(({ partition, offset, metadata, leaderEpoch }) => ({
+    partitionIndex: partition,
+    committedOffset: offset,
+    committedLeaderEpoch: leaderEpoch,
+    committedMetadata: metadata,
+  }))
+  const sender = member && { ...group.identify(member), generationIdOrMemberEpoch: member.epoch }
+  const request = { groupId: group.id, ...sender, topics: [{ ...topicOf(link), partitions }] }
+  const minVersion = since(
+    offsets.some(({ leaderEpoch }) => leaderEpoch >= 0) && 6,
+    member?.instance !== undefined && 7,
+    member !== undefined && !group.isClassic && 9,
+  )
+  const { topics } = await link.call(broker, "OffsetCommit", request, { minVersion, maxVersion: lastVersion(link) })
+  const answered = topics.flatMap((topic) => topic.partitions)
+  if (answered.length !== offsets.length)
+    throw new Garbled(`expected an answer for ${offsets.length} partitions, found ${answered.length}`)
+  return refusal(...answered.map(({ errorCode }) => errorCode)) ?? {}
+}
+
+async function fetch(
+  link: Link,
+  roster: Roster,
+  broker: number,
+  given: Fetch["request"],
+): Promise<Answer<Fetch["answer"]>> {
+  const { partitions, asksForAll = false, requireStable = false, after } = given
+  const groupId = roster.get(given.group).id
+  const topics = asksForAll ? null : [{ ...topicOf(link), partitionIndexes: partitions }]
+  const groups = [...(after === undefined ? [] : [roster.get(after).id]), groupId].map((id) => ({
+    groupId: id,
+    topics,
+  }))
+  const minVersion = since(asksForAll && 2, requireStable && 7, after !== undefined && 8)
+  const sending = { minVersion, maxVersion: lastVersion(link) }
+  const version = link.version("OffsetFetch", sending)
+  const answer = await link.call(broker, "OffsetFetch", { groupId, topics, groups, requireStable }, sending)
+  const own = version < 8 ? answer : only(answer.groups.filter((group) => group.groupId === groupId))
+  const entries = own.topics.flatMap((topic) => topic.partitions)
+  const refused = refusal(own.errorCode, ...entries.map(({ errorCode }) => errorCode))
+  if (refused !== undefined) return refused
+  // Clients read a partition that is left out as one without an offset.
+  const found = partitions.map((partition) => entries.find(({ partitionIndex }) => partitionIndex === partition))
+  return {
+    offsets: found.map((entry) => entry?.committedOffset ?? -1),
+    metadata: found.map((entry) => entry?.metadata ?? ""),
+    ...(version >= 5 && { leaderEpochs: found.map((entry) => entry?.committedLeaderEpoch ?? -1) }),
+  }
+}
+
+async function coordinatorAt(link: Link, broker: number, { id }: Group): Promise<Answer<{ readonly broker: number }>> {
+  const answer = await link.call(broker, "FindCoordinator", { key: id, coordinatorKeys: [id] })
+  const { errorCode, nodeId } = link.version("FindCoordinator") < 4 ? answer : only(answer.coordinators)
+  return refusal(errorCode) ?? { broker: nodeId }
+}
+
+export function offsetCalls(link: Link, roster: Roster): Calls<keyof OffsetOperations> {
+  const { ids } = link.brokers
+  return {
+    async commitOffsets(request) {
+      const group = roster.get(request.group)
+      if (request.isAstray !== true) return group.ask(link, (broker) => commit(link, group, broker, request))
+      const found = await group.ask<Answer<{ readonly broker: number }>>(link, async (broker) => ({ broker }))
+      return found.error === undefined
+        ? commit(link, group, ids.find((id) => id !== found.broker) ?? found.broker, request)
+        : found
+    },
+    fetchOffsets: (request) => roster.get(request.group).ask(link, (broker) => fetch(link, roster, broker, request)),
+    deleteGroup({ group: name }) {
+      const group = roster.get(name)
+      return group.ask(link, async (broker) => {
+        const { results } = await link.call(broker, "DeleteGroups", { groupsNames: [group.id] })
+        return refusal(only(results).errorCode) ?? {}
+      })
+    },
+    async findCoordinator({ group }) {
+      const named = new Set<number>()
+      for (const broker of ids) {
+        const found = await link.until(
+          () => coordinatorAt(link, broker, roster.get(group)),
+          (answer) => !isNotYet(answer),
+        )
+        if (found.error !== undefined) return { error: found.error }
+        named.add(found.broker)
+      }
+      return { coordinators: ids.filter((id) => named.has(id)).length }
+    },
+  }
+}

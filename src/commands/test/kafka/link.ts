@@ -1,0 +1,210 @@
+import { setTimeout as sleep } from "node:timers/promises"
+import type { Answer as Found } from "../../../oracle/strict/core/exchange.ts"
+import type { Connection } from "../../../wire/kafka/connection.ts"
+import { throttleTimeIn } from "../../../wire/kafka/connection.ts"
+import { type Answers, type Api, only, type Requests } from "../../../wire/kafka/messages.ts"
+import { Hindered, NotOffered, Stopped } from "../server.ts"
+import type { Brokers } from "./brokers.ts"
+import { Lines } from "./lines.ts"
+import { isNotYet, refusal } from "./refusal.ts"
+import { undo } from "./removal.ts"
+import { errorsIn, lawfulCause } from "./terms/refusals.ts"
+
+export interface Sending {
+  /** The request cannot be put into a version outside these. */
+  readonly minVersion?: number | undefined
+  readonly maxVersion?: number | undefined
+  /** A connection of its own, for a request that waits for another one. */
+  readonly channel?: string | undefined
+  /** Milliseconds for which a healthy broker may hold the request, on top of the timeout. */
+  readonly waits?: number | undefined
+  /** The request only prepares another one. It has the newest version, and the report does not name it. */
+  readonly isAside?: boolean | undefined
+}
+
+type Coordinator = Found<{ readonly nodeId: number }>
+
+/** Milliseconds for which anything lives, however a hidden setting limits it. */
+const shortestLifetime = 2000
+
+const keyTypes = { group: 0, transaction: 1 } as const
+
+/** The connections of one run, and the names that it may write to. */
+export class Link {
+  readonly brokers: Brokers
+  readonly topic: string
+  /** API versions that requests avoid, such as "JoinGroup v6". */
+  readonly without: readonly string[]
+  /** The id of the topic, and the leader of each partition, when the topic was last seen. */
+  seen: { readonly topicId: string; readonly leaders: readonly number[] } | undefined
+  /** The times of records count from this moment. It lies so far back that none is in the future. */
+  readonly began = Date.now() - 5000
+  /** The topic may hold a batch that old versions of Fetch cannot carry. */
+  hasZstd = false
+  /** The `age` of the current call. */
+  age = 0
+  /** The API and the version of the last request. */
+  via: string | undefined
+  /** The same, also if that request only prepared another one. */
+  lastSent: string | undefined
+  /** The answers since this was last emptied, each with the number of bytes after its last field. */
+  surplus: [message: string, bytes: number][] = []
+  /** Work for the end of the run, such as aborting a transaction. It is done from the last to the first. */
+  readonly cleanups: (() => Promise<unknown>)[] = []
+  readonly lines: Lines
+  /** When something that the run relies on may expire, by the name of the setting. */
+  readonly #expiries = new Map<string, { readonly end: number; readonly isGuess: boolean }>()
+  readonly #coordinators = new Map<string, Coordinator>()
+
+  #isOver: () => boolean
+
+  constructor(brokers: Brokers, topic: string, isOver: () => boolean, without: readonly string[]) {
+    this.without = without
+    this.#isOver = isOver
+    this.brokers = brokers
+    this.topic = topic
+    this.lines = new Lines(brokers, () => this.#isOver())
+  }
+
+  /** The run relies on something that a broker may drop after so many milliseconds. By default, that is the value of the setting. */
+  relyOn(setting: string, lifetime = this.brokers.terms.settings.least(setting)): void {
+    const isGuess = this.brokers.terms.settings.areHidden && !Number.isFinite(lifetime)
+    const end = performance.now() + (isGuess ? shortestLifetime : lifetime)
+    if (end < (this.#expiries.get(setting)?.end ?? Infinity)) this.#expiries.set(setting, { end, isGuess })
+  }
+
+  /** Set once something that the run relies on may have expired. */
+  get expiry(): Hindered | undefined {
+    const [setting, { isGuess = false } = {}] = [...this.#expiries].find(([, { end }]) => end < performance.now()) ?? []
+    if (setting === undefined) return undefined
+    const effect = "is shorter than a run"
+    return isGuess ? this.brokers.terms.settings.blame(setting, Boolean, effect) : new Hindered(`${setting} ${effect}`)
+  }
+
+  /** Throws `Hindered` if the cluster is known not to allow something. */
+  require(activity: keyof Brokers["terms"]["bars"]): void {
+    const bar = this.brokers.terms.bars[activity]
+    if (bar !== undefined) throw new Hindered(bar, { isHarmless: true })
+  }
+
+  /** A name that belongs to this run, such as a transactional id. */
+  named(name: string | number): string {
+    return `${this.topic}-${name}`
+  }
+
+  /** The id of a group of this run. The group is removed afterwards. */
+  group(name: string | number): string {
+    this.require("groups")
+    this.brokers.created.groups.add(this.named(name))
+    return this.named(name)
+  }
+
+  /** A partition that does not exist is asked for at the first broker. */
+  leader(partition: number): number {
+    return this.seen?.leaders[partition] ?? this.brokers.first
+  }
+
+  /** The version that a request of the current call gets. */
+  version(api: Api, { minVersion = 0, maxVersion = Number.POSITIVE_INFINITY, isAside }: Sending = {}): number {
+    const [first, last] = this.brokers.offer.versions[api] ?? [0, -1]
+    const newest = Math.min(last, maxVersion)
+    const count = newest - Math.max(first, minVersion) + 1
+    for (let more = 0; more < count; more += 1) {
+      const version = newest - (((isAside === true ? 0 : this.age) + more) % count)
+      if (!this.without.includes(`${api} v${version}`)) return version
+    }
+    throw new NotOffered(api)
+  }
+
+  /** Sends a request, and again only if a quota has refused it. Throws `Hindered`, `NoAnswer`, `NotOffered` or `Stopped`. */
+  async call<A extends Api>(broker: number, api: A, request: Requests[A], sending: Sending = {}): Promise<Answers[A]> {
+    if (this.#isOver()) throw new Stopped()
+    const version = this.version(api, sending)
+    const connection = await this.connection(broker, sending.channel)
+    this.note(api, version, sending)
+    const answer = await connection.call(api, request, {
+      version,
+      timeout: this.brokers.timeout + (sending.waits ?? 0),
+      onSurplus: (bytes) => this.surplus.push([`${api} v${version}`, bytes]),
+    })
+    if (typeof answer === "string") throw this.lines.silence(connection, `${api} v${version}`)
+    const pause = throttleTimeIn(answer)
+    if (pause > 0) this.brokers.noteThrottling(api, pause)
+    for (const refused of errorsIn(answer)) {
+      if (refused.error === "THROTTLING_QUOTA_EXCEEDED")
+        return this.#callAgain(pause, () => this.call(broker, api, request, sending))
+      const cause = lawfulCause(api, refused)
+      if (cause !== undefined) throw new Hindered(cause)
+    }
+    return answer
+  }
+
+  /** Counts a version as used. `call` does so by itself. */
+  note(api: Api, version: number, { isAside }: Sending = {}): void {
+    this.brokers.noteUse(api, version)
+    this.lastSent = `${api} v${version}`
+    if (isAside !== true) this.via = this.lastSent
+  }
+
+  connection(broker: number, channel = ""): Promise<Connection> {
+    return this.lines.to(broker, channel)
+  }
+
+  /** Asks again until the answer is good or the time is over, and returns the last answer. */
+  async until<Answer>(ask: () => Promise<Answer>, isGood: (answer: Answer) => boolean): Promise<Answer> {
+    const end = performance.now() + 2 * this.brokers.timeout - this.lines.waited
+    for (let pause = 5; ; pause = Math.min(2 * pause, 200)) {
+      const answer = await ask()
+      if (isGood(answer) || performance.now() > end + this.lines.waited) return answer
+      await sleep(pause)
+    }
+  }
+
+  /** Sends a request to the coordinator of a group or of a transactional id, and again while that is not ready. */
+  atCoordinator<Answer extends { readonly error?: string | undefined }>(
+    type: keyof typeof keyTypes,
+    key: string,
+    send: (broker: number) => Promise<Answer>,
+  ): Promise<Answer | { readonly error: string }> {
+    const name = `${type} ${key}`
+    const ask = async (): Promise<Answer | { readonly error: string }> => {
+      const found = this.#coordinators.get(name) ?? (await this.findCoordinator(type, key))
+      if (found.error !== undefined) return { error: found.error }
+      const answer = await send(found.nodeId)
+      if (isNotYet(answer)) this.#coordinators.delete(name)
+      else this.#coordinators.set(name, found)
+      return answer
+    }
+    return this.until(ask, (answer) => !isNotYet(answer))
+  }
+
+  /** Undoes the run as far as the server allows, and closes the connections. */
+  async close(): Promise<void> {
+    const end = performance.now() + this.brokers.timeout / 2
+    this.#isOver = () => performance.now() > end + this.lines.waited
+    this.lines.waited = 0
+    this.age = 0
+    await undo(this)
+    this.disconnect()
+  }
+
+  disconnect(): void {
+    this.lines.close()
+  }
+
+  async findCoordinator(type: keyof typeof keyTypes, key: string): Promise<Coordinator> {
+    const request = { key, coordinatorKeys: [key], keyType: keyTypes[type] }
+    const answer = await this.call(this.brokers.first, "FindCoordinator", request, { isAside: true })
+    const { errorCode, nodeId } =
+      this.version("FindCoordinator", { isAside: true }) < 4 ? answer : only(answer.coordinators)
+    return refusal(errorCode) ?? { nodeId }
+  }
+
+  /** The connection waits for the pause. Kafka rounds a short one down to 0, so each try also counts a little. */
+  async #callAgain<Answer>(pause: number, call: () => Promise<Answer>): Promise<Answer> {
+    const more = Math.max(0, 50 - pause)
+    this.lines.waited += more
+    await sleep(more)
+    return call()
+  }
+}

@@ -1,0 +1,86 @@
+import type { Answer } from "../../../../oracle/strict/core/exchange.ts"
+import type { TopicOperations } from "../../../../oracle/strict/kafka/operations/topics.ts"
+import type { Answers } from "../../../../wire/kafka/messages.ts"
+import { only } from "../../../../wire/kafka/messages.ts"
+import type { Calls } from "../calls.ts"
+import type { Link } from "../link.ts"
+import { refusal } from "../refusal.ts"
+import type { TopicForm } from "../terms/terms.ts"
+import { describe, topicName, withoutCreating } from "./metadata.ts"
+import { awaitServed } from "./new-topic.ts"
+
+/** With ZooKeeper, only the controller changes topics. */
+async function controller(link: Link): Promise<number> {
+  const { ids, first } = link.brokers
+  if (ids.length === 1) return first
+  const { controllerId } = await link.call(first, "Metadata", { topics: [] }, { isAside: true })
+  return ids.includes(controllerId) ? controllerId : first
+}
+
+type NewTopic = TopicOperations["tryTopic"]["request"] & Partial<Pick<TopicForm, "configs">>
+
+export async function sendCreate(link: Link, request: NewTopic): Promise<Answers["CreateTopics"]["topics"][number]> {
+  const {
+    terms: { form },
+    timeout,
+  } = link.brokers
+  const { other, partitions, replicationFactor = form.replicationFactor, validateOnly = false } = request
+  const configs = Object.entries(request.configs ?? form.configs).map(([name, value]) => ({ name, value }))
+  const topics = [{ name: topicName(link, other), numPartitions: partitions, replicationFactor, configs }]
+  const sending = { minVersion: validateOnly ? 1 : 0 }
+  const answer = await link.call(
+    await controller(link),
+    "CreateTopics",
+    { topics, validateOnly, timeoutMs: timeout },
+    sending,
+  )
+  return only(answer.topics)
+}
+
+const create = async (link: Link, request: NewTopic): Promise<Answer<object>> =>
+  refusal((await sendCreate(link, request)).errorCode) ?? {}
+
+/** The error of a broker that still knows the deleted topic. */
+async function awaitGone(link: Link): Promise<Answer<object>> {
+  for (const broker of link.brokers.ids) {
+    const { error } = await link.until(
+      () => describe(link, broker, link.topic, { ...withoutCreating, isAside: true }),
+      (topic) => topic.error !== undefined,
+    )
+    if (error === undefined) return { error: `ok, but Metadata of broker ${broker} still has the topic` }
+  }
+  return {}
+}
+
+export const topicCalls = (link: Link): Calls<"createTopic" | "tryTopic" | "deleteTopic" | "addPartitions"> => ({
+  async createTopic({ partitions }) {
+    link.require("deletion")
+    link.hasZstd = false
+    topicName(link)
+    if (link.brokers.offer.versions.CreateTopics === undefined) return awaitServed(link, 1, true)
+    // With ZooKeeper, a deleted topic keeps its name for a moment after the brokers have forgotten it.
+    const { error } = await link.until(
+      () => create(link, { partitions }),
+      (answer) => answer.error !== "TOPIC_ALREADY_EXISTS" || link.seen === undefined,
+    )
+    return error === undefined ? awaitServed(link, 1) : { error }
+  },
+
+  tryTopic: (request) => create(link, request),
+
+  async deleteTopic({ other }) {
+    // Throws before the topic is gone, if no version can show that.
+    link.version("Metadata", withoutCreating)
+    const name = topicName(link, other)
+    const request = { topics: [{ name }], topicNames: [name], timeoutMs: link.brokers.timeout }
+    const { responses } = await link.call(await controller(link), "DeleteTopics", request)
+    const refused = refusal(only(responses).errorCode)
+    return refused ?? (other === undefined ? awaitGone(link) : {})
+  },
+
+  async addPartitions({ total }) {
+    const request = { topics: [{ name: link.topic, count: total }], timeoutMs: link.brokers.timeout }
+    const { results } = await link.call(await controller(link), "CreatePartitions", request)
+    return refusal(only(results).errorCode) ?? awaitServed(link, total)
+  },
+})

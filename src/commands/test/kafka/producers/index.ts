@@ -1,0 +1,64 @@
+import type { Identity, Instance } from "../../../../oracle/strict/kafka/operations/producers.ts"
+import type { Link } from "../link.ts"
+import { type ProducerCalls, producerRequests } from "./requests.ts"
+
+/** A transactional id that may have an open transaction. */
+interface Unfinished {
+  readonly by: Instance
+  /** The partition of its last write. A run ends at a write that should have been refused, so only the last one can hang. */
+  readonly partition?: number | undefined
+}
+
+/** The calls of producers. They keep track of transactions, so that a run leaves none open. */
+export function producerCalls(link: Link): ProducerCalls {
+  const requests = producerRequests(link)
+  const newest = new Map<string, Identity>()
+  const unfinished = new Map<string, Unfinished>()
+
+  /** A request without an answer may have begun a transaction too. */
+  function opening<Request extends Unfinished, Given>(send: (request: Request) => Given): (request: Request) => Given {
+    return (request) => {
+      const { by, partition = unfinished.get(by.name)?.partition } = request
+      if (!unfinished.has(by.name)) link.cleanups.push(() => abort(by.name))
+      unfinished.set(by.name, { by, partition })
+      return send(request)
+    }
+  }
+
+  /** A partition with records that the coordinator does not know of gets no marker, unless it is added first. */
+  async function abort(name: string): Promise<void> {
+    const open = unfinished.get(name)
+    if (open === undefined) return
+    unfinished.delete(name)
+    const by = { ...open.by, ...newest.get(name) }
+    if (open.partition !== undefined) await requests.addToTransaction({ by, partitions: [open.partition] })
+    if (link.brokers.offer.versions.EndTxn !== undefined) await requests.endTransaction({ by, end: "abort" })
+    // The coordinator answers this only once all markers are written.
+    await requests.initProducer({ name })
+  }
+
+  return {
+    ...requests,
+    produceInTransaction: opening(requests.produceInTransaction),
+    addToTransaction: opening(requests.addToTransaction),
+    addGroup: opening(requests.addGroup),
+    sendOffset: opening(requests.sendOffset),
+
+    async initProducer(request) {
+      const answer = await requests.initProducer(request)
+      if (request.name !== undefined && answer.error === undefined) newest.set(request.name, answer)
+      return answer
+    },
+
+    async endTransaction(request) {
+      const { name, producerId, epoch } = request.by
+      const answer = await requests.endTransaction(request)
+      if (answer.error !== undefined) return answer
+      const known = newest.get(name)
+      if (known?.producerId !== producerId || known.epoch !== epoch) return answer
+      unfinished.delete(name)
+      newest.set(name, { ...known, ...answer })
+      return answer
+    },
+  }
+}

@@ -1,0 +1,58 @@
+import { printable } from "../../../../oracle/strict/core/text.ts"
+import { errorName } from "../../../../wire/kafka/errors.ts"
+import type { Api } from "../../../../wire/kafka/messages.ts"
+import { ownPrefix } from "../../options.ts"
+
+export interface Refused {
+  readonly error: string
+  readonly message?: unknown
+}
+
+/** The errors at any depth of an answer. */
+export function errorsIn(value: unknown): readonly Refused[] {
+  if (typeof value !== "object" || value === null || Buffer.isBuffer(value)) return []
+  const { errorCode, partitionErrorCode, errorMessage } = value as Record<string, unknown>
+  const code = Number(errorCode ?? partitionErrorCode ?? 0)
+  const inner = Object.values(value).flatMap(errorsIn)
+  return code === 0 ? inner : [{ error: errorName(code), message: errorMessage }, ...inner]
+}
+
+/** The operation that `KafkaApis` authorizes, where it is not Describe. */
+const onTopics: { readonly [api in Api]?: string } = {
+  CreateTopics: "Create",
+  DeleteTopics: "Delete",
+  DeleteRecords: "Delete",
+  CreatePartitions: "Alter",
+  Produce: "Write",
+  AddPartitionsToTxn: "Write",
+  Fetch: "Read",
+  OffsetCommit: "Read",
+  TxnOffsetCommit: "Read",
+}
+
+export const lacking = (right: string, resources: string): string =>
+  `the user lacks the right ${right} on the ${resources} ${ownPrefix}*`
+
+const ownNames = new RegExp(`${ownPrefix}[\\w-]+`, "g")
+
+/** The right or the setting behind an error that nothing else causes. */
+export function lawfulCause(api: Api, { error, message }: Refused): string | undefined {
+  switch (error) {
+    case "TOPIC_AUTHORIZATION_FAILED":
+      return lacking(onTopics[api] ?? "Describe", "topics")
+    case "GROUP_AUTHORIZATION_FAILED":
+      return lacking(api === "DeleteGroups" ? "Delete" : "Read", "groups")
+    case "TRANSACTIONAL_ID_AUTHORIZATION_FAILED":
+      return lacking("Write", "transactional ids")
+    case "CLUSTER_AUTHORIZATION_FAILED":
+      return `the user lacks the right ${api === "InitProducerId" ? "IdempotentWrite" : `for ${api}`} on the cluster`
+    case "POLICY_VIOLATION":
+      return printable(`a policy refuses ${api}: ${String(message ?? error).replaceAll(ownNames, `${ownPrefix}…`)}`)
+    case "TOPIC_DELETION_DISABLED":
+      return "delete.topic.enable=false"
+    case "GROUP_MAX_SIZE_REACHED":
+      return `${api === "JoinGroup" ? "group.max.size" : "group.consumer.max.size"} allows no further member`
+    default:
+      return undefined
+  }
+}

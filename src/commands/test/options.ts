@@ -1,0 +1,80 @@
+import type { Call } from "../../oracle/strict/core/feature.ts"
+import { usualTimeout } from "../../wire/dial.ts"
+
+/** A divergence that was saved, to be run again. */
+export interface SavedCase {
+  readonly id: string
+  readonly calls: readonly Call[]
+  /** API versions that its requests avoid, such as "JoinGroup v6". */
+  readonly without?: readonly string[] | undefined
+}
+
+/** How far a test has come. */
+export interface Progress {
+  readonly phase: "runs" | "together" | "cleanup"
+  readonly runs: number
+  readonly requests: number
+  readonly divergences: number
+  /** The ids of these divergences. */
+  readonly found: readonly string[]
+  readonly seconds: number
+}
+
+/** The leader of the first partition of the second phase, or of a ZooKeeper ensemble. Only a broker has an `id`. */
+export interface Leader {
+  readonly id?: number
+  readonly host: string
+  readonly port: number
+}
+
+export interface FaultRound {
+  /** From 1 on. */
+  readonly round: number
+  /** Absent if no server says who leads. */
+  readonly leader?: Leader
+}
+
+/** Restarts or pauses a server, and undoes that before it returns. The signal fires if it takes over 12 times the `timeout`. */
+export type Fault = (at: FaultRound, signal: AbortSignal) => Promise<void>
+
+export interface TestOptions {
+  /** The same seed draws the same runs. 1 by default. */
+  readonly seed?: number | undefined
+  /** How many runs, of all features together. */
+  readonly runs?: number | undefined
+  /** Seconds after which no run begins. With `runs`, there is no such limit by default. */
+  readonly budget?: number | undefined
+  /** The names of the features to test. All by default. */
+  readonly features?: readonly string[] | undefined
+  /** Seconds that an answer may take, and that a read may lag. */
+  readonly timeout?: number | undefined
+  /** How many runs go on at once, each with topics or nodes of its own. */
+  readonly parallel?: number | undefined
+  /** For TLS and SASL: the path of a `client.properties`, or its settings. Variables such as `KAFKA_SASL_PASSWORD` add to them. */
+  readonly clientProperties?: string | Readonly<Record<string, string>> | undefined
+  /** Connect to the addresses that the brokers advertise too, and not only to those in the URL. */
+  readonly allowAdvertised?: boolean | undefined
+  /** Test a server although it holds other people's topics or nodes. */
+  readonly allowShared?: boolean | undefined
+  /** The ids of divergences that are accepted. They are reported, and do not fail the test. */
+  readonly known?: readonly string[] | undefined
+  /** Run these cases in place of random ones. */
+  readonly replay?: readonly SavedCase[] | undefined
+  /** Runs a few times, one after another, while the clients of the second phase work. */
+  readonly fault?: Fault | undefined
+  /** How often `fault` runs. 3 by default. */
+  readonly faults?: number | undefined
+  /** A file for the history of the second phase, which `quorate judge` reads. */
+  readonly record?: string | undefined
+  /** Ends the test early. It still removes what it has created. */
+  readonly shouldStop?: (() => boolean) | undefined
+  readonly onProgress?: ((progress: Progress) => void) | undefined
+}
+
+export const defaults = { seed: 1, runs: 400, budget: 30, timeout: usualTimeout, parallel: 8, faults: 3 } as const
+
+/** The largest values that make sense. */
+export const most = { timeout: 3600, parallel: 64 } as const
+
+/** Every topic, group, transactional id and node of a test begins with this. */
+export const ownPrefix = "quorate-test-"

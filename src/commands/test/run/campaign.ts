@@ -1,0 +1,143 @@
+import { drawCalls } from "../../../oracle/strict/core/cases.ts"
+import type { Feature } from "../../../oracle/strict/core/feature.ts"
+import { protocolRules } from "../../../oracle/strict/core/protocol.ts"
+import type { SavedCase } from "../options.ts"
+import type { TestReport } from "../report.ts"
+import { briefly, type Examined, examine } from "./examine.ts"
+import { type Case, type Finding, play, type Target } from "./play.ts"
+import { offeredCommands, suitesOf } from "./suites.ts"
+import { Tally } from "./tally.ts"
+
+export interface Plan {
+  /** The features to test. The server offers them all. */
+  readonly features: readonly Feature<unknown, unknown>[]
+  readonly seed: number
+  readonly runs: number
+  /** Milliseconds after which no run begins. */
+  readonly budget: number
+  readonly patience: number
+  readonly parallel: number
+  readonly shouldStop: () => boolean
+}
+
+/** Milliseconds after the budget for which findings are still shrunk. */
+const grace = 12_000
+
+/** Runs random calls against a server, a few runs at once, and shrinks one finding of each id. */
+export class Campaign {
+  readonly tally = new Tally()
+  readonly findings = new Map<string, Examined>()
+  /** The requests that were open when the server stopped answering. */
+  readonly suspects: string[] = []
+  /** The ids of saved cases that need a feature which the server does not offer. */
+  readonly skipped: string[] = []
+  /** The ids of saved cases that a setting or a right kept from running to their end. */
+  readonly hindered = new Set<string>()
+  stoppedBy: TestReport["stoppedBy"]
+  readonly #target: Target
+  readonly #plan: Plan
+  readonly #start = performance.now()
+  /** The ids of the findings that wait to be shrunk. */
+  readonly #waiting: string[] = []
+  /** Bugs of ours. The first one is thrown once all runs have cleaned up. */
+  readonly #errors: unknown[] = []
+
+  constructor(target: Target, plan: Plan) {
+    this.#target = target
+    this.#plan = plan
+  }
+
+  async explore(): Promise<void> {
+    const { features, seed, runs, parallel } = this.#plan
+    const suites = suitesOf(this.#target, features)
+    const shrinking = new Set<Promise<void>>()
+    let begun = 0
+    await this.#onWorkers(async () => {
+      while (begun < runs && !this.#isOver(0)) {
+        const suite = suites[begun % suites.length]
+        if (suite === undefined) return
+        const { spoilers, deadVersions: without } = this.tally
+        const calls = drawCalls(suite, Math.imul(seed, 1_000_003) + begun++)
+        await this.#run({ calls: calls.filter(({ command }) => !spoilers.includes(command)), without })
+        // Shrinking goes on beside the runs, so that neither waits for the other.
+        if (shrinking.size >= parallel) continue
+        const work = this.#shrinkWaiting().finally(() => shrinking.delete(work))
+        shrinking.add(work)
+      }
+      await this.#shrinkWaiting()
+    }, shrinking)
+    if (begun < runs && suites.length > 0) this.stoppedBy ??= "budget"
+  }
+
+  /** Runs saved cases as they are. */
+  async replay(cases: readonly SavedCase[]): Promise<void> {
+    const offered = offeredCommands(this.#target)
+    const left = cases.filter(({ calls }) => calls.every(({ command }) => offered.has(command)))
+    this.skipped.push(...cases.filter((one) => !left.includes(one)).map(({ id }) => id))
+    await this.#onWorkers(async () => {
+      for (let next = left.shift(); next !== undefined && !this.#isOver(0); next = left.shift()) await this.#run(next)
+    })
+  }
+
+  /** Waits for all work, so that each run removes what it has created even if another one throws. */
+  async #onWorkers(work: () => Promise<void>, more: Iterable<Promise<void>> = []): Promise<void> {
+    const guarded = (): Promise<unknown> => work().catch((error: unknown) => this.#errors.push(error))
+    await Promise.all(Array.from({ length: this.#plan.parallel }, guarded))
+    await Promise.all(more)
+    if (this.#errors.length > 0) throw this.#errors[0]
+    // A server that has died can look like one that limits connections.
+    if (this.tally.hindrances.size > 0 && !(await this.#target.server.isAlive())) this.stoppedBy = "server"
+  }
+
+  async #run(next: Case & { readonly id?: string }): Promise<void> {
+    const { tally } = this
+    const findings = await play(this.#target, next, {
+      patience: (rule) => (this.findings.has(rule) ? briefly : this.#plan.patience),
+      isOver: () => this.#isOver(grace),
+      onRequest: () => {
+        tally.requests += 1
+      },
+      onCheck: (rule, isKept) => tally.check(rule, isKept),
+      onMessage: (via, isAnswered) => tally.message(via, isAnswered),
+      onHindrance: (hindrance, rules) => {
+        tally.hinder(hindrance, rules)
+        if (next.id !== undefined) this.hindered.add(next.id)
+      },
+      onCall: (call, endedRun) => tally.call(call, endedRun),
+    })
+    tally.runs += 1
+    const unanswered = findings.find(({ rule }) => rule.name in protocolRules)
+    if (unanswered !== undefined && !(await this.#target.server.isAlive())) {
+      this.stoppedBy = "server"
+      this.suspects.push(...unanswered.lines.slice(-1).map(({ request }) => request))
+    }
+    // A server that has died leaves all runs without an answer, and that is one finding.
+    for (const finding of findings) if (finding !== unanswered || this.suspects.length < 2) this.#keep(finding)
+  }
+
+  /** While a finding waits, a shorter one takes its place. One that had little time to lag does not. */
+  #keep(finding: Finding): void {
+    const { id, calls, mayLag } = finding
+    const known = this.findings.get(id)
+    if (known === undefined) this.#waiting.push(id)
+    else if (!this.#waiting.includes(id) || mayLag || known.calls.length <= calls.length) return
+    this.findings.set(id, finding)
+  }
+
+  async #shrinkWaiting(): Promise<void> {
+    const isOver = (): boolean => this.#isOver(grace)
+    const limits = { patience: this.#plan.patience, isBroken: (rule: string) => this.findings.has(rule), isOver }
+    try {
+      for (let id = this.#waiting.shift(); id !== undefined && !isOver(); id = this.#waiting.shift())
+        this.findings.set(id, await examine(this.#target, this.findings.get(id) as Finding, limits))
+    } catch (error) {
+      this.#errors.push(error)
+    }
+  }
+
+  #isOver(beyondBudget: number): boolean {
+    if (this.#plan.shouldStop()) this.stoppedBy = "interrupt"
+    const isLate = performance.now() - this.#start > this.#plan.budget + beyondBudget
+    return isLate || this.#errors.length > 0 || this.stoppedBy === "interrupt" || this.stoppedBy === "server"
+  }
+}

@@ -1,0 +1,89 @@
+import type { Feature } from "../../../oracle/strict/core/feature.ts"
+import { counted } from "../../../support/text.ts"
+import type { Divergence, FeatureResult, RuleResult, TestReport } from "../report.ts"
+import type { Server } from "../server.ts"
+import type { Campaign } from "./campaign.ts"
+import type { Hindrance } from "./tally.ts"
+
+type Row = Pick<Feature<unknown, unknown>, "name" | "rules" | "lacks">
+
+/** The rows of the report, and the divergences in their order. */
+export function resultsOf(
+  rows: readonly Row[],
+  server: Pick<Server, "offer" | "bars">,
+  { tally, findings }: Campaign,
+  known: readonly string[],
+): Pick<TestReport, "features" | "divergences"> {
+  const divergences = rows.flatMap(({ name: feature, rules }) =>
+    [...findings.values()]
+      .filter(({ rule }) => rule.name in rules)
+      .toSorted((a, b) => a.id.localeCompare(b.id, "en"))
+      .map(
+        ({ mayLag: _, unchecked: __, isShrunk: ___, ...finding }): Divergence => ({
+          ...finding,
+          feature,
+          isKnown: known.includes(finding.id),
+        }),
+      ),
+  )
+  const features = rows.map(({ name, rules: all, lacks }): FeatureResult => {
+    const rules = Object.values(all).map((rule) => tally.resultOf(rule))
+    const reason = lacks?.(server.offer)
+    if (divergences.some(({ feature }) => feature === name)) return { name, status: "diverges", rules }
+    if ([...findings.values()].some(({ unchecked }) => unchecked !== undefined && unchecked.name in all))
+      return { name, status: "diverges", reason: "a request got no answer", rules }
+    if (reason !== undefined) return { name, status: "not offered", reason, rules }
+    const obstacle = server.bars?.(name) ?? obstacleTo(rules, [...tally.hindrances.values()])
+    if (obstacle !== undefined) return { name, status: "not checked", reason: obstacle, rules }
+    return { name, status: weightiest(rules).some(({ checks }) => checks > 0) ? "passed" : "not checked", rules }
+  })
+  return { features, divergences }
+}
+
+/** Conventions alone do not show that a feature works, unless it has nothing else. */
+function weightiest(rules: readonly RuleResult[]): readonly RuleResult[] {
+  const guarantees = rules.filter(({ kind }) => kind === "guarantee")
+  return guarantees.length > 0 ? guarantees : rules
+}
+
+/** The hindrance that leaves a guarantee open, or that has ended the runs before they reached half of the guarantees. */
+function obstacleTo(all: readonly RuleResult[], hindrances: readonly Hindrance[]): string | undefined {
+  const rules = weightiest(all)
+  const isThin = 2 * rules.filter(({ checks }) => checks > 0).length < rules.length
+  return hindrances.find((one) =>
+    rules.some(({ name, checks }) => one.rules.has(name) && (checks === 0 || one.isGuess || isThin)),
+  )?.reason
+}
+
+/** What a reader must know about the runs. Saved cases run as they are, so a replay shrinks nothing. */
+export function notesOn(
+  { tally, findings, suspects, skipped, hindered }: Campaign,
+  isReplay: boolean,
+): readonly string[] {
+  const long = [...findings.values()].filter(({ isShrunk }) => !isReplay && isShrunk !== true).map(({ id }) => id)
+  const open = [...new Set(suspects)].map((request) => `"${request}"`)
+  return [
+    ...[...tally.hindrances.values()].map(
+      ({ requests, reason }) => `Left out ${counted(requests, "request")}: ${reason}`,
+    ),
+    hindered.size > 0 && `So these cases did not run in full: ${[...hindered].join(", ")}`,
+    skipped.length > 0 && `Not run, because the server does not offer a feature that they need: ${skipped.join(", ")}`,
+    tally.deadVersions.length > 0 && `Later runs avoided versions that got no answer: ${tally.deadVersions.join(", ")}`,
+    tally.spoilers.length > 0 && `Later runs left out commands that ended most runs: ${tally.spoilers.join(", ")}`,
+    long.length > 0 && `Not shrunk to the end, so fewer requests may show them: ${long.join(", ")}`,
+    suspects.length > 1 &&
+      `Any of these requests may have stopped the server, and --parallel 1 shows which: ${open.join(", ")}`,
+  ].filter((note) => note !== false)
+}
+
+export function verdictOf(
+  { features, divergences, stoppedBy }: Pick<TestReport, "features" | "divergences" | "stoppedBy">,
+  wanted: readonly string[],
+  isUndecided = false,
+): TestReport["verdict"] {
+  if (divergences.some(({ rule, isKnown }) => rule.kind === "guarantee" && !isKnown)) return "violated"
+  if (isUndecided || stoppedBy === "interrupt" || stoppedBy === "server") return "undecided"
+  const isUnchecked = ({ name, status }: FeatureResult): boolean => status === "not checked" && wanted.includes(name)
+  const hasChecked = features.some(({ rules }) => rules.some(({ checks }) => checks > 0))
+  return features.some(isUnchecked) || !hasChecked ? "unreached" : "passed"
+}

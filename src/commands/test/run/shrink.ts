@@ -1,0 +1,56 @@
+import { callsOf } from "../../../oracle/strict/core/cases.ts"
+import type { Call, Command } from "../../../oracle/strict/core/feature.ts"
+
+type Commands = ReadonlyMap<string, Command<never>>
+
+/** Runs some calls. If they show the finding, it returns those up to the wrong answer. */
+export type Attempt = (calls: readonly Call[]) => Promise<readonly Call[] | undefined>
+
+/** Drops calls, many at once first. Then fast-check makes the arguments of the rest small. Both go on while either gains. */
+export async function shrink(
+  start: readonly Call[],
+  commands: Commands,
+  attempt: Attempt,
+  isOver: () => boolean,
+): Promise<void> {
+  let best = start
+  const tried = new Set([JSON.stringify(start)])
+  const improves = async (calls: readonly Call[]): Promise<boolean> => {
+    const key = JSON.stringify(calls)
+    if (tried.has(key) || isOver()) return false
+    tried.add(key)
+    const shorter = await attempt(calls)
+    best = shorter ?? best
+    return shorter !== undefined
+  }
+  const dropCalls = async (): Promise<void> => {
+    for (let size = best.length - 1; size >= 1; size >>= 1)
+      // The last call got the wrong answer, so it stays.
+      for (let at = 0; at + size < best.length; ) if (!(await improves(best.toSpliced(at, size)))) at += size
+  }
+  const simplifyCall = async (at: number): Promise<boolean> => {
+    const call = best[at]
+    const command = call && commands.get(call.command)
+    if (call === undefined || command === undefined) return false
+    for (const { value } of callsOf(call.command, command).shrink(call, undefined))
+      if ((await improves(inAll(best, call, value, commands))) || (await improves(best.with(at, value)))) return true
+    return false
+  }
+  for (let before: typeof best | undefined; before !== best; ) {
+    before = best
+    await dropCalls()
+    await improves(best.map((call) => ({ ...call, age: 0 })))
+    for (let at = 0; at < best.length; ) if (!(await simplifyCall(at))) at += 1
+  }
+}
+
+/** Makes the change of one call in all that had the same argument. Calls about one partition or group must move together. */
+function inAll(calls: readonly Call[], before: Call, after: Call, commands: Commands): readonly Call[] {
+  const changed = Object.entries(after).filter(([name, value]) => before[name] !== value)
+  return calls.map((call) => {
+    const shared = changed.filter(([name]) => call[name] === before[name])
+    const next: Call = { ...call, ...Object.fromEntries(shared) }
+    const command = commands.get(call.command)
+    return command !== undefined && callsOf(call.command, command).canShrinkWithoutContext(next) ? next : call
+  })
+}

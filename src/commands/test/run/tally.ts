@@ -1,0 +1,66 @@
+import type { Call } from "../../../oracle/strict/core/feature.ts"
+import type { Rule } from "../../../oracle/strict/core/rule.ts"
+import { cached } from "../../../support/collections.ts"
+import type { RuleResult } from "../report.ts"
+import type { Hindered } from "../server.ts"
+
+interface Count {
+  all: number
+  bad: number
+}
+
+function count(counts: Map<string, Count>, name: string, isBad: boolean): void {
+  const { all, bad } = counts.get(name) ?? { all: 0, bad: 0 }
+  counts.set(name, { all: all + 1, bad: bad + Number(isBad) })
+}
+
+/** How often a setting or a right stood in the way, and of which rules. */
+export interface Hindrance {
+  readonly reason: string
+  readonly isGuess: boolean
+  readonly rules: Set<string>
+  requests: number
+}
+
+/** Counts what the runs of a test have really done. */
+export class Tally {
+  runs = 0
+  requests = 0
+  readonly hindrances = new Map<string, Hindrance>()
+  readonly #rules = new Map<string, Count>()
+  readonly #messages = new Map<string, Count>()
+  readonly #commands = new Map<string, Count>()
+
+  message(via: string, isAnswered: boolean): void {
+    count(this.#messages, via, !isAnswered)
+  }
+
+  check({ name }: Rule, isKept: boolean): void {
+    count(this.#rules, name, !isKept)
+  }
+
+  call({ command }: Call, endedRun: boolean): void {
+    count(this.#commands, command, endedRun)
+  }
+
+  hinder({ message: reason, isGuess }: Hindered, rules: readonly Rule[]): void {
+    const known = cached(this.hindrances, reason, () => ({ reason, isGuess, rules: new Set<string>(), requests: 0 }))
+    known.requests += 1
+    for (const { name } of rules) known.rules.add(name)
+  }
+
+  resultOf(rule: Rule): RuleResult {
+    const { all = 0, bad = 0 } = this.#rules.get(rule.name) ?? {}
+    return { ...rule, checks: all, failures: bad }
+  }
+
+  /** The API versions that were tried a few times, and never answered. */
+  get deadVersions(): readonly string[] {
+    return [...this.#messages].filter(([, { all, bad }]) => bad >= 3 && bad === all).map(([via]) => via)
+  }
+
+  /** The commands that end most runs in which they stand. They would hide all that comes after them. */
+  get spoilers(): readonly string[] {
+    return [...this.#commands].filter(([, { all, bad }]) => bad >= 5 && 2 * bad > all).map(([name]) => name)
+  }
+}

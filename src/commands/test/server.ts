@@ -1,0 +1,96 @@
+import type { Fields } from "../../oracle/strict/core/pattern.ts"
+import type { Access } from "../../wire/access.ts"
+import type { Assignment, Workload } from "./concurrent/workload.ts"
+import type { VersionUse } from "./report.ts"
+
+/** The server hung, closed the connection, or sent something that is no answer. The message says which. */
+export class NoAnswer extends Error {
+  /** The API and the version of the request, where these can differ. */
+  readonly via: string | undefined
+
+  constructor(message: string, via?: string) {
+    super(message)
+    this.via = via
+  }
+}
+
+/** The server has no version of an API that can carry this request. The rest of the command is left out. */
+export class NotOffered extends Error {}
+
+/** A setting, a limit or a missing right stands in the way of a request, so its answer says nothing about the server. */
+export class Hindered extends Error {
+  /** The request has changed nothing, so the run can go on with its next command. */
+  readonly isHarmless: boolean
+  /** The server does not show the setting. The answer may be wrong after all. */
+  readonly isGuess: boolean
+
+  constructor(reason: string, { isHarmless = false, isGuess = false } = {}) {
+    super(reason)
+    this.isHarmless = isHarmless
+    this.isGuess = isGuess
+  }
+}
+
+/** An answer that breaks a rule. */
+export interface Breach {
+  readonly rule: string
+  readonly answer: Fields
+  /** It might have become right with more time. */
+  readonly mayLag: boolean
+}
+
+/** The test ends before a request has its answer, so there is nothing to judge. */
+export class Stopped extends Error {}
+
+/** An answer, and how it came. */
+export interface Reply {
+  readonly answer: Fields
+  /** The API and its version, where they can differ. */
+  readonly via?: string | undefined
+  /** For each message that was read, its name and the number of bytes after its last field. */
+  readonly surplus?: readonly (readonly [message: string, bytes: number])[]
+}
+
+/** The connections of one run. All that it creates has a name that no other run uses. */
+export interface Client {
+  /** Sends a request of the model. */
+  send(f: string, request: Fields, age: number): Promise<Reply>
+  /** The setting, if any, under which a correct server gives this answer. */
+  excuse?(breach: Breach): Hindered | undefined
+  /** Removes what the run has created, as far as it can. Never throws. */
+  close(): Promise<void>
+}
+
+/** A live server, or a cluster of them, that has been found safe to test. */
+export interface Server<Offer = unknown> {
+  /** "3 brokers" */
+  readonly about: string
+  readonly offer: Offer
+  /** The setting or the right that keeps the test from a whole feature. */
+  bars?(feature: string): string | undefined
+  /** The same for a feature that the clients of the second phase would use. */
+  barsTogether?(feature: string): string | undefined
+  /** How the test has adapted to the server. */
+  notes?(): readonly string[]
+  /** Once `isOver`, a client that waits for the server may throw `Stopped`. It avoids the API versions in `without`. */
+  newClient(isOver: () => boolean, without: readonly string[]): Client
+  /** The clients of the second phase. */
+  together(assignment: Assignment): Workload
+  isAlive(): Promise<boolean>
+  /** The API versions that the server offers, and those that were used so far. */
+  versions(): readonly VersionUse[]
+  /** Removes what clients have left, and returns the names of all that is still there. Never throws. */
+  close(): Promise<readonly string[]>
+}
+
+/** What a client needs to connect. */
+export interface Reach {
+  /** `ownPrefix`, and random letters that no other test has. */
+  readonly prefix: string
+  /** In milliseconds. */
+  readonly timeout: number
+  readonly access: Access
+  readonly allowAdvertised: boolean
+  readonly allowShared: boolean
+  readonly shouldStop?: () => boolean
+}

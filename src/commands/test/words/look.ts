@@ -1,0 +1,21 @@
+import { printable } from "../../../support/printable.ts"
+import { wrapped } from "../../../support/text.ts"
+
+/** How a report is printed. */
+export interface Look {
+  readonly width: number
+  /** Each rule with its count, and every request of a divergence. */
+  readonly isVerbose: boolean
+  readonly paint: Readonly<Record<"strong" | "faint" | "good" | "bad", (text: string) => string>>
+}
+
+/** For a file, or the message of an error. */
+export const plainLook: Look = {
+  width: 120,
+  isVerbose: false,
+  paint: { strong: String, faint: String, good: String, bad: String },
+}
+
+/** Wraps a text that may come from a server. */
+export const paragraph = (text: string, { width }: Look, first: string, rest = first): readonly string[] =>
+  wrapped(printable(text), width, first, rest)

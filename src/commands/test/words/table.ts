@@ -1,0 +1,75 @@
+import { columns, widest } from "../../../support/columns.ts"
+import { grouped } from "../../../support/text.ts"
+import type { FeatureResult, RuleResult } from "../report.ts"
+import { type Look, paragraph } from "./look.ts"
+import { checkedRules, failsTest, remarkOn, shownFeatures, sum, type Tested } from "./sentences.ts"
+
+export const featureHeads = ["Feature", "Result", "Rules", "Checks"] as const
+
+const marks = { passed: "✓", diverges: "≠", "not offered": "–", "not checked": "?" } as const
+
+/** A row of the table. */
+export interface FeatureRow {
+  readonly feature: FeatureResult
+  readonly cells: readonly [name: string, result: string, rules: string, checks: string]
+  readonly remark: string
+  readonly isBad: boolean
+}
+
+export function featureRows(tested: Tested): readonly FeatureRow[] {
+  const { report } = tested
+  return shownFeatures(tested).map((feature) => {
+    const { name, status, rules } = feature
+    const isBad = report.divergences.some((one) => one.feature === name && failsTest(one))
+    const checks = grouped(sum(rules.map((one) => one.checks)))
+    return {
+      feature,
+      cells: [name, `${isBad ? "✗" : marks[status]} ${status}`, `${checkedRules(feature)} of ${rules.length}`, checks],
+      remark: remarkOn(feature, report),
+      isBad,
+    }
+  })
+}
+
+/** A remark stands beside its row if that leaves it so many characters, and below it if not. */
+const remarkRoom = 22
+
+export function tableLines(tested: Tested, look: Look): readonly string[] {
+  const { good, bad, faint } = look.paint
+  const rows = featureRows(tested)
+  const cells = [featureHeads, ...rows.map((row) => row.cells)]
+  const toRight = (text: string, column: 2 | 3): string => text.padStart(widest(cells.map((row) => row[column])))
+  const [head = "", ...lines] = columns(
+    cells.map(([name, result, rules, checks]) => [`  ${name}`, result, toRight(rules, 2), toRight(checks, 3)]),
+  )
+  const body = rows.flatMap(({ feature, remark, isBad }, at) => {
+    const paint = isBad ? bad : feature.status === "passed" ? good : String
+    const isRepeated = feature.status === "not checked" && remark !== "" && remark === rows[at - 1]?.remark
+    const [first = "", ...rest] = withRemark(lines[at] ?? "", isRepeated ? "for the same reason" : remark, look)
+    return [first.replace(/[✓✗] \w+/, paint), ...rest]
+  })
+  return [faint(head), ...body]
+}
+
+function withRemark(row: string, remark: string, look: Look): readonly string[] {
+  if (remark === "") return [row]
+  const isBeside = look.width - row.length - 2 >= Math.min(remark.length, remarkRoom)
+  if (isBeside) return paragraph(remark, look, `${row}  `, " ".repeat(row.length + 2))
+  return [row, ...paragraph(remark, look, "      ").map(look.paint.faint)]
+}
+
+export const ruleMark = ({ kind, checks, failures }: RuleResult): string =>
+  failures > 0 ? (kind === "guarantee" ? "✗" : marks.diverges) : marks[checks > 0 ? "passed" : "not checked"]
+
+/** Each rule, and how many answers were compared with it. */
+export function ruleLines(tested: Tested, { paint }: Look): readonly string[] {
+  const rows = shownFeatures(tested).flatMap(({ name, rules }) => [
+    ["", "", paint.strong(name)],
+    ...rules.map((rule) => [
+      grouped(rule.checks),
+      rule.failures === 0 ? "" : grouped(rule.failures),
+      `${ruleMark(rule)} ${rule.name}`,
+    ]),
+  ])
+  return columns([["  Checks", "Wrong", "Rule"].map(paint.faint), ...rows], { right: 2 })
+}

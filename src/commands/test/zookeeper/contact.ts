@@ -1,0 +1,91 @@
+import { printable } from "../../../oracle/strict/core/text.ts"
+import type { Offer } from "../../../oracle/strict/zookeeper/state.ts"
+import { QuorateError } from "../../../support/errors.ts"
+import { asTrouble, Trouble } from "../../../wire/trouble.ts"
+import { addressText } from "../../../wire/url.ts"
+import { type Request, requests } from "../../../wire/zookeeper/requests.ts"
+import { ownPrefix } from "../options.ts"
+import { type Dialer, hangUp } from "./dialer.ts"
+import type { Roots } from "./roots.ts"
+import { lawfulCauses, sessionKindOf } from "./terms.ts"
+
+/** The nodes that ZooKeeper and ClickHouse Keeper make for themselves. */
+const systemNodes = ["zookeeper", "keeper"]
+
+const named = 3
+
+/** Makes sure that every server answers and that the test may write, and finds out which requests are offered. */
+export async function firstContact(dialer: Dialer, roots: Roots, chroot: string): Promise<Offer> {
+  await Promise.all(dialer.addresses.map((_, server) => knock(dialer, server)))
+  try {
+    await refuseShared(roots, chroot || "/", dialer.reach.allowShared)
+    return await findOffer(dialer, roots)
+  } catch (error) {
+    const leftovers = await roots.close()
+    if (!(error instanceof Trouble)) throw error
+    const left = leftovers.length === 0 ? "" : `. The node ${leftovers.join(", ")} may be left`
+    throw new QuorateError(
+      "UNREACHABLE",
+      `${dialer.addresses.map(addressText).join(",")}: ${printable(error.message)}${left}`,
+    )
+  }
+}
+
+async function knock(dialer: Dialer, server: number): Promise<void> {
+  const greeted = await dialer.newSession(server).catch(asTrouble)
+  if (!(greeted instanceof Trouble)) return hangUp(greeted.connection)
+  const address = dialer.addresses.map(addressText)[server]
+  throw new QuorateError("UNREACHABLE", `cannot open a session at ${address}: ${printable(greeted.message)}`)
+}
+
+async function refuseShared(roots: Roots, path: string, allowShared: boolean): Promise<void> {
+  const first = await roots.call({ f: "sync", path })
+  if (first.error === "SessionClosedRequireAuth") throw new Trouble("denied", `${lawfulCauses.get(first.error)}`)
+  const { error, children = [] } = await roots.call({ f: "children", path })
+  if (error === "NoNode" && path !== "/")
+    throw new QuorateError("USAGE", `the node ${path} of the URL does not exist. Create it first`)
+  const foreign = children.filter(
+    (name) => !name.startsWith(ownPrefix) && !(path === "/" && systemNodes.includes(name)),
+  )
+  if (allowShared || (error === undefined && foreign.length === 0)) return
+  const more = foreign.length > named ? ` and ${foreign.length - named} more` : ""
+  const found =
+    error === undefined
+      ? `holds other people's nodes: ${printable(foreign.toSorted().slice(0, named).join(", "))}${more}`
+      : `cannot be listed (${error}), and may hold other people's nodes`
+  throw new QuorateError(
+    "USAGE",
+    `the node ${path} ${found}. A test can crash a server. To test it all the same, add --allow-shared`,
+  )
+}
+
+/** ZooKeeper cannot list its requests, and a server may close the connection at one that it lacks. So each gets a session. */
+async function findOffer(dialer: Dialer, roots: Roots): Promise<Offer> {
+  const path = roots.newName()
+  const { error } = await roots.create(path)
+  if (error !== undefined)
+    throw new QuorateError(
+      "USAGE",
+      `the server refuses to create the node ${path}: ${[error, lawfulCauses.get(error)].filter(Boolean).join(", because ")}`,
+    )
+  const isOffered = async (request: Request, isWatch = false): Promise<boolean> => {
+    const { connection } = await dialer.newSession(0)
+    const reply = await connection.send(request).catch(asTrouble)
+    await hangUp(connection)
+    // An answer that cannot be read is a finding of the runs.
+    if (reply instanceof Trouble) return reply.kind === "garbled"
+    // WatchManagerOptimized has no persistent watches, and throws.
+    const isOptimized = isWatch && reply.error === "MarshallingError"
+    dialer.hasOptimizedWatches ||= isOptimized
+    return reply.error !== "Unimplemented" && !isOptimized
+  }
+  const [create2, getChildren2, setWatches, addWatch] = await Promise.all([
+    isOffered(requests.operation({ f: "create", path: `${path}/a`, value: "" }, { create2: true })),
+    isOffered(requests.operation({ f: "children", path }, { getChildren2: true })),
+    isOffered(requests.setWatches(0, { data: [], exists: [`${path}/b`], children: [] })),
+    isOffered(requests.addWatch(`${path}/b`, false), true),
+  ])
+  dialer.sessions = await sessionKindOf(dialer, path)
+  await roots.remove(path)
+  return { servers: dialer.addresses.length, create2, getChildren2, setWatches, addWatch }
+}

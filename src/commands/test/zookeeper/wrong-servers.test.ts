@@ -1,0 +1,42 @@
+import { expect, onTestFinished, test } from "vitest"
+import { type Flaw, ruleBrokenBy } from "../../../../test/fake-zookeeper/flaws.ts"
+import { startFakeZooKeeper } from "../../../../test/fake-zookeeper/index.ts"
+import { isThorough, sample } from "../../../../test/thorough.ts"
+import { parseUrl } from "../../../wire/url.ts"
+import { models } from "../catalog.ts"
+import { Campaign } from "../run/campaign.ts"
+import { testServer } from "../test-server.ts"
+import { connectToZooKeeper } from "./ensemble.ts"
+
+const model = models.zookeeper
+const rules = model.features.flatMap((feature) => Object.keys(feature.rules))
+
+test("each rule has a wrong server", () => {
+  expect(Object.values(ruleBrokenBy).toSorted()).toEqual(rules.toSorted())
+})
+
+test("the server without a flaw passes, and keeps no node of the test", async () => {
+  const fake = await startFakeZooKeeper()
+  onTestFinished(fake.close)
+  const features = model.features.map(({ name }) => name)
+  const report = await testServer(fake.url, { features, runs: isThorough ? 400 : 12, timeout: 600 })
+  expect(report).toMatchObject({ verdict: "passed", divergences: [], leftovers: [] })
+  expect(fake.paths()).toEqual([])
+  const checked = report.features.flatMap((feature) => feature.rules).filter(({ checks }) => checks > 0)
+  if (isThorough) expect(checked.map(({ name }) => name)).toEqual(expect.arrayContaining(rules))
+})
+
+/** A default test has about 33 runs for each feature alone, and 66 that mix them. */
+test.each(sample(Object.entries(ruleBrokenBy), ([flaw]) => flaw))("a server that %s breaks %s", async (flaw, rule) => {
+  const fake = await startFakeZooKeeper(flaw as Flaw)
+  onTestFinished(fake.close)
+  const reach = { prefix: "quorate-test-", timeout: 4000, access: {}, allowAdvertised: false, allowShared: false }
+  const server = await connectToZooKeeper(parseUrl(fake.url).addresses, reach, "")
+  const features = model.features.filter((feature) => rule in feature.rules)
+  const shouldStop = (): boolean => search.findings.has(rule)
+  const plan = { features, seed: 1, runs: 33, budget: Number.POSITIVE_INFINITY, patience: 0, parallel: 1, shouldStop }
+  const search: Campaign = new Campaign({ model, server }, plan)
+  await search.explore()
+  await server.close()
+  expect([...search.findings.keys()]).toContain(rule)
+})

@@ -1,0 +1,62 @@
+import { dataText } from "../../engine/data.ts"
+import type { Steps } from "../../oracle/strict/core/exchange.ts"
+import { type Imagined, imagine, resultOf } from "../../oracle/strict/core/imagine.ts"
+import type { Fields } from "../../oracle/strict/core/pattern.ts"
+import { zooKeeperModel } from "../../oracle/strict/zookeeper/index.ts"
+import type { Operation } from "../../oracle/strict/zookeeper/operations.ts"
+import { read, sync } from "../../oracle/strict/zookeeper/reads.ts"
+import { sessionOf } from "../../oracle/strict/zookeeper/sessions.ts"
+import type { State } from "../../oracle/strict/zookeeper/state.ts"
+import { write } from "../../oracle/strict/zookeeper/writes.ts"
+import { newRandom } from "./random.ts"
+import type { Answer, Vector, VectorOptions } from "./vector.ts"
+import { drawRequest } from "./zookeeper-requests.ts"
+
+const paths = ["/a", "/b", "/a/x"]
+const clients = [0, 1]
+const offer = { servers: 3, create2: true, getChildren2: false, setWatches: false, addWatch: false }
+
+/**
+ * Requests of two sessions to an empty tree, one after another, with the answers of the strict model. A read can show an old
+ * state, but none from before what its session has certainly seen. So some requests have several right answers.
+ */
+export function* zooKeeperVectors({ seed, steps }: VectorOptions): Iterable<Vector> {
+  const random = newRandom(seed)
+  const state = resultOf(zooKeeperModel.begin(offer))
+  for (const client of clients) resultOf(sessionOf(state, client))
+  for (let step = 1; step <= steps; step += 1) {
+    if (random.below(20) === 0) {
+      yield { fault: "restart", of: random.below(2) === 0 ? "leader" : "follower" }
+      continue
+    }
+    const process = random.below(clients.length)
+    const request = drawRequest(random, paths, false, `v${step}`) as unknown as Operation
+    // The model goes on with the first answer, which is the oldest, so it allows later answers whichever one a server gave.
+    for (const imagined of imagine(perform(state, process, request)))
+      yield { process, ...request, allowed: answersIn(imagined) }
+  }
+}
+
+function* perform(state: State, client: number, operation: Operation): Steps {
+  const session = yield* sessionOf(state, client)
+  switch (operation.f) {
+    case "sync":
+      return yield* sync(state, session)
+    case "get":
+    case "exists":
+    case "children":
+      return yield* read(state, session, operation)
+    default:
+      yield* write(state, session, operation)
+  }
+}
+
+/** Vectors have only the fields that the usual clients show. */
+function answersIn({ exchange, allowed }: Imagined): readonly Answer[] {
+  const shown = exchange.f === "children" ? ["children"] : ["value", "exists", "version"]
+  const answerOf = (fields: Fields): Answer =>
+    fields.error === undefined
+      ? { type: "ok", ...Object.fromEntries(Object.entries(fields).filter(([name]) => shown.includes(name))) }
+      : { type: "fail", error: fields.error }
+  return [...new Map(allowed.map(answerOf).map((answer) => [dataText(answer), answer])).values()]
+}

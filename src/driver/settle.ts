@@ -1,0 +1,54 @@
+import { runFairly } from "../engine/healing.ts"
+import type { EnabledStep } from "../engine/index.ts"
+import { type DataPlane, withExpiredMetadata } from "../model/broker/index.ts"
+import type { Driver, Situation } from "./driver.ts"
+
+/** What the cluster does until it stops. */
+export interface Settling {
+  readonly until?: (state: DataPlane) => boolean
+  /** Whether consumers read. They do only where that is the question, because the rest is faster without them. */
+  readonly reads?: boolean
+  /** Whether everything that is down comes back. */
+  readonly heals?: boolean
+  /** Whether the controller has time for the elections that it holds every five minutes. */
+  readonly elects?: boolean
+  /** Actions that wait. */
+  readonly without?: readonly string[]
+  /** Single steps that wait. */
+  readonly waits?: (step: EnabledStep<DataPlane>, state: DataPlane) => boolean
+  /** Ends a run in which a request is refused again and again. */
+  readonly stepsMax?: number
+}
+
+/** More steps than any cluster that can be described needs to come to rest. */
+const settlingStepsMax = 20_000
+
+/** A consumer that gets nothing asks one broker after another for ever. Where it gets something, that takes a few steps. */
+const readingStepsMax = 100
+
+/** What only an active controller does. Without a quorum there is none. */
+const needsQuorum = ["CommitMetadata", "ExpireLostSession", "HandleAlterPartition", "ElectPeriodically"]
+
+/** The cluster goes on by itself along one fair schedule, until it is at rest. */
+export function settle(driver: Driver, situation: Situation, settling: Settling = {}): Situation {
+  const { until, reads = false, heals = false, elects = false, without = [], waits } = settling
+  const { stepsMax = reads ? readingStepsMax : settlingStepsMax } = settling
+  const { state: from, trail: before, hasQuorum, lagging } = situation
+  const waiting = [...without, ...(reads ? [] : ["Consume"]), ...(hasQuorum ? [] : needsQuorum)]
+  const repairs = (name: string): boolean => heals || (elects && name === "ElectPeriodically")
+  const actions = driver.model.actions.filter(
+    ({ name, kind }) => (kind === "protocol" || (kind === "healing" && repairs(name))) && !waiting.includes(name),
+  )
+  const lags = ({ action, choice }: EnabledStep<DataPlane>): boolean =>
+    action === "HandleFetch" && lagging.includes((choice as { readonly follower: number }).follower)
+  const mayRun = (step: EnabledStep<DataPlane>, now: DataPlane): boolean => !lags(step) && waits?.(step, now) !== true
+  const { state, steps } = runFairly(actions, from, stepsMax, { mayRun, ...(until && { until }) })
+  return { ...situation, state, trail: { from, steps, before } }
+}
+
+/** The same after brokers have come back. In time, one with a new disk may lead, and clients learn of them. */
+export function settleWithClients(driver: Driver, situation: Situation): Situation {
+  const rest = settle(driver, situation, { elects: true })
+  const state = withExpiredMetadata(rest.state)
+  return state === rest.state ? rest : settle(driver, { ...rest, state })
+}

@@ -1,0 +1,161 @@
+import { QuorateError } from "../../support/errors.ts"
+import type { Model } from "../model.ts"
+import type { Property } from "../property.ts"
+import type { Finding } from "./findings.ts"
+
+/** Saves a search and loads it again. The engine has no access to files, so the caller stores the bytes. */
+export interface Checkpoint {
+  /** Whether it is time to save. Called between rounds. */
+  isDue(): boolean
+  /** Replaces the saved bytes by these: either all of them or, if saving fails, none. */
+  save(parts: Iterable<Uint8Array>): void
+  /** Returns the next `count` saved bytes, or fewer at the end. Undefined where nothing was saved. */
+  readonly load: ((count: number) => Uint8Array) | undefined
+}
+
+export type Load = NonNullable<Checkpoint["load"]>
+
+/** How far a search has come. States are numbered in the order in which they were found. */
+export interface Position {
+  /** All states before this number are expanded. */
+  readonly expanded: number
+  /** Where the level that is being expanded ends, and its depth. */
+  readonly levelEnd: number
+  readonly depth: number
+  /** States that are known. */
+  readonly distinct: number
+}
+
+/** The part of a saved search that comes before its states, stored as JSON. */
+export interface Header {
+  readonly format: 2
+  /** The identity of the search, see `searchIdentity`. It is resumed only where this is the same, except for the actions. */
+  readonly of: string
+  readonly position: Position
+  /** How often each action was taken, then the sums of `sumFields`. */
+  readonly counts: readonly number[]
+  /** The most transitions that one state has. */
+  readonly widest: number
+  readonly findings: readonly Finding[]
+  /** Every component with the values it has had, in the order of their numbers. */
+  readonly components: readonly { readonly path: readonly string[]; readonly values: readonly string[] }[]
+  /** Bits of each component in a packed row. */
+  readonly widths: readonly number[]
+}
+
+const title = "quorate search\n"
+
+export function headerBytes(header: Header): readonly Uint8Array[] {
+  const text = new TextEncoder().encode(JSON.stringify(header))
+  return [new TextEncoder().encode(title), new Uint8Array(Int32Array.of(text.length).buffer), text]
+}
+
+export function readHeader(load: Load): Header {
+  const begins = new TextDecoder().decode(load(title.length))
+  if (begins !== title) throw damaged("it does not begin like a saved search")
+  const length = new Int32Array(readBytes(load, 4).buffer)[0] ?? 0
+  const header = parsed(new TextDecoder().decode(readBytes(load, length)))
+  if (!isHeader(header)) throw damaged("its header is damaged")
+  return header
+}
+
+function parsed(text: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return null
+  }
+}
+
+const isWhole = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) >= 0
+const isText = (value: unknown): boolean => typeof value === "string"
+const isListOf = (value: unknown, isRight: (entry: never) => boolean): boolean =>
+  Array.isArray(value) && value.every((entry) => isRight(entry as never))
+
+/** Whether a damaged file can be excluded, so far as the header shows it. */
+function isHeader(value: unknown): value is Header {
+  const { format, of, position, counts, widest, findings, components, widths } = (value ?? {}) as Partial<Header>
+  const { expanded = -1, levelEnd = -1, depth, distinct = -1 } = (position ?? {}) as Partial<Position>
+  return (
+    format === 2 &&
+    isText(of) &&
+    [expanded, levelEnd, depth, distinct, widest].every(isWhole) &&
+    expanded <= levelEnd &&
+    levelEnd <= distinct &&
+    isListOf(counts, Number.isFinite) &&
+    isListOf(
+      findings,
+      (one: Partial<Finding> | null) => isWhole(one?.property) && [one?.parent, one?.ordinal].every(Number.isInteger),
+    ) &&
+    isListOf(
+      components,
+      (one: Partial<Header["components"][number]> | null) =>
+        isListOf(one?.path, isText) && isListOf(one?.values, isText),
+    ) &&
+    isListOf(widths, (width: number) => isWhole(width) && width < 32) &&
+    (widths?.length ?? 0) <= (components?.length ?? 0)
+  )
+}
+
+/** Reads exactly this many bytes into memory of their own. A caller may return a part of a larger buffer. */
+export function readBytes(load: Load, count: number): Uint8Array<ArrayBuffer> {
+  const bytes = load(count)
+  if (bytes.length !== count) throw damaged("it ends too early")
+  return new Uint8Array(bytes)
+}
+
+export const damaged = (why: string): QuorateError =>
+  new QuorateError("FILE", `the saved search cannot be resumed: ${why}`)
+
+export const anotherSearch = (): QuorateError =>
+  damaged("it belongs to another search, with a different model, configuration, promises or version of quorate")
+
+/** What a saved search says about the states of a model. */
+export interface KnownStates {
+  readonly model: string
+  /** The `of` that the caller gave to the search. */
+  readonly of: string
+  readonly distinct: number
+  /** Whether these are all reachable states. */
+  readonly isComplete: boolean
+  /** Whether symmetry was used, so that one saved state can represent several. */
+  readonly symmetry: boolean
+}
+
+/** Reads how many states of a model a saved search knows. */
+export function knownStates(load: Load): KnownStates {
+  const header = readHeader(load)
+  const { position } = header
+  const { model, of, symmetry } = savedIdentity(header)
+  return { model, of, distinct: position.distinct, isComplete: position.expanded === position.distinct, symmetry }
+}
+
+/** What was searched. For a search to be resumed, only actions that it has never taken may differ. */
+export interface SearchIdentity {
+  readonly model: string
+  readonly actions: readonly string[]
+  readonly of: string
+  readonly properties: readonly string[]
+  readonly all: boolean
+  readonly symmetry: boolean
+}
+
+export const searchIdentity = <S extends object>(
+  { name, actions }: Model<S>,
+  properties: readonly Property<S>[],
+  { of, all, symmetry }: Pick<SearchIdentity, "of" | "all" | "symmetry">,
+): SearchIdentity => ({
+  model: name,
+  actions: actions.map((action) => action.name),
+  of,
+  properties: properties.map((property) => property.name),
+  all,
+  symmetry,
+})
+
+export function savedIdentity(header: Header): SearchIdentity {
+  const identity = (parsed(header.of) ?? {}) as SearchIdentity
+  const { model, of, actions, symmetry } = identity
+  if (isText(model) && isText(of) && isListOf(actions, isText) && typeof symmetry === "boolean") return identity
+  throw damaged("its header is damaged")
+}

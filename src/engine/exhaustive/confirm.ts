@@ -1,0 +1,105 @@
+import { QuorateError } from "../../support/errors.ts"
+import { sameData } from "../data.ts"
+import { isFairIn } from "../healing.ts"
+import type { EnabledStep, Model, Step } from "../model.ts"
+import type { AfterHealing, NoDeadlock, Property, Sometimes, Where } from "../property.ts"
+import { replay } from "../replay.ts"
+import type { Violation } from "../report.ts"
+import { enabledOf, enabledSteps, take } from "../walk.ts"
+
+/** A violation as the search reports it, before it is confirmed. */
+export interface Breach<S> {
+  readonly property: Exclude<Property<S>, Sometimes<S>>
+  readonly steps: readonly Step[]
+  /** For `afterHealing`: the steps after faults and workload have stopped, and then the loop that repeats for ever. */
+  readonly healing?: readonly Step[]
+  readonly loop?: readonly Step[]
+  /** True, also by default, where no shorter way exists. Null where this is unknown. */
+  readonly shortest?: true | null
+}
+
+/**
+ * Replays a breach with the model's own code, without anything that was memoized, and judges it again. So only real
+ * violations are reported. Fails with BAD_MODEL where the replay does not break the property.
+ */
+export function confirm<S extends object>(model: Model<S>, breach: Breach<S>): Violation {
+  const { property, steps, healing = [], loop = [] } = breach
+  const run = replay(model, steps)
+  if (run.kind === "refused")
+    throw unrepeatable(model, `step ${run.refusal.index + 1} against ${property.name} is refused: ${run.refusal.why}`)
+  const where = broken(model, breach, run.states)
+  if (where === null)
+    throw unrepeatable(model, `the run that breaks ${property.name} does not break it when it is replayed`)
+  const plain = (all: readonly Step[]) => all.map(({ action, choice }) => ({ action, choice }))
+  return {
+    property: property.name,
+    where,
+    steps: plain(steps),
+    ...(property.kind === "afterHealing" && { healing: plain(healing) }),
+    ...(loop.length > 0 && { loop: plain(loop) }),
+    length: steps.length,
+    shortest: breach.shortest === undefined ? true : breach.shortest,
+  }
+}
+
+function unrepeatable<S extends object>({ name }: Model<S>, what: string): QuorateError {
+  return new QuorateError(
+    "BAD_MODEL",
+    `model ${name}: ${what}. An action or property depends on something other than the state and its choice. Find it with --verify`,
+  )
+}
+
+function broken<S extends object>(
+  model: Model<S>,
+  { property, steps, healing = [], loop = [] }: Breach<S>,
+  states: readonly S[],
+): Where | null {
+  const last = states.at(-1) as S
+  switch (property.kind) {
+    case "always":
+      return property.broken(last)
+    case "alwaysNext": {
+      const step = steps.at(-1)
+      return step === undefined ? null : property.broken(states.at(-2) as S, last, step)
+    }
+    case "noDeadlock":
+      return isStuck(model, property, last) ? {} : null
+    case "afterHealing":
+      return brokenForGood(model, property, last, { healing, loop })
+  }
+}
+
+const changes = <S extends object>(step: EnabledStep<S>, state: S): boolean => !sameData(take(state, step), state)
+
+/** Whether no step changes a state that is not an end. */
+export function isStuck<S extends object>(model: Model<S>, { isEnd }: Pick<NoDeadlock<S>, "isEnd">, state: S): boolean {
+  return enabledSteps(model, state).every((step) => !changes(step, state)) && !isEnd(state)
+}
+
+/**
+ * Checks that a fair run breaks a property for good after faults and workload have stopped. The run takes the steps of
+ * `healing`, then repeats the loop for ever; without a loop, nothing must be left to do. Returns null where this is not
+ * such a run: a step is not enabled, the loop does not return to its first state, a step that is enabled in the loop is
+ * never taken, or the property holds in the whole loop.
+ */
+export function brokenForGood<S extends object>(
+  model: Model<S>,
+  property: AfterHealing<S>,
+  from: S,
+  { healing, loop }: { readonly healing: readonly Step[]; readonly loop: readonly Step[] },
+): Where | null {
+  const actions = model.actions.filter(isFairIn(property))
+  const alone = { ...model, initial: from, actions }
+  const run = replay(alone, [...healing, ...loop])
+  if (run.kind === "refused") return null
+  const round = run.states.slice(healing.length)
+  const possible = round.flatMap((state) => enabledOf(actions, state).filter((step) => changes(step, state)))
+  const isTaken = (step: EnabledStep<S>) =>
+    loop.some(({ action, choice }) => action === step.action && sameData(choice, step.choice))
+  if (!sameData(round[0], round.at(-1)) || !possible.every(isTaken)) return null
+  for (const state of round) {
+    const where = property.broken(state)
+    if (where !== null) return where
+  }
+  return null
+}

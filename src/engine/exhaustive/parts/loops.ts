@@ -1,0 +1,74 @@
+import { QuorateError } from "../../../support/errors.ts"
+import { isAnEnd } from "../../judge.ts"
+import type { RowModel } from "../../memo/row-model.ts"
+import type { Canon } from "./canon.ts"
+import { ordinalBits, type SharedBoard } from "./shared-board.ts"
+import type { SharedFacts } from "./shared-facts.ts"
+import type { Store } from "./store.ts"
+import type { ThreadReport } from "./thread-report.ts"
+import type { Verifier } from "./verify.ts"
+
+/** States that each thread expands before the search can pause. Several threads take more, so that they wait less often. */
+export const sliceStates = (threads: number): number =>
+  threads === 1 ? 4_096 : Math.max(4_096, Math.floor(32_768 / threads))
+/** Learning takes memory too. So with the kernel, a slice ends early once the model's code has run so often. */
+export const sliceEvaluations = 5_000
+/** Once in so many states, a thread asks whether the search should stop. */
+export const askEvery = 128
+
+/** The memory of a thread's own objects, which no other thread can measure or free. */
+export interface Heap {
+  isNearlyFull(): boolean
+  /** Returns whether the heap is still nearly full. */
+  collectGarbage(): boolean
+}
+
+export interface ThreadParts<S extends object> {
+  readonly rowModel: RowModel<S>
+  readonly board: SharedBoard
+  /** The number of this thread, from 0. */
+  readonly me: number
+  readonly report: ThreadReport
+  readonly canon: Canon | undefined
+  /** Compares each expanded state with the model's own code. Only with the option `verify`. */
+  readonly verifier?: Verifier
+  /** Absent where there is only one thread. */
+  readonly sharedFacts?: SharedFacts
+  readonly heap?: Heap
+}
+
+/** Stores and expands the states of a search, in WebAssembly or in TypeScript. All threads make the same calls. */
+export interface Loops {
+  readonly store: Readonly<Pick<Store, "layout" | "identity">>
+  /** Adds the initial state. Returns true in the one thread that has stored it. */
+  begin(row: Int32Array): boolean
+  /** Expands some or all states before the number `end`, while `known` states are stored. Waits for the other threads. */
+  round(end: number, known: number): void
+  /** Removes from the counts what came after a transition in the last round, as if the search had ended there. */
+  cutAfter(parent: number, ordinal: number): void
+  /** True in at least one thread if a state that is not expanded has a transition. */
+  canGoOn(): boolean
+  /** Gives each component enough bits for its present number of values. */
+  relayout(): void
+  /** From now on compares states by their hashes, and keeps only the rows of states that are not expanded. */
+  forgetRows(): void
+  /** Continues after the states that an earlier search has expanded. */
+  resumeAt(expanded: number): void
+  /** The memory that all threads need if each finds so many states. Only the first thread asks. */
+  bytesToGrow(statesPerThread: number): number
+}
+
+export const tooManyTransitions = (count: number): QuorateError =>
+  new QuorateError("BAD_MODEL", `a state has ${count} possible steps; a search can number ${2 ** ordinalBits}`)
+
+/** Judges a state in which no step changes anything, where deadlocks are judged. */
+export function judgeEnd<S extends object>(
+  rowModel: RowModel<S>,
+  report: ThreadReport,
+  row: Int32Array,
+  global: number,
+): void {
+  const { deadlock, invariants, stepProperties } = rowModel
+  if (deadlock !== undefined && !isAnEnd(deadlock, rowModel.stateOf(row)))
+    report.reportFinding(invariants.length + stepProperties.length, global, -1)
+}

@@ -1,0 +1,89 @@
+import { invariant } from "../../../support/errors.ts"
+import { withCapacity } from "../../memo/row-capacity.ts"
+import type { RowModel } from "../../memo/row-model.ts"
+import type { Transitions } from "../../memo/transitions.ts"
+import type { EnabledStep } from "../../model.ts"
+import type { Canon } from "./canon.ts"
+
+/** The row after a transition. */
+export function rowAfter<S extends object>(
+  { transitions, catalogue }: RowModel<S>,
+  row: Int32Array,
+  transition: number,
+): Int32Array {
+  const next = new Int32Array(Math.max(row.length, catalogue.slots.length))
+  next.set(row)
+  applyTransition(transitions, transition, next)
+  return next
+}
+
+/** Changes a row that has room for all components. Returns whether it differs now. */
+export function applyTransition<S>({ from, written }: Transitions<S>, transition: number, row: Int32Array): boolean {
+  let differs = false
+  for (let at = from.all[transition] as number; at < (from.all[transition + 1] as number); at += 2) {
+    const slot = written.all[at] as number
+    differs ||= row[slot] !== written.all[at + 1]
+    row[slot] = written.all[at + 1] as number
+  }
+  return differs
+}
+
+/** The transitions of a row, as a list that stays valid. */
+export function transitionsOf<S extends object>({ transitions }: RowModel<S>, row: Int32Array): readonly number[] {
+  const count = transitions.find(row)
+  return [...transitions.found.all.subarray(0, count)]
+}
+
+/**
+ * Converts a path, given by the ordinal of each transition, to steps.
+ *
+ * With symmetry, each row on the path represents several states, and its transitions need not follow one another in a
+ * real run. So we start from the initial state and take, at each state, the first step that leads to a state which the
+ * next row represents. The last step must also satisfy `isWanted`.
+ */
+export function stepsOfPath<S extends object>(
+  rowModel: RowModel<S>,
+  canon: Canon | undefined,
+  ordinals: readonly number[],
+  isWanted: (before: S, after: S, step: EnabledStep<S>) => boolean = () => true,
+): readonly EnabledStep<S>[] {
+  const { transitions, stateOf } = rowModel
+  const steps: EnabledStep<S>[] = []
+  let row: Int32Array = new Int32Array(rowModel.catalogue.slots.length)
+  let standing = canonical(rowModel, canon, row)
+  for (const [index, ordinal] of ordinals.entries()) {
+    const transition = transitionsOf(rowModel, standing)[ordinal]
+    invariant(transition !== undefined, "a path has a transition that its state does not have")
+    standing = canonical(rowModel, canon, rowAfter(rowModel, standing, transition))
+    const isLast = index === ordinals.length - 1
+    const isRight = (other: number): boolean => {
+      const next = rowAfter(rowModel, row, other)
+      if (!isSame(canonical(rowModel, canon, next), standing)) return false
+      return !isLast || isWanted(stateOf(row), stateOf(next), transitions.stepOf(other))
+    }
+    const taken = canon === undefined ? transition : transitionsOf(rowModel, row).find(isRight)
+    invariant(taken !== undefined, "no run follows a path of canonical rows")
+    steps.push(transitions.stepOf(taken))
+    row = rowAfter(rowModel, row, taken)
+  }
+  return steps
+}
+
+/** The row that represents all rows that are equal to this one by symmetry. */
+export function canonical<S extends object>(
+  { catalogue }: RowModel<S>,
+  canon: Canon | undefined,
+  row: Int32Array,
+): Int32Array {
+  if (canon === undefined) return row
+  const other = withCapacity(row, catalogue.slots.length)
+  canon.canonise(other)
+  return other
+}
+
+/** Whether two rows are the same state. A slot that one of them lacks is 0. */
+export function isSame(a: Int32Array, b: Int32Array): boolean {
+  const length = Math.max(a.length, b.length)
+  for (let slot = 0; slot < length; slot += 1) if ((a[slot] ?? 0) !== (b[slot] ?? 0)) return false
+  return true
+}

@@ -1,0 +1,31 @@
+import { expect, test } from "vitest"
+import { OtherThreadFailed, QuorateError } from "../../../support/errors.ts"
+import { fail, failureOf, newMeeting, newMeetingPlace, StoppedAtStart } from "./shared-meeting.ts"
+
+test("a thread that waits for a failed one learns the first error", () => {
+  const place = newMeetingPlace(2)
+  fail(place, new QuorateError("BAD_MODEL", "the first"))
+  for (let later = 0; later < 9; later += 1) fail(place, new Error("a later one"))
+  expect(() => newMeeting(place, 2).waitForAll()).toThrow(OtherThreadFailed)
+  expect(failureOf(place)).toMatchObject({ name: "QuorateError", code: "BAD_MODEL", message: "the first" })
+})
+
+test.each([
+  [new Error(""), "Error", "a thread of the search ended before it was done"],
+  [new Error("x".repeat(100_000)), "Error", "x".repeat(8_000)],
+  ["a text", "Error", "a text"],
+  [new RangeError("Array buffer allocation failed"), "QuorateError", "Array buffer allocation failed"],
+  [Object.assign(new Error("no heap"), { code: "ERR_WORKER_OUT_OF_MEMORY" }), "QuorateError", "no heap"],
+])("an error is passed on (case %#)", (error, name, message) => {
+  const place = newMeetingPlace(3)
+  fail(place, error)
+  expect(failureOf(place)).toMatchObject({ name, message, ...(name === "QuorateError" && { code: "MEMORY" }) })
+})
+
+test("the first thread can stop while the others have not started", () => {
+  const place = newMeetingPlace(2)
+  const [first, second] = [newMeeting(place, 2, () => true), newMeeting(place, 2)]
+  expect(second.isStopping()).toBe(false)
+  expect(() => first.waitForAll()).toThrow(StoppedAtStart)
+  expect(second.isStopping()).toBe(true)
+})

@@ -1,0 +1,52 @@
+import { QuorateError } from "../../../support/errors.ts"
+import type { Image, Model, Symmetry } from "../../model.ts"
+import type { Property } from "../../property.ts"
+
+/** Each permutation is tried for each state, so more than this would be too slow. */
+const permutationsMax = 5_040
+
+/** Why symmetry cannot be used for a model and these properties, or null where it can. */
+export function asymmetry<S extends object>(
+  { name, symmetry }: Model<S>,
+  properties: readonly Property<S>[],
+): string | null {
+  if (symmetry === undefined) return `the model ${name} does not declare which of its individuals are interchangeable`
+  if ("none" in symmetry) return symmetry.none
+  const named = properties.find(({ individual }) => individual !== undefined)
+  if (named !== undefined) return `property ${named.name} distinguishes individuals: ${named.individual}`
+  const healing = properties.find(({ kind }) => kind === "afterHealing")
+  if (healing !== undefined)
+    return `property ${healing.name} is about fair runs, and symmetry hides which individual takes a step, so it hides whether a run is fair`
+  const size = symmetry.reduce((product, { members }) => product * factorial(members.length), 1)
+  if (size <= permutationsMax) return null
+  return `there are ${size} permutations of ${symmetry.map(({ of }) => of).join(" and ")}, more than ${permutationsMax}`
+}
+
+/** Every combination of permutations of all symmetries. The first changes nothing. */
+export function imagesOf<S>(symmetries: readonly Symmetry<S>[]): readonly Image[] {
+  const maps = symmetries.map(({ members }) =>
+    permutations(members).map((images) => new Map(members.map((member, at) => [member, images[at]]))),
+  )
+  const combined = maps.reduce<Map<unknown, unknown>[]>(
+    (all, some) => all.flatMap((one) => some.map((other) => new Map([...one, ...other]))),
+    [new Map()],
+  )
+  return combined.map(
+    (map): Image =>
+      (part) =>
+        (map.has(part) ? map.get(part) : part) as typeof part,
+  )
+}
+
+function permutations<T>(items: readonly T[]): readonly (readonly T[])[] {
+  if (items.length < 2) return [items]
+  return items.flatMap((item, at) => permutations(items.toSpliced(at, 1)).map((rest) => [item, ...rest]))
+}
+
+const factorial = (number: number): number => (number < 2 ? 1 : number * factorial(number - 1))
+
+/** The symmetries of a model. Fails with BAD_MODEL where it has none. */
+export function symmetriesOf<S extends object>({ name, symmetry }: Model<S>): readonly Symmetry<S>[] {
+  if (symmetry === undefined || "none" in symmetry) throw new QuorateError("BAD_MODEL", `model ${name} has no symmetry`)
+  return symmetry
+}

@@ -1,0 +1,63 @@
+import { QuorateError } from "../../support/errors.ts"
+import { newSharedKernel, type SharedKernel } from "./kernel/shared-kernel.ts"
+import { boardOf, initialised, type Room, type SharedBoard, type Sizes } from "./parts/shared-board.ts"
+import { type Meeting, newMeetingPlace } from "./parts/shared-meeting.ts"
+import { newSharedWords, wordsOf } from "./parts/shared-words.ts"
+
+/** The shared memory of a search, as the caller passes it to each thread. */
+export interface SharedMemory {
+  readonly sizes: Sizes
+  /** The names of the actions, in the order in which all threads must number them. */
+  readonly actions: readonly string[]
+  /** The buffers of the board, in the order in which `boardOf` allocates them. */
+  readonly rooms: readonly SharedArrayBuffer[]
+  /** Absent where the search runs without the kernel. */
+  readonly kernel?: SharedKernel | undefined
+  /** The log of components and values. */
+  readonly numbers: SharedArrayBuffer
+  /** By thread: the log of its memoized answers. */
+  readonly facts: readonly SharedArrayBuffer[]
+  /** Where the threads wait for each other. */
+  readonly meeting: SharedArrayBuffer
+  /** The errors of threads that failed. */
+  readonly failure: SharedArrayBuffer
+}
+
+/** Words of a log at the start, and at most. */
+const firstLogWords = 2 ** 14
+const numbersWords = 2 ** 28
+const factsWords = 2 ** 25
+
+/** Fails with MEMORY where there is too little for so many threads. */
+export function newSharedMemory(sizes: Sizes, kernelBytes?: number, actions: readonly string[] = []): SharedMemory {
+  const rooms: SharedArrayBuffer[] = []
+  const bufferOf = (first: number, most?: number) => newSharedWords(first, most).buffer as SharedArrayBuffer
+  const room: Room = (first, most) => {
+    const buffer = bufferOf(first, most)
+    rooms.push(buffer)
+    return wordsOf(buffer)
+  }
+  try {
+    initialised(boardOf(sizes, room, { isStopping: () => false, waitForAll: () => {} }))
+    return {
+      sizes,
+      actions,
+      rooms,
+      numbers: bufferOf(firstLogWords, numbersWords),
+      facts: Array.from({ length: sizes.threads }, () => bufferOf(firstLogWords, factsWords)),
+      ...newMeetingPlace(sizes.threads),
+      kernel: newSharedKernel(sizes.threads, kernelBytes),
+    }
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error
+    throw new QuorateError("MEMORY", `there is too little memory for ${sizes.threads} threads. Use fewer threads`, {
+      cause: error,
+    })
+  }
+}
+
+/** The board for one of the threads. */
+export function boardIn({ sizes, rooms }: SharedMemory, meeting: Meeting): SharedBoard {
+  let next = 0
+  return boardOf(sizes, () => wordsOf(rooms[next++] as SharedArrayBuffer), meeting)
+}

@@ -1,0 +1,111 @@
+import { OtherThreadFailed } from "../../support/errors.ts"
+import { affordable } from "../budgets.ts"
+import { newRowModel, type RowModel } from "../memo/row-model.ts"
+import type { Model } from "../model.ts"
+import type { Property } from "../property.ts"
+import { runCommands } from "./commands.ts"
+import { newSharedKernel } from "./kernel/shared-kernel.ts"
+import type { ExhaustiveOptions } from "./options.ts"
+import { type Canon, newCanon } from "./parts/canon.ts"
+import type { Heap } from "./parts/loops.ts"
+import { newBoard, type SharedBoard, type Sizes } from "./parts/shared-board.ts"
+import { shareFacts } from "./parts/shared-facts.ts"
+import { sharedLog } from "./parts/shared-log.ts"
+import { fail, newMeeting } from "./parts/shared-meeting.ts"
+import { shareNumbers } from "./parts/shared-numbers.ts"
+import { wordsOf } from "./parts/shared-words.ts"
+import { symmetriesOf } from "./parts/symmetry.ts"
+import { ThreadReport } from "./parts/thread-report.ts"
+import { newVerifier } from "./parts/verify.ts"
+import { inOrderOf } from "./saved-actions.ts"
+import { boardIn, type SharedMemory } from "./shared-memory.ts"
+import { SearchThread } from "./thread.ts"
+
+interface ThreadSetup<S extends object> {
+  readonly rowModel: RowModel<S>
+  readonly canon: Canon | undefined
+  readonly board: SharedBoard
+  readonly thread: SearchThread<S>
+}
+
+/** The options that every thread has to know. */
+export interface MemberOptions extends Pick<ExhaustiveOptions, "symmetry" | "verify"> {
+  /** The heap of the calling thread. Without it, the search does not notice that the heap is nearly full. */
+  readonly heap?: Heap
+}
+
+export function sizesOf<S extends object>(
+  { actions }: Model<S>,
+  properties: readonly Property<S>[],
+  threads: number,
+): Sizes {
+  return { threads, properties: properties.length + 1, actions: actions.length }
+}
+
+/** Builds everything that one thread of a search needs. */
+export function setUpThread<S extends object>(
+  model: Model<S>,
+  properties: readonly Property<S>[],
+  {
+    symmetry = false,
+    verify = false,
+    heap,
+    shouldStop,
+    kernelBytes,
+  }: MemberOptions & Pick<ExhaustiveOptions, "shouldStop" | "kernelBytes">,
+  memory: SharedMemory | undefined,
+  me: number,
+): ThreadSetup<S> {
+  const rowModel = newRowModel(model, properties)
+  const memos = [rowModel.transitions.memo, rowModel.stateJudge, rowModel.stepJudge.memo]
+  for (const memo of memos) memo.evaluatesTwice = verify
+  const meeting = memory && newMeeting(memory, memory.sizes.threads, shouldStop)
+  const board =
+    memory === undefined || meeting === undefined
+      ? newBoard(sizesOf(model, properties, 1), shouldStop ?? (() => false))
+      : boardIn(memory, meeting)
+  const sharedFacts =
+    memory === undefined
+      ? undefined
+      : shareFacts(
+          memos,
+          memory.facts.map(wordsOf),
+          me,
+          shareNumbers(rowModel.catalogue, sharedLog(wordsOf(memory.numbers), meeting?.checkOthers)),
+        )
+  const canon = symmetry ? newCanon(rowModel.catalogue, symmetriesOf(model)) : undefined
+  const parts = {
+    rowModel,
+    board,
+    me,
+    report: new ThreadReport(board, me, model.actions.length),
+    canon,
+    ...(verify && { verifier: newVerifier(rowModel, canon) }),
+    ...(sharedFacts && { sharedFacts }),
+    ...(heap && { heap }),
+  }
+  const thread = new SearchThread(parts, memory === undefined ? newSharedKernel(1, kernelBytes) : memory.kernel)
+  thread.begin()
+  // Without the kernel, another thread may own the initial state.
+  if (thread.kernel === undefined) board.waitForAll()
+  return { rowModel, canon, board, thread }
+}
+
+/**
+ * Runs any thread of a search except the first one, until the search ends. If this thread fails, the first thread
+ * throws its error.
+ */
+export function joinSearch<S extends object>(
+  model: Model<S>,
+  properties: readonly Property<S>[],
+  options: MemberOptions,
+  memory: SharedMemory,
+  me: number,
+): void {
+  try {
+    const { thread, board } = setUpThread(inOrderOf(affordable(model), memory.actions), properties, options, memory, me)
+    runCommands(thread, board)
+  } catch (error) {
+    if (!(error instanceof OtherThreadFailed)) fail(memory, error)
+  }
+}

@@ -1,0 +1,36 @@
+import type { Summary } from "../../engine/index.ts"
+import type { DrawnArrow } from "./arrows.ts"
+import type { DrawnStep, Picture } from "./picture.ts"
+
+/** What a diagram says beside its steps. */
+export interface Caption {
+  /** The promise, in a sentence. */
+  readonly says: string
+  /** Whether the last step breaks it. */
+  readonly isBroken: boolean
+  /** What the trace comes to, in a word with its mark: `✗ violated`. */
+  readonly verdict: string
+}
+
+/** Stands before the steps of healing. */
+export const healingText = "Faults stop here. The rest happens by itself."
+
+/** The step that breaks the promise. No single step breaks a promise about healing. */
+export const breakingStep = ({ steps }: Picture<DrawnStep>, { isBroken }: Caption): DrawnStep | undefined =>
+  isBroken && steps.every(({ part }) => part !== "healing") ? steps.at(-1) : undefined
+
+/** Those of some columns that a step has changed. */
+export function changedBy(step: DrawnStep, names: readonly string[], picture: Picture<DrawnStep>): readonly string[] {
+  const before = picture.steps[step.number - 2]?.summary ?? picture.start
+  return names.filter((name) => (step.summary[name] ?? "") !== (before[name] ?? ""))
+}
+
+/** Some columns of a summary: `leader: 1 · ISR: 1,2`. */
+export const factsText = (names: readonly string[], summary: Summary): string =>
+  names.map((name) => `${name}: ${summary[name] || "none"}`).join(" · ")
+
+/** The label of an arrow. */
+export function arrowText({ says, count, link }: DrawnArrow): string {
+  const text = link === undefined ? says : `the link ${link === "cut" ? "is cut" : "works again"}`
+  return count > 1 ? `${text} (${count} times)` : text
+}

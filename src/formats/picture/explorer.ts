@@ -1,0 +1,87 @@
+import { sameData } from "../../engine/data.ts"
+import { heal } from "../../engine/healing.ts"
+import { enabledSteps, type Model, type Property, replay, type Step, type Where } from "../../engine/index.ts"
+import { take } from "../../engine/walk.ts"
+import { brokenAt } from "../trace/judge.ts"
+import { drawStep, healingMax, type Picture, type PictureStep, pictureOf } from "./picture.ts"
+
+/** Steps that a reader has taken and, if the faults have stopped, what happened by itself after them. */
+export interface OwnRun {
+  readonly steps: readonly Step[]
+  readonly healing?: readonly Step[] | undefined
+}
+
+/** A step that is possible in some state, with what it would do. */
+export type PossibleStep = Pick<PictureStep, "step" | "name" | "kind" | "says" | "isMinor">
+
+/** A promise, and the number of the first step that breaks it. */
+export interface BrokenPromise {
+  readonly number: number
+  readonly name: string
+  readonly says: string
+}
+
+/** Runs a model for a reader, who decides what happens next. */
+export interface Explorer {
+  /** What could happen after these steps, without steps that change nothing. */
+  next(steps: readonly Step[]): readonly PossibleStep[]
+  /** The same steps, and what happens by itself once faults and users have stopped. */
+  healed(steps: readonly Step[]): OwnRun
+  draw(run: OwnRun): Picture
+  /** The promises that a run breaks. */
+  judge(run: OwnRun): readonly BrokenPromise[]
+}
+
+export function newExplorer<S extends object>(
+  model: Model<S>,
+  properties: readonly Property<S>[],
+  where: Where,
+): Explorer {
+  const statesOf = ({ steps, healing = [] }: OwnRun): readonly S[] => replay(model, [...steps, ...healing]).states
+  const lastOf = (steps: readonly Step[]): S => statesOf({ steps }).at(-1) ?? model.initial
+  return {
+    next(steps) {
+      const state = lastOf(steps)
+      return enabledSteps(model, state).flatMap((enabled) => {
+        const after = take(state, enabled)
+        if (sameData(after, state)) return []
+        const { step, name, kind, says, isMinor } = drawStep(model, [state, after], enabled, where)
+        return [{ step, name, kind, says, isMinor }]
+      })
+    },
+    healed: (steps) => ({
+      steps,
+      healing: heal(model, lastOf(steps), healingMax).steps.map(({ action, choice }) => ({ action, choice })),
+    }),
+    draw: (run) => pictureOf(model, { ...run, where }),
+    judge(run) {
+      const states = statesOf(run)
+      const all = [...run.steps, ...(run.healing ?? [])]
+      return properties.flatMap((property) => {
+        const number = firstBroken(property as Property<object>, states, all, isSettledFor(model, property, run))
+        return number < 0 ? [] : [{ number, name: property.name, says: property.says }]
+      })
+    },
+  }
+}
+
+/** Whether a run ends in the way after which a promise is judged. Some promises are about faults that stay. */
+function isSettledFor<S extends object>({ actions }: Model<S>, property: Property<S>, { healing }: OwnRun): boolean {
+  if (healing === undefined || property.kind !== "afterHealing") return false
+  const heals = new Set(actions.filter(({ kind }) => kind === "healing").map(({ name }) => name))
+  return property.faultsStay !== true || !healing.some(({ action }) => heals.has(action))
+}
+
+/** The number of the first step that breaks a promise, 0 for the start, and -1 where nothing does. */
+function firstBroken(
+  property: Property<object>,
+  states: readonly object[],
+  steps: readonly Step[],
+  isSettled: boolean,
+): number {
+  if (property.kind === "sometimes") return -1
+  if (property.kind !== "afterHealing")
+    return states.findIndex((state, at) => brokenAt(property, state, states[at - 1], steps[at - 1]) !== null)
+  const last = states.at(-1)
+  return isSettled && last !== undefined && property.broken(last) !== null ? states.length - 1 : -1
+}

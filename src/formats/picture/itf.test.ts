@@ -1,0 +1,47 @@
+import { join } from "node:path"
+import { expect, test } from "vitest"
+import { systems } from "../../../properties/systems.ts"
+import { packageRoot } from "../../support/package-root.ts"
+import { readTrace } from "../trace/read.ts"
+import { itfText } from "./itf.ts"
+
+const itfIn = (name: string) => {
+  const { model, data } = readTrace(join(packageRoot, "traces", name), systems)
+  return JSON.parse(itfText(model, data, { source: name, description: "A promise" }))
+}
+
+/** Every value in a document, at any depth. */
+const valuesIn = (value: unknown): readonly unknown[] =>
+  typeof value === "object" && value !== null ? Object.values(value).flatMap((part) => [part, ...valuesIn(part)]) : []
+
+test("a trace has all variables after each step, and the step by name", () => {
+  const trace = itfIn("kafka/published/kip-101/StrongIsr.yaml")
+  expect(trace["#meta"]).toMatchObject({ format: "ITF", description: "A promise" })
+  expect(trace.vars).toEqual(["replicas", "quorum", "requests", "nextRecordId"])
+  expect(trace.states).toHaveLength(12)
+  expect(trace.states[1]).toEqual({
+    "#meta": { index: 1, step: "ControllerElectLeader replica 1" },
+    replicas: {
+      "#map": [1, 2].map((id) => [id, { log: [], highWatermark: 0, leaderEpoch: -1, leader: "none", isr: [] }]),
+    },
+    quorum: { leader: 1, isr: [1, 2], leaderEpoch: 0 },
+    requests: { "#map": [[0, { leader: 1, isr: [1, 2] }]] },
+    nextRecordId: 0,
+  })
+})
+
+test("the states of a loop begin and end alike", () => {
+  const { loop, states } = itfIn("bugs/KAFKA-10706.yaml")
+  const withoutMeta = ({ "#meta": _, ...state }: Record<string, unknown>) => state
+  expect(loop).toBeGreaterThan(0)
+  expect(withoutMeta(states.at(-1))).toEqual(withoutMeta(states[loop]))
+})
+
+test("there is nothing that the format does not have: no null, and no fractions", () => {
+  for (const name of ["bugs/KIP-101.yaml", "bugs/ZOOKEEPER-2845.yaml", "bugs/ZAB-1.yaml"]) {
+    const odd = valuesIn(itfIn(name)).filter(
+      (value) => value === null || (typeof value === "number" && !Number.isSafeInteger(value)),
+    )
+    expect(odd).toEqual([])
+  }
+})

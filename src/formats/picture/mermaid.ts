@@ -1,0 +1,78 @@
+import { wrapped } from "../../support/text.ts"
+import type { DrawnArrow } from "./arrows.ts"
+import { arrowText, breakingStep, type Caption, changedBy, factsText, healingText } from "./caption.ts"
+import type { Picture, PictureStep } from "./picture.ts"
+
+/** Characters in a line of a note. */
+const noteWidth = 48
+
+/** The trace as a Mermaid sequence diagram, in a fenced block that an issue or a pull request shows as a picture. */
+export function mermaidText(picture: Picture, caption: Caption): string {
+  const { lanes, facts, start, steps } = picture
+  const { says, verdict } = caption
+  const all = lanes.length === 0 ? ["everything"] : lanes
+  const idOf = (lane: string): string => `p${all.indexOf(lane) + 1}`
+  const over = (some: readonly string[]): string => {
+    const found = all.filter((lane) => some.includes(lane))
+    const [first, last] = [found[0] ?? all[0] ?? "", found.at(-1) ?? all.at(-1) ?? ""]
+    return first === last ? idOf(first) : `${idOf(first)},${idOf(last)}`
+  }
+  const note = (some: readonly string[], text: string): string => `Note over ${over(some)}: ${lines(text)}`
+  const part = (name: PictureStep["part"]): readonly PictureStep[] => steps.filter((step) => step.part === name)
+  const [healing, loop] = [part("healing"), part("loop")]
+  const breaking = breakingStep(picture, caption)
+  const drawn = (step: PictureStep): readonly string[] => {
+    const now = factsText(changedBy(step, facts, picture), step.summary)
+    const text = now === "" ? step.says : `${step.says}; ${now}`
+    const isBreaking = step === breaking
+    const where = step.actors.some((actor) => all.includes(actor)) ? step.actors : all
+    const body = [
+      // Mermaid has no arrow that spans rows. The note says that a message is delayed, and its arrow names the step.
+      ...step.arrows
+        .filter(({ late }) => late?.end !== "sent")
+        .map((arrow) => arrowLine(arrow, idOf, step.isMinor ? `${step.number}. ` : "")),
+      ...(step.isMinor && step.arrows.length > 0 && !isBreaking
+        ? []
+        : [note(where, `${isBreaking ? "✗ " : ""}${step.number}. ${text}`)]),
+    ]
+    return isBreaking ? ["rect rgba(220, 50, 50, 0.2)", ...body.map(indented), "end"] : body
+  }
+  const atStart = Object.entries(start).filter(([, value]) => value !== "")
+  return [
+    "```mermaid",
+    "sequenceDiagram",
+    ...[
+      `accTitle: ${escaped(says)}`,
+      ...all.map((lane) => `participant ${idOf(lane)} as ${escaped(lane)}`),
+      ...(atStart.length === 0
+        ? []
+        : [note(all, `At the start: ${atStart.map(([name, value]) => `${name} ${value}`).join(" · ")}`)]),
+      ...part("steps").flatMap(drawn),
+      ...(healing.length === 0 ? [] : [note(all, healingText)]),
+      ...healing.flatMap(drawn),
+      ...(loop.length === 0 ? [] : ["loop for ever", ...loop.flatMap(drawn).map(indented), "end"]),
+      note(all, `${verdict}: ${says}`),
+    ].map(indented),
+    "```",
+  ].join("\n")
+}
+
+const indented = (line: string): string => `  ${line}`
+
+function arrowLine(arrow: DrawnArrow, idOf: (lane: string) => string, number: string): string {
+  const { from, to, link, late } = arrow
+  const line = link === "cut" || late?.end === "lost" ? "--x" : link === "healed" || late ? "-->>" : "->>"
+  return `${idOf(from)}${line}${idOf(to)}: ${escaped(number + arrowText(arrow))}`
+}
+
+/** A text for a note: a line for each thing that happened, and long lines broken. */
+const lines = (text: string): string =>
+  text
+    .split("; ")
+    .flatMap((part) => wrapped(part, noteWidth))
+    .map(escaped)
+    .join("<br/>")
+
+/** Mermaid reads these characters as its own syntax, and a code block ends at a backtick. Their codes are shown as they are. */
+const escaped = (text: string): string =>
+  text.replaceAll(/\s+/g, " ").replaceAll(/[#;<>&%`"\\{}]/g, (character) => `#${character.charCodeAt(0)};`)

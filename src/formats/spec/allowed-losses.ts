@@ -1,0 +1,59 @@
+import { z } from "zod"
+import { budgetLeft, type Model, type Property, propertiesNamed, unless } from "../../engine/index.ts"
+import { suggestion } from "../../support/nearest.ts"
+import { type Path, type Problem, refusal } from "../../support/problem.ts"
+import { keysAt, shapeOf } from "../../support/shape.ts"
+import type { SpecDocument } from "../../support/yaml/document.ts"
+import { propertiesByName, type System } from "./system.ts"
+import { everyAlternative, type Variations } from "./variations.ts"
+
+/** The key `allowedLosses` of a scenario. */
+export const allowedLossesSchema = z.record(z.string(), z.array(z.string())).meta({
+  description:
+    "Faults and requests that break promises by design, by their budget. Once a run has spent that budget, those promises are no longer judged in it. `all` stands for every promise.",
+})
+
+/** By budget: the promises that it may break. */
+export type AllowedLosses = Readonly<Record<string, readonly string[]>>
+
+/** Fails with BAD_SPEC where a budget or a promise does not exist. */
+export function checkAllowedLosses(
+  document: SpecDocument,
+  losses: AllowedLosses,
+  system: System,
+  config: unknown,
+  variations: Variations,
+): void {
+  if (Object.keys(losses).length === 0) return
+  const promises = everyAlternative(system, config, variations).flatMap((one) => propertiesByName(system, one))
+  const valid = {
+    budget: keysAt(shapeOf(system.config), ["budgets"]),
+    promise: ["all", ...new Set(promises.filter(({ kind }) => kind !== "sometimes").map(({ name }) => name))],
+  }
+  const problemOf = (what: keyof typeof valid, name: string, at: Path): readonly Problem[] => {
+    if (valid[what].includes(name)) return []
+    const says = `${at.join(".")}: expected a known ${what}, found ${name}${suggestion(name, valid[what])}`
+    return [{ ...document.place(at, what === "budget" ? "key" : "value"), says }]
+  }
+  const problems = Object.entries(losses).flatMap(([budget, names]) => [
+    ...problemOf("budget", budget, ["allowedLosses", budget]),
+    ...names.flatMap((name, index) => problemOf("promise", name, ["allowedLosses", budget, index])),
+  ])
+  if (problems.length > 0) throw refusal("BAD_SPEC", document.file, problems)
+}
+
+/** The same properties, but a promise is not judged once the run has spent a budget that may break it. */
+export function withAllowedLosses(
+  { initial }: Model<object>,
+  properties: readonly Property<object>[],
+  losses: AllowedLosses,
+): readonly Property<object>[] {
+  const allowed = Object.entries(losses).filter(([budget]) => budgetLeft(initial, budget) > 0)
+  return properties.map((property) => {
+    const budgets = allowed
+      .filter(([, names]) => names.includes("all") || propertiesNamed([property], names).length > 0)
+      .map(([name]) => name)
+    if (budgets.length === 0) return property
+    return unless(property, (state) => budgets.some((name) => budgetLeft(state, name) < budgetLeft(initial, name)))
+  })
+}

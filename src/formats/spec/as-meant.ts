@@ -1,0 +1,169 @@
+import { plain } from "../../support/nearest.ts"
+import type { Path } from "../../support/problem.ts"
+import { keysAt, type Shape, shapesAt } from "../../support/shape.ts"
+import { partAt } from "../../support/validate.ts"
+import type { SpecDocument } from "../../support/yaml/document.ts"
+import { settingIn, targetOf, translated } from "./known-settings.ts"
+import { loosely } from "./loose-values.ts"
+import type { KnownSetting } from "./system.ts"
+
+/**
+ * The document with what people write who know Kafka and not our names: `min.insync.replicas`, `brokers: "3"`,
+ * `topics: [orders]`. Only what can mean one thing is changed; the rest is left for the definition to refuse. Mistakes are
+ * still reported where they were written.
+ */
+export function asMeant(document: SpecDocument, shape: Shape, settings: readonly KnownSetting[]): SpecDocument {
+  return isFields(document.data) ? new Reading(document, shape, settings).document() : document
+}
+
+/** A key with its value, and where it was written. */
+interface Entry {
+  readonly key: string
+  readonly value: unknown
+  readonly from: Path
+}
+
+/** A setting of the real system as it was written in a part, once or with several numbers. */
+interface Borrowed {
+  readonly setting: KnownSetting
+  readonly part: Path
+  readonly entries: (Entry & { readonly number: string })[]
+}
+
+type Fields = Record<string, unknown>
+
+const isFields = (value: unknown): value is Fields =>
+  typeof value === "object" && value !== null && !Array.isArray(value)
+
+/** Where the configuration is, which the names of settings are about. */
+const top = "config"
+
+class Reading {
+  readonly #written: SpecDocument
+  readonly #shape: Shape
+  readonly #settings: readonly KnownSetting[]
+  readonly #borrowed: Borrowed[] = []
+  /** By path, as JSON: where that which now stands there was written. */
+  readonly #origins = new Map<string, Path>()
+
+  constructor(written: SpecDocument, shape: Shape, settings: readonly KnownSetting[]) {
+    this.#written = written
+    this.#shape = shape
+    this.#settings = settings
+  }
+
+  document(): SpecDocument {
+    const data = this.#value(this.#written.data, [], []) as Fields
+    for (const borrowed of this.#borrowed) this.#settle(data, borrowed)
+    return {
+      file: this.#written.file,
+      data,
+      place: (path, part) => this.#written.place(this.#origin(path), part),
+      typed: (path) => this.#written.typed(this.#origin(path)),
+    }
+  }
+
+  #value(value: unknown, at: Path, from: Path): unknown {
+    const shapes = shapesAt(this.#shape, at)
+    if (from.length !== at.length || from.some((key, index) => key !== at[index]))
+      this.#origins.set(JSON.stringify(at), from)
+    const entries = entriesOf(value, shapes, from)
+    if (entries !== undefined) return this.#fields(entries, at)
+    if (Array.isArray(value)) return value.map((one, index) => this.#value(one, [...at, index], [...from, index]))
+    return loosely(value, shapes, this.#written.typed(from))
+  }
+
+  #fields(entries: readonly Entry[], at: Path): Fields {
+    const fields: Fields = {}
+    const own = keysAt(this.#shape, at)
+    const isOpen = shapesAt(this.#shape, at).some((shape) => typeof shape.additionalProperties === "object")
+    for (const { key, value, from } of entries) {
+      const known = at[0] === top ? settingIn(this.#settings, at.slice(1), key) : undefined
+      const isOwn = isOpen || own.includes(key)
+      if (known?.setting.is !== undefined && !isOwn) this.#borrow(known.setting, at, { ...known, key, value, from })
+      else {
+        const name = isOwn ? key : (own.find((one) => plain(one) === plain(key) && !Object.hasOwn(fields, one)) ?? key)
+        const meant = known === undefined ? value : (translated(known.setting, value) ?? value)
+        fields[name] = this.#value(meant, [...at, name], from)
+      }
+    }
+    return fields
+  }
+
+  #borrow(setting: KnownSetting, part: Path, entry: Entry & { readonly number: string }): void {
+    const same = this.#borrowed.find((one) => one.setting === setting && one.part === part)
+    if (same === undefined) this.#borrowed.push({ setting, part, entries: [entry] })
+    else same.entries.push(entry)
+  }
+
+  /** Puts a borrowed setting in the place of ours, or back where it has no counterpart or ours is written too. */
+  #settle(data: Fields, { setting, part, entries }: Borrowed): void {
+    const [first] = entries
+    if (first === undefined) return
+    const numbered = Object.fromEntries(entries.map(({ number, value }) => [number, value]))
+    const value = setting.gather === undefined ? translated(setting, first.value) : setting.gather(numbered)
+    const target = [top, ...targetOf(setting, part.slice(1))]
+    if (value !== undefined && this.#put(data, target, value, first.from)) return
+    const fields = partAt(data, part) as Fields
+    for (const { key, value: written, from } of entries) {
+      fields[key] = written
+      this.#origins.set(JSON.stringify([...part, key]), from)
+    }
+  }
+
+  /** Whether the value could be put there. For all topics it is a default: it goes where nothing else is written. */
+  #put(data: Fields, path: Path, value: unknown, from: Path): boolean {
+    const star = path.indexOf("*")
+    if (star < 0) {
+      if (partAt(data, path) !== undefined) return false
+      fieldsAt(data, path.slice(0, -1))[String(path.at(-1))] = this.#value(value, path, from)
+      return true
+    }
+    const above = path.slice(0, star)
+    const written = partAt(data, above)
+    if (written !== undefined && !isFields(written)) return false
+    const [{ default: standard = {} } = {}] = shapesAt(this.#shape, above)
+    const all = fieldsAt(data, above)
+    if (written === undefined) Object.assign(all, structuredClone(standard))
+    for (const name of Object.keys(all)) {
+      const one = [...above, name, ...path.slice(star + 1)]
+      if (written === undefined || partAt(data, one) === undefined)
+        fieldsAt(data, one.slice(0, -1))[String(one.at(-1))] = this.#value(value, one, from)
+    }
+    return true
+  }
+
+  #origin(path: Path): Path {
+    for (let end = path.length; end > 0; end -= 1) {
+      const from = this.#origins.get(JSON.stringify(path.slice(0, end)))
+      if (from !== undefined) return [...from, ...path.slice(end)]
+    }
+    return path
+  }
+}
+
+/** The map at a path, which is made where there is none. */
+export function fieldsAt(data: Fields, path: Path): Fields {
+  let fields = data
+  for (const key of path) {
+    if (!Object.hasOwn(fields, key) || !isFields(fields[key])) fields[key] = {}
+    fields = fields[key] as Fields
+  }
+  return fields
+}
+
+/** What a value has by name: a map, or a list of names where a map of maps is expected, such as `topics: [orders]`. */
+function entriesOf(value: unknown, shapes: readonly Shape[], from: Path): readonly Entry[] | undefined {
+  if (isFields(value)) return Object.entries(value).map(([key, part]) => ({ key, value: part, from: [...from, key] }))
+  const isMapOfMaps = shapes.some(({ additionalProperties: one }) => typeof one === "object" && one.type === "object")
+  if (!isMapOfMaps || value === null || value === undefined) return undefined
+  const entries = (Array.isArray(value) ? value : [value]).map((one: unknown, index): Entry | undefined => {
+    const place = Array.isArray(value) ? [...from, index] : from
+    if (typeof one === "string") return { key: one, value: {}, from: place }
+    if (!isFields(one) || typeof one.name !== "string") return undefined
+    const { name, ...rest } = one
+    return { key: name, value: rest, from: place }
+  })
+  const known = entries.filter((entry) => entry !== undefined)
+  return new Set(known.map(({ key }) => key)).size < entries.length ? undefined : known
+}

@@ -1,0 +1,188 @@
+import { existsSync, readdirSync, readFileSync } from "node:fs"
+import { join } from "node:path"
+import { z } from "zod"
+import { strategies } from "../../engine/index.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { nearest } from "../../support/nearest.ts"
+import { refusal } from "../../support/problem.ts"
+import { checkDocument, partAt } from "../../support/validate.ts"
+import { readDocument, type SpecDocument } from "../../support/yaml/document.ts"
+import { affectedSchema } from "./affected.ts"
+import { onRealServersSchema } from "./on-real-servers.ts"
+import { sourceSchema } from "./rules.ts"
+
+const sentence = (description: string) => z.string().min(1).meta({ description })
+
+const choices = (description: string) =>
+  z.record(z.string().regex(/^\w+(\.\w+)*$/, "the path of a rule choice, such as kafka.truncation"), z.string()).meta({
+    description,
+  })
+
+/** One published bug: the choice of a rule that brings it back, and the smallest scenario that shows it. */
+export const bugSchema = z.strictObject({
+  id: z
+    .string()
+    .regex(
+      /^([A-Z]+-\d+|[a-z]+(-[a-z]+)+)$/,
+      "the id of an issue or a proposal, such as KAFKA-7128 or KIP-101, or a name such as missed-epoch",
+    ),
+  number: z
+    .string()
+    .regex(/^CANDIDATE-\d+$/, "a number such as CANDIDATE-5")
+    .optional()
+    .meta({ description: "The number of a defect that nobody has reported. Commands accept it in place of the name." }),
+  system: z
+    .enum(["kafka", "kraft", "zookeeper"])
+    .meta({ description: "Whose bug it is. `kraft`: of Kafka without ZooKeeper only." }),
+  says: sentence("What goes wrong, in one sentence."),
+  also: z.array(z.string().min(1)).optional().meta({ description: "Other issues and proposals of the same bug." }),
+  choice: choices(
+    "The rule choices that bring it back; all others are as they are today. Empty where it is there today.",
+  ),
+  onlyStalls: z.literal(true).optional().meta({
+    description:
+      "The bug only keeps the system from healing. As a known defect, it excuses no promise about states or steps.",
+  }),
+  mended: choices("The rule choices that remove it, where the current ones still have it.").optional(),
+  rules: z.array(z.string().min(1)).min(1).meta({ description: "The entries of spec/rules that it is about." }),
+  model: z.string().min(1).meta({ description: "The system: a name that `quorate list` shows." }),
+  config: z.looseObject({}).meta({ description: "The smallest scenario that shows it." }),
+  property: z.string().min(1).meta({ description: "The promise that it breaks." }),
+  length: z.int().min(0).meta({ description: "Steps of a shortest trace." }),
+  runs: z
+    .int()
+    .min(1)
+    .default(5_000)
+    .meta({ description: "Random runs that a seed may make to find it; where it takes many, they should be short." }),
+  strategy: z.enum(strategies).default("swarm").meta({
+    description:
+      "How those runs pick their steps; `priorities` where a message has to wait long, `actionPriorities` where a part of the protocol has.",
+  }),
+  affected: sentence("The versions that have it."),
+  fixed: sentence("The versions that do not have it any more."),
+  versions: affectedSchema.optional(),
+  matrix: z
+    .array(
+      z.strictObject({
+        profiles: z.array(z.string().min(1)).min(1).meta({ description: "Names of profiles." }),
+        because: sentence(
+          "Why the search finds it there although that version does not have it, or the other way round.",
+        ),
+      }),
+    )
+    .optional()
+    .meta({
+      description: "Where `quorate bugs --matrix` differs from `affected` and `fixed`, and why.",
+    }),
+  fix: sentence("What was changed."),
+  story: z.array(z.string().min(1)).min(1).meta({ description: "What the trace shows, in sentences." }),
+  source: sourceSchema.meta({ description: "Where it was read: the change that fixed it, or the document." }),
+  sure: z.enum(["high", "medium", "low"]).meta({ description: "How sure we are that this is the bug as it was." }),
+  because: z.string().min(1).optional().meta({ description: "What keeps us from being surer." }),
+  real: onRealServersSchema.optional(),
+})
+
+/** A published bug that these models cannot show, or a report that turned out not to be a bug, with the reason. */
+export const outOfScopeSchema = z.strictObject({
+  id: bugSchema.shape.id,
+  system: bugSchema.shape.system,
+  says: bugSchema.shape.says,
+  also: bugSchema.shape.also,
+  outOfScope: sentence("Why it is no bug of what is modelled."),
+  affected: bugSchema.shape.affected.optional(),
+  fixed: bugSchema.shape.fixed.optional(),
+  fix: bugSchema.shape.fix.optional(),
+  source: bugSchema.shape.source,
+})
+
+export type OutOfScope = z.infer<typeof outOfScopeSchema>
+
+/** A bug, and the document that it was read from, which knows where each part of it stands. */
+export interface Bug extends z.infer<typeof bugSchema> {
+  readonly document: SpecDocument
+}
+
+/** What a folder of bugs has. */
+export interface Corpus {
+  readonly bugs: readonly Bug[]
+  readonly outOfScope: readonly OutOfScope[]
+}
+
+/** All bugs of a folder that can be shown; see `readCorpus`. */
+export const readBugs = (folder: string): readonly Bug[] => readCorpus(folder).bugs
+
+/** All entries of a folder, one a file that is called like its id. Fails with BAD_SPEC where one is written wrongly. */
+export function readCorpus(folder: string): Corpus {
+  if (!existsSync(folder)) throw new QuorateError("FILE", `${folder}: there is no such folder`)
+  const entries = readdirSync(folder)
+    .filter((file) => file.endsWith(".yaml"))
+    .map((file) => readEntry(join(folder, file), file.slice(0, -".yaml".length)))
+    .toSorted((a, b) => idJson(a).id.localeCompare(idJson(b).id, "en", { numeric: true }))
+  return {
+    bugs: entries.filter((entry) => "document" in entry),
+    outOfScope: entries.filter((entry) => "outOfScope" in entry),
+  }
+}
+
+type Named = Pick<Bug, "id" | "number" | "also">
+
+const idsOf = ({ id, number }: Named): readonly string[] => (number === undefined ? [id] : [id, number])
+
+/** The entry with this id or number, in any case of letters. Failing that, an entry that lists it under `also`. */
+export function findEntry<Entry extends Named>(given: string, entries: readonly Entry[]): Entry | undefined {
+  const isWanted = (id: string): boolean => id.toLowerCase() === given.toLowerCase()
+  return entries.find((entry) => idsOf(entry).some(isWanted)) ?? entries.find(({ also = [] }) => also.some(isWanted))
+}
+
+/** As `findEntry`, but fails with USAGE where there is none. */
+export function entryOf(given: string, corpus: Corpus): Bug | OutOfScope {
+  const found = entryOrAdvice(given, corpus)
+  if (typeof found === "string") throw new QuorateError("USAGE", `bugs: ${found}`)
+  return found
+}
+
+/** The entry with an id in a folder, or what is wrong with the id. Reads the whole folder only if no file has that name. */
+export function readEntryOf(given: string, folder: string): Bug | OutOfScope | string {
+  const file = `${given}.yaml`
+  const isThere = existsSync(folder) && readdirSync(folder).includes(file)
+  return isThere ? readEntry(join(folder, file), given) : entryOrAdvice(given, readCorpus(folder))
+}
+
+/** The bugs that the current rules still have. Only their files are parsed, because that takes most of the time. */
+export function readOpenBugs(folder: string): readonly Bug[] {
+  return readdirSync(folder)
+    .filter((file) => file.endsWith(".yaml") && /^mended:/m.test(readFileSync(join(folder, file), "utf8")))
+    .toSorted()
+    .map((file) => readEntry(join(folder, file), file.slice(0, -".yaml".length)))
+    .filter((entry) => "document" in entry)
+}
+
+function entryOrAdvice(given: string, { bugs, outOfScope }: Corpus): Bug | OutOfScope | string {
+  const entries = [...bugs, ...outOfScope]
+  const found = findEntry(given, entries)
+  if (found !== undefined) return found
+  // A similar number is another bug, so only the letters can be misspelt.
+  const digitsOf = (id: string): string => id.replace(/\D/g, "")
+  const similar = entries
+    .flatMap((entry) => [...idsOf(entry), ...(entry.also ?? [])])
+    .filter((id) => digitsOf(id) === digitsOf(given))
+  const meant = nearest(given, similar) ?? (digitsOf(given) === "" ? undefined : similar[0])
+  const advice =
+    meant === undefined ? "it has no entry. `bugs` without an id lists all entries" : `did you mean ${meant}?`
+  return `expected the id of a bug, found ${given}; ${advice}`
+}
+
+/** How JSON identifies a bug. Scripts select an unreported defect by its number, so that is the `id` there. */
+export const idJson = ({ id, number }: Named): { readonly id: string; readonly name?: string } =>
+  number === undefined ? { id } : { id: number, name: id }
+
+function readEntry(path: string, name: string): Bug | OutOfScope {
+  const document = readDocument(path)
+  const isOutside = partAt(document.data, ["outOfScope"]) !== undefined
+  const entry = isOutside
+    ? checkDocument(document, outOfScopeSchema)
+    : { ...checkDocument(document, bugSchema), document }
+  const says = `id: expected ${name}, as the file is called, found ${entry.id}`
+  if (entry.id !== name) throw refusal("BAD_SPEC", path, [{ ...document.place(["id"]), says }])
+  return entry
+}

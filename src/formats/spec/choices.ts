@@ -1,0 +1,51 @@
+import { dotted, type Path } from "../../support/problem.ts"
+import { choicesAt, keysAt, type Shape, shapeOf, shapesAt } from "../../support/shape.ts"
+import { isSwitchedOff } from "./optional-part.ts"
+import type { System } from "./system.ts"
+
+/** A behaviour of a system that can be chosen. */
+export interface RuleChoice {
+  /** As `--set` takes it: `kafka.truncation`. */
+  readonly id: string
+  readonly path: Path
+  /** All values; the first is the default. */
+  readonly values: readonly string[]
+  /** By value: `current`, `setting`, `older`, `wrong` or `unreleased`. The choices of a user's model have no labels. */
+  readonly labels?: Readonly<Record<string, string>>
+  /** The values with their labels, in words. */
+  readonly labelled?: string
+}
+
+/** The rule choices of a system, in the order of its definition. */
+export function ruleChoices({ config, rulesAt = [] }: Pick<System, "config" | "rulesAt">): readonly RuleChoice[] {
+  const shape = shapeOf(config)
+  return rulesAt.flatMap((part) =>
+    keysAt(shape, part)
+      .map((key) => [...part, key])
+      .filter((path) => isListed(shape, path))
+      .map((path) => ({ id: dotted(path), path, values: choicesAt(shape, path), ...moreAt(shape, path) })),
+  )
+}
+
+/** The same without those of an optional part that a configuration lacks. */
+export const ruleChoicesIn = (system: System, config: unknown): readonly RuleChoice[] =>
+  ruleChoices(system).filter(({ path }) => !isSwitchedOff(system, config, path))
+
+/** The choices that a profile of a system decides. */
+export function profileChoices(system: System): readonly RuleChoice[] {
+  const { profileAt, profileDecides = profileAt === undefined ? [] : [profileAt] } = system
+  return ruleChoices(system).filter(({ path }) =>
+    profileDecides.some((part) => part.every((key, index) => key === path[index])),
+  )
+}
+
+const isListed = (shape: Shape, path: Path): boolean => shapesAt(shape, path).some((one) => one.enum !== undefined)
+
+const moreKeys = ["labels", "labelled"] as const
+
+function moreAt(shape: Shape, path: Path): Pick<RuleChoice, (typeof moreKeys)[number]> {
+  const given = shapesAt(shape, path).flatMap((one) =>
+    moreKeys.flatMap((key) => (one[key] === undefined ? [] : [[key, one[key]] as const])),
+  )
+  return Object.fromEntries(given)
+}

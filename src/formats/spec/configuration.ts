@@ -1,0 +1,165 @@
+import type { ErrorCode } from "../../support/errors.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { packageRoot } from "../../support/package-root.ts"
+import { dotted, type Path, refusal } from "../../support/problem.ts"
+import { shapeOf } from "../../support/shape.ts"
+import { checkDocument, partAt } from "../../support/validate.ts"
+import type { SpecDocument } from "../../support/yaml/document.ts"
+import { profileChoices, ruleChoices } from "./choices.ts"
+import { unmetCondition } from "./conditions.ts"
+import { hintsFor } from "./known-settings.ts"
+import { meantOverrides } from "./meant-overrides.ts"
+import { type Lacking, newerThan } from "./newer-features.ts"
+import { isSwitchedOff } from "./optional-part.ts"
+import { type Override, override, removeAt } from "./overrides.ts"
+import { plainConfig } from "./plain-config.ts"
+import { type Profile, profileFor, readProfiles } from "./profiles.ts"
+import type { System } from "./system.ts"
+
+/** How a configuration is read from a document. */
+export interface ConfigurationOptions {
+  readonly overrides?: readonly Override[]
+  /** Values in place of the system's defaults. Nobody has chosen them one by one, so a profile may take them back. */
+  readonly implied?: readonly Override[]
+  readonly code?: ErrorCode
+  /** The folder that `spec/profiles` is in. */
+  readonly root?: string
+  /** Set for a stored trace. Nobody chose its values by hand, and its profile has been applied already. */
+  readonly isComplete?: boolean
+}
+
+/** A configuration, and what there is to say of how it was understood. */
+export interface Configuration {
+  readonly config: unknown
+  readonly notes: readonly string[]
+  /** The configuration before the overrides and the profile. */
+  readonly written: unknown
+  /** The overrides, with the paths that they mean. */
+  readonly set: readonly Override[]
+  readonly profile?: Profile
+  /** Whether the user has chosen the value at a path, in the document or with `--set`. */
+  isChosen(path: Path): boolean
+}
+
+/**
+ * The complete configuration under `config` of a document. The overrides change it, and the profile that it names decides
+ * the choices that neither the document nor an override mentions.
+ */
+export function readConfiguration(
+  document: SpecDocument,
+  system: System,
+  systems: readonly System[],
+  {
+    overrides: given = [],
+    implied = [],
+    code = "BAD_SPEC",
+    root = packageRoot,
+    isComplete = false,
+  }: ConfigurationOptions = {},
+): Configuration {
+  const written = partAt(document.data, ["config"])
+  const read = checkDocument(document, plainConfig(system.config), {
+    at: ["config"],
+    code,
+    hint: hintsFor(shapeOf(system.config), system),
+  })
+  const config = override(system, read, implied)
+  const { overrides, notes } = meantOverrides(system, config, given)
+  const at = profilePath(system)
+  const setsProfile = at !== undefined && overrides.some(({ path }) => isAt(path, at))
+  const ofVersions = isComplete && setsProfile ? namedByProfiles(system, systems, root) : []
+  const isFree = (path: Path): boolean =>
+    overrides.every((one) => !isAt(one.path, path)) &&
+    (ofVersions.includes(dotted(path)) || partAt(written, path) === undefined)
+  const changed = override(system, config, overrides, { forgotten: ofVersions.filter((id) => isFree(id.split("."))) })
+  const setFor = (path: Path) => overrides.findLast((one) => isAt(one.path, path))?.text
+  const isChosen = (path: Path) => setFor(path) !== undefined || (!isComplete && partAt(written, path) !== undefined)
+  const name = at === undefined ? undefined : partAt(changed, at)
+  const plain = { config: changed, notes, written: config, set: overrides, isChosen }
+  if (at === undefined || typeof name !== "string" || (isComplete && !setsProfile)) return plain
+  const named = profileFor(root, name, system, systems)
+  if (typeof named === "string") {
+    if (setsProfile) throw new QuorateError("BAD_SPEC", `--set ${dotted(at)}=${name}: ${dotted(at)}: ${named}`)
+    throw refusal(code, document.file, [
+      { ...document.place(["config", ...at]), says: `config.${dotted(at)}: ${named}` },
+    ])
+  }
+  const { profile, note } = named
+  const behaviour = choicesOf(profile).filter(({ path }) => isFree(path) && !isSwitchedOff(system, changed, path))
+  const { refused, without } = newerThan(profile, system, changed, isChosen)
+  if (refused.length > 0) {
+    const setProfile = setsProfile ? `${dotted(at)}=${name}` : undefined
+    throw refusalOf(refused, { document, code, setFor: (path) => setFor(path) ?? setProfile })
+  }
+  return {
+    ...plain,
+    profile,
+    config: override(system, changed, [{ text: name, path: at, value: profile.name }, ...behaviour, ...without]),
+    notes: note === undefined ? notes : [...notes, note],
+  }
+}
+
+/** The error for settings that a release does not have, where they were set: on the command line, or in the document. */
+function refusalOf(
+  refused: Lacking["refused"],
+  where: { readonly document: SpecDocument; readonly code: ErrorCode; setFor(path: Path): string | undefined },
+): QuorateError {
+  const set = refused.flatMap(({ path, says }) => {
+    const text = where.setFor(path)
+    return text === undefined ? [] : [`--set ${text}: ${says}`]
+  })
+  if (set.length > 0) return new QuorateError("BAD_SPEC", set.join("\n"))
+  const problems = refused.map(({ path, says }) => ({
+    ...where.document.place(["config", ...path]),
+    says: `config.${says}`,
+  }))
+  return refusal(where.code, where.document.file, problems)
+}
+
+/** The same without what there is to say of it. */
+export const configurationOf = (...how: Parameters<typeof readConfiguration>): unknown =>
+  readConfiguration(...how).config
+
+/** A configuration without the choices that have no effect in it. */
+export function inEffect(system: System, config: unknown): unknown {
+  const data: unknown = JSON.parse(JSON.stringify(config))
+  for (const { path } of ruleChoices(system))
+    if (unmetCondition(system, config, path) !== undefined) removeAt(data, path)
+  return data
+}
+
+/** Says which rules of a configuration no release has, because a verdict then says less about a real cluster. */
+export function notesOnUnreleased(system: System, config: unknown): readonly string[] {
+  const used = inEffect(system, config)
+  const safer = ruleChoices(system)
+    .filter(({ path, labels }) => labels?.[String(partAt(used, path))] === "unreleased")
+    .map(({ id, path }) => `${id}=${partAt(used, path)}`)
+  return safer.length === 0 ? [] : [`With corrections that no release has: ${safer.join(", ")}`]
+}
+
+/** Where a configuration of a system names a profile. */
+export const profilePath = ({ profileAt }: System): Path | undefined =>
+  profileAt === undefined ? undefined : [...profileAt, "profile"]
+
+/** The name of the profile in a configuration, or null where there is none. */
+export function profileIn(system: System, config: unknown): string | null {
+  const at = profilePath(system)
+  const name = at === undefined ? undefined : partAt(config, at)
+  return typeof name === "string" ? name : null
+}
+
+/** The rules of a version, as `--set` would set them. */
+export const choicesOf = ({ choices }: Profile): readonly Override[] =>
+  Object.entries(choices).map(([id, { is }]) => ({ text: `${id}=${is}`, path: id.split("."), value: is }))
+
+/** The rules that differ in some version. A profile that is set later decides these. */
+function namedByProfiles(system: System, systems: readonly System[], root: string): readonly string[] {
+  const named = new Set(readProfiles(root, systems, system).flatMap(({ choices }) => Object.keys(choices)))
+  return profileChoices(system)
+    .map(({ id }) => id)
+    .filter((id) => named.has(id))
+}
+
+/** Whether an override is about what stands at a path: about it, or about what it stands in. */
+const isAt = (set: Path, path: Path): boolean =>
+  set.length <= path.length && set.every((key, index) => key === path[index])

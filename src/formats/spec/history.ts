@@ -1,0 +1,89 @@
+import { existsSync } from "node:fs"
+import { join } from "node:path"
+import { list, suggestion } from "../../support/nearest.ts"
+import { type Problem, refusal } from "../../support/problem.ts"
+import { profileChoices } from "./choices.ts"
+import { type Former, type PlacedRule, readRulesWithPlaces } from "./rules.ts"
+import type { System } from "./system.ts"
+import { compareVersions } from "./versions.ts"
+
+/** What older versions did, by the id of the choice, the oldest first. */
+export type Histories = ReadonlyMap<string, readonly Former[]>
+
+/** The histories of a package, by its folder and the systems: they are asked for with every profile, and do not change. */
+const known = new Map<string, Histories>()
+
+/**
+ * The history of every choice of these systems, which stands in the entry of its rule. Fails with BAD_SPEC where an entry
+ * names a choice or a value that does not exist, or where a choice has two histories.
+ */
+export function readHistories(root: string, systems: readonly System[]): Histories {
+  const key = JSON.stringify([root, systems.map(({ name }) => name)])
+  const found = known.get(key) ?? historiesIn(join(root, "spec/rules"), systems)
+  known.set(key, found)
+  return found
+}
+
+function historiesIn(folder: string, systems: readonly System[]): Histories {
+  const choices = new Map(systems.flatMap(profileChoices).map(({ id, values }) => [id, values]))
+  const histories = new Map<string, readonly Former[]>()
+  const placed = existsSync(folder) ? readRulesWithPlaces(folder) : []
+  for (const one of placed) {
+    const { choice = "", history } = one.rule
+    if (history === undefined) continue
+    const values = choices.get(choice)
+    const problems =
+      values === undefined
+        ? [
+            at(
+              one,
+              ["choice"],
+              `expected a choice that profiles decide, found ${choice}${suggestion(choice, choices.keys())}`,
+            ),
+          ]
+        : histories.has(choice)
+          ? [at(one, ["history"], `expected one history of ${choice}, found another one`)]
+          : mistakesIn(one, history, values)
+    if (problems.length > 0) throw refusal("BAD_SPEC", one.document.file, problems)
+    histories.set(choice, history)
+  }
+  return histories
+}
+
+/** Values that do not exist or are the current one, and releases that are not in order. */
+function mistakesIn(
+  placed: PlacedRule,
+  history: readonly Former[],
+  [, ...former]: readonly string[],
+): readonly Problem[] {
+  return history.flatMap(({ is, from, until }, index) => {
+    const before = history[index - 1]?.until
+    const start = from ?? before
+    const isLate = start !== undefined && until !== undefined && compareVersions(start, until) >= 0
+    const isEarly = from !== undefined && before !== undefined && compareVersions(from, before) < 0
+    return [
+      ...(former.includes(is)
+        ? []
+        : [
+            at(
+              placed,
+              ["history", index, "is"],
+              `expected one of ${list(former)}, found ${is}${suggestion(is, former)}`,
+            ),
+          ]),
+      ...(isLate || isEarly || (index > 0 && before === undefined)
+        ? [at(placed, ["history", index], "expected the oldest version first, each until the next")]
+        : []),
+    ]
+  })
+}
+
+function at({ document, index, rule }: PlacedRule, path: readonly (string | number)[], says: string): Problem {
+  return { ...document.place([index, ...path]), says: `${rule.id}: ${says}` }
+}
+
+/** What a version did; undefined where it had the current behaviour. */
+export function formerAt(history: readonly Former[], version: string): Former | undefined {
+  const former = history.find(({ until }) => until === undefined || compareVersions(version, until) < 0)
+  return former?.from !== undefined && compareVersions(version, former.from) < 0 ? undefined : former
+}

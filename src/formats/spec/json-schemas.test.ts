@@ -1,0 +1,34 @@
+import { readFileSync } from "node:fs"
+import { join } from "node:path"
+import { expect, test } from "vitest"
+import { systems } from "../../../properties/systems.ts"
+import { toySystems } from "../../../test/toy-systems.ts"
+import { historyLine } from "../../oracle/history/judge-history.ts"
+import { packageRoot } from "../../support/package-root.ts"
+import { traceSchema } from "../trace/trace.ts"
+import { jsonSchemas, schemaFolder, schemaText } from "./json-schemas.ts"
+
+test.each(Object.entries(jsonSchemas(systems, traceSchema, historyLine())))(
+  "%s is fresh (npm run schema)",
+  (name, schema) => {
+    expect(readFileSync(join(packageRoot, schemaFolder(name), name), "utf8")).toBe(schemaText(schema))
+  },
+)
+
+test("what may be configured depends on the model", () => {
+  const { "scenario.schema.json": schema } = jsonSchemas(toySystems, traceSchema, historyLine())
+  expect(schema).toMatchObject({
+    properties: { model: { enum: ["jugs", "lamp"] } },
+    required: ["model", "about"],
+    additionalProperties: false,
+    allOf: [
+      {
+        if: { properties: { model: { const: "jugs" } }, required: ["model"] },
+        // biome-ignore lint/suspicious/noThenProperty: a keyword of JSON Schema
+        then: { properties: { config: { $ref: "#/definitions/jugs" } } },
+      },
+      {},
+    ],
+    definitions: { jugs: { properties: { target: { description: "What the big jug must not hold." } } } },
+  })
+})

@@ -1,0 +1,99 @@
+import { join } from "node:path"
+import type { Property } from "../../engine/index.ts"
+import { refusal } from "../../support/problem.ts"
+import { partAt } from "../../support/validate.ts"
+import type { SpecDocument } from "../../support/yaml/document.ts"
+import { type Bug, readEntryOf, readOpenBugs } from "./bugs.ts"
+import { ruleChoices } from "./choices.ts"
+import { type Override, override, overridesOf } from "./overrides.ts"
+import type { System } from "./system.ts"
+
+/** A defect that a scenario expects, and that its configuration has. */
+export interface KnownDefect extends Pick<Bug, "id" | "says" | "property" | "onlyStalls"> {
+  /** The rule choices that remove it. */
+  readonly correction: readonly Override[]
+}
+
+/** The settings that correct some defects. */
+export const correctionsOf = (defects: readonly KnownDefect[]): readonly Override[] =>
+  defects.flatMap(({ correction }) => correction)
+
+/** Whether some settings name a rule of a defect, by itself or within a larger value. */
+export const isSetBy = ({ correction }: KnownDefect, set: readonly Override[]): boolean =>
+  correction.some((rule) =>
+    set.some(
+      ({ path, value }) =>
+        path.every((key, at) => key === rule.path[at]) && partAt(value, rule.path.slice(path.length)) !== undefined,
+    ),
+  )
+
+/** The properties of a configuration, and those that only its known defects keep from being promised. */
+export function promisedDespite(
+  defects: readonly KnownDefect[],
+  system: System,
+  config: unknown,
+): readonly Property<object>[] {
+  const promised = system.properties(config)
+  if (defects.length === 0) return promised
+  const corrected = system.properties(override(system, config, correctionsOf(defects)))
+  const more = system.unpromised?.(config).filter(({ name }) => corrected.some((one) => one.name === name))
+  return [...promised, ...(more ?? [])]
+}
+
+/** The rules that a configuration shares with a bug, each with its right value. Empty if it does not have the bug. */
+export function correctionOf({ choice, mended = {} }: Bug, system: System, config: unknown): readonly Override[] {
+  const found = ({ path }: Override): unknown => partAt(config, path)
+  if (overridesOf(choice).some((one) => found(one) !== one.value)) return []
+  if (overridesOf(mended).some((one) => found(one) === undefined)) return []
+  const current = ruleChoices(system).flatMap(({ id, values: [first = ""] }) =>
+    Object.hasOwn(choice, id) && !Object.hasOwn(mended, id) ? [[id, first] as const] : [],
+  )
+  return overridesOf({ ...Object.fromEntries(current), ...mended }).filter((one) => found(one) !== one.value)
+}
+
+/**
+ * The defects that a scenario lists, as far as its configuration has them. A correction never replaces a third value of its rule,
+ * because it would then hide what that value breaks. Fails with BAD_SPEC where an id names no bug of this model.
+ */
+export function readKnownDefects(
+  document: SpecDocument,
+  ids: readonly string[] | "all",
+  { system, config, root }: { readonly system: System; readonly config: unknown; readonly root: string },
+): readonly KnownDefect[] {
+  const released = new Map(ruleChoices(system).map(({ id, values: [first] }) => [id, first]))
+  const folder = join(root, "spec/bugs")
+  const foreignRule = ({ choice, mended }: Bug) =>
+    Object.keys({ ...choice, ...mended }).find((rule) => !released.has(rule))
+
+  function listed(id: string, index: number): Bug {
+    const refuse = (says: string): Error =>
+      refusal("BAD_SPEC", document.file, [
+        { ...document.place(["knownDefects", index]), says: `knownDefects.${index}: ${says}` },
+      ])
+    const entry = readEntryOf(id, folder)
+    if (typeof entry === "string") throw refuse(entry)
+    if ("outOfScope" in entry) throw refuse(`${entry.id} is not modelled, so no check can meet it. Remove it`)
+    const foreign = foreignRule(entry)
+    if (foreign === undefined) return entry
+    throw refuse(`${entry.id} is about ${foreign}, which the model ${system.name} does not have. Remove it`)
+  }
+
+  const bugs = ids === "all" ? readOpenBugs(folder).filter((bug) => foreignRule(bug) === undefined) : ids.map(listed)
+  return [...new Map(bugs.map((bug) => [bug.id, bug])).values()].flatMap((bug) => {
+    const correction = correctionOf(bug, system, config).filter(({ path }) => {
+      const rule = path.join(".")
+      return partAt(config, path) === (bug.choice[rule] ?? released.get(rule))
+    })
+    return correction.length === 0
+      ? []
+      : [
+          {
+            id: bug.id,
+            says: bug.says,
+            property: bug.property,
+            ...(bug.onlyStalls && { onlyStalls: true }),
+            correction,
+          },
+        ]
+  })
+}

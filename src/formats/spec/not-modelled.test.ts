@@ -1,0 +1,37 @@
+import { expect, test } from "vitest"
+import { systems } from "../../../properties/systems.ts"
+import { parseText } from "../../support/yaml/document.ts"
+import { parseOverride } from "./overrides.ts"
+import { scenarioOf } from "./scenario.ts"
+
+const read = (text: string, ...set: readonly string[]) =>
+  scenarioOf(parseText(`about: Mine\n${text}`, "mine.yaml"), systems, set.map(parseOverride))
+
+test.each([
+  ["tiered storage", "config: { kafka: { topics: { orders: { remote.storage.enable: true } } } }"],
+  ["tiered storage", "config: { kafka: { topics: { orders: { local.retention.ms: 1000 } } } }"],
+  ["tiered storage", "config: { kafka: { remote.log.storage.system.enable: true } }"],
+  ["tiered storage", "config: { kafka: { remote: { log: { storage: true } } } }"],
+  ["tiered storage", "config: { tieredStorage: true }"],
+  ["tiered storage", "remote.storage.enable: true"],
+  ["share groups", "config: { kafka: { group.share.enable: true } }"],
+  ["share groups", "config: { budgets: { share.version: 1 } }"],
+])("%s is named as not modelled: %s", (feature, text) => {
+  for (const model of ["cluster", "kraft"])
+    expect(() => read(`model: ${model}\n${text}`)).toThrow(new RegExp(`${feature} (is|are) not modelled`))
+})
+
+test.each([
+  ["tiered storage", "remote.storage.enable=true"],
+  ["tiered storage", "kafka.topics.orders.remote.storage.enable=true"],
+  ["tiered storage", "kraft.remote.log.storage.system.enable=true"],
+  ["share groups", "kafka.share.auto.offset.reset=earliest"],
+])("%s is named as not modelled: --set %s", (feature, set) => {
+  expect(() => read("model: kraft", set)).toThrow(new RegExp(`${feature} (is|are) not modelled`))
+})
+
+test("a topic can have a name that begins like such a setting", () => {
+  const topics = "config: { start: cold, kafka: { topics: [remote.orders, shares] } }"
+  const { config } = read(`model: kraft\n${topics}`, "kafka.topics.remote.orders.partitions=2")
+  expect(config).toMatchObject({ kafka: { topics: { "remote.orders": { partitions: 2 }, shares: { partitions: 1 } } } })
+})

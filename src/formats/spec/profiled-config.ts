@@ -1,0 +1,64 @@
+import { z } from "zod"
+import { packageRoot } from "../../support/package-root.ts"
+import type { Path } from "../../support/problem.ts"
+import { partAt } from "../../support/validate.ts"
+import { choicesOf, profileIn, profilePath } from "./configuration.ts"
+import { newerThan } from "./newer-features.ts"
+import { isSwitchedOff } from "./optional-part.ts"
+import { plainSchemas } from "./plain-config.ts"
+import { profileFor } from "./profiles.ts"
+import type { System } from "./system.ts"
+
+/**
+ * The schema of one of the systems, which also applies the profile that a configuration names. A model's own schema cannot,
+ * because models read no files. The result is a schema of the same class, so it keeps members such as `shape`, which
+ * `z.preprocess` would lose.
+ */
+export function profiledConfig<Schema extends z.ZodType>(schema: Schema, systems: readonly System[]): Schema {
+  const system = systems.find(({ config }) => config === schema)
+  if (system?.profileAt === undefined) return schema
+  const base: z.core.$constructor<z.ZodType> = schema._zod.constr as z.core.$constructor<z.ZodType>
+  const Profiled = z.core.$constructor<z.ZodType>("ProfiledConfig", (instance, definition) => {
+    base.init(instance, definition)
+    const { parse } = instance._zod
+    instance._zod.parse = (payload, context) => {
+      payload.value = withProfile(payload, system, systems)
+      return parse(payload, context)
+    }
+  })
+  const profiled = new Profiled(schema.def)
+  plainSchemas.set(profiled, schema)
+  return profiled as Schema
+}
+
+/** The input with the profile's values for the choices that it leaves out. Adds an issue for each setting that the release lacks. */
+function withProfile(
+  { value: written, issues }: z.core.ParsePayload,
+  system: System,
+  systems: readonly System[],
+): unknown {
+  const [at, name] = [profilePath(system), profileIn(system, written)]
+  if (at === undefined || name === null) return written
+  const refuse = (path: Path, message: string): void => {
+    issues.push({ code: "custom", path: [...path], message, input: partAt(written, path) })
+  }
+  const named = profileFor(packageRoot, name, system, systems)
+  if (typeof named === "string") {
+    refuse(at, named)
+    return written
+  }
+  const { profile } = named
+  const isChosen = (path: Path): boolean => partAt(written, path) !== undefined
+  const { refused, without } = newerThan(profile, system, system.config.safeParse(written).data ?? written, isChosen)
+  for (const { path, says } of refused) refuse(path, says)
+  return [...choicesOf(profile), ...without]
+    .filter(({ path }) => !isChosen(path) && !isSwitchedOff(system, written, path))
+    .reduce((data, { path, value }) => withValue(data, path, value), withValue(written, at, profile.name))
+}
+
+/** A copy with a value at a path. A part of the wrong type stays, so that the schema reports it. */
+export function withValue(data: unknown, [key, ...rest]: Path, value: unknown): unknown {
+  if (key === undefined) return value
+  if (data !== undefined && (typeof data !== "object" || data === null || Array.isArray(data))) return data
+  return { ...data, [key]: withValue(partAt(data, [key]), rest, value) }
+}

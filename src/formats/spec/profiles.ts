@@ -1,0 +1,147 @@
+import { existsSync, readdirSync } from "node:fs"
+import { join } from "node:path"
+import { z } from "zod"
+import { list, nearest, suggestion } from "../../support/nearest.ts"
+import { type Problem, refusal } from "../../support/problem.ts"
+import { checkDocument } from "../../support/validate.ts"
+import { readDocument, type SpecDocument } from "../../support/yaml/document.ts"
+import { profileChoices } from "./choices.ts"
+import { formerAt, type Histories, readHistories } from "./history.ts"
+import type { Former } from "./rules.ts"
+import type { System } from "./system.ts"
+import { compareVersions, versionText } from "./versions.ts"
+
+const systemName = z.string().min(1)
+
+/** A version that scenarios can name. What it did differently follows from the histories in `spec/rules`. */
+export const profileSchema = z.strictObject({
+  name: z.string().regex(/^[\w.-]+$/, "a name such as kafka-2.0"),
+  system: z.union([systemName, z.array(systemName).min(1)]).meta({
+    description: "The system that it is a version of: a name that `quorate list` shows. Or a list of several.",
+  }),
+  version: versionText.meta({ description: "The release that was read." }),
+  about: z
+    .string()
+    .min(1)
+    .meta({ description: "In a sentence, what was new in it among the things that are modelled." }),
+})
+
+/** A version of one system. A release that is a version of several has a profile of the same name for each of them. */
+export interface Profile extends Omit<z.infer<typeof profileSchema>, "system"> {
+  readonly system: string
+  /** By choice, in the order of the configuration: what the version did differently, and what ended that. */
+  readonly choices: Readonly<Record<string, Omit<Former, "from">>>
+}
+
+const folder = "spec/profiles"
+
+/** The names of the profiles of a package, from the oldest version on. */
+function profileNames(root: string): readonly string[] {
+  const all = existsSync(join(root, folder)) ? readdirSync(join(root, folder)) : []
+  return all
+    .filter((file) => file.endsWith(".yaml"))
+    .map((file) => file.slice(0, -".yaml".length))
+    .sort((a, b) => a.localeCompare(b, "en", { numeric: true }))
+}
+
+/** All profiles of a package, or those of one system. Fails with BAD_SPEC where a profile or a history is wrong. */
+export function readProfiles(root: string, systems: readonly System[], of?: System): readonly Profile[] {
+  const all = profileNames(root).flatMap((name) => readProfile(root, name, systems))
+  return of === undefined ? all : all.filter(({ system }) => system === of.name)
+}
+
+/** A profile that a configuration names, and what there is to say where it names another release. */
+export interface Named {
+  readonly profile: Profile
+  readonly note?: string
+}
+
+/**
+ * The profile that a text means to a system: one by its name, or by a release such as `2.8`, which behaves as the last
+ * profile at or before it. A text is the message where there is none.
+ */
+export function profileFor(root: string, given: string, system: System, systems: readonly System[]): Named | string {
+  const named = profileNames(root).includes(given) ? readProfile(root, given, systems) : []
+  const own = named.find((profile) => profile.system === system.name)
+  if (own !== undefined) return { profile: own }
+  const all = readProfiles(root, systems, system)
+  const [, product = "", version] =
+    /^(?:apache[ _-]*)?([a-z]{2,})?[ _-]*v?(\d+(?:\.\d+){0,3})(?:\.x)?$/i.exec(given) ?? []
+  const ofSystem = all[0]?.name.slice(0, all[0].name.lastIndexOf("-"))
+  const isOther = product !== "" && ofSystem !== (product.toLowerCase() === "zk" ? "zookeeper" : product.toLowerCase())
+  if (named[0] !== undefined && (isOther || version === undefined))
+    return `expected a profile of ${system.name}, found ${given}, which is one of ${named[0].system}`
+  if (version === undefined || ofSystem === undefined)
+    return unknownProfile(
+      given,
+      all.map(({ name }) => name),
+    )
+  if (isOther) return `expected a release of ${ofSystem}, found ${given}`
+  const exact = all.find(({ name }) => name === `${ofSystem}-${version}`)
+  return exact === undefined ? atRelease(version, given, all, system) : { profile: exact }
+}
+
+/** The last profile at or before a release, if the release is one of the system. */
+function atRelease(version: string, given: string, all: readonly Profile[], system: System): Named | string {
+  const { startsWith, endsWith } = system
+  if (endsWith !== undefined && compareVersions(version, endsWith.version) >= 0)
+    return `expected a release before ${endsWith.version}, found ${given}: ${endsWith.because}. The newest profile is ${all.at(-1)?.name}`
+  const profile = all.findLast((one) => compareVersions(one.version, version) <= 0)
+  if (profile === undefined) {
+    const why = startsWith === undefined ? "; the" : `: ${startsWith.because}. The`
+    return `expected a release from ${all[0]?.version} on, found ${given}${why} first profile is ${all[0]?.name}`
+  }
+  if (compareVersions(profile.version, version) === 0) return { profile }
+  return { profile, note: `${given} behaves as ${profile.name}, the last profile at or before it` }
+}
+
+/** The message for a name that no profile has: the nearest name, and all valid ones. */
+export function unknownProfile(name: string, valid: readonly string[]): string {
+  const meant = nearest(name, valid)
+  const near = meant === undefined ? "" : `; did you mean ${meant}?`
+  const all = valid.length === 0 ? "; there are none" : `${near === "" ? ";" : ""} valid: ${list(valid)}`
+  return `expected a known profile, found ${name}${near}${all}`
+}
+
+/** The profiles that a file is: one for each of its systems. */
+function readProfile(root: string, name: string, systems: readonly System[]): readonly Profile[] {
+  const document = readDocument(join(root, folder, `${name}.yaml`))
+  const profile = checkDocument(document, profileSchema)
+  const names = [profile.system].flat()
+  const problems = [...wrongName(document, profile.name, name), ...wrongSystems(document, names, systems)]
+  if (problems.length > 0) throw refusal("BAD_SPEC", document.file, problems)
+  const histories = readHistories(root, systems)
+  return systems
+    .filter((system) => names.includes(system.name))
+    .map((system) => ({ ...profile, system: system.name, choices: choicesAt(profile.version, system, histories) }))
+}
+
+/** What a system did differently in a version. */
+const choicesAt = (version: string, system: System, histories: Histories): Profile["choices"] =>
+  Object.fromEntries(
+    profileChoices(system).flatMap(({ id }) => {
+      const former = formerAt(histories.get(id) ?? [], version)
+      if (former === undefined) return []
+      const { from: _, ...rest } = former
+      return [[id, rest] as const]
+    }),
+  )
+
+function wrongName(document: SpecDocument, name: string, file: string): readonly Problem[] {
+  if (name === file) return []
+  return [{ ...document.place(["name"]), says: `name: expected ${file}, like the name of the file, found ${name}` }]
+}
+
+function wrongSystems(
+  document: SpecDocument,
+  names: readonly string[],
+  systems: readonly System[],
+): readonly Problem[] {
+  const versioned = systems.filter(({ profileAt }) => profileAt !== undefined).map((system) => system.name)
+  return names
+    .filter((name) => !versioned.includes(name))
+    .map((name) => ({
+      ...document.place(["system"]),
+      says: `system: expected a system with versions, found ${name}${suggestion(name, versioned)}`,
+    }))
+}

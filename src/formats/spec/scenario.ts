@@ -1,0 +1,249 @@
+import { z } from "zod"
+import { type Model, type Property, propertiesNamed, seedRange, strategies } from "../../engine/index.ts"
+import { type ErrorCode, QuorateError } from "../../support/errors.ts"
+import { suggestion } from "../../support/nearest.ts"
+import { packageRoot } from "../../support/package-root.ts"
+import { type Problem, refusal } from "../../support/problem.ts"
+import { type Shape, shapeOf } from "../../support/shape.ts"
+import { checkDocument, partAt } from "../../support/validate.ts"
+import { readDocument, type SpecDocument } from "../../support/yaml/document.ts"
+import { type AllowedLosses, allowedLossesSchema, checkAllowedLosses } from "./allowed-losses.ts"
+import { asMeant } from "./as-meant.ts"
+import { type Chosen, chosenIn } from "./chosen.ts"
+import { notesOnUnreleased, readConfiguration } from "./configuration.ts"
+import { correctionsOf, isSetBy, type KnownDefect, promisedDespite, readKnownDefects } from "./known-defects.ts"
+import { hintsFor } from "./known-settings.ts"
+import { notesOnNoEffect } from "./no-effect.ts"
+import { otherBudgets } from "./other-budgets.ts"
+import { type Override, override } from "./overrides.ts"
+import { reportSchema } from "./report.ts"
+import { propertiesByName, type System } from "./system.ts"
+import { hasEffectElsewhere, readVariations, settingsOf, type Variations, varySchema } from "./variations.ts"
+
+/** `mixed` is the whole search of `check`. The others make runs of one model. */
+export const checkStrategies = ["mixed", ...strategies] as const
+
+/** How a scenario is run, unless the command line changes it. */
+const runSchema = z.strictObject({
+  engine: z.enum(["random", "exhaustive"]).optional().meta({ description: "Random runs, or every reachable state." }),
+  runs: z.int().min(1).optional().meta({ description: "Random: how many runs to make." }),
+  depth: z.int().min(1).optional().meta({ description: "States on a path, the initial one included." }),
+  // Version 0.1.0 read larger seeds too, and used their last 32 bits.
+  seed: z
+    .int()
+    .transform((seed) => seed | 0)
+    .optional()
+    .meta({
+      description: "Random: the same seed gives the same runs.",
+      minimum: seedRange.least,
+      maximum: seedRange.most,
+    }),
+  strategy: z.enum(checkStrategies).optional().meta({ description: "Random: how clusters and steps are picked." }),
+  maxStates: z.int().min(1).optional().meta({ description: "Exhaustive: distinct states to remember at most." }),
+})
+
+export type RunSettings = z.infer<typeof runSchema>
+
+/** A scenario as it is written; what may stand under `config` is the system's to say. */
+export const scenarioSchema = z.strictObject({
+  model: z.string().min(1).meta({ description: "The system: a name that `quorate list` shows." }),
+  about: z.string().min(1).meta({ description: "What the scenario is for, in a sentence." }),
+  config: z.looseObject({}).optional().meta({ description: "What differs from the system's defaults." }),
+  otherBudgets: z.int().min(0).max(100).optional().meta({
+    description: "The budget of every fault and request that `config.budgets` does not name; 0 switches them off.",
+  }),
+  vary: varySchema.optional(),
+  knownDefects: z
+    .union([z.literal("all"), z.array(z.string().min(1))])
+    .optional()
+    .meta({
+      description:
+        "Bugs that `quorate bugs` lists and that do not end a check. It reports those that it meets, and goes on. `all`: every defect that the last release has.",
+    }),
+  allowedLosses: allowedLossesSchema.optional(),
+  properties: z
+    .union([z.literal("all"), z.array(z.string())])
+    .optional()
+    .meta({ description: "The promises to judge: `all` (the default), or their names." }),
+  report: reportSchema.optional().meta({ description: "A public report that the scenario reproduces." }),
+  run: runSchema.optional().meta({ description: "How to run it; options on the command line win." }),
+})
+
+/** A scenario ready to run: the configuration is complete, the model is built, the properties are chosen. */
+export interface Scenario {
+  /** As printed: the path as the user gave it, or within this package. */
+  readonly file: string
+  readonly about: string
+  readonly system: System
+  readonly config: unknown
+  /** What to tell of how the configuration was understood, such as which profile a release takes. */
+  readonly notes: readonly string[]
+  readonly model: Model<object>
+  /** Those that the scenario asks for, and all that the system has. */
+  readonly properties: readonly Property<object>[]
+  readonly allProperties: readonly Property<object>[]
+  /** The names under `properties`. Null for all. */
+  readonly propertyNames: readonly string[] | null
+  readonly variations: Variations
+  readonly knownDefects: readonly KnownDefect[]
+  /** Listed defects that end a check all the same, because the user has set their rule or asked for a strict check. */
+  readonly unexcusedDefects?: readonly KnownDefect[]
+  /** What the user has asked for by name. A check says so where it has not used one of these. */
+  readonly chosen?: Chosen
+  readonly allowedLosses: AllowedLosses
+  readonly run: RunSettings
+}
+
+/** Reads and checks a scenario, applies `--set` overrides and the version that it names, and builds its model. */
+export function readScenario(
+  path: string,
+  systems: readonly System[],
+  {
+    overrides = [],
+    shownAs = path,
+    root = packageRoot,
+  }: { readonly overrides?: readonly Override[]; readonly shownAs?: string; readonly root?: string } = {},
+): Scenario {
+  return scenarioOf({ ...readDocument(path), file: shownAs }, systems, overrides, root)
+}
+
+/** The same for a document that was read already. */
+export function scenarioOf(
+  given: SpecDocument,
+  systems: readonly System[],
+  overrides: readonly Override[] = [],
+  root = packageRoot,
+): Scenario {
+  const named = partAt(given.data, ["model"])
+  const meant = systems.find(({ name }) => name === named)
+  const shape = shapeFor(meant)
+  const document = asMeant(given, shape, meant?.knownSettings ?? [])
+  const written = checkDocument(document, scenarioSchema, { hint: hintsFor(shape, meant) })
+  const system = systemOf(document, systems, written.model)
+  const implied = written.otherBudgets === undefined ? [] : otherBudgets(document, system, written.otherBudgets)
+  const configuration = readConfiguration(document, system, systems, { overrides, implied, root })
+  const { config, notes, isChosen } = configuration
+  const { model, properties } = build(system, config, document)
+  const { vary = {}, allowedLosses = {}, properties: names = "all" } = written
+  const propertyNames = names === "all" || names.includes("all") ? null : names
+  const variations = readVariations(document, vary, system, configuration)
+  const listed = readKnownDefects(document, written.knownDefects ?? [], { system, config, root })
+  const unexcusedDefects = listed.filter((defect) => isSetBy(defect, configuration.set))
+  const knownDefects = listed.filter((defect) => !unexcusedDefects.includes(defect))
+  checkAllowedLosses(document, allowedLosses, system, config, variations)
+  return {
+    file: document.file,
+    about: written.about,
+    system,
+    config,
+    notes: [
+      ...notes,
+      ...notesOnNoEffect(
+        system,
+        config,
+        model,
+        (path) => isChosen(path) && !hasEffectElsewhere(system, config, variations, path),
+      ),
+      ...unexcusedDefects.map(({ id }) => `The known defect ${id} is not excused, because --set names its rule`),
+      ...notesOnUnreleased(system, config),
+      ...(system.notes?.(config, model) ?? []),
+      ...notesOnSeed(partAt(document.data, ["run", "seed"]), written.run?.seed),
+    ],
+    model,
+    properties:
+      propertyNames === null ? promisedDespite(listed, system, config) : chosen(document, properties, propertyNames),
+    allProperties: properties,
+    ...{ propertyNames, variations, knownDefects, unexcusedDefects, allowedLosses },
+    chosen: chosenIn(system, configuration, model, variations),
+    run: written.run ?? {},
+  }
+}
+
+/** A scenario with another configuration, and the same properties as far as it has them. */
+export function withConfig(scenario: Scenario, config: unknown, model = scenario.system.model(config)): Scenario {
+  const allProperties = propertiesByName(scenario.system, config)
+  const properties = propertiesNamed(
+    allProperties,
+    scenario.properties.map(({ name }) => name),
+  )
+  return { ...scenario, config, model, properties, allProperties }
+}
+
+/** A scenario in which nothing should break: its known defects are corrected, and no fault with an allowed loss happens. */
+export function withoutKnownHarm(scenario: Scenario): Scenario {
+  const { system, config, knownDefects, allowedLosses } = scenario
+  const harmless = settingsOf(Object.fromEntries(Object.keys(allowedLosses).map((name) => [`budgets.${name}`, 0])))
+  const changed = override(system, config, [...correctionsOf(knownDefects), ...harmless])
+  return changed === config ? scenario : { ...withConfig(scenario, changed), knownDefects: [], allowedLosses: {} }
+}
+
+/** A scenario that excuses neither a known defect nor an allowed loss. */
+export const withoutExcuses = ({ knownDefects, unexcusedDefects = [], ...scenario }: Scenario): Scenario => ({
+  ...scenario,
+  knownDefects: [],
+  unexcusedDefects: [...knownDefects, ...unexcusedDefects],
+  allowedLosses: {},
+})
+
+const notesOnSeed = (found: unknown, used: number | undefined): readonly string[] =>
+  found === used ? [] : [`run.seed: ${found} has more than 32 bits, and gives the same runs as ${used}; write ${used}`]
+
+/** What may stand in a scenario of a system. */
+function shapeFor(system: System | undefined): Shape {
+  const shape = shapeOf(scenarioSchema)
+  if (system === undefined) return shape
+  return { ...shape, properties: { ...shape.properties, config: shapeOf(system.config) } }
+}
+
+/** The system that a document names under `model`. */
+export function systemOf(
+  document: SpecDocument,
+  systems: readonly System[],
+  name: string,
+  code: ErrorCode = "BAD_SPEC",
+): System {
+  const found = systems.find((system) => system.name === name)
+  if (found !== undefined) return found
+  const valid = systems.map((system) => system.name)
+  const says = `model: expected a known model, found ${name}${suggestion(name, valid)}`
+  throw refusal(code, document.file, [{ ...document.place(["model"]), says }])
+}
+
+/** The model and the properties; an error of the model's author is reported at the place of the configuration. */
+export function build(
+  system: System,
+  config: unknown,
+  document: SpecDocument,
+  code: ErrorCode = "BAD_SPEC",
+): {
+  readonly model: Model<object>
+  readonly properties: readonly Property<object>[]
+} {
+  try {
+    const properties = propertiesByName(system, config)
+    return { model: system.model(config), properties }
+  } catch (error) {
+    if (!(error instanceof QuorateError)) throw error
+    throw refusal(code, document.file, [{ ...document.place(["config"], "key"), says: error.message }])
+  }
+}
+
+function chosen(
+  document: SpecDocument,
+  properties: readonly Property<object>[],
+  names: readonly string[],
+): readonly Property<object>[] {
+  const valid = properties.map(({ name }) => name)
+  const problems: Problem[] = names.flatMap((name, index) =>
+    valid.includes(name)
+      ? []
+      : [
+          {
+            ...document.place(["properties", index]),
+            says: `properties.${index}: expected a known property, found ${name}${suggestion(name, valid)}`,
+          },
+        ],
+  )
+  if (problems.length > 0) throw refusal("BAD_SPEC", document.file, problems)
+  return propertiesNamed(properties, names)
+}

@@ -1,0 +1,44 @@
+import { readdirSync } from "node:fs"
+import { join } from "node:path"
+import { z } from "zod"
+import { checkDocument } from "../../support/validate.ts"
+import { readDocument, type SpecDocument } from "../../support/yaml/document.ts"
+
+/** A word of Kafka or ZooKeeper, with a tiny run that shows what it means. */
+export const termSchema = z.strictObject({
+  term: z.string().min(1).meta({ description: "The word, as people write it." }),
+  also: z.array(z.string().min(1)).default([]).meta({ description: "Other words for it." }),
+  says: z.string().min(1).meta({ description: "Two plain sentences." }),
+  rules: z.array(z.string().min(1)).min(1).meta({ description: "The entries of spec/rules that say more." }),
+  model: z.string().min(1).meta({ description: "The system of the run: a name that `quorate list` shows." }),
+  config: z.looseObject({}).meta({ description: "Its configuration." }),
+  where: z.looseObject({}).default({}).meta({ description: "What the story is about, such as a partition." }),
+  events: z
+    .array(
+      z.strictObject({
+        action: z.string().min(1),
+        choice: z.unknown(),
+        until: z
+          .string()
+          .min(1)
+          .optional()
+          .meta({ description: "The next event comes as soon as this action is possible." }),
+      }),
+    )
+    .min(1)
+    .meta({ description: "What happens from outside. After each, the system goes on by itself until it is at rest." }),
+})
+
+export interface Term extends z.infer<typeof termSchema> {
+  readonly document: SpecDocument
+}
+
+/** All terms of a folder, by name. */
+export const readTerms = (folder: string): readonly Term[] =>
+  readdirSync(folder)
+    .filter((file) => file.endsWith(".yaml"))
+    .sort()
+    .map((file) => {
+      const document = readDocument(join(folder, file))
+      return { ...checkDocument(document, termSchema), document }
+    })

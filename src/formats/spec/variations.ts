@@ -1,0 +1,98 @@
+import { isDeepStrictEqual } from "node:util"
+import { z } from "zod"
+import { QuorateError } from "../../support/errors.ts"
+import { type Path, type Problem, refusal } from "../../support/problem.ts"
+import { partAt } from "../../support/validate.ts"
+import type { SpecDocument } from "../../support/yaml/document.ts"
+import { unmetCondition } from "./conditions.ts"
+import type { Configuration } from "./configuration.ts"
+import { meantOverrides } from "./meant-overrides.ts"
+import { newerThan } from "./newer-features.ts"
+import { type Override, override } from "./overrides.ts"
+import type { System } from "./system.ts"
+
+/** The key `vary` of a scenario. */
+export const varySchema = z.record(z.string(), z.array(z.record(z.string(), z.unknown())).min(1)).meta({
+  description:
+    "Other clusters and clients that the search may draw. Each named list has alternatives, and each alternative has settings as `--set` takes them. The search draws one alternative of each list, the earlier ones more often.",
+})
+
+/** Settings that are made together. */
+export type Alternative = readonly Override[]
+
+/** Lists of alternatives. A variation has one alternative of each. */
+export type Variations = readonly (readonly Alternative[])[]
+
+/** Settings as `--set` takes them, from values by path. */
+export const settingsOf = (values: Readonly<Record<string, unknown>>): Alternative =>
+  Object.entries(values).map(([path, value]) => ({
+    text: `${path}=${typeof value === "string" ? value : JSON.stringify(value)}`,
+    path: path.split("."),
+    value,
+  }))
+
+/** A configuration with more settings, or undefined where they do not fit together. */
+export function varied(system: System, config: unknown, settings: Alternative): unknown {
+  const result = attempt(() => override(system, config, structuredClone(settings)))
+  return result instanceof QuorateError ? undefined : result
+}
+
+/**
+ * The alternatives of a scenario. Left out are those that contradict a `--set` or take its effect away, and those that the
+ * release of its profile does not have.
+ * Fails with BAD_SPEC where one does not fit the configuration as it is written.
+ */
+export function readVariations(
+  document: SpecDocument,
+  vary: z.infer<typeof varySchema>,
+  system: System,
+  { written, config, set, profile }: Configuration,
+): Variations {
+  const problems: Problem[] = []
+  const read = (values: Readonly<Record<string, unknown>>, at: Path): readonly Alternative[] => {
+    const result = attempt(() => {
+      const { overrides } = meantOverrides(system, written, settingsOf(values))
+      override(system, written, structuredClone(overrides))
+      return overrides
+    })
+    if (!(result instanceof QuorateError)) return [result]
+    problems.push({ ...document.place(at), says: result.message.replace(/^--set /gm, `${at.join(".")}: `) })
+    return []
+  }
+  const lists = Object.entries(vary).map(([name, list]) => list.flatMap((one, i) => read(one, ["vary", name, i])))
+  if (problems.length > 0) throw refusal("BAD_SPEC", document.file, problems)
+  const isAllowed = (changed: unknown): boolean =>
+    changed !== undefined &&
+    set.every(({ path }) => isDeepStrictEqual(partAt(changed, path), partAt(config, path))) &&
+    (profile === undefined || newerThan(profile, system, changed, () => false).refused.length === 0)
+  const usable = (list: readonly Alternative[]): readonly Alternative[] => {
+    const allowed = list.flatMap((settings) => {
+      const changed = varied(system, config, settings)
+      if (!isAllowed(changed)) return []
+      return { settings, idle: set.filter(({ path }) => unmetCondition(system, changed, path) !== undefined).length }
+    })
+    const fewest = Math.min(...allowed.map(({ idle }) => idle))
+    return allowed.filter(({ idle }) => idle === fewest).map(({ settings }) => settings)
+  }
+  return lists.map(usable).filter((list) => list.length > 0)
+}
+
+/** A configuration, and the same with each alternative. */
+export const everyAlternative = (system: System, config: unknown, variations: Variations): readonly unknown[] => [
+  config,
+  ...variations.flat().flatMap((settings) => varied(system, config, settings) ?? []),
+]
+
+/** Whether a key has no effect in a configuration, but has one with some alternative. */
+export const hasEffectElsewhere = (system: System, config: unknown, variations: Variations, path: Path): boolean =>
+  unmetCondition(system, config, path) !== undefined &&
+  everyAlternative(system, config, variations).some((one) => unmetCondition(system, one, path) === undefined)
+
+function attempt<T>(make: () => T): T | QuorateError {
+  try {
+    return make()
+  } catch (error) {
+    if (error instanceof QuorateError) return error
+    throw error
+  }
+}

@@ -1,0 +1,122 @@
+import { cut, cutAlike, isMap, textOf } from "../../support/text.ts"
+
+/** What a step changed: a path of the state, and what became of it. */
+export type Changes = Readonly<Record<string, string>>
+
+/** How changes are shortened. */
+export interface Detail {
+  /** Changes at most; the others are only counted. */
+  readonly changesMax: number
+  /** A value before and after. */
+  readonly replaced: (before: string, after: string) => string
+  /** The items that a list lost and gained. */
+  readonly moved: (parts: readonly string[]) => string
+}
+
+const longestValue = 70
+const arrow = " → "
+
+/** As trace files have it. */
+const inFiles: Detail = {
+  changesMax: 40,
+  replaced: (before, after) => [before, after].map((text) => cut(text, longestValue)).join(arrow),
+  moved: (parts) => cut(parts.map((part) => cut(part, longestValue + 2)).join("  "), 2 * longestValue),
+}
+
+/** Nothing is cut. */
+export const inFull: Detail = {
+  changesMax: Number.POSITIVE_INFINITY,
+  replaced: (before, after) => [before, after].join(arrow),
+  moved: (parts) => parts.join("  "),
+}
+
+/** Short, with the differences visible. */
+export const inShort: Detail = {
+  changesMax: 6,
+  replaced: (before, after) => cutAlike([before, after], shortValue).join(arrow),
+  moved: (parts) => parts.map((part) => cut(part, shortValue)).join("  "),
+}
+
+/** Values that are shown whole, however they differ. */
+const shortValue = 36
+
+/** The differences between two states, leaf by leaf, in the order of the state's keys. */
+export function changesBetween(before: unknown, after: unknown, detail: Detail = inFiles): Changes {
+  const found = together([...differences(before, after, [], detail)])
+  const shown = found.slice(0, detail.changesMax)
+  const more = found.length - shown.length
+  return Object.fromEntries(more > 0 ? [...shown, ["…", `and ${more} more`]] : shown)
+}
+
+type Path = readonly string[]
+type Difference = readonly [path: Path, says: string]
+
+/** The same change of several entries of a component stands once: `servers.{1,3}.lastProcessed`. */
+function together(found: readonly Difference[]): readonly (readonly [path: string, says: string])[] {
+  const alike = new Map<string, Difference[]>()
+  for (const [path, says] of found) {
+    const [component, , ...rest] = path
+    const key = JSON.stringify([component, rest, says])
+    alike.set(key, [...(alike.get(key) ?? []), [path, says]])
+  }
+  return [...alike.values()].flatMap((group) => {
+    const [[[component, , ...rest], says] = [[], ""]] = group
+    if (group.length === 1 || group.some(([path]) => path.length < 2))
+      return group.map(([path, change]) => [path.join("."), change] as const)
+    const entries = group.map(([[, entry]]) => entry).join(",")
+    return [[[component, `{${entries}}`, ...rest].join("."), says] as const]
+  })
+}
+
+function* differences(before: unknown, after: unknown, path: Path, detail: Detail): Iterable<Difference> {
+  if (before === after) return
+  const areMaps = isMap(before) && isMap(after)
+  const hasSameSize = areMaps && Object.keys(before).length === Object.keys(after).length
+  if (Array.isArray(before) && Array.isArray(after)) yield* ofLists(before, after, path, detail)
+  else if (areMaps && (path.length === 0 || hasSameSize || !isShort(before, after)))
+    yield* ofMaps(before, after, path, detail)
+  else if (textOf(before) !== textOf(after)) yield [path, replaced(before, after, detail)]
+}
+
+function* ofMaps(before: Fields, after: Fields, path: Path, detail: Detail): Iterable<Difference> {
+  for (const key of new Set([...Object.keys(before), ...Object.keys(after)]))
+    yield* differences(before[key], after[key], [...path, key], detail)
+}
+
+/** A queue that lost its first item and gained a last one shows these two, not every place that changed. */
+function* ofLists(
+  before: readonly unknown[],
+  after: readonly unknown[],
+  path: Path,
+  detail: Detail,
+): Iterable<Difference> {
+  const old = before.map(textOf)
+  const now = after.map(textOf)
+  if (old.join() === now.join()) return
+  if (isShort(before, after)) return yield [path, replaced(before, after, detail)]
+  const kept = firstKept(old, now)
+  if (kept < before.length || after.length === 0 || before.length === 0) {
+    const gone = old.slice(0, kept).map((item) => `− ${item}`)
+    const come = now.slice(before.length - kept).map((item) => `+ ${item}`)
+    return yield [path, detail.moved([...gone, ...come])]
+  }
+  if (before.length === after.length)
+    for (const [index, item] of before.entries())
+      yield* differences(item, after[index], [...path, String(index)], detail)
+  else yield [path, replaced(before, after, detail)]
+}
+
+/** The first index from which the old list is the beginning of the new one. */
+function firstKept(old: readonly string[], now: readonly string[]): number {
+  for (let from = 0; from < old.length; from += 1)
+    if (old.length - from <= now.length && old.slice(from).every((item, index) => item === now[index])) return from
+  return old.length
+}
+
+type Fields = Readonly<Record<string, unknown>>
+
+const isShort = (before: unknown, after: unknown): boolean =>
+  textOf(before).length <= shortValue && textOf(after).length <= shortValue
+
+const replaced = (before: unknown, after: unknown, detail: Detail): string =>
+  detail.replaced(textOf(before), textOf(after))

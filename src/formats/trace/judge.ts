@@ -1,0 +1,147 @@
+import { sameData } from "../../engine/data.ts"
+import { heal } from "../../engine/healing.ts"
+import {
+  type AfterHealing,
+  brokenForGood,
+  isStuck,
+  type Model,
+  type Property,
+  type Refusal,
+  replay,
+  type Step,
+  type Where,
+} from "../../engine/index.ts"
+import { initialState } from "../../engine/walk.ts"
+import { unreachable } from "../../support/errors.ts"
+import type { Trace } from "./read.ts"
+
+/** Healing steps at most, before the state is judged as it is; the default of the engine. */
+const healingStepsMax = 5_000
+
+/**
+ * The result of a replayed trace:
+ * - `violated`: the promise is broken at this step (0: initially), or after healing;
+ * - `fixed`: the steps no longer break it;
+ * - `refused`: a step is no longer possible although nothing was changed, so the trace proves nothing;
+ * - `reached`, `unreached`: for a goal.
+ */
+export type Judgement =
+  | {
+      readonly kind: "violated"
+      readonly step: number
+      readonly where: Where
+      readonly healing?: readonly Step[]
+      /** The number of steps after which the healing was cut, because it never came to rest. */
+      readonly unsettledAfter?: number
+      /** Steps that repeat for ever after the healing. */
+      readonly loop?: readonly Step[]
+      readonly leftOut: readonly Refusal[]
+    }
+  | { readonly kind: "fixed"; readonly leftOut: readonly Refusal[] }
+  | { readonly kind: "refused"; readonly refusal: Refusal; readonly enabled: readonly unknown[] }
+  | { readonly kind: "reached"; readonly step: number }
+  | { readonly kind: "unreached" }
+
+/**
+ * Replays a trace and judges its property. If the configuration was changed, a step that is no longer possible is left out
+ * and the others still run. Otherwise a bug that only needs one step less would count as fixed.
+ */
+export function judgeTrace({ model, property, data, config, overrides }: Trace): Judgement {
+  const isChanged = overrides.length > 0 && !sameData(config, data.config ?? {})
+  const run = follow(model, data.steps, isChanged)
+  const { leftOut } = run
+  const found = judgeStates(property, run)
+  if (found !== null && property.kind === "sometimes") return { kind: "reached", step: found.step }
+  if (found !== null) return { kind: "violated", ...found, leftOut: isChanged ? leftOut : [] }
+  const [refusal] = leftOut
+  if (refusal !== undefined && !isChanged) return { kind: "refused", refusal, enabled: refusal.possible }
+  if (property.kind === "sometimes") return { kind: "unreached" }
+  if (property.kind === "noDeadlock" && isStuck(model, property, run.last))
+    return { kind: "violated", step: run.steps.length, where: {}, leftOut }
+  const healed = property.kind === "afterHealing" ? judgeHealing(model, property, run, data) : null
+  return healed === null ? { kind: "fixed", leftOut } : { kind: "violated", step: run.steps.length, ...healed, leftOut }
+}
+
+/** The steps that ran, the state before each, the last state, and the steps that were refused. */
+interface Run {
+  readonly steps: readonly Step[]
+  readonly states: readonly object[]
+  readonly last: object
+  readonly leftOut: readonly Refusal[]
+}
+
+/** Runs the steps one after another. At one that is refused it stops, or goes on without it. */
+function follow(model: Model<object>, all: readonly Step[], goOn: boolean, from = initialState(model)): Run {
+  const steps: Step[] = []
+  const leftOut: Refusal[] = []
+  const states = [from]
+  let last = from
+  for (const [index, { action, choice }] of all.entries()) {
+    const step = { action, choice }
+    const result = replay({ ...model, initial: last }, [step])
+    if (result.kind === "refused") {
+      leftOut.push({ ...result.refusal, index })
+      if (goOn) continue
+      break
+    }
+    last = result.states[1] ?? last
+    states.push(last)
+    steps.push(step)
+  }
+  return { steps, states, last, leftOut }
+}
+
+type Broken = { readonly step: number; readonly where: Where } | null
+
+/** The first state or step of a run that breaks the property or, for a goal, reaches it. */
+function judgeStates(property: Property<object>, { states, steps }: Run): Broken {
+  for (const [step, state] of states.entries()) {
+    const before = states[step - 1]
+    const taken = steps[step - 1]
+    const where = brokenAt(property, state, before, taken)
+    if (where !== null) return { step, where }
+  }
+  return null
+}
+
+/** Where a state, or the step that led to it, breaks the property or reaches the goal; null where it does not. */
+export function brokenAt(
+  property: Property<object>,
+  state: object,
+  before: object | undefined,
+  step: Step | undefined,
+): Where | null {
+  switch (property.kind) {
+    case "always":
+      return property.broken(state)
+    case "alwaysNext":
+      return before === undefined || step === undefined ? null : property.broken(before, state, step)
+    case "sometimes":
+      return before !== undefined && step !== undefined && property.reached(before, state, step) ? {} : null
+    case "afterHealing":
+    case "noDeadlock":
+      return null
+    default:
+      return unreachable(property)
+  }
+}
+
+/** Heals by the recorded steps if they are still possible, and otherwise as the engine does now. */
+function judgeHealing(
+  model: Model<object>,
+  property: AfterHealing<object>,
+  { last }: Run,
+  { healing = [], loop = [] }: Trace["data"],
+): Pick<Extract<Judgement, { kind: "violated" }>, "where" | "healing" | "unsettledAfter" | "loop"> | null {
+  const forGood = brokenForGood(model, property, last, { healing, loop })
+  if (forGood !== null) return { where: forGood, healing, loop }
+  const again = follow(model, healing, false, last)
+  const starts = again.leftOut.length === 0 && healing.length > 0 ? [again, null] : [null]
+  for (const start of starts) {
+    const healed = heal(model, start?.last ?? last, healingStepsMax, property)
+    const where = property.broken(healed.state)
+    const steps = [...(start?.steps ?? []), ...healed.steps]
+    if (where !== null) return { where, healing: steps, ...(healed.settled ? {} : { unsettledAfter: steps.length }) }
+  }
+  return null
+}

@@ -1,0 +1,63 @@
+import type { Message, Model, Where } from "../../engine/index.ts"
+import { type Journey, journeysOf } from "./journeys.ts"
+import { isMajor, type Moment } from "./moments.ts"
+
+/** The messages that a reader must know to be late. */
+export const lateJourneys = <S extends object>(
+  model: Model<S>,
+  moments: readonly Moment<S>[],
+  where: Where,
+): readonly Journey[] => lateAmong(model, moments, journeysOf(model, moments, where))
+
+/** The same, if all journeys are known. */
+export function lateAmong<S extends object>(
+  model: Model<S>,
+  moments: readonly Moment<S>[],
+  all: readonly Journey[],
+): readonly Journey[] {
+  const late = all.filter((one) => isLate(model, moments, one))
+  // A message without an effect matters only because its receiver lacks it for a while. One such message says that.
+  const isBehind = (one: Journey, other: Journey): boolean =>
+    !other.message.isRoutine &&
+    isOnSameLink(one.message, other.message) &&
+    other.sent < one.sent &&
+    one.sent < other.ended
+  const leadsQueue = (one: Journey): boolean => !one.message.isRoutine && !late.some((other) => isBehind(one, other))
+  const told = late.filter((one) => hasEffect(moments, all, one) || leadsQueue(one))
+  // If the other receivers of the same message were left out, a reader would think that they have it.
+  const isCopy = (one: Journey, other: Journey): boolean =>
+    one.sent === other.sent && one.message.content === other.message.content
+  return late.filter(
+    (one) => told.includes(one) || (!one.message.isRoutine && told.some((other) => isCopy(one, other))),
+  )
+}
+
+const isOnSameLink = (a: Message, b: Message): boolean => a.from === b.from && a.to === b.to
+
+/**
+ * A message is late if it waits during a turn, a fault or a user's request. A routine message is late only during a turn, or a
+ * fault of one of its two processes.
+ */
+function isLate<S extends object>(
+  { actions }: Model<S>,
+  moments: readonly Moment<S>[],
+  { message, sent, ended, end }: Journey,
+): boolean {
+  if (moments[sent]?.number === moments[ended]?.number) return false
+  const overtakes = ({ step, happenings }: Moment<S>): boolean => {
+    const kind = actions.find(({ name }) => name === step.action)?.kind
+    if (happenings.some(({ isTurn }) => isTurn)) return true
+    if (!message.isRoutine) return kind === "fault" || kind === "workload"
+    return kind === "fault" && happenings.some(({ who }) => who === message.from || who === message.to)
+  }
+  return moments.slice(sent + 1, end === "lost" ? ended + 1 : ended).some(overtakes)
+}
+
+/** Whether the arrival of a message changes something that a reader sees, or causes a message that is no routine. */
+function hasEffect<S>(moments: readonly Moment<S>[], all: readonly Journey[], { ended, end }: Journey): boolean {
+  const number = moments[ended]?.number
+  const startsStep = moments[ended - 1]?.number !== number
+  const caused = startsStep ? moments.filter((one) => one.number === number) : moments.slice(ended, ended + 1)
+  const isSeen = caused.some((one) => one.happenings.some(isMajor))
+  return end === "arrived" && (isSeen || all.some(({ sent, message }) => sent === ended && !message.isRoutine))
+}

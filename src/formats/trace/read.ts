@@ -1,0 +1,77 @@
+import { type Model, noDeadlockIn, type Property } from "../../engine/index.ts"
+import { suggestion } from "../../support/nearest.ts"
+import { packageRoot } from "../../support/package-root.ts"
+import { type Problem, refusal } from "../../support/problem.ts"
+import { checkDocument } from "../../support/validate.ts"
+import { readDocument, type SpecDocument } from "../../support/yaml/document.ts"
+import { notesOnNoEffect } from "../spec/no-effect.ts"
+import type { Override } from "../spec/overrides.ts"
+import { build, systemOf } from "../spec/scenario.ts"
+import type { System } from "../spec/system.ts"
+import { baselineFor } from "./baseline.ts"
+import { readTraceConfig } from "./read-config.ts"
+import { type TraceData, traceSchema } from "./trace.ts"
+
+/** A trace ready to be replayed: its model is built, and its property is found. */
+export interface Trace {
+  readonly file: string
+  readonly data: TraceData
+  readonly system: System
+  readonly config: unknown
+  /** What to tell of how the configuration was understood. */
+  readonly notes: readonly string[]
+  readonly model: Model<object>
+  readonly property: Property<object>
+  /** The changes to the configuration of the trace. */
+  readonly overrides: readonly Override[]
+}
+
+/** Reads and checks a trace. Errors name the line, as for scenarios. */
+export function readTrace(
+  file: string,
+  systems: readonly System[],
+  overrides: readonly Override[] = [],
+  root = packageRoot,
+): Trace {
+  return traceFrom(readDocument(file, "BAD_TRACE"), systems, overrides, root)
+}
+
+/** The same for a document that has been read already. */
+export function traceFrom(
+  document: SpecDocument,
+  systems: readonly System[],
+  overrides: readonly Override[] = [],
+  root = packageRoot,
+): Trace {
+  const written = checkDocument(document, traceSchema, { code: "BAD_TRACE" })
+  const system = systemOf(document, systems, written.model, "BAD_TRACE")
+  const { config, notes, isChosen, recorded } = readTraceConfig(document, written, system, systems, { overrides, root })
+  const data = { ...written, baseline: baselineFor(system.name, recorded), config: recorded as TraceData["config"] }
+  const { model, properties } = build(system, config, document, "BAD_TRACE")
+  const property = [...properties, noDeadlockIn(model)].find(({ name }) => name === data.property)
+  const problems = unknownActions(document, model, data)
+  if (property === undefined) problems.push(unknownProperty(document, properties, data.property))
+  if (property === undefined || problems.length > 0) throw refusal("BAD_TRACE", document.file, problems)
+  const idle = notesOnNoEffect(system, config, model, isChosen)
+  return { file: document.file, data, system, config, notes: [...notes, ...idle], model, property, overrides }
+}
+
+function unknownProperty(document: SpecDocument, properties: readonly Property<object>[], found: string): Problem {
+  const names = properties.map(({ name }) => name)
+  const says = `property: expected a known property, found ${found}${suggestion(found, names)}`
+  return { ...document.place(["property"]), says }
+}
+
+function unknownActions(document: SpecDocument, model: Model<object>, data: TraceData): Problem[] {
+  const names = model.actions.map(({ name }) => name)
+  const problem = (part: "steps" | "healing", index: number, action: string): Problem => {
+    const says = `expected an action of the model, found ${action}${suggestion(action, names)}`
+    return { ...document.place([part, index, "action"]), says: `${part}.${index}.action: ${says}` }
+  }
+  const unknown = (["steps", "healing"] as const).flatMap((part) =>
+    [...(data[part] ?? []).entries()]
+      .filter(([, { action }]) => !names.includes(action))
+      .map(([index, { action }]) => [part, index, action] as const),
+  )
+  return unknown.slice(0, 50).map((one) => problem(...one))
+}

@@ -1,0 +1,27 @@
+import type { Step } from "../../engine/index.ts"
+import { textOf } from "../../support/text.ts"
+import type { TraceStep } from "./trace.ts"
+
+/** The steps of a trace by name, numbered, a line each, with their changes below if they have any. */
+export function stepLines(
+  steps: readonly TraceStep[],
+  {
+    from = 1,
+    faint = (text: string) => text,
+  }: { readonly from?: number; readonly faint?: (text: string) => string } = {},
+): readonly string[] {
+  const digits = String(from + steps.length - 1).length
+  const indent = " ".repeat(digits + 6)
+  return steps.flatMap((step, index) => [
+    `${String(from + index).padStart(digits + 2)}. ${stepText(step)}`,
+    ...Object.entries(step.changes ?? {}).map(([path, change]) => faint(`${indent}${path}: ${change}`)),
+  ])
+}
+
+/** A step in words: `CrashBroker broker 1`. */
+export function stepText({ action, choice }: Step): string {
+  if (choice === null || choice === undefined) return action
+  if (typeof choice !== "object" || Array.isArray(choice)) return `${action} ${textOf(choice)}`
+  const parts = Object.entries(choice).map(([name, value]) => `${name} ${textOf(value)}`)
+  return [action, parts.join(", ")].filter((part) => part !== "").join(" ")
+}

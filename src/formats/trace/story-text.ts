@@ -1,0 +1,23 @@
+import type { Model, Violation } from "../../engine/index.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { storyOf } from "./story.ts"
+import { findingLines, storyLines } from "./story-lines.ts"
+
+const plain = (text: string): string => text
+
+/**
+ * A violation as a short story, as the command line prints it: what happened, the step that breaks the promise, and where.
+ * A model decides with its `story` what is shown of a state. Without one, every step has a line with what it changed.
+ */
+export function storyText<S extends object>(model: Model<S>, violation: Violation, width = 120): string {
+  if (!Array.isArray(model?.actions) || !Array.isArray(violation?.steps))
+    throw new QuorateError(
+      "USAGE",
+      "storyText: expected a model and a violation. Write: if (report.violation) storyText(model, report.violation)",
+    )
+  const { unsettledAfter } = violation
+  const emphasis = { strong: plain, faint: plain, bad: plain }
+  const story = storyOf(model, violation)
+  const table = storyLines(story, { width, emphasis, isBroken: true, unsettledAfter })
+  return [...table, ...findingLines(story, width)].join("\n")
+}

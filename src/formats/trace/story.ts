@@ -1,0 +1,122 @@
+import { type Happening, initialState, type Model, type Step, type Summary, type Where } from "../../engine/index.ts"
+import { groupedBy } from "../../support/collections.ts"
+import { changesBetween, inShort } from "./changes.ts"
+import { withLateMessages } from "./late-messages.ts"
+import { isMajor, type Moment, momentsOf } from "./moments.ts"
+import { sentence } from "./sentence.ts"
+import { stepText } from "./steps.ts"
+import { whereText } from "./where.ts"
+
+/** The steps of a trace and, for a promise about healing, the steps that follow once faults have stopped. */
+export interface TraceParts {
+  readonly steps: readonly Step[]
+  readonly healing?: readonly Step[] | undefined
+  readonly loop?: readonly Step[] | undefined
+  readonly where: Where
+  /** The name of the promise. */
+  readonly property?: string | undefined
+}
+
+/** One line of a story: some steps, and a summary of the state after them. */
+export interface StoryLine {
+  /** Numbers of the first and the last of the steps. */
+  readonly first: number
+  readonly last: number
+  readonly says: string
+  readonly summary: Summary
+  /** Whether the steps only delivered or prepared something. */
+  readonly isMinor: boolean
+}
+
+/** A trace in as few lines as a reader needs. */
+export interface TraceStory {
+  readonly start: Summary
+  readonly steps: readonly StoryLine[]
+  readonly healing: readonly StoryLine[]
+  readonly loop: readonly StoryLine[]
+  readonly end: Summary
+  /** Whether the story goes on after faults have stopped, even if nothing more happens. */
+  readonly isHealed: boolean
+  /** The processes that the promise is about: `client 1`. */
+  readonly subjects: readonly string[]
+  /** Where the promise is broken, and why. */
+  readonly place: string
+  readonly reasons: readonly string[]
+  readonly legend: string | undefined
+}
+
+/** Healing steps at most; a healing that never ends has thousands. */
+const healingMax = 100
+
+/** Builds the story of a trace from the `story` of its model; without one, every step has a line with what it changed. */
+export function storyOf<S extends object>(model: Model<S>, parts: TraceParts): TraceStory {
+  const { story } = model
+  const { steps, where, loop = [], property = "" } = parts
+  const healing = (parts.healing ?? []).slice(0, loop.length > 0 ? undefined : healingMax)
+  const moments = withLateMessages(model, momentsOf(model, [...steps, ...healing, ...loop], where), where)
+  const byStep = [...groupedBy(moments, ({ number }) => number).values()]
+  const summary = (state: S): Summary => story?.summary(state, where) ?? {}
+  const lines = (from: number, count: number, isNeeded: (index: number) => boolean): readonly StoryLine[] => {
+    const some = byStep.slice(from, from + count)
+    if (story === undefined) return some.map(([moment]) => plainLine(moment))
+    return linesOf(
+      some.flatMap((ofStep, index) => rowsOf(ofStep, isNeeded(index))),
+      from + 1,
+      summary,
+    )
+  }
+  const end = moments.at(-1)?.after ?? initialState(model)
+  return {
+    start: summary(initialState(model)),
+    steps: lines(0, steps.length, (index) => index === steps.length - 1),
+    healing: lines(steps.length, healing.length, () => false),
+    loop: lines(steps.length + healing.length, loop.length, () => true),
+    end: summary(end),
+    isHealed: parts.healing !== undefined,
+    subjects: Object.entries(where).map(([name, value]) => whereText({ [name]: value })),
+    place: story?.place?.(end, where, property) ?? whereText(where),
+    reasons: story?.reasons?.(end, where, property, parts.healing !== undefined || loop.length > 0) ?? [],
+    legend: story?.legend,
+  }
+}
+
+function plainLine<S>({ number, step, before, after }: Moment<S>): StoryLine {
+  const changes = Object.entries(changesBetween(before, after, inShort)).map(([path, change]) => `${path} ${change}`)
+  return { first: number, last: number, says: `${stepText(step)}: ${changes.join(", ")}`, summary: {}, isMinor: false }
+}
+
+/** What a line tells, and the last of its moments. */
+interface Row<S> {
+  readonly happenings: readonly Happening[]
+  readonly end: Moment<S>
+}
+
+/** A step gets a row for each of its turns. If only minor things happen in it, it gets none, unless it is needed. */
+function rowsOf<S>(moments: readonly [Moment<S>, ...Moment<S>[]], isNeeded: boolean): readonly Row<S>[] {
+  const hasTurn = (happenings: readonly Happening[]): boolean => happenings.some(({ isTurn }) => isTurn)
+  const rows: Row<S>[] = []
+  for (const end of moments) {
+    const [last, happenings] = [rows.at(-1), end.happenings.filter(isMajor)]
+    if (last === undefined || (hasTurn(last.happenings) && hasTurn(happenings))) rows.push({ happenings, end })
+    else rows.splice(-1, 1, { happenings: [...last.happenings, ...happenings], end })
+  }
+  if (rows.some(({ happenings }) => happenings.length > 0)) return rows
+  return isNeeded ? rows.map(({ end }) => ({ happenings: moments[0].happenings, end })) : []
+}
+
+/** Steps without a row share the line of the next row. Neighbours in which the same thing happened share one too. */
+function linesOf<S>(rows: readonly Row<S>[], from: number, summary: (state: S) => Summary): readonly StoryLine[] {
+  const merged: Row<S>[] = []
+  for (const row of rows) {
+    const happenings = [...(merged.at(-1)?.happenings ?? []), ...row.happenings]
+    if (new Set(happenings.map(({ does }) => does)).size === 1) merged.splice(-1, 1, { ...row, happenings })
+    else merged.push(row)
+  }
+  return merged.map(({ happenings, end }, index) => ({
+    first: Math.min((merged[index - 1]?.end.number ?? from - 1) + 1, end.number),
+    last: end.number,
+    says: happenings.length === 0 ? stepText(end.step) : sentence(happenings),
+    summary: summary(end.after),
+    isMinor: !happenings.some(isMajor),
+  }))
+}

@@ -1,0 +1,139 @@
+import { closeSync, mkdirSync, openSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { Document, isCollection, isMap, isScalar, isSeq, type Scalar, visit } from "yaml"
+import { QuorateError } from "../../support/errors.ts"
+import { reason } from "../../support/file.ts"
+import { counted } from "../../support/text.ts"
+import { differences, valuesOf } from "./baseline.ts"
+import { baselineNames, type TraceData, traceSchema } from "./trace.ts"
+
+/** A choice up to here stands on one line. */
+const flowLimit = 60
+
+/** Lines above the steps are wrapped here. */
+const width = 120
+
+/** Characters that some readers of YAML refuse, or take for the end of a line. */
+const unprintable = /[^\P{Cc}\n\t]|[\p{Zl}\p{Zp}\ufeff]/gu
+
+/**
+ * A trace as YAML for people, which readers of YAML 1.1 and 1.2 understand in the same way: to YAML 1.1, `on` without quotes is
+ * `true`. First what is broken and how to see it, then the steps, numbered.
+ */
+export function traceText(trace: TraceData, replayWith = "quorate replay FILE"): string {
+  const { length } = trace.steps
+  const says = trace.says ?? trace.property
+  const healed = trace.healing === undefined ? "" : `, and ${trace.healing.length} of healing`
+  const round = trace.loop === undefined ? "" : `, and then round and round through ${trace.loop.length}`
+  const head = [`Broken: ${says}`, `by ${counted(length, "step")}${healed}${round}.`, `See it happen: ${replayWith}`]
+  const comment = head.flatMap((text) => text.split("\n")).map((line) => `# ${line}\n`)
+  const stored: Readonly<Record<string, unknown>> = { ...trace, config: storedConfig(trace) }
+  const keys = Object.keys(traceSchema.shape).filter((key) => stored[key] !== undefined)
+  const escaped = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`
+  return [...comment, "\n", ...keys.map((key) => partText(key, stored[key]))].join("").replace(unprintable, escaped)
+}
+
+/** A file holds only what differs from its baseline. */
+function storedConfig({ baseline, model, config }: TraceData): TraceData["config"] {
+  const known = baselineNames.find((name) => name === baseline)
+  return config === undefined || known === undefined ? config : differences(config, valuesOf(known, model, config))
+}
+
+/** One key of a trace with its value. The parts above the steps take few lines. */
+function partText(key: string, value: unknown): string {
+  const document = new Document({ [key]: value }, { aliasDuplicateObjects: false, compat: "yaml-1.1" })
+  const node = document.get(key)
+  const isDense = isMap(node) && key !== "report"
+  const inFlow = isDense && key === "config" ? node.items.map((pair) => pair.value) : isDense ? [node] : []
+  for (const part of inFlow) if (isCollection(part)) part.flow = true
+  numberSteps(node)
+  visit(document, { Scalar: (_key, scalar) => quote(scalar) })
+  const text = document.toString({ lineWidth: 0 })
+  return isDense ? text.replace(/^(?: {2})?[\w-]+: [{[] .*$/gm, wrappedFlow) : text
+}
+
+/** Wraps a line with a flow collection between its entries. A line break means a space there, even within quotes. */
+function wrappedFlow(line: string): string {
+  const depth = (text: string): number => text.split(/[{[]/).length - text.split(/[}\]]/).length
+  const entries: string[] = []
+  let before = ""
+  for (const piece of line.split(/(?<=,|^ *[\w-]+: [{[]) (?=\S)/)) {
+    entries.push(depth(before) > 1 ? `${entries.pop()} ${piece}` : piece)
+    before += piece
+  }
+  const lines = entries.splice(0, 1)
+  for (const entry of entries)
+    lines.push(`${lines.at(-1)} ${entry}`.length <= width ? `${lines.pop()} ${entry}` : `    ${entry}`)
+  return lines.join("\n")
+}
+
+/** Quotes what the library leaves plain. Only double quotes can hold escaped characters. */
+function quote(scalar: Scalar): void {
+  if (typeof scalar.value !== "string") return
+  if (scalar.value === "=" || scalar.value.search(unprintable) >= 0) scalar.type = "QUOTE_DOUBLE"
+}
+
+function numberSteps(steps: unknown): void {
+  if (!isSeq(steps)) return
+  for (const [index, step] of steps.items.entries()) {
+    if (!isMap(step)) continue
+    const [action, choice] = [step.get("action", true), step.get("choice")]
+    if (isScalar(action)) action.comment = ` ${index + 1}`
+    if (isCollection(choice) && JSON.stringify(choice.toJSON()).length <= flowLimit) choice.flow = true
+  }
+}
+
+/**
+ * Writes a trace into a folder, under the name of its property, with a number where that name is taken by another
+ * trace. The file appears whole or not at all. Gives the path.
+ */
+export function saveTrace(
+  trace: TraceData,
+  folder: string,
+  replayWith = (path: string): string => `quorate replay ${path}`,
+): string {
+  try {
+    mkdirSync(folder, { recursive: true })
+    for (let number = 1; ; number += 1) {
+      const path = join(folder, `${fileName(trace.property)}${number === 1 ? "" : `-${number}`}.yaml`)
+      const text = traceText(trace, replayWith(path))
+      if (reserve(path)) return replaceBy(path, text)
+      if (isSame(path, text)) return path
+    }
+  } catch (error) {
+    throw new QuorateError("FILE", `${folder}: the trace cannot be written there: ${reason(error)}`, { cause: error })
+  }
+}
+
+const fileName = (property: string): string => property.replaceAll(/[^\w-]+/g, "-").slice(0, 100) || "trace"
+
+function reserve(path: string): boolean {
+  try {
+    closeSync(openSync(path, "wx"))
+    return true
+  } catch (error) {
+    if (error instanceof Error && "code" in error && (error.code === "EEXIST" || error.code === "EISDIR")) return false
+    throw error
+  }
+}
+
+function replaceBy(path: string, text: string): string {
+  const draft = `${path}.${process.pid}.tmp`
+  try {
+    writeFileSync(draft, text)
+    renameSync(draft, path)
+    return path
+  } catch (error) {
+    rmSync(draft, { force: true })
+    rmSync(path, { force: true })
+    throw error
+  }
+}
+
+function isSame(path: string, text: string): boolean {
+  try {
+    return readFileSync(path, "utf8") === text
+  } catch {
+    return false
+  }
+}

@@ -1,0 +1,139 @@
+import type { Model, Step } from "../../../engine/model.ts"
+import { initialState } from "../../../engine/walk.ts"
+import type { Observer } from "./observer.ts"
+import { newStateFinder, type Possible } from "./possible-states.ts"
+
+/**
+ * What a line came to:
+ * - `explained`: some run of the model looks like all lines so far;
+ * - `impossible`: none does;
+ * - `undecided`: there are too many possible states to tell.
+ */
+export type Followed = "explained" | "impossible" | "undecided"
+
+/** A step of a run that explains a history. */
+export interface WitnessStep extends Step {
+  /** The index of the line that the step explains, or that made a hidden step necessary. */
+  readonly line: number
+  readonly isHidden: boolean
+}
+
+export interface FollowOptions {
+  /** The most states that may be possible at one line, hidden steps included. 20,000 by default. */
+  readonly statesMax?: number
+  /** The most lines that are kept to be explained again with more care. 20,000 by default. */
+  readonly linesMax?: number
+  /** Whether to keep the steps for `witness`. This takes memory for every line. */
+  readonly keepsSteps?: boolean
+}
+
+/** Follows a history line by line. */
+export interface Follower<S, L> {
+  /** Explains the next line. A line that is not explained leaves the follower where it was. */
+  add(line: L): Followed
+  /** The states that explain the lines so far. There may be others, unless a line was impossible. */
+  states(): readonly S[]
+  /** A run that explains the lines so far. Empty without `keepsSteps`. */
+  witness(): readonly WitnessStep[]
+}
+
+/** All possible states are followed line by line while there are no more than this. */
+const few = 32
+
+/** After this many lines, the follower checks whether only a few states are left. */
+const linesBetween = 256
+
+/**
+ * Follows a model along a history: which states can it be in after each line? A line is first explained quickly. Where that
+ * fails, all lines since the last sure states are explained again with every hidden step, so that "impossible" is final.
+ */
+export function newFollower<S extends object, L>(
+  model: Model<S>,
+  observer: Observer<S, L>,
+  { statesMax = 20_000, linesMax = 20_000, keepsSteps = false }: FollowOptions = {},
+): Follower<S, L> {
+  const finder = newStateFinder(model, observer, { keepsSteps })
+  let states: readonly Possible<S>[] = [{ state: initialState(model), last: undefined }]
+  /** All states that were possible before the kept lines; undefined where they are not known. */
+  let sure: readonly Possible<S>[] | undefined = states
+  let kept: L[] = []
+  let count = 0
+  let nextCheck = linesBetween
+
+  /** All states after the kept lines; undefined where there are too many. */
+  function allStates(most = statesMax): readonly Possible<S>[] | undefined {
+    let all = sure
+    for (const [index, line] of kept.entries()) {
+      if (all === undefined || all.length === 0) return all
+      all = finder.after(all, line, count - kept.length + index, "thorough", most)
+    }
+    return all
+  }
+
+  function startFrom(all: readonly Possible<S>[] | undefined): void {
+    sure = all
+    kept = []
+    nextCheck = linesBetween
+  }
+
+  /** Forgets the kept lines where that is possible. */
+  function tidy(quick: readonly Possible<S>[]): void {
+    if (observer.isSettled !== undefined) {
+      const [only] = quick
+      if (quick.length === 1 && only !== undefined && observer.isSettled(only.state)) startFrom(quick)
+    } else if (kept.length >= nextCheck) {
+      nextCheck *= 2
+      const all = allStates(8 * few)
+      if (all !== undefined) startFrom(all)
+    }
+    if (kept.length >= linesMax) startFrom(allStates())
+  }
+
+  /** Follows all possible states. Returns nothing where there are too many of them, or where a short witness is wanted. */
+  function followAll(line: L): Followed | undefined {
+    if (keepsSteps || observer.isSettled !== undefined || kept.length > 0) return undefined
+    if (sure === undefined || sure.length > few) return undefined
+    const all = finder.after(sure, line, count - 1, "thorough", 8 * few)
+    if (all === undefined) return undefined
+    if (all.length === 0) return "impossible"
+    sure = all
+    states = all.length > few ? all.slice(0, 1) : all
+    return "explained"
+  }
+
+  return {
+    add(line) {
+      count += 1
+      const verdict = followAll(line)
+      if (verdict === "impossible") count -= 1
+      if (verdict !== undefined) return verdict
+      kept.push(line)
+      const quick = finder.after(states, line, count - 1, "quick", statesMax)
+      if (quick !== undefined && quick.length > 0) {
+        states = quick
+        tidy(quick)
+        return "explained"
+      }
+      const all = allStates()
+      if (all !== undefined && all.length > 0) {
+        states = all.slice(0, few)
+        startFrom(all)
+        return "explained"
+      }
+      kept.pop()
+      count -= 1
+      if (all === undefined) return "undecided"
+      states = allStates() ?? states
+      return "impossible"
+    },
+    states: () => states.map(({ state }) => state),
+    witness: () => witnessOf(states[0]),
+  }
+}
+
+function witnessOf<S>(end: Possible<S> | undefined): readonly WitnessStep[] {
+  const steps: WitnessStep[] = []
+  for (let last = end?.last; last !== undefined; last = last.before.last)
+    steps.push({ ...last.step, line: last.line, isHidden: last.isHidden })
+  return steps.reverse()
+}

@@ -1,0 +1,43 @@
+import { original } from "../../../engine/draft/index.ts"
+import { type Action, type ActionKind, action, type Visible } from "../../../engine/model.ts"
+
+/** Returns the next state, or nothing where the step is impossible. */
+type Next<S, C> = (state: S, choice: C) => S | undefined
+
+/** The functions behind such actions. A follower calls them directly, which takes less time than a guard and an effect. */
+const functions = new WeakMap<object, Next<never, never>>()
+
+/** Defines an action by one function that returns the next state. */
+export function functionAction<S extends object, C>(
+  name: string,
+  kind: ActionKind,
+  choices: readonly C[] | ((state: Visible<S>) => Iterable<C>),
+  next: Next<S, C>,
+): Action<S> {
+  const after = rememberingLast(next)
+  const made = action<S, C>(name, {
+    kind,
+    choices,
+    guard: (state, choice) => after(state as S, choice) !== undefined,
+    effect(draft, choice) {
+      const before = original(draft) as S
+      const result = after(before, choice) ?? before
+      for (const key in result) if (result[key] !== before[key]) Object.assign(draft, { [key]: result[key] })
+    },
+  })
+  functions.set(made, next as unknown as Next<never, never>)
+  return made
+}
+
+/** The function behind an action, if it was defined by one. */
+export const functionOf = <S>(definition: Action<S>): Next<S, unknown> | undefined =>
+  functions.get(definition) as unknown as Next<S, unknown> | undefined
+
+/** Remembers the last result, since an effect comes right after its guard. */
+function rememberingLast<S, C>(next: Next<S, C>): Next<S, C> {
+  let last: { readonly state: S; readonly choice: C; readonly result: S | undefined } | undefined
+  return (state, choice) => {
+    if (last?.state !== state || last.choice !== choice) last = { state, choice, result: next(state, choice) }
+    return last.result
+  }
+}

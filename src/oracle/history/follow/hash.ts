@@ -1,0 +1,54 @@
+import { isPlainRecord } from "../../../engine/intern.ts"
+
+/** A number for plain data that never changes. Equal values have the same, and others hardly ever. */
+export type HashOf = (value: unknown) => number
+
+/** The numbers of objects are remembered, so of the next state only the changed parts are read. */
+export function newHash(): HashOf {
+  const byObject = new WeakMap<object, number>()
+  const byKey = new Map<string, number>()
+
+  function hashOf(value: unknown): number {
+    if (typeof value === "number" && Number.isInteger(value)) return mixed(1, value | 0)
+    if (typeof value !== "object" || value === null) return hashOfText(String(value))
+    const known = byObject.get(value)
+    if (known !== undefined) return known
+    const hash = Array.isArray(value) ? hashOfList(value) : isPlainRecord(value) ? hashOfRecord(value) : 0
+    byObject.set(value, hash)
+    return hash
+  }
+
+  function hashOfList(items: readonly unknown[]): number {
+    let hash = 2
+    for (const item of items) hash = mixed(hash, hashOf(item))
+    return hash
+  }
+
+  /** The order of keys does not matter. */
+  function hashOfRecord(record: Readonly<Record<string, unknown>>): number {
+    let sum = 3
+    for (const key in record) sum = (sum + mixed(hashOfKey(key), hashOf(record[key]))) | 0
+    return sum
+  }
+
+  function hashOfKey(key: string): number {
+    const known = byKey.get(key)
+    if (known !== undefined) return known
+    const hash = hashOfText(key)
+    byKey.set(key, hash)
+    return hash
+  }
+
+  return hashOf
+}
+
+function hashOfText(text: string): number {
+  let hash = 5
+  for (let at = 0; at < text.length; at += 1) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193)
+  return hash
+}
+
+function mixed(a: number, b: number): number {
+  const product = Math.imul(a ^ Math.imul(b, 0x85ebca6b), 0xc2b2ae35)
+  return product ^ (product >>> 15)
+}

@@ -1,0 +1,110 @@
+import type { Action, EnabledStep, Model, Step } from "../../../engine/model.ts"
+import { isEnabled, stepsOf, take } from "../../../engine/walk.ts"
+import { distinctList } from "./distinct.ts"
+import { functionOf } from "./function-action.ts"
+import { newHash } from "./hash.ts"
+import type { Care, Observer, ShownStep } from "./observer.ts"
+
+/** A state that explains the lines so far, and how the model may have come there. */
+export interface Possible<S> {
+  readonly state: S
+  /** Undefined for the initial state, and where the steps are not kept. */
+  readonly last: Taken<S> | undefined
+}
+
+/** A step that explains a line, or a hidden one before it. */
+export interface Taken<S> {
+  readonly before: Possible<S>
+  readonly step: Step
+  /** The index of the line. */
+  readonly line: number
+  readonly isHidden: boolean
+}
+
+/** Finds the states that are possible after a line, given those before it. */
+export interface StateFinder<S, L> {
+  /** The states after the line: none where nothing explains it, and undefined where there are more than `most`. */
+  after(
+    states: readonly Possible<S>[],
+    line: L,
+    index: number,
+    care: Care,
+    most: number,
+  ): readonly Possible<S>[] | undefined
+}
+
+export function newStateFinder<S extends object, L>(
+  { actions }: Model<S>,
+  observer: Observer<S, L>,
+  { keepsSteps }: { readonly keepsSteps: boolean },
+): StateFinder<S, L> {
+  const hashOf = newHash()
+  const byName = new Map(actions.map((action) => [action.name, action]))
+  const hidden = typeof observer.hidden === "function" ? [] : observer.hidden.map((name) => actionNamed(byName, name))
+
+  const next = (before: Possible<S>, state: S, step: Step, line: number, isHidden: boolean): Possible<S> => ({
+    state,
+    last: keepsSteps ? { before, step, line, isHidden } : undefined,
+  })
+
+  function* explanations(before: Possible<S>, steps: Iterable<ShownStep<S>>, line: number): Iterable<Possible<S>> {
+    for (const { action, choice, after } of steps) {
+      const state = after ?? stateAfter(before.state, { action, choice, definition: actionNamed(byName, action) })
+      if (state !== undefined) yield next(before, state, { action, choice }, line, false)
+    }
+  }
+
+  function* hiddenSteps(line: L, state: S, care: Care): Iterable<EnabledStep<S>> {
+    if (typeof observer.hidden === "function")
+      for (const step of observer.hidden(line, state, care))
+        yield { ...step, definition: actionNamed(byName, step.action) }
+    for (const definition of hidden)
+      for (const step of stepsOf(definition, state)) if (observer.helps?.(line, state, step, care) !== false) yield step
+  }
+
+  function* afterHidden(before: Possible<S>, line: L, index: number, care: Care): Iterable<Possible<S>> {
+    for (const step of hiddenSteps(line, before.state, care)) {
+      const state = stateAfter(before.state, step)
+      if (state !== undefined) yield next(before, state, { action: step.action, choice: step.choice }, index, true)
+    }
+  }
+
+  function distinct(all: readonly Possible<S>[]): readonly Possible<S>[] {
+    if (all.length < 2) return all
+    const list = distinctList<Possible<S>>([], hashOf)
+    for (const one of all) list.add(one)
+    return list.all
+  }
+
+  return {
+    after(states, line, index, care, most) {
+      const before = distinctList(states, hashOf)
+      let found: Possible<S>[] = []
+      for (const one of before.all) {
+        const steps = observer.shows(line, one.state, care)
+        if (steps === undefined) found.push(one)
+        else for (const after of explanations(one, steps, index)) found.push(after)
+        if (steps === undefined || (care === "quick" && found.length > 0)) continue
+        for (const after of afterHidden(one, line, index, care)) before.add(after)
+        if (before.all.length + found.length > most) {
+          found = [...distinct(found)]
+          if (before.all.length + found.length > most) return undefined
+        }
+      }
+      return distinct(found)
+    },
+  }
+}
+
+/** The state after a step, or nothing where the step is not enabled. */
+function stateAfter<S extends object>(state: S, step: EnabledStep<S>): S | undefined {
+  const next = functionOf(step.definition)
+  if (next !== undefined) return next(state, step.choice)
+  return isEnabled(state, step) ? take(state, step) : undefined
+}
+
+function actionNamed<S>(byName: ReadonlyMap<string, Action<S>>, name: string): Action<S> {
+  const action = byName.get(name)
+  if (action === undefined) throw new TypeError(`the observer names an action ${name}, which the model does not have`)
+  return action
+}

@@ -1,0 +1,62 @@
+import { z } from "zod"
+import { dotted } from "../../../support/problem.ts"
+import { isMap } from "../../../support/text.ts"
+import { check } from "../../../support/validate.ts"
+import { label } from "../read/event-fields.ts"
+import { badHistory, type History } from "../read/history.ts"
+
+const types = ["invoke", "ok", "fail", "info"] as const
+
+/** An operation of a client as Jepsen 0.3.13 records it (`jepsen.history/Op`): invoked, and completed later by the same process. */
+const jepsenOperation = z.looseObject({
+  type: z.enum(types),
+  /** Histories for Elle may lack these two. Then one operation follows the other. */
+  process: label.default("0"),
+  f: z.string().default("txn"),
+  value: z.unknown().optional(),
+  error: z.unknown().optional(),
+})
+export type JepsenOperation = z.infer<typeof jepsenOperation>
+
+/** A part of a transaction, such as `[:send 11 641]`. */
+export type MicroOperation = readonly [name: string, ...rest: unknown[]]
+
+const hasType = ({ type }: Readonly<Record<string, unknown>>): boolean => (types as readonly unknown[]).includes(type)
+
+/** Clients have numbers. The nemesis, which causes faults, has a name, and its operations may have any form. */
+export function isOfClient(data: unknown): boolean {
+  const process = isMap(data) ? data.process : undefined
+  return process === undefined || (typeof process === "number" ? process >= 0 : /^\d+$/.test(String(process)))
+}
+
+/** Whether an event without a header is one of Jepsen's. Ours name a partition or a path, or are about a session. */
+export function isJepsenOperation(data: unknown): boolean {
+  if (!isMap(data) || !hasType(data) || ["format", "partition", "path", "topic"].some((key) => key in data))
+    return false
+  if ("value" in data || data.process === "nemesis") return true
+  const isOurs = ["key", "op", "topics", "operations"].some((key) => key in data)
+  return typeof data.f === "string" && !isOurs && !/^(connect|close|sync|init-producer)$/.test(data.f)
+}
+
+/** Checks the operation of a client. The usual one needs no schema, which would take longer than judging it. */
+export function operationOf(source: History, data: unknown, number: number): JepsenOperation {
+  if (isMap(data) && hasType(data) && typeof data.f === "string" && Number.isSafeInteger(data.process))
+    return { ...data, process: String(data.process) } as JepsenOperation
+  const operation = check(jepsenOperation, data)
+  if (operation.ok) return operation.value
+  const says = operation.mistakes.map(({ path, says: what }) => `${dotted(path)}: ${what}`.replace(/^: /, ""))
+  throw badHistory(source, number, says.join("; "))
+}
+
+export const microOperationsOf = ({ value }: JepsenOperation): readonly MicroOperation[] =>
+  Array.isArray(value) && value.every((one) => Array.isArray(one) && typeof one[0] === "string") ? value : []
+
+/** Whether a part writes or reads a register. A read without a value could be of a list, so it does not count. */
+export const isOnRegister = ([name, , value]: MicroOperation): boolean =>
+  name === "w" || (name === "r" && !Array.isArray(value ?? []))
+
+/** An operation of a client, with its place in the file. */
+export interface Numbered {
+  readonly operation: JepsenOperation
+  readonly number: number
+}

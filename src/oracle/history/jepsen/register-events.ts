@@ -1,0 +1,80 @@
+import { counted, cut, isMap, textOf } from "../../../support/text.ts"
+import type { History, LeftOut, NumberedEvent } from "../read/history.ts"
+import { isOfClient, type JepsenOperation, operationOf } from "./operation.ts"
+import { isPair, type RegisterShape, unwrapped } from "./register-shape.ts"
+
+/** Clojure's `nil` is a value here: the register is empty. Jepsen's registers begin with it. */
+const header = { format: "quorate-history/1", system: "register", config: { initial: "nil" } }
+
+/** Translates a history of registers while it is read. Each event keeps its number, and faults become notes. */
+export function registersIn(source: History, shape: RegisterShape): History {
+  let unknown: ReadonlyMap<string, number> = new Map()
+
+  function* events(): Iterable<NumberedEvent> {
+    const counts = new Map<string, number>()
+    /** The processes whose last request is left out. */
+    const skipping = new Set<string>()
+
+    function eventOf(operation: JepsenOperation): object | undefined {
+      const { type, f, process } = operation
+      if (type !== "invoke") return skipping.delete(process) ? undefined : answerOf(operation, shape)
+      const request = requestOf(operation, shape)
+      if (request === undefined) {
+        counts.set(f, (counts.get(f) ?? 0) + 1)
+        skipping.add(process)
+      } else skipping.delete(process)
+      return request
+    }
+
+    yield { data: header, number: 0 }
+    unknown = counts
+    for (const { data, number } of source.events()) {
+      const event = isOfClient(data) ? eventOf(operationOf(source, data, number)) : noteOf(data)
+      if (event !== undefined) yield { data: event, number }
+    }
+  }
+
+  const versions = shape.hasVersions ? [{ what: "the versions of the registers", why: "Only values are judged." }] : []
+  return {
+    ...source,
+    events,
+    leftOut: () => [...(source.leftOut?.() ?? []), ...[...unknown].map(leftOut), ...versions],
+  }
+}
+
+const leftOut = ([f, times]: readonly [string, number]): LeftOut => ({
+  what: `${f}, in ${counted(times, "request")}`,
+  why: "Quorate does not know this operation. If it changes a register, a violation may be false.",
+})
+
+function noteOf(data: unknown): object {
+  const { process, f, value = null } = isMap(data) ? data : {}
+  return { type: "note", text: cut([process, f, ...(value === null ? [] : [value])].map(textOf).join(" "), 100) }
+}
+
+/** Our own format takes "4" for 4. To Jepsen they differ, and a store that mixes them up has a bug. */
+const datum = (value: unknown): unknown =>
+  typeof value === "string" && /^-?\d{1,15}$/.test(value) ? `"${value}"` : (value ?? "nil")
+
+/** Nothing for a request of another name or form. */
+function requestOf({ process, type, f, value }: JepsenOperation, shape: RegisterShape): object | undefined {
+  if (shape.hasKeys && !isPair(value)) return undefined
+  const [name, data] = unwrapped(value, shape)
+  const key = name === undefined ? undefined : textOf(name)
+  if (f === "read") return { process, type, f, key }
+  if (f === "write") return { process, type, f, key, value: datum(data) }
+  return f === "cas" && isPair(data)
+    ? { process, type, f, key, from: datum(data[0]), value: datum(data[1]) }
+    : undefined
+}
+
+function answerOf({ process, type, f, value, error }: JepsenOperation, shape: RegisterShape): object | undefined {
+  if (f !== "read" && f !== "write" && f !== "cas") return undefined
+  return {
+    process,
+    type,
+    f,
+    value: type === "ok" && f === "read" ? datum(unwrapped(value, shape)[1]) : undefined,
+    error: error === undefined || error === null ? undefined : JSON.stringify(error),
+  }
+}

@@ -1,0 +1,64 @@
+import { invariant } from "../../support/errors.ts"
+import { suggestion } from "../../support/nearest.ts"
+import { type Shape, shapeOf } from "../../support/shape.ts"
+import type { JudgedSystem } from "./judged-system.ts"
+import { kafkaHistories } from "./kafka/index.ts"
+import { badHistory, type History, headerOf } from "./read/history.ts"
+import { unlessStopped } from "./read/limits.ts"
+import type { HistoryEvent } from "./read/line.ts"
+import { lineSchema } from "./read/line-schema.ts"
+import { registerHistories } from "./register/index.ts"
+import type { HistoryReport, HistoryViolation, ToldOperation } from "./report.ts"
+import { type JudgeHistoryOptions, reportOn } from "./report-on.ts"
+import { type Timeline, timelineIn } from "./timeline.ts"
+import { zooKeeperHistories } from "./zookeeper/index.ts"
+
+/** Each system has events and settings of its own, which only its own functions see. */
+const systems = [kafkaHistories, zooKeeperHistories, registerHistories] as unknown as readonly JudgedSystem<
+  HistoryEvent,
+  unknown
+>[]
+
+/** What a timeline needs to know of a verdict. */
+type Judged = Pick<HistoryReport, "system" | "stoppedAt"> & {
+  readonly violation?: Pick<HistoryViolation, "line"> & {
+    readonly matters: readonly Pick<ToldOperation, "lines">[]
+  }
+}
+
+/** The operations of a history that was judged, as bars in time. */
+export function timelineOf(history: History, { system, violation, stoppedAt }: Judged): Timeline {
+  if (stoppedAt === 0) return { bars: [], remarks: [], hidden: 0 }
+  const known = systems.find(({ name }) => name === system)
+  invariant(known !== undefined, "a history that was judged has a known system")
+  const lines = [violation?.line ?? stoppedAt ?? [], ...(violation?.matters ?? []).map((one) => one.lines)].flat()
+  return timelineIn(known, history, lines)
+}
+
+/** Any line of a history that can be judged. Only the published schema needs it. */
+export const historyLine = (): ReturnType<typeof lineSchema> => lineSchema(systems)
+
+/** The keys that the `config` of each system can have. */
+export const settingsBySystem: ReadonlyMap<string, Readonly<Record<string, Shape>>> = new Map(
+  systems.map(({ name, settings }) => [name, shapeOf(settings).properties ?? {}]),
+)
+
+/** Whether a correct system could have given the answers in a history. */
+export function judgeHistory(history: History, options: JudgeHistoryOptions = {}): HistoryReport {
+  const report = unlessStopped(() => reportBySystem(history, options))
+  if (report !== undefined) return report
+  options.onVerdict?.("undecided")
+  const nothing = { explained: 0, operations: 0, parts: 0, witness: [], undecided: [], leftOut: [] }
+  return { system: "unknown", verdict: "undecided", ...nothing, stoppedAt: 0 }
+}
+
+function reportBySystem(history: History, options: JudgeHistoryOptions): HistoryReport {
+  const header = headerOf(history)
+  const system = systems.find(({ name }) => name === header.system)
+  if (system !== undefined) return reportOn(system, history, header, options)
+  const valid = suggestion(
+    header.system,
+    systems.map(({ name }) => name),
+  )
+  throw badHistory(history, 1, `system: expected a known system, found ${header.system}${valid}`)
+}

@@ -1,0 +1,48 @@
+import { expect, test } from "vitest"
+import { altered } from "../../../../test/generated/small-kafka/altered.ts"
+import { followedByModel, withHeader } from "../../../../test/generated/small-kafka/by-model.ts"
+import { type Chance, newChance } from "../../../../test/generated/small-kafka/chance.ts"
+import { type SmallHistory, smallHistory } from "../../../../test/generated/small-kafka/history.ts"
+import { isThorough } from "../../../../test/thorough.ts"
+import { judgeHistory } from "../judge-history.ts"
+
+const seeds = isThorough ? 4_000 : 150
+
+/** What the checker may leave out. Only then may it allow a history that the model does not. */
+const excuses =
+  /nobody read|sent again|the last read|several requests|sequence numbers? of other|deleted topic|lost records and offsets|lost and skipped|duplicates/
+
+type Outcome = "allowed" | "violated" | "left out" | "too many states"
+
+/** Fails where the checker and the model disagree. */
+function outcomeOf(history: SmallHistory): Outcome {
+  const byModel = followedByModel(history)
+  if (byModel === "undecided") return "too many states"
+  const { verdict, leftOut } = judgeHistory(withHeader(history))
+  const isViolated = verdict === "violated"
+  if (byModel === "impossible" && !isViolated && leftOut.some(({ what }) => excuses.test(what))) return "left out"
+  expect(isViolated, JSON.stringify(history)).toBe(byModel === "impossible")
+  return isViolated ? "violated" : "allowed"
+}
+
+/** For each outcome, its share of the histories. */
+function sharesOf(historyOf: (chance: Chance) => SmallHistory): (outcome: Outcome) => number {
+  const outcomes = Array.from({ length: seeds }, (_, seed) => outcomeOf(historyOf(newChance(seed))))
+  return (outcome) => outcomes.filter((one) => one === outcome).length / seeds
+}
+
+test("the checker and the model allow the histories of a correct cluster", () => {
+  const share = sharesOf(smallHistory)
+  expect(share("violated") + share("left out")).toBe(0)
+  expect(share("allowed")).toBeGreaterThan(0.98)
+})
+
+test.each([
+  ["once", (chance: Chance) => altered(smallHistory(chance), chance)],
+  ["twice", (chance: Chance) => altered(altered(smallHistory(chance), chance), chance)],
+])("they agree on histories that were altered %s", (_, historyOf) => {
+  const share = sharesOf(historyOf)
+  expect(share("allowed")).toBeGreaterThan(0.4)
+  expect(share("violated")).toBeGreaterThan(0.15)
+  expect(share("left out") + share("too many states")).toBeLessThan(0.05)
+})

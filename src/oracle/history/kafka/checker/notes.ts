@@ -1,0 +1,136 @@
+import { counted, cut, listed } from "../../../../support/text.ts"
+import type { LeftOut } from "../../read/history.ts"
+
+/** What can keep a promise from being judged: a name for one of them, its plural, and the reason. */
+const kinds = {
+  unread: [
+    "acknowledged record that nobody read",
+    "acknowledged records that nobody read",
+    "Their loss would not be noticed. End the history with a final read.",
+  ],
+  holes: [
+    "offset whose record nobody read",
+    "offsets whose records nobody read",
+    "Only their number is compared with that of the records that were sent.",
+  ],
+  repeatedValues: [
+    "record whose value several requests sent",
+    "records whose values several requests sent",
+    "Nobody knows which request wrote them, so their order and transactions are not judged. Give each record a value of its own.",
+  ],
+  reusedNumbers: [
+    "request with the sequence number of other records",
+    "requests with the sequence numbers of other records",
+    "A broker takes them for resends, so their answers are not judged.",
+  ],
+  resentWithAcks1: [
+    "acknowledgement of a batch that may be lost and was sent again",
+    "acknowledgements of batches that may be lost and were sent again",
+    "Such a batch may have been written again, at another offset.",
+  ],
+  unknownIsolation: [
+    "read without an isolation level",
+    "reads without an isolation level",
+    "Reads of aborted and open transactions are not noticed. Record isolation, or set it.",
+  ],
+  withoutBegin: [
+    "commit or abort without a begin",
+    "commits and aborts without a begin",
+    "Nobody knows which records they concern, so lost records are not noticed. Record begin.",
+  ],
+  withoutTransaction: [
+    "commit or abort outside a transaction",
+    "commits and aborts outside a transaction",
+    "Record begin before them. The commit of a group's offset is commit-offsets.",
+  ],
+  unmatchedEnds: [
+    "commit or abort of an unknown transaction",
+    "commits and aborts of unknown transactions",
+    "The transactions that were open count as unknown. Record the same transactionalId with it, and with init-producer or begin.",
+  ],
+  slowConsumers: [
+    "consumer that did not reach the end of a partition",
+    "consumers that did not reach the end of a partition",
+    "It may be stuck. But its last poll failed or had a time limit, or nobody knows where it began.",
+  ],
+  withoutRecords: [
+    "poll without its records",
+    "polls without their records",
+    "The history does not say what they got.",
+  ],
+  pollsInGroups: [
+    "position of a subscribed consumer",
+    "positions of subscribed consumers",
+    "A rebalance can move them, and no assigned event says that none came. Skips and repeats between polls are not noticed.",
+  ],
+  unknownStarts: [
+    "start of a consumer in a partition",
+    "starts of consumers in a partition",
+    "With auto.offset.reset=latest, a consumer may begin anywhere. If yours have earliest, set reset.",
+  ],
+  startsAfterJumps: [
+    "start of a consumer in a partition",
+    "starts of consumers in a partition",
+    "After a seek to the end, or a poll without an answer, its group may be anywhere. Only recorded commits tell where.",
+  ],
+  deletedTopics: [
+    "partition of a deleted topic",
+    "partitions of deleted topics",
+    "A deletion takes effect at an unknown time, so it may hide a lost or skipped record.",
+  ],
+  unjudgedAnswers: [
+    "answer to epoch-end or about the earliest offset",
+    "answers to epoch-end or about the earliest offset",
+    "A replaced leader answers too, and retention moves the start.",
+  ],
+} as const
+
+/** Gathers what a verdict does not cover. */
+export interface Notes {
+  count(kind: keyof typeof kinds, times?: number): void
+  add(leftOut: LeftOut): void
+  unknownError(error: string): void
+  /** A final read of this partition was sent. */
+  awaitFinal(partition: string): void
+  isFinalAwaited(partition: string): boolean
+  leftOut(): readonly LeftOut[]
+}
+
+/** Here the history does not fit together. */
+const doubts: readonly (keyof typeof kinds)[] = ["withoutBegin", "unmatchedEnds"]
+
+const errorsMost = 5
+
+export function newNotes(): Notes {
+  const counts = new Map<keyof typeof kinds, number>()
+  const others: LeftOut[] = []
+  const finals = new Set<string>()
+  const errors = new Set<string>()
+  let unknownErrors = 0
+
+  const aboutErrors = (): LeftOut => ({
+    what: `${counted(unknownErrors, "answer")} with an unknown error, such as ${listed([...errors])}`,
+    why: "Nobody knows whether such a request took effect. Record Kafka's own name of the error.",
+  })
+
+  return {
+    count(kind, times = 1) {
+      if (times > 0) counts.set(kind, (counts.get(kind) ?? 0) + times)
+    },
+    add: (leftOut) => others.push(leftOut),
+    unknownError(error) {
+      unknownErrors += 1
+      if (errors.size < errorsMost) errors.add(JSON.stringify(cut(error, 60)))
+    },
+    awaitFinal: (partition) => finals.add(partition),
+    isFinalAwaited: (partition) => finals.has(partition),
+    leftOut: () => [
+      ...(unknownErrors > 0 ? [aboutErrors()] : []),
+      ...others,
+      ...[...counts].map(([kind, times]) => {
+        const [one, many, why] = kinds[kind]
+        return { what: counted(times, one, many), why, ...(doubts.includes(kind) && { isDoubt: true }) }
+      }),
+    ],
+  }
+}

@@ -1,0 +1,75 @@
+import { groupedBy } from "../../../../../support/collections.ts"
+import type { Blames } from "../blames.ts"
+import { type Batch, type Entry, endOf } from "../facts.ts"
+import { keptBy, newEntry, type Partition } from "../partition.ts"
+import { rightAt } from "../reads.ts"
+import { firstIndex } from "./sorted.ts"
+
+/**
+ * A topic is deleted some time after the request, and brokers that miss it go on with the old log. So nobody knows from which log
+ * an answer comes, except that a final read shows the newest. Each other record must fit into one of the older logs.
+ */
+export function checkDeleted(blames: Blames, partition: Partition, isDense: boolean, isWhole: boolean): void {
+  const { name: part, deletions, lateFinals, batches } = partition
+  const written = batches.flatMap(copiesOf)
+  const finals = isWhole ? lateFinals.filter(({ by }) => by[0] > (deletions.at(-1)?.[0] ?? 0)) : []
+  const newest = new Set(finals.flatMap(({ entries }) => entries))
+  const isCovered = newCoverage(finals)
+  const last = finals.at(-1)?.by
+  const isGone = (entry: Entry): boolean =>
+    last !== undefined &&
+    endOf(entry.by) < last[0] &&
+    entry.offset >= partition.start &&
+    isCovered(entry.offset) &&
+    entry.batch?.transaction === undefined &&
+    !newest.has(entry)
+  const olderLogs = isDense && showsFirstLog(partition, written, newest) ? 0 : deletions.length
+  for (const [offset, entries] of groupedBy(firmRecordsOf(partition), (entry) => entry.offset)) {
+    const gone = entries.filter(isGone)
+    const isBeyondOlderLogs = isDense && offset >= written.length - newest.size
+    const entry = gone.at(-1) ?? entries[0]
+    const blame = { promise: keptBy(entry), part, offset }
+    if (entries.length > deletions.length + 1)
+      blames.add({
+        ...blame,
+        anomaly: "inconsistent-offsets",
+        matters: entries.slice(0, deletions.length + 2).map(({ by }) => by),
+      })
+    else if (gone.length > (isBeyondOlderLogs ? 0 : olderLogs))
+      blames.add({ ...blame, matters: [...gone.map(({ by }) => by), last], allowed: rightAt(entry), isAtEnd: true })
+  }
+}
+
+/** Whether a final read would have shown a record at an offset. */
+function newCoverage(finals: Partition["lateFinals"]): (offset: number) => boolean {
+  const pages = finals
+    .map(({ from, entries }) => ({ from, to: Math.max(from, (entries.at(-1)?.offset ?? -1) + 1) }))
+    .sort((a, b) => a.from - b.from || a.to - b.to)
+  const end = pages.reduce((most, { to }) => Math.max(most, to), 0)
+  return (offset) => offset >= end || offset < (pages[firstIndex(pages, ({ from }) => from > offset) - 1]?.to ?? 0)
+}
+
+/** The records that were read or acknowledged with acks=all, each value at an offset once. */
+function firmRecordsOf({ log, strays, batches }: Partition): readonly Entry[] {
+  const unread = new Map<string, Entry>()
+  for (const batch of batches) {
+    const { promise, claimed, values, place } = batch
+    if (promise === undefined || claimed === undefined) continue
+    for (const [index, value] of values.entries()) {
+      const [offset, key] = [claimed + index, `${claimed + index} ${value}`]
+      if (!strays.has(key) && log.entries.get(offset)?.value !== value)
+        unread.set(key, { ...newEntry(offset, value, place), batch })
+    }
+  }
+  return [...log.entries.values(), ...strays.values(), ...unread.values()]
+}
+
+/** The values of a batch, once for each request that may have written it. */
+const copiesOf = ({ values, requests, refusals }: Batch): readonly string[] =>
+  Array.from({ length: requests - refusals }, () => values).flat()
+
+/** Whether one of these records was in the log before any deletion was requested, and only one request has its value. */
+function showsFirstLog({ log }: Partition, written: readonly string[], shown: ReadonlySet<Entry>): boolean {
+  const values = groupedBy(written, (value) => value)
+  return [...shown].some((entry) => log.entries.get(entry.offset) === entry && values.get(entry.value)?.length === 1)
+}

@@ -1,0 +1,110 @@
+import { groupedBy } from "../../../../../support/collections.ts"
+import type { Blame } from "../blames.ts"
+import { type Batch, type Entry, endOf, isPinned, isRefused } from "../facts.ts"
+import type { Cluster, Partition } from "../partition.ts"
+
+/** One record of a batch. */
+interface Sent {
+  readonly batch: Batch
+  readonly index: number
+}
+
+/** Finds the request that sent each record which no acknowledgement has placed. */
+export function findOrigins({ settings, blames, notes }: Cluster, partition: Partition): void {
+  const orphans = groupedBy(orphansOf(partition, settings.otherProducers), ({ value }) => value)
+  if (orphans.size === 0) return
+  const senders = groupedBy(recordsWith(partition, orphans), ({ batch, index }) => batch.values[index])
+  // A new topic, or a leader that lacks the batch, takes a resend for a new batch.
+  const forgets = partition.isDoubtful || settings.uncleanElection
+  const copiesOf = (one: Sent): readonly Sent[] => {
+    const { requests, refusals, mayRepeat } = one.batch
+    const written = Math.min(requests - refusals, forgets ? requests : 1)
+    return Array.from({ length: written - (placeOf(one) && !mayRepeat ? 1 : 0) }, () => one)
+  }
+  for (const [value, entries] of orphans) {
+    const all = senders.get(value) ?? []
+    const candidates = all.flatMap(copiesOf)
+    // A record of somebody else may have any value.
+    if (candidates.length > 1 || settings.otherProducers) markAlike(candidates, entries.length)
+    if (candidates.length > 1 || (settings.otherProducers && candidates.some(({ batch }) => batch.isWritten)))
+      notes.count("repeatedValues", entries.length)
+    if (settings.otherProducers) continue
+    const take = newMatcher(candidates)
+    const wrong = entries.find((entry) => {
+      const sent = take(entry)
+      if (sent !== undefined && candidates.length === 1) own(entry, sent)
+      return sent === undefined && !all.some((one) => placeOf(one)?.offset === entry.offset)
+    })
+    if (wrong !== undefined) blames.add({ ...withoutOrigin(wrong, all), part: partition.name, offset: wrong.offset })
+  }
+}
+
+const placeOf = ({ batch, index }: Sent): Entry | undefined => batch.entries[index]
+
+/** Those that were acknowledged last have the most offsets left to be at. */
+function markAlike(candidates: readonly Sent[], read: number): void {
+  for (const { batch } of candidates) batch.likeness = "alike"
+  const owed = [...new Set(candidates.map(({ batch }) => batch))].filter(
+    (one) => one.promise === "given" && one.values.length === 1 && !one.transaction && !one.entries[0],
+  )
+  for (const batch of owed.sort((a, b) => endOf(a.place) - endOf(b.place)).slice(read)) batch.likeness = "surplus"
+}
+
+function own(entry: Entry, { batch, index }: Sent): void {
+  entry.batch = batch
+  entry.index = index
+  batch.entries[index] ??= entry
+}
+
+/** The entries without a batch, in the order in which they were shown. Beside other producers, only our own values matter. */
+function orphansOf({ log, strays, batches }: Partition, otherProducers: boolean): readonly Entry[] {
+  const ours = otherProducers
+    ? new Set(batches.flatMap(({ values, entries }) => (entries[0] ? [] : values)))
+    : undefined
+  const orphans: Entry[] = []
+  for (const entries of [strays, log.entries])
+    for (const entry of entries.values())
+      if (entry.batch === undefined && ours?.has(entry.value) !== false) orphans.push(entry)
+  return orphans.sort((a, b) => endOf(a.by) - endOf(b.by))
+}
+
+function recordsWith({ batches }: Partition, values: ReadonlyMap<string, unknown>): readonly Sent[] {
+  const records: Sent[] = []
+  for (const batch of batches)
+    for (let index = 0; index < batch.values.length; index += 1)
+      if (values.has(batch.values[index] as string)) records.push({ batch, index })
+  return records
+}
+
+/**
+ * Gives each entry the record that was acknowledged at its offset, or one that may be there several times, or else the earliest
+ * one that is still free.
+ */
+function newMatcher(candidates: readonly Sent[]): (entry: Entry) => Sent | undefined {
+  const byOffset = new Map<number, Sent>()
+  for (const one of candidates.toReversed()) if (isPinned(one.batch)) byOffset.set(one.batch.claimed + one.index, one)
+  const repeated = candidates.find(({ batch }) => batch.mayRepeat)
+  const free = candidates.filter(({ batch }) => !isPinned(batch)).reverse()
+  return ({ offset, by }) => {
+    const sent = [byOffset.get(offset), repeated, free.at(-1)].find((one) => one && one.batch.sentAt <= endOf(by))
+    if (sent === free.at(-1)) free.pop()
+    return sent
+  }
+}
+
+/** Why none of the requests with the value of an entry can have written it. */
+function withoutOrigin(entry: Entry, all: readonly Sent[]): Omit<Blame, "part"> {
+  const { by, read } = entry
+  const promise = "consumers-read-what-was-sent"
+  const [first] = all
+  // Its transaction is committed all the same, if a reader sees it.
+  if (first !== undefined && all.length === 1) Object.assign(entry, first)
+  if (first === undefined || first.batch.sentAt > endOf(by))
+    return { promise, anomaly: first && "G1c-realtime", matters: [by] }
+  const written = all.find(({ batch }) => !isRefused(batch) && batch.sentAt <= endOf(by))
+  if (written === undefined) return { promise, anomaly: "G1a", matters: [first.batch.place, by] }
+  const original = placeOf(written)
+  // A record that is read at another offset is doubled, not lost.
+  if (original !== undefined) original.read ??= read
+  return { promise: "records-appear-once", anomaly: "duplicate", matters: [written.batch.place, original?.by, by] }
+}

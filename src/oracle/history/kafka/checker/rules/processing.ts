@@ -1,0 +1,67 @@
+import { groupedBy } from "../../../../../support/collections.ts"
+import { type Batch, isAborted, isCommitted, isRefused } from "../facts.ts"
+import type { Offsets } from "../groups.ts"
+import type { Cluster } from "../partition.ts"
+import type { SortedLog } from "./sorted.ts"
+
+const promise = "processed-once"
+
+/** The requests that name an input, by the partition of that input. Outside transactions, Kafka promises nothing of them. */
+export const outputsIn = ({ partitions }: Cluster): ReadonlyMap<string | undefined, readonly Batch[]> =>
+  groupedBy(
+    [...partitions.values()].flatMap(({ batches }) => batches.filter((one) => one.request.input && one.transaction)),
+    ({ request }) => request.input?.partition,
+  )
+
+const inputOf = ({ request }: Batch): number => request.input?.offset as number
+
+const isVisible = (batch: Batch): boolean =>
+  isCommitted(batch.transaction) && (batch.promise !== undefined || batch.entries.some((one) => one?.batch === batch))
+
+const mayBeVisible = (batch: Batch): boolean =>
+  !isRefused(batch) && !(batch.transaction && isAborted(batch.transaction))
+
+/**
+ * No two committed transactions have outputs of one input, and no input below the final offset of the group is without one.
+ * With `reset: latest`, the group may have begun at the first input that has an output.
+ */
+export function checkProcessing(
+  { blames, settings }: Cluster,
+  { partition, visible }: SortedLog,
+  outputs: readonly Batch[],
+  offsets: readonly Offsets[],
+): void {
+  const part = partition.name
+  const byInput = groupedBy(outputs, inputOf)
+  for (const batches of byInput.values()) {
+    const [first, ...others] = batches.filter(isVisible)
+    const second = others.find(({ transaction }) => transaction !== first?.transaction)
+    if (first === undefined || second === undefined) continue
+    blames.add({ promise, part, matters: [first, second].flatMap((one) => [one.place, one.transaction?.outcome?.by]) })
+  }
+  const writers = new Set(outputs.map(({ transaction }) => transaction))
+  const first =
+    settings.reset === "earliest"
+      ? 0
+      : outputs.filter(isVisible).reduce((least, one) => Math.min(least, inputOf(one)), Number.POSITIVE_INFINITY)
+  for (const { commits, told } of offsets) {
+    const final = told.findLast(({ isFinal }) => isFinal)
+    if (final === undefined || !commits.some(({ transaction }) => transaction && writers.has(transaction))) continue
+    const skipped = visible.find(
+      ({ offset }) =>
+        offset >= Math.max(first, partition.start) &&
+        offset < final.offset &&
+        byInput.get(offset)?.some(mayBeVisible) !== true,
+    )
+    if (skipped === undefined) continue
+    const aborted = byInput.get(skipped.offset)?.at(-1)
+    const matters = [skipped.by, aborted?.place, aborted?.transaction?.outcome?.by, final.by]
+    blames.add({
+      promise,
+      part,
+      offset: skipped.offset,
+      matters,
+      allowed: `an offset up to ${skipped.offset}, which has no output`,
+    })
+  }
+}

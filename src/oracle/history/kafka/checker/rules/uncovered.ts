@@ -1,0 +1,72 @@
+import { counted } from "../../../../../support/text.ts"
+import type { LeftOut } from "../../../read/history.ts"
+import { lengthOf } from "../facts.ts"
+import type { Gathered } from "./gathered.ts"
+import { isOwedUnplaced } from "./holes.ts"
+import { isUnread } from "./losses.ts"
+import type { SortedLog } from "./sorted.ts"
+
+/** What each setting keeps from being judged. */
+const excused = {
+  uncleanElection: {
+    what: "lost records and offsets, and the order of records",
+    why: "With uncleanElection, a new leader may lack any of them.",
+  },
+  compaction: {
+    what: "lost and skipped records",
+    why: "With compaction, which gaps implies, any record may vanish. If yours cannot, set compaction to false.",
+  },
+  retries: { what: "duplicates", why: "With retries, a record may be written several times." },
+  retriedCommits: {
+    what: "the order of committed offsets",
+    why: "With retries, a late copy of a commit outside a transaction may replace a later one.",
+  },
+  otherProducers: {
+    what: "records and offsets that nobody sent",
+    why: "With otherProducers, anybody may have sent them.",
+  },
+} as const satisfies Record<string, LeftOut>
+
+/** Notes what the rules could not judge. */
+export function noteUncovered(
+  { cluster: { settings, notes }, transactions, consumers, offsets }: Gathered,
+  logs: readonly SortedLog[],
+  mayVanish: boolean,
+): void {
+  for (const name of ["uncleanElection", "retries", "otherProducers"] as const)
+    if (settings[name]) notes.add(excused[name])
+  if (settings.retries && offsets.some(({ commits }) => commits.some((one) => one.transaction === undefined)))
+    notes.add(excused.retriedCommits)
+  if (transactions.withoutBegin() > 0) notes.count("withoutBegin", transactions.withoutBegin())
+  else if (mayVanish) notes.add(excused.compaction)
+  if (settings.reset !== "earliest")
+    notes.count("unknownStarts", consumers.starts.filter(({ isJudged }) => !isJudged).length)
+  else
+    notes.count(
+      "startsAfterJumps",
+      consumers.starts.filter(({ reached, isJudged }) => !isJudged && reached === Number.POSITIVE_INFINITY).length,
+    )
+  const unanswered: string[] = []
+  for (const { partition, finals, marks, all, visible } of logs) {
+    const { name, isDoubtful, batches } = partition
+    if (isDoubtful) notes.count("deletedTopics")
+    const hasTransactions = batches.some(({ transaction }) => transaction !== undefined)
+    if (hasTransactions) notes.count("unknownIsolation", partition.withoutIsolation)
+    notes.count("resentWithAcks1", batches.filter((one) => one.isWritten && !one.promise && one.requests > 1).length)
+    if (mayVanish || settings.uncleanElection || isDoubtful) continue
+    const unread = visible.filter((entry) => isUnread(entry) && entry.offset >= partition.start).length
+    const unplaced = batches.reduce((sum, one) => sum + (isOwedUnplaced(one) ? one.values.length : 0), 0)
+    const isDense = !hasTransactions && !settings.gaps && !settings.otherProducers
+    if (isDense) notes.count("holes", lengthOf({ marks }) - all.length)
+    if (finals.length === 0 && notes.isFinalAwaited(name)) unanswered.push(name)
+    else notes.count("unread", unread + unplaced)
+  }
+  const [first, ...others] = unanswered
+  if (first === undefined) return
+  const all = others.length === 0 ? first : `${first} and ${counted(others.length, "other part")}`
+  notes.add({
+    what: `the last read of ${all}`,
+    why: "No answer to it has records, so what was lost at the end is not noticed.",
+    isDoubt: true,
+  })
+}

@@ -1,0 +1,128 @@
+import { cached } from "../../../../support/collections.ts"
+import type { Place } from "../../checker.ts"
+import type { Line } from "../../read/line.ts"
+import type { KafkaEvent } from "../events.ts"
+import { endOf, type Instance, type Transaction } from "./facts.ts"
+import type { Notes } from "./notes.ts"
+
+/** Follows the transactions of each transactional id. A request that names none is of the producer that its process used last. */
+export interface Transactions {
+  readonly all: readonly Transaction[]
+  /** How many commits and aborts of transactional producers follow no `begin`. */
+  withoutBegin(): number
+  /** The transaction to which a request belongs. */
+  openFor(request: KafkaEvent): Transaction | undefined
+  initialised(request: KafkaEvent, by: Place): void
+  begun(request: KafkaEvent, by: Place): void
+  ends(request: Line<KafkaEvent>): void
+  hasEnded(request: KafkaEvent, answer: KafkaEvent, by: Place): void
+}
+
+/** What one process does with one transactional id. Two processes with the same id fence each other. */
+interface Producer {
+  readonly id: string | undefined
+  instance?: Instance
+  open?: Transaction | undefined
+  /** Its commit or abort may be sent again. */
+  latest?: Transaction
+}
+
+export function newTransactions(notes: Notes): Transactions {
+  const all: Transaction[] = []
+  const producers = new Map<string, Producer>()
+  const lastUsed = new Map<string, Producer>()
+  /** By transactional id: of the producers that have begun a transaction, the one with the newest instance. */
+  const owners = new Map<string, Producer>()
+  /** Transactions without a commit or an abort, and those of them that a commit of nobody may have ended. */
+  const unended = new Map<Transaction, string | undefined>()
+  const guessed = new Set<Transaction>()
+  /** By transactional id: of the instances that are initialised, the one that asked last. */
+  const newest = new Map<string, Instance>()
+  /** By the line of a commit or an abort that waits for its answer. */
+  const ending = new Map<number, Transaction>()
+  let withoutBegin = 0
+
+  /** An instance that asked after this one had its answer. Of two that asked at once, either may be the later one. */
+  function successorOf({ id, by }: Instance): Instance | undefined {
+    const other = newest.get(id)
+    return other !== undefined && other.by[0] > endOf(by) ? other : undefined
+  }
+
+  function use(process: string, id: string | undefined): Producer {
+    const producer = cached(producers, JSON.stringify([process, id]), () => ({ id }))
+    lastUsed.set(process, producer)
+    return producer
+  }
+
+  function producerOf({ process, transactionalId: id }: KafkaEvent): Producer | undefined {
+    const last = lastUsed.get(process)
+    if (id === undefined || id === last?.id) return last
+    const own = producers.get(JSON.stringify([process, id]))
+    return (own?.instance && own) ?? owners.get(id) ?? (last?.id === undefined ? last : undefined)
+  }
+
+  /** A commit or an abort of no known producer may be that of any open transaction whose id does not rule it out. */
+  function endsUnknown({ number, event: { f, transactionalId } }: Line<KafkaEvent>): void {
+    const open = [...unended].filter(([, id]) => id === undefined || transactionalId === undefined)
+    notes.count(open.length > 0 || transactionalId !== undefined ? "unmatchedEnds" : "withoutTransaction")
+    for (const [transaction] of f === "commit" ? open : []) {
+      transaction.commit = [number]
+      guessed.add(transaction)
+      unended.delete(transaction)
+    }
+  }
+
+  return {
+    all,
+    withoutBegin: () => withoutBegin,
+    openFor: (request) => producerOf(request)?.open,
+    initialised({ process, transactionalId: id }, by) {
+      if (id === undefined) return
+      const instance = { id, by }
+      Object.assign(use(process, id), { instance, open: undefined })
+      if (by[0] > (newest.get(id)?.by[0] ?? 0)) newest.set(id, instance)
+    },
+    begun({ process, transactionalId: id = lastUsed.get(process)?.id }, begin) {
+      const producer = use(process, id)
+      const transaction: Transaction = {
+        instance: producer.instance,
+        begin,
+        batches: [],
+        reads: [],
+        written: undefined,
+        commit: undefined,
+        successor: undefined,
+        shown: undefined,
+        outcome: undefined,
+      }
+      all.push(transaction)
+      unended.set(transaction, id)
+      producer.open = producer.latest = transaction
+      if (id !== undefined && (producer.instance?.by ?? begin)[0] >= (owners.get(id)?.instance?.by[0] ?? 0))
+        owners.set(id, producer)
+    },
+    ends(line) {
+      const { number, event } = line
+      const producer = producerOf(event)
+      if (producer === undefined) return endsUnknown(line)
+      const transaction = producer.latest
+      producer.open = undefined
+      if (transaction === undefined) {
+        withoutBegin += 1
+        return
+      }
+      ending.set(number, transaction)
+      unended.delete(transaction)
+      if (event.f !== "commit" || (transaction.commit !== undefined && !guessed.delete(transaction))) return
+      transaction.commit = [number]
+      transaction.successor = transaction.instance && successorOf(transaction.instance)
+    },
+    hasEnded({ f }, { type }, by) {
+      const transaction = ending.get(by[0])
+      ending.delete(by[0])
+      if (transaction?.commit?.[0] === by[0]) transaction.commit = by
+      if (transaction !== undefined && type === "ok")
+        transaction.outcome ??= { is: f === "commit" ? "committed" : "aborted", by }
+    },
+  }
+}

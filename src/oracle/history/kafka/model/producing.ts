@@ -1,0 +1,51 @@
+import { dataText, sameData } from "../../../../engine/data.ts"
+import { answering, type Entry, type Next, type Partition, type Produce, type Rules, type Sent } from "./state.ts"
+import { isRetried, isWritten } from "./writing.ts"
+
+/** A producer sends a batch. Until an answer says more, the batch may be written at any time, or never. */
+export const sends = (state: Partition, request: Produce): Partition => ({
+  ...state,
+  sent: [...state.sent, { ...request, offset: null, newest: null }],
+})
+
+/** A broker with this log says that it wrote a batch. The offset is null where it was not recorded. */
+export interface Acknowledgement {
+  readonly id: number
+  readonly offset: number | null
+  readonly log: number
+}
+
+/** With acks=all the batch is committed. With acks=1 some leader has it, perhaps one that was replaced. */
+export function acknowledged(state: Partition, { id, offset, log }: Acknowledgement, rules: Rules): Next {
+  const request = state.sent.find((one) => one.id === id)
+  const entries = answering(state, log)
+  if (request === undefined || entries === undefined) return undefined
+  const isNamed = (at: number): boolean => offset === null || at === offset
+  if (request.acks === "all" && !entries.some((one, at) => isNamed(at) && begins(one, request))) return undefined
+  if ((offset ?? 0) + request.values.length > longestLog(state, rules)) return undefined
+  const isElsewhere = (one: Entry, at: number): boolean => one.request?.id === id && one.place === 0 && !isNamed(at)
+  if (!isRetried(request, rules) && state.logs.some((one) => one.some(isElsewhere))) return undefined
+  const known: Sent = { ...request, offset, newest: state.sent.at(-1)?.id ?? id }
+  return { ...state, sent: state.sent.map((one) => (one === request ? known : one)), changed: null }
+}
+
+/** Not even a leader has more records than were sent. A resend adds none. */
+function longestLog({ sent }: Partition, rules: Rules): number {
+  if (rules.gaps || rules.otherProducers || sent.some((one) => isRetried(one, rules))) return Number.POSITIVE_INFINITY
+  const batches = new Map(sent.map(({ id, numbers, values }) => [dataText([numbers ?? id, values.length]), values]))
+  return [...batches.values()].flat().length
+}
+
+/** Whether a batch begins here. A broker knows the batch of an idempotent producer by its numbers and size alone. */
+export function begins({ request, place }: Entry, { id, numbers, values }: Produce): boolean {
+  if (request === null || place > 0) return false
+  return numbers === null
+    ? request.id === id
+    : sameData(request.numbers, numbers) && request.values.length === values.length
+}
+
+/** A broker says that this request wrote nothing. Another request may have written the same batch. */
+export function refused(state: Partition, id: number, rules: Rules): Next {
+  if (state.sent.some((one) => one.id === id && isRetried(one, rules))) return state
+  return isWritten(state, id) ? undefined : { ...state, sent: state.sent.filter((one) => one.id !== id) }
+}

@@ -1,0 +1,107 @@
+import type { Step } from "../../../engine/index.ts"
+import type { Observer } from "../follow/index.ts"
+import type { Line } from "../read/line.ts"
+import { fateOf } from "./answers.ts"
+import { type KafkaEvent, valuesOf } from "./events.ts"
+import { begins } from "./model/producing.ts"
+import { type Fetched, lengthFor, shown } from "./model/reading.ts"
+import type { Log, Partition, Produce, Rules } from "./model/state.ts"
+import { isWritten } from "./model/writing.ts"
+
+type KafkaLine = Line<KafkaEvent>
+
+/**
+ * How the lines about one partition are steps of the visible model. With gaps, other producers or retries, a record whose
+ * offset was not recorded can be anywhere. The search for it ends only if it knows that the history names no offset from
+ * `offsetsMax` on.
+ */
+export function partitionObserver(
+  rules: Rules,
+  partition: string,
+  offsetsMax = Number.POSITIVE_INFINITY,
+): Observer<Partition, KafkaLine> {
+  return {
+    shows: (line, state) =>
+      line.request === undefined ? stepOfRequest(line, partition) : stepsOfAnswer(line, line.request, state, partition),
+    *hidden(line, state) {
+      yield { action: "DeleteTopic", choice: null }
+      for (const [log, entries] of state.logs.entries())
+        for (let offset = rules.uncleanElection ? 0 : entries.length; offset <= entries.length; offset += 1) {
+          if (!needsMore(line, entries.slice(0, offset), rules)) continue
+          for (const id of [...state.sent.map((one) => one.id), null])
+            if (offset < offsetsMax || (id !== null && !isWritten(state, id)))
+              yield { action: "Write", choice: { id, log, offset } }
+        }
+    },
+  }
+}
+
+const only = (action: string, choice: unknown = null): readonly Step[] => [{ action, choice }]
+
+function stepOfRequest(line: KafkaLine, partition: string): readonly Step[] | undefined {
+  const { event } = line
+  if (event.f === "end") return only("End")
+  if (deletes(event, partition)) return only("RequestDeletion", 1)
+  if (event.partition !== partition) return undefined
+  if (event.f === "produce") return only("Produce", produceOf(line))
+  return event.f === "fetch" && event.final ? only("ReadFinally", line.number) : undefined
+}
+
+function stepsOfAnswer(
+  line: KafkaLine,
+  { number: id, event: request }: KafkaLine,
+  { logs }: Partition,
+  partition: string,
+): readonly Step[] | undefined {
+  const { event } = line
+  const fromAnyLog = (action: string, choice: object): readonly Step[] =>
+    logs.map((_, log) => ({ action, choice: { ...choice, log } }))
+  if (deletes(request, partition)) return fateOf(line) === "not written" ? only("RequestDeletion", -1) : undefined
+  if (request.f === "metadata") return leaderNamed(event, partition)
+  if (request.partition !== partition) return undefined
+  const fetched = fetchedBy(line)
+  if (fetched !== undefined) return fromAnyLog("Fetched", fetched)
+  if (request.f !== "produce" || request.acks === "0") return undefined
+  if (fateOf(line) === "written") return fromAnyLog("Acknowledged", { id, offset: event.offset ?? null })
+  return fateOf(line) === "not written" ? only("Refused", id) : undefined
+}
+
+const deletes = ({ f, topic }: KafkaEvent, partition: string): boolean =>
+  f === "delete-topic" && partition.replace(/-\d+$/, "") === topic
+
+/** A producer without idempotence sends -1 for its numbers. */
+function produceOf({ number, event }: KafkaLine): Produce {
+  const { acks = "all", producer, sequence = -1 } = event
+  const isNumbered = producer !== undefined && Number(producer.id) >= 0 && sequence >= 0
+  const numbers = isNumbered ? { producer: producer.id, epoch: producer.epoch, sequence } : null
+  return { id: number, values: valuesOf(event), acks, numbers }
+}
+
+function leaderNamed({ type, topics = [] }: KafkaEvent, part: string): readonly Step[] | undefined {
+  for (const { name, partitions } of type === "ok" ? topics : [])
+    for (const { partition, leader = -1, epoch = -1 } of partitions)
+      if (`${name}-${partition}` === part && leader >= 0 && epoch >= 0) return only("LeaderIsNamed", { epoch, leader })
+  return undefined
+}
+
+/** What a consumer learns from an answer. The latest offset is the high watermark. */
+function fetchedBy({ event, request }: KafkaLine): Fetched | undefined {
+  if (request === undefined || event.type !== "ok") return undefined
+  const id = request.number
+  const { f, at, offset = 0, final = false } = request.event
+  if (f === "offsets" && at === "latest")
+    return { id, offset, records: [], highWatermark: event.offset ?? 0, isFinal: false }
+  const { records, highWatermark = 0 } = event
+  if (f !== "fetch") return undefined
+  return { id, offset, records: records ?? [], highWatermark, isFinal: final && records !== undefined }
+}
+
+/** Whether a log is too short for a line, and can still grow to fit it. Every other write can wait for a later line. */
+function needsMore(line: KafkaLine, log: Log, rules: Rules): boolean {
+  const fetched = fetchedBy(line)
+  if (fetched !== undefined) return log.length < lengthFor(fetched) && shown(log, fetched, rules) !== undefined
+  const { event, request } = line
+  if (request?.event.f !== "produce" || request.event.acks !== "all" || fateOf(line) !== "written") return false
+  const batch = produceOf(request)
+  return event.offset === undefined ? !log.some((one) => begins(one, batch)) : log.length <= event.offset
+}

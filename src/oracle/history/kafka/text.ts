@@ -1,0 +1,102 @@
+import { counted, listed } from "../../../support/text.ts"
+import type { Line, Operation } from "../read/line.ts"
+import type { KafkaEvent, ShownRecord } from "./events.ts"
+
+/** The record that an explanation is about. Of a long answer, only its neighbours are shown. */
+export interface Focus {
+  readonly part: string
+  readonly offset?: number | undefined
+}
+
+export function textOf(
+  { request, answer }: Operation<KafkaEvent>,
+  focus?: Focus,
+): { readonly request: string; readonly answer: string } {
+  const { event } = request
+  if (event.type === "event")
+    return { request: `is notified of ${namesIn(event.partitions)}`, answer: noticeText(event) }
+  return { request: requestText(event), answer: answer === undefined ? "no answer" : answerText(answer, focus) }
+}
+
+const namesIn = (names: readonly string[] = []): string =>
+  names.length === 0 || names.length > 5 ? counted(names.length, "partition") : listed(names)
+
+const noticeText = ({ f, generation }: KafkaEvent): string =>
+  generation === undefined ? f : `${f} in generation ${generation}`
+
+function requestText(event: KafkaEvent): string {
+  const { f, partition, offset, final, at, topic, group, isolation } = event
+  const level = isolation === undefined ? "" : ` with ${isolation}`
+  switch (f) {
+    case "produce":
+      return produceText(event)
+    case "fetch":
+      return `reads ${partition} from offset ${offset}${final === true ? " to the end" : ""}${level}`
+    case "poll":
+      return `polls${final === true ? " at the end" : ""}${level}`
+    case "offsets":
+      return `asks for the ${at} offset of ${partition}`
+    case "metadata":
+      return "asks who leads"
+    case "assign":
+      return `is to read ${namesIn(event.partitions)}`
+    case "seek":
+      return `seeks ${offset === undefined ? `the ${at ?? "next"} offset` : `offset ${offset}`} of ${partition}`
+    case "init-producer":
+      return `initialises ${event.transactionalId ?? "a producer"}`
+    case "begin":
+    case "commit":
+    case "abort":
+      return `${f}s a transaction`
+    case "commit-offsets":
+    case "send-offsets":
+      return `commits offset ${offset} of ${partition} for ${group}${f === "send-offsets" ? " in its transaction" : ""}`
+    case "committed":
+      return `asks for the offset of ${group} in ${partition}${final === true ? " at the end" : ""}`
+    default:
+      return `${f} ${topic ?? partition ?? ""}`.trim()
+  }
+}
+
+function produceText({ partition, value, values = [], acks, producer, sequence, input }: KafkaEvent): string {
+  const numbers = producer && sequence !== undefined ? `, epoch ${producer.epoch}, sequence ${sequence}` : ""
+  const source = input === undefined ? "" : `, made of offset ${input.offset} of ${input.partition}`
+  return `sends ${value ?? listed(values)} to ${partition} with acks=${acks}${numbers}${source}`
+}
+
+function answerText({ event, request }: Line<KafkaEvent>, focus?: Focus): string {
+  const { type, error, offset, records, polled, highWatermark, topics } = event
+  const outcome = type === "ok" ? "ok" : (error ?? (type === "info" ? "no answer" : "refused"))
+  if (polled !== undefined) return `${polledText(polled, focus)}${type === "ok" ? "" : ` (then ${outcome})`}`
+  if (type !== "ok") return outcome
+  if (request?.event.f === "metadata" && topics !== undefined) return leadersIn(topics)
+  const mark = highWatermark === undefined ? "" : ` (high watermark ${highWatermark})`
+  if (request?.event.f === "fetch") return `${records === undefined ? "ok" : recordsText(records, focus)}${mark}`
+  const given = offset === undefined ? "ok" : offset === -1 ? "none" : `offset ${offset}`
+  return event.ifCommitted === true ? `${given}, if it commits` : given
+}
+
+function polledText(polled: NonNullable<KafkaEvent["polled"]>, focus?: Focus): string {
+  const all = Object.entries(polled).filter(([, records]) => records.length > 0)
+  const meant = all.filter(([partition]) => partition === focus?.part)
+  const shown = (meant.length > 0 ? meant : all).map(([name, records]) => `${name}: ${recordsText(records, focus)}`)
+  return shown.length === 0 ? "no records" : shown.join("; ")
+}
+
+const recordsMost = 8
+
+function recordsText(records: readonly ShownRecord[], focus?: Focus): string {
+  if (records.length === 0) return "no records"
+  const at = records.findIndex(([offset]) => offset >= (focus?.offset ?? 0))
+  const latest = Math.max(0, records.length - recordsMost)
+  const from = at === -1 ? latest : Math.min(latest, Math.max(0, at - recordsMost / 2))
+  const shown = records.slice(from, from + recordsMost).map(([offset, value]) => `${value} at ${offset}`)
+  return [...(from > 0 ? ["…"] : []), ...shown, ...(from < latest ? ["…"] : [])].join(", ")
+}
+
+const leadersIn = (topics: NonNullable<KafkaEvent["topics"]>): string =>
+  topics
+    .flatMap(({ name, partitions }) =>
+      partitions.map(({ partition, leader, epoch }) => `${name}-${partition} has leader ${leader} in epoch ${epoch}`),
+    )
+    .join(", ")

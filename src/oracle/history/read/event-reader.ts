@@ -1,0 +1,157 @@
+import { z } from "zod"
+import { nearest, suggestion } from "../../../support/nearest.ts"
+import { common, label, type Operations } from "./event-fields.ts"
+import { newFieldReader } from "./field-reader.ts"
+import { badHistory, type History, type LeftOut } from "./history.ts"
+import type { HistoryEvent, Line } from "./line.ts"
+import { newNearMisses } from "./near-misses.ts"
+import { newOpenRequests } from "./open-requests.ts"
+import { newUnused } from "./unused.ts"
+
+/** What tells how to read the rest of an event. */
+const kind = z.object({
+  process: label.optional(),
+  type: z.enum(["invoke", "ok", "fail", "info", "event", "note"]),
+  f: z.string().optional(),
+  op: label.optional(),
+})
+type Kind = z.infer<typeof kind> & { readonly process: string }
+type Data = Readonly<Record<string, unknown>>
+
+const isLabel = (data: unknown): boolean => typeof data === "string" || Number.isSafeInteger(data)
+
+/** The kind of the usual event, for which the schema would take as long as all the judging. */
+function plainKindOf(data: unknown): Kind | undefined {
+  const { process, type, f, op } = (data ?? {}) as Data
+  if (type !== "invoke" && type !== "ok") return undefined
+  if (!isLabel(process) || (op !== undefined && !isLabel(op)) || (f !== undefined && typeof f !== "string"))
+    return undefined
+  return { process: String(process), type, f, op: op === undefined ? op : String(op) }
+}
+
+/** The events of a system. */
+export interface Events {
+  readonly operations: Operations
+  /** What a client learns without a request, in events of type `event`. */
+  readonly notices: Readonly<Record<string, z.ZodType>>
+  /**
+   * The operations, events and fields that the format got after its release. An older history may use these names in its own
+   * way. So one that does not fit is left out and named, and the history is not refused.
+   */
+  readonly added?: readonly string[]
+}
+
+/** Reads events one after another, and finds the request for each answer. */
+export interface EventReader<E extends HistoryEvent> {
+  /**
+   * Returns nothing for a note or an operation that is not judged, and two lines for an answer that repeats its request: a
+   * request that was answered at once. Fails with BAD_HISTORY where the event is wrong.
+   */
+  read(data: unknown, number: number): readonly Line<E>[]
+  /** The operations that are not judged. */
+  leftOut(): readonly LeftOut[]
+  /** Whether a name was nearly a known one. */
+  hasNearMisses(): boolean
+  /** The first line that was left out, in whole or in part, and that may explain a later answer. */
+  firstMisfit(): number
+}
+
+export function newEventReader<E extends HistoryEvent>(
+  { operations, notices, added = [] }: Events,
+  history: Pick<History, "name" | "counts">,
+  mends = false,
+): EventReader<E> {
+  const open = newOpenRequests<E>()
+  const unused = newUnused()
+  const misses = newNearMisses({ operations, notices }, unused, mends)
+  const fields = newFieldReader(added, history, unused, misses.fields)
+  /** Only a name of the first release can be misspelt. An older history may have any other name. */
+  const released = Object.keys(operations).filter((f) => !added.includes(f))
+  const unknown = new Set<string>()
+
+  function refuseName(f: string | undefined, all: readonly string[], what: string, number: number): never {
+    const found = f === undefined ? ", and it is missing" : `, found ${f}${suggestion(f, all)}`
+    throw badHistory(history, number, `f: expected ${what}${found}`)
+  }
+
+  function notice(data: Data, { f }: Kind, number: number): readonly Line<E>[] {
+    const schema = named(notices, f)
+    if (f === undefined || schema === undefined) return refuseName(f, Object.keys(notices), "an event", number)
+    const event = fields.tolerantly(schema, data, number, f, "event") as E | undefined
+    return event === undefined ? [] : [{ number, event }]
+  }
+
+  /** The fields of a request; nothing if it is not judged. */
+  function requestIn(data: Data, f: string | undefined, number: number): E | undefined {
+    if (f === undefined) return refuseName(f, released, "an operation", number)
+    const schema = named(operations, f)?.request
+    if (schema !== undefined) return fields.tolerantly(schema, data, number, f, "request") as E | undefined
+    if (!unknown.has(f) && nearest(f, released) !== undefined) return refuseName(f, released, "an operation", number)
+    unknown.add(f)
+    const meant = misses.operation(f)
+    fields.strictly(common, data, number)
+    unused.add(f, "request", () => `Quorate does not judge it.${meant === undefined ? "" : ` Did you mean ${meant}?`}`)
+    return undefined
+  }
+
+  function request(data: Data, given: Kind, number: number): readonly Line<E>[] {
+    const event = requestIn(data, given.f, number)
+    const line = { number, event: event ?? (given as E) }
+    open.add(line, event !== undefined)
+    return event === undefined ? [] : [line]
+  }
+
+  /** An answer that does not fit says as little as none. */
+  function answerTo(request: Line<E>, data: Data, { process, type, op }: Kind, number: number): Line<E> {
+    const { f } = request.event
+    const { answer } = operations[f] as Operations[string]
+    const event = (fields.tolerantly(answer, data, number, f, "answer") ?? { process, type: "info", op }) as Data
+    if (data.value === null && type === "ok" && Object.hasOwn(event, "value") && event.value === undefined)
+      unused.add(`the value null of ${f}`, "answer", () => nullIsNoValue)
+    ;(event as { f: string }).f = f
+    return { number, event: event as unknown as E, request }
+  }
+
+  /** For recorders that write one line for an operation. A version is that of the answer. */
+  function wholeOperation(data: Data, given: Kind, number: number): readonly Line<E>[] {
+    const { process, f, op } = given
+    const refuse = (): never => {
+      const what = [f, op === undefined ? undefined : `with op ${op}`].filter((one) => one !== undefined).join(" ")
+      const says = `expected an answer to an open request, and process ${process} has none${what && ` (${what})`}`
+      throw badHistory(history, number, says)
+    }
+    const schema = named(operations, f)?.request ?? refuse()
+    const { version: _, ...rest } = data
+    const repeated = { ...rest, type: "invoke", error: undefined }
+    const event = fields.tolerantly(schema, repeated, number, f as string, "request", refuse) as E | undefined
+    const line = event && { number, event }
+    return line === undefined ? [] : [line, answerTo(line, data, given, number)]
+  }
+
+  function answer(data: Data, given: Kind, number: number): readonly Line<E>[] {
+    const asked = open.take(given.process, given.f, given.op)
+    if (asked === undefined) return wholeOperation(data, given, number)
+    return asked.isJudged ? [answerTo(asked.line, data, given, number)] : []
+  }
+
+  return {
+    read(data, number) {
+      const given = plainKindOf(data) ?? fields.strictly(kind, data, number)
+      if (given.type === "note") return []
+      if (given.process === undefined)
+        throw badHistory(history, number, "process: expected a number or a name, and it is missing")
+      const read = given.type === "invoke" ? request : given.type === "event" ? notice : answer
+      const f = mends && given.f !== undefined ? misses.operation(given.f) : undefined
+      if (f !== undefined) return read({ ...(data as Data), f }, { ...given, f } as Kind, number)
+      return read(data as Data, given as Kind, number)
+    },
+    leftOut: unused.leftOut,
+    hasNearMisses: misses.isFound,
+    firstMisfit: fields.firstMisfit,
+  }
+}
+
+const nullIsNoValue = 'It means that the value was not recorded. For no value, record a text such as "nil".'
+
+const named = <T>(all: Readonly<Record<string, T>>, f: string | undefined): T | undefined =>
+  f !== undefined && Object.hasOwn(all, f) ? all[f] : undefined

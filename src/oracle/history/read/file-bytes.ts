@@ -1,0 +1,56 @@
+import { closeSync, constants, fstatSync, openSync, statSync } from "node:fs"
+import { QuorateError } from "../../../support/errors.ts"
+import { readSome, reason } from "../../../support/file.ts"
+import { spooled } from "./spool.ts"
+
+const pieceBytes = 2 ** 16
+
+/**
+ * The bytes of a file, a pipe, or standard input as `-`, piece by piece. Each call of the result begins at the start.
+ * `onWait` is called again and again while a pipe has nothing to give.
+ */
+export function bytesOfFile(path: string, onWait: () => void): () => Iterable<Uint8Array> {
+  const stat = path === "-" ? undefined : attempt(path, () => statSync(path))
+  if (stat?.isDirectory()) throw new QuorateError("FILE", `${path}: expected a file, found a folder; name a file in it`)
+  const read = (): Iterable<Uint8Array> => pieces(path, onWait)
+  return stat?.isFile() ? read : spooled(read())
+}
+
+function* pieces(path: string, onWait: () => void): Iterable<Uint8Array> {
+  const file = path === "-" ? 0 : attempt(path, () => opened(path))
+  try {
+    // Two bytes show the compression and the encoding, and a pipe may give them one by one.
+    for (let least = 2; ; least = 1) {
+      const bytes = Buffer.allocUnsafe(pieceBytes)
+      let [count, more] = [0, 0]
+      do {
+        more = attempt(path, () => readSome(file, bytes.subarray(count), onWait))
+        count += more
+      } while (more > 0 && count < least)
+      if (count > 0) yield bytes.subarray(0, count)
+      if (more === 0) return
+    }
+  } finally {
+    if (path !== "-") closeSync(file)
+  }
+}
+
+/** A pipe is opened twice: the first time waits for its writer, and the second makes reads that do not block. */
+function opened(path: string): number {
+  const file = openSync(path, "r")
+  if (!fstatSync(file).isFIFO()) return file
+  try {
+    return openSync(path, constants.O_RDONLY | constants.O_NONBLOCK)
+  } finally {
+    closeSync(file)
+  }
+}
+
+function attempt<T>(path: string, action: () => T): T {
+  try {
+    return action()
+  } catch (error) {
+    if (!(error instanceof Error && "code" in error)) throw error
+    throw new QuorateError("FILE", `${path}: ${reason(error)}`, { cause: error })
+  }
+}

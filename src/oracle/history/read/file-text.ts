@@ -1,0 +1,56 @@
+import { isAscii } from "node:buffer"
+import { TextDecoder } from "node:util"
+import { encodingOf } from "../../../support/encoding.ts"
+import { bytesOfFile } from "./file-bytes.ts"
+import { unpacked, verify } from "./gunzip.ts"
+import { BadText, ReadingStopped } from "./limits.ts"
+
+export interface FileText {
+  /** The text from its start, piece by piece, with lines that end in LF. */
+  text(): Iterable<string>
+  /** Fails if the file has a checksum, and that is wrong. */
+  verify(): void
+}
+
+export function textOfFile(path: string, name: string, shouldStop: () => boolean): FileText {
+  const stopIfAsked = (): void => {
+    if (shouldStop()) throw new ReadingStopped()
+  }
+  const bytes = bytesOfFile(path, stopIfAsked)
+  function* pieces(): Iterable<string> {
+    let last = ""
+    for (const text of decoded(unpacked(bytes(), name))) {
+      stopIfAsked()
+      const isRest = (last === "" && text.startsWith("\ufeff")) || (last === "\r" && text.startsWith("\n"))
+      const rest = isRest ? text.slice(1) : text
+      last = text.at(-1) ?? last
+      yield rest.includes("\r") ? rest.replaceAll(/\r\n?/g, "\n") : rest
+    }
+  }
+  return { text: pieces, verify: () => verify(bytes, name, stopIfAsked) }
+}
+
+function* decoded(pieces: Iterable<Uint8Array>): Iterable<string> {
+  let decoder: TextDecoder | undefined
+  /** Whether the decoder may hold the first bytes of a character. */
+  let isWithin = false
+  for (const piece of pieces) {
+    const bytes = Buffer.from(piece.buffer, piece.byteOffset, piece.length)
+    decoder ??= new TextDecoder(encodingOf(bytes), { fatal: true, ignoreBOM: true })
+    const isPlain = !isWithin && decoder.encoding === "utf-8" && isAscii(bytes)
+    isWithin = (bytes.at(-1) ?? 0) > 0x7f
+    const text = isPlain ? bytes.toString("latin1") : decodedBy(decoder, bytes)
+    // The text before a wrong byte shows its line.
+    yield text ?? bytes.toString().split("\ufffd", 1).join("")
+    if (text === undefined) throw new BadText("found text that is not UTF-8; save the file as UTF-8")
+  }
+  if (decoder !== undefined && decodedBy(decoder) === undefined) yield "\ufffd"
+}
+
+function decodedBy(decoder: TextDecoder, bytes?: Uint8Array): string | undefined {
+  try {
+    return decoder.decode(bytes, { stream: bytes !== undefined })
+  } catch {
+    return undefined
+  }
+}

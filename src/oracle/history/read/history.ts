@@ -1,0 +1,89 @@
+import { z } from "zod"
+import { QuorateError } from "../../../support/errors.ts"
+import { cut } from "../../../support/text.ts"
+import { parsedFields } from "./fields.ts"
+import { eventsOfLines } from "./json-lines.ts"
+import { remembered } from "./remembered.ts"
+
+/** A history as a list of events that can be read several times. The first event is the header. */
+export interface History {
+  /** The name of the file, for messages. */
+  readonly name: string
+  /** What the numbers of the events count: lines, or events where several can share a line. */
+  readonly counts?: "lines" | "events"
+  /** A history may leave out the events that are not wanted, and need not parse them. */
+  events(isWanted?: (number: number) => boolean): Iterable<NumberedEvent>
+  /** The number in the file, for events that were made of others. */
+  originOf?(number: number): number
+  /** What the events do not show of the file. It is known once all of them were read. */
+  leftOut?(): readonly LeftOut[]
+  /** Fails with BAD_HISTORY if the checksum at the end of the file shows that its events were changed. */
+  verify?(): void
+}
+
+export interface NumberedEvent {
+  readonly data: unknown
+  readonly number: number
+}
+
+/** Something that a file has and that is not judged. */
+export interface LeftOut {
+  readonly what: string
+  readonly why: string
+  /** The history is damaged or unfinished here, in a way that may hide a violation. The verdict is then not `allowed`. */
+  readonly isDoubt?: boolean
+}
+
+/** The version of the format, which the header of every history names. */
+const historyFormat = "quorate-history/1"
+
+export const headerSchema = z.looseObject({
+  format: z.literal(historyFormat),
+  system: z.string(),
+  config: z.looseObject({}).default({}),
+})
+export type Header = z.infer<typeof headerSchema>
+
+/** The history that a program holds: its events as objects, or as lines of JSON. */
+export const historyOf = (events: Iterable<unknown>, name = "history"): History =>
+  historyOfLines(name, remembered(events))
+
+/** The same for lines that can be read again, instead of being kept. */
+export const historyOfLines = (name: string, lines: () => Iterable<unknown>): History =>
+  historyWithEnd(name, (onCutOff, isWanted) => eventsOfLines(lines(), name, onCutOff, isWanted))
+
+/** A history whose last line may have been cut off. */
+export function historyWithEnd(
+  name: string,
+  events: (onCutOff: (line: number) => void, isWanted?: (number: number) => boolean) => Iterable<NumberedEvent>,
+): History {
+  let leftOut: readonly LeftOut[] = []
+  const onCutOff = (line: number): void => {
+    leftOut = [
+      {
+        what: `line ${line}`,
+        why: "The file ends in the middle of it. Remove that line to judge the rest alone.",
+        isDoubt: true,
+      },
+    ]
+  }
+  return { name, events: (isWanted) => events(onCutOff, isWanted), leftOut: () => leftOut }
+}
+
+/** The place of an event for messages: `history.ndjson:14`. */
+const placeIn = ({ name, counts }: Pick<History, "name" | "counts">, number: number): string =>
+  counts === "events" ? `${name}: event ${number}` : `${name}:${number}`
+
+/** The refusal of a history because of one event. */
+export const badHistory = (history: Pick<History, "name" | "counts">, number: number, says: string): QuorateError =>
+  new QuorateError("BAD_HISTORY", `${placeIn(history, number)}: ${cut(says, 1000)}`)
+
+/** Reads the header, which says what kind of history follows. */
+export function headerOf(history: History): Header {
+  for (const { data, number } of history.events()) {
+    const header = parsedFields(headerSchema, data)
+    if (header.success) return header.data
+    throw badHistory(history, number, `expected the header of a history: ${header.says()}`)
+  }
+  throw new QuorateError("BAD_HISTORY", `${history.name}: expected the header of a history, found nothing`)
+}

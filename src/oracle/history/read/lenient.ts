@@ -1,0 +1,89 @@
+import type { z } from "zod"
+import { itemAt, type Shape, shapeOf } from "../../../support/shape.ts"
+import { isMap } from "../../../support/text.ts"
+
+/** Returns the data itself if it needs no correction, and else a copy. */
+type Correction = (data: unknown) => unknown
+
+/**
+ * Corrects two things that recorders write differently, before a schema sees them. Numbers may be text, as clients in
+ * JavaScript give offsets. `null` means that a field was not recorded.
+ */
+export const correctionFor = (schema: z.ZodType): Correction => correctionOf([shapeOf(schema)], false)
+
+const branchesOf = (shape: Shape): readonly Shape[] => (shape.anyOf ?? shape.oneOf)?.flatMap(branchesOf) ?? [shape]
+
+const ofType = (shapes: readonly Shape[], ...types: readonly string[]): readonly Shape[] =>
+  shapes.filter(({ type }) => [type].flat().some((one) => types.includes(one as string)))
+
+/** For a place where any of these shapes may stand. */
+function correctionOf(alternatives: readonly Shape[], isOptional: boolean): Correction {
+  const shapes = alternatives.flatMap(branchesOf)
+  const takesNull = ofType(shapes, "null").length > 0 || (!isOptional && shapes.some(({ type }) => type === undefined))
+  const inText = textCorrection(shapes)
+  const inList = listCorrection(ofType(shapes, "array"))
+  const inMap = mapCorrection(ofType(shapes, "object"))
+  return (data) => {
+    if (typeof data === "string") return inText === undefined ? data : inText(data)
+    if (typeof data !== "object") return data
+    if (data === null) return takesNull ? null : undefined
+    if (Array.isArray(data)) return inList === undefined ? data : inList(data)
+    return inMap !== undefined && isMap(data) ? inMap(data) : data
+  }
+}
+
+function textCorrection(shapes: readonly Shape[]): ((text: string) => unknown) | undefined {
+  const texts = ofType(shapes, "string")
+  const takesAnyText = texts.some((one) => one.pattern === undefined && one.enum === undefined)
+  if (takesAnyText || ofType(shapes, "integer", "number").length === 0) return undefined
+  const words = texts.flatMap((one) => one.enum ?? [])
+  const patterns = texts.flatMap(({ pattern }) => (pattern === undefined ? [] : [new RegExp(pattern)]))
+  return (text) =>
+    !/^-?\d+$/.test(text) || words.includes(text) || patterns.some((one) => one.test(text)) ? text : Number(text)
+}
+
+function listCorrection(shapes: readonly Shape[]): ((list: readonly unknown[]) => unknown) | undefined {
+  if (shapes.length === 0) return undefined
+  const at = (index: number): Correction =>
+    correctionOf(
+      shapes.map((shape) => itemAt(shape, index) ?? {}),
+      false,
+    )
+  const length = Math.max(...shapes.map(({ prefixItems = [] }) => prefixItems.length))
+  const [first, rest] = [Array.from({ length }, (_, index) => at(index)), at(length)]
+  return (list) => {
+    let copy: unknown[] | undefined
+    for (let index = 0; index < list.length; index += 1) {
+      const item = (index < length ? (first[index] as Correction) : rest)(list[index])
+      if (item === list[index]) continue
+      copy ??= list.slice()
+      copy[index] = item
+    }
+    return copy ?? list
+  }
+}
+
+function mapCorrection(shapes: readonly Shape[]): ((map: Readonly<Record<string, unknown>>) => unknown) | undefined {
+  if (shapes.length === 0) return undefined
+  const fields = new Map<string, Correction>()
+  for (const name of shapes.flatMap(({ properties = {} }) => Object.keys(properties))) {
+    const isOptional = !shapes.some(({ required }) => required?.includes(name))
+    const alternatives = shapes.flatMap(({ properties }) => properties?.[name] ?? [])
+    fields.set(name, correctionOf(alternatives, isOptional))
+  }
+  const open = shapes.flatMap(({ additionalProperties: any }) => (typeof any === "object" && any.type ? [any] : []))
+  const others = open.length === 0 ? undefined : correctionOf(open, false)
+  return (map) => {
+    let copy: Record<string, unknown> | undefined
+    for (const name in map) {
+      const given = map[name]
+      if (typeof given === "number") continue
+      const correct = fields.get(name) ?? others
+      const field = correct === undefined ? given : correct(given)
+      if (field === given) continue
+      copy ??= { ...map }
+      copy[name] = field
+    }
+    return copy ?? map
+  }
+}

@@ -1,0 +1,55 @@
+import type { z } from "zod"
+import { dotted, type Path } from "../../../support/problem.ts"
+import { isMap } from "../../../support/text.ts"
+import { check } from "../../../support/validate.ts"
+
+/** Why data does not fit a schema. */
+export interface Misfit {
+  readonly success: false
+  /** Where the first mistake is. */
+  readonly path: readonly PropertyKey[]
+  /** The mistakes in words. `within` names the field that holds the data. */
+  says(...within: readonly string[]): string
+}
+
+export const misfit = (schema: z.ZodType, data: unknown, first: Misfit["path"]): Misfit => ({
+  success: false,
+  path: first,
+  says(...within) {
+    const result = check(schema, excerpt(data, first))
+    return (result.ok ? [] : result.mistakes)
+      .map(({ path, says }) => [dotted([...within, ...pathInWhole(path, first)]), says].filter(Boolean).join(": "))
+      .join("; ")
+  },
+})
+
+const itemsMax = 5
+
+/** Where the excerpt of a list begins, if the first mistake is at this key. */
+const startAt = (key: PropertyKey | undefined): number => (typeof key === "number" && key >= itemsMax ? key : 0)
+
+/** The data with a few items of each list, among them the one that a path leads to. */
+function excerpt(data: unknown, [key, ...rest]: Misfit["path"]): unknown {
+  const part = (value: unknown, at: PropertyKey): unknown => excerpt(value, at === key ? rest : [])
+  if (isMap(data)) return Object.fromEntries(Object.entries(data).map(([at, value]) => [at, part(value, at)]))
+  const start = startAt(key)
+  return Array.isArray(data) ? data.slice(start, start + itemsMax).map((item, at) => part(item, start + at)) : data
+}
+
+function pathInWhole([key, ...rest]: Path, [first, ...others]: Misfit["path"]): Path {
+  if (key === undefined) return []
+  const place = typeof key === "number" ? key + startAt(first) : key
+  return [place, ...(place === first ? pathInWhole(rest, others) : rest)]
+}
+
+/** The data without the fields of this name, at any depth. It is the same data if it has none. */
+export function without(data: unknown, name: string): unknown {
+  if (typeof data !== "object" || data === null) return data
+  const given = Object.entries(data)
+  // A value is the client's own data.
+  const kept = given.flatMap(([key, part]) =>
+    key === name ? [] : [[key, key === "value" ? part : without(part, name)]],
+  )
+  if (kept.length === given.length && kept.every(([, part], at) => part === given[at]?.[1])) return data
+  return Array.isArray(data) ? kept.map(([, part]) => part) : Object.fromEntries(kept)
+}

@@ -1,0 +1,69 @@
+import { cached } from "../../../support/collections.ts"
+import { plain } from "../../../support/nearest.ts"
+import { distance } from "../../../support/similar-names.ts"
+import type { Events } from "./event-reader.ts"
+import type { Unused } from "./unused.ts"
+
+type Data = Readonly<Record<string, unknown>>
+
+const sorted = (word: string): string => [...word].sort().join("")
+
+/** Stricter than a suggestion, because a recorder may have names of its own: one wrong letter, or two that are swapped. */
+function misspelt(name: string, known: readonly string[]): string | undefined {
+  const word = plain(name)
+  return known.find((one) => {
+    const other = plain(one)
+    if (other.length < 4 || Math.abs(word.length - other.length) > 2) return word === other
+    return distance(word, other) <= (other.length >= 9 || sorted(word) === sorted(other) ? 2 : 1)
+  })
+}
+
+const fieldsOf = (schema: unknown): readonly string[] =>
+  Object.keys((schema as { readonly shape?: object }).shape ?? {})
+
+/** A recorder may give each event fields of its own. */
+const namesMost = 10_000
+
+/** Names the fields and operations that are nearly known ones. With `mends`, it reads them as those. */
+export function newNearMisses({ operations, notices }: Events, unused: Unused, mends: boolean) {
+  const fields = new Map<string, readonly string[]>([
+    ...Object.entries(operations).map(([f, { request, answer }]) => [f, [request, answer].flatMap(fieldsOf)] as const),
+    ...Object.entries(notices).map(([f, schema]) => [f, fieldsOf(schema)] as const),
+  ])
+  const meanings = new Map<unknown, Map<string, string | undefined>>()
+  const meaningOf = (scope: unknown, name: string, find: () => string | undefined): string | undefined => {
+    const known = cached(meanings, scope, () => new Map<string, string | undefined>())
+    return known.size < namesMost ? cached(known, name, find) : find()
+  }
+  const exact = new Map([...fields].map(([f, names]) => [f, new Set(names)]))
+  let isFound = false
+  return {
+    isFound: (): boolean => isFound,
+
+    operation(f: string): string | undefined {
+      const meant = fields.has(f) ? undefined : meaningOf(operations, f, () => misspelt(f, Object.keys(operations)))
+      isFound ||= meant !== undefined
+      return meant
+    },
+
+    /** The data of an event, for one of the schemas of its operation. */
+    fields(data: Data, f: string, schema: unknown): Data {
+      let mended = data
+      const known = exact.get(f)
+      for (const name in data) {
+        if (known?.has(name) !== false) continue
+        const meant = meaningOf(schema, name, () =>
+          misspelt(
+            name,
+            fieldsOf(schema).filter((one) => one !== "time" && one !== "index"),
+          ),
+        )
+        if (meant === undefined || meant in data) continue
+        isFound = true
+        unused.add(`the field ${name} of ${f}`, "event", () => `Did you mean ${meant}?`)
+        if (mends) mended = { ...mended, [meant]: data[name] }
+      }
+      return mended
+    },
+  }
+}

@@ -1,0 +1,34 @@
+import { counted, cut } from "../../../support/text.ts"
+import type { LeftOut } from "./history.ts"
+
+/** Counts the parts of a history that the reader does not pass on. */
+export interface Unused {
+  /** `why` is called for the first one of a kind. */
+  add(what: string, unit: "request" | "answer" | "event", why: () => string): void
+  leftOut(): readonly LeftOut[]
+}
+
+/** A recorder may give each operation a name of its own. */
+const kindsMax = 30
+
+export function newUnused(): Unused {
+  const kinds = new Map<string, { what: string; unit: string; why: string; times: number }>()
+  let others = 0
+  return {
+    add(what, unit, why) {
+      const kind = kinds.get(`${unit} ${what}`)
+      if (kind !== undefined) kind.times += 1
+      else if (kinds.size < kindsMax) kinds.set(`${unit} ${what}`, { what, unit, why: why(), times: 1 })
+      else others += 1
+    },
+    leftOut: () => [
+      ...[...kinds.values()].map(({ what, unit, why, times }) => ({
+        what: `${cut(what, 100)}, in ${counted(times, unit)}`,
+        why,
+      })),
+      ...(others === 0
+        ? []
+        : [{ what: `more, in ${counted(others, "event")}`, why: "There are too many kinds to list." }]),
+    ],
+  }
+}

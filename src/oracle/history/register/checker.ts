@@ -1,0 +1,101 @@
+import type { Draft } from "immer"
+import { counted } from "../../../support/text.ts"
+import type { Checked, Checker, Surroundings } from "../checker.ts"
+import type { LeftOut } from "../read/history.ts"
+import type { Line } from "../read/line.ts"
+import { type Access, knownAt, never } from "./access.ts"
+import { lineOf } from "./conflict.ts"
+import { decide } from "./decide.ts"
+import { outcomeOf, partOf, type RegisterEvent, type RegisterSettings } from "./events.ts"
+import { explained } from "./explain.ts"
+import { firstImpossible, type Impossible } from "./first-impossible.ts"
+
+/** Collects the accesses of each register, and looks for their order. */
+export function newRegisterChecker(
+  { initial }: RegisterSettings,
+  { shouldStop }: Surroundings<RegisterEvent>,
+): Checker<RegisterEvent> {
+  const registers = new Map<string, Access[]>()
+  /** By the line of the request. */
+  const open = new Map<number, Draft<Access>>()
+  let doubted = 0
+  let lines = 0
+  let nextLook = 4_096
+
+  /** A look at growing distances ends the reading soon after an early violation. */
+  function isViolated(): boolean {
+    nextLook *= 8
+    const { findings, undecided } = judged(registers, initial, shouldStop)
+    if (undecided.length > 0) nextLook = never
+    return findings.length > 0
+  }
+
+  function requested({ number, event }: Line<RegisterEvent>): void {
+    const [from, to] = event.f === "read" ? [] : [event.f === "cas" ? event.from : undefined, event.value]
+    const { process } = event
+    const access: Access = { request: number, answer: never, from, to, effect: "possible", process, error: undefined }
+    const all = registers.get(partOf(event))
+    if (all === undefined) registers.set(partOf(event), [access])
+    else all.push(access)
+    open.set(number, access)
+  }
+
+  function answered({ number, event }: Line<RegisterEvent>, access: Draft<Access>): void {
+    const outcome = outcomeOf(event)
+    const isRead = access.to === undefined
+    open.delete(access.request)
+    if (!isRead && outcome !== event.type) doubted += 1
+    if (outcome === "info" || (isRead && (outcome === "fail" || event.value === undefined))) return
+    access.answer = number
+    access.error = event.error
+    access.effect = outcome === "ok" ? "certain" : "refused"
+    if (isRead) access.from = event.value
+  }
+
+  return {
+    add(line) {
+      const access = line.request && open.get(line.request.number)
+      if (access === undefined) requested(line)
+      else answered(line, access)
+      lines += 1
+      return lines < nextLook || !isViolated()
+    },
+    end: () => ({
+      ...judged(registers, initial, shouldStop),
+      parts: registers.size,
+      leftOut: doubted === 0 ? [] : [doubts(doubted)],
+    }),
+  }
+}
+
+const doubts = (count: number): LeftOut => ({
+  what: `the failure of ${counted(count, "write")}`,
+  why: "After a timeout or a lost connection, nobody knows whether a write was done.",
+})
+
+/** After a violation, the other registers are judged only up to its line. */
+function judged(
+  registers: ReadonlyMap<string, readonly Access[]>,
+  initial: string | undefined,
+  shouldStop: () => boolean,
+): Pick<Checked, "findings" | "undecided" | "witness"> {
+  const undecided: { part: string; line: number }[] = []
+  const witness: { part: string; lines: readonly string[] }[] = []
+  let first: (Impossible & { readonly part: string }) | undefined
+  for (const [part, all] of registers) {
+    if (shouldStop()) {
+      undecided.push({ part, line: all[0]?.request ?? 0 })
+      break
+    }
+    const history = first === undefined ? { initial, all } : knownAt(first.line, { initial, all })
+    const decision = decide(history, shouldStop)
+    if (decision.outcome === "impossible") first = { part, ...firstImpossible(history, decision) }
+    if (decision.outcome === "given up") undecided.push({ part, line: lineOf(decision) })
+    witness.push({ part, lines: [`ends with ${decision.furthest.value ?? "the value that it had at the start"}`] })
+  }
+  const findings = (first === undefined ? [] : [first]).map((one) => ({
+    line: one.line,
+    explain: () => explained(one.part, one),
+  }))
+  return { findings, undecided, witness: () => witness }
+}

@@ -1,0 +1,41 @@
+import type { Access, Accesses } from "./access.ts"
+import { conflictIn, type Progress } from "./conflict.ts"
+import { type Course, courseOf, type WritePool } from "./search/course.ts"
+import { newSearch, type SearchOptions } from "./search/search.ts"
+import { hasEnough, listOf } from "./search/used.ts"
+
+/** Whether the answers about one register have an order. */
+export interface Decision extends Progress {
+  readonly outcome: "found" | "impossible" | "given up"
+  /** Answers that have no order by themselves, if the search has come across them. */
+  readonly conflict?: readonly Access[]
+}
+
+/**
+ * Counting unanswered writes multiplies the states, and most histories have enough of them. So the first search counts none.
+ * If its order uses too many writes of a value, the next search counts the writes of that value.
+ */
+export function decide(history: Accesses, shouldStop: () => boolean): Decision {
+  const course = courseOf(history)
+  const counted = new Set<string | undefined>()
+  const options = { shouldStop, isCounted: ([oldest]: WritePool): boolean => counted.has(oldest.to) }
+  for (;;) {
+    const decision = searched(history, course, options)
+    const tooMany = listOf(decision.furthest.used).filter(({ pool, count, line }) => !hasEnough(pool, count, line))
+    if (tooMany.length === 0 || decision.outcome === "given up") return decision
+    for (const { pool } of tooMany) counted.add(pool[0].to)
+  }
+}
+
+/** A search that is stuck would try every order of the whole past. Mostly a few answers show that none can help. */
+function searched(history: Accesses, course: Course, options: SearchOptions): Decision {
+  const search = newSearch(course, options)
+  for (let stepLimit = 2_000; ; stepLimit *= 2) {
+    const outcome = search.run(stepLimit)
+    const progress = { course, furthest: search.furthest(), options }
+    if (outcome === "found" || outcome === "impossible") return { outcome, ...progress }
+    const conflict = conflictIn(history, progress, stepLimit)
+    if (conflict !== undefined) return { outcome: "impossible", ...progress, conflict }
+    if (outcome === "given up") return { outcome, ...progress }
+  }
+}

@@ -1,0 +1,104 @@
+import { type Action, type ActionKind, action, type Model, type Visible } from "../../../engine/index.ts"
+
+/** A write that may still take effect, or whose client waits for the answer. */
+export interface OpenWrite {
+  readonly id: number
+  readonly value: string
+  /** The value that a compare-and-set expects. */
+  readonly from: string | null
+  readonly isDone: boolean
+  /** Whether its client will get no answer. */
+  readonly isLost: boolean
+}
+
+/** A read that waits for its answer, and the values that it can have: one for each moment since it began. */
+interface OpenRead {
+  readonly id: number
+  readonly seen: readonly (string | null)[]
+}
+
+/** A single value, as the clients know it. Null is the value at the start, which nobody has read. */
+export interface Register {
+  readonly value: string | null
+  readonly writes: readonly OpenWrite[]
+  readonly reads: readonly OpenRead[]
+}
+
+/** A register that clients read, write, and compare and set. A history brings the requests. */
+export function visibleRegister(initial?: string): Model<Register> {
+  /** An action that is possible where `next` finds a state. */
+  const step = <C>(
+    name: string,
+    kind: ActionKind,
+    next: (state: Visible<Register>, choice: C) => Partial<Register> | undefined,
+    choices: (state: Visible<Register>) => Iterable<C> = () => [],
+  ): Action<Register> =>
+    action<Register, C>(name, {
+      kind,
+      choices,
+      guard: (state, choice) => next(state, choice) !== undefined,
+      effect: (draft, choice) => {
+        Object.assign(draft, next(draft, choice))
+      },
+    })
+
+  return {
+    name: "register",
+    initial: { value: initial ?? null, writes: [], reads: [] },
+    components: { value: "one", writes: "one", reads: "one" },
+    actions: [
+      step<Pick<OpenWrite, "id" | "value" | "from">>("Write", "workload", ({ writes }, request) => ({
+        writes: [...writes, { ...request, isDone: false, isLost: false }],
+      })),
+      step<number>("TakesEffect", "protocol", takesEffect, ({ writes }) =>
+        writes.filter(({ isDone }) => !isDone).map(({ id }) => id),
+      ),
+      step<number>("Written", "protocol", ({ writes }, id) =>
+        writes.some((one) => one.id === id && one.isDone) ? { writes: without(writes, id) } : undefined,
+      ),
+      step<number>("Refused", "protocol", ({ writes }, id) =>
+        writes.some((one) => one.id === id && !one.isDone) ? { writes: without(writes, id) } : undefined,
+      ),
+      step<number>("Unanswered", "fault", ({ writes }, id) => ({
+        writes: writes.flatMap((one) => (one.id !== id ? [one] : one.isDone ? [] : [{ ...one, isLost: true }])),
+      })),
+      step<number>("Read", "workload", ({ value, reads }, id) => ({ reads: [...reads, { id, seen: [value] }] })),
+      step<{ readonly id: number; readonly value: string | undefined }>("HasRead", "protocol", hasRead),
+    ],
+  }
+}
+
+const without = <T extends { readonly id: number }>(some: readonly T[], id: number): readonly T[] =>
+  some.filter((one) => one.id !== id)
+
+function takesEffect(state: Visible<Register>, id: number): Partial<Register> | undefined {
+  const write = state.writes.find((one) => one.id === id)
+  if (write === undefined || write.isDone) return undefined
+  const { from, value } = write
+  if (from !== null && state.value !== null && state.value !== from) return undefined
+  const known = from === null || state.value !== null ? state : startedWith(state, from)
+  return {
+    value,
+    writes: write.isLost
+      ? without(state.writes, id)
+      : state.writes.map((one) => (one.id === id ? { ...one, isDone: true } : one)),
+    reads: known.reads.map((read) => (read.seen.includes(value) ? read : { ...read, seen: [...read.seen, value] })),
+  }
+}
+
+/** A read without an answer, or with one whose value nobody recorded, says nothing. */
+function hasRead(
+  state: Visible<Register>,
+  { id, value }: { readonly id: number; readonly value: string | undefined },
+): Partial<Register> | undefined {
+  const read = state.reads.find((one) => one.id === id)
+  const reads = without(state.reads, id)
+  if (read === undefined || value === undefined || read.seen.includes(value)) return { reads }
+  return read.seen.includes(null) ? startedWith({ ...state, reads }, value) : undefined
+}
+
+/** The same, now that the value at the start is known. */
+const startedWith = (state: Visible<Register>, start: string): Pick<Register, "value" | "reads"> => ({
+  value: state.value ?? start,
+  reads: state.reads.map((read) => ({ ...read, seen: [...new Set(read.seen.map((value) => value ?? start))] })),
+})

@@ -1,0 +1,58 @@
+import { type Access, type Accesses, certainIn, never } from "../access.ts"
+
+/** A request or an answer. */
+export interface Moment {
+  readonly line: number
+  readonly access: Access
+  readonly isAnswer: boolean
+}
+
+/** Equal writes without an answer, oldest first. They are interchangeable, so a search only counts how many it has used. */
+export type WritePool = readonly [Access, ...Access[]]
+
+/** A history, prepared for a search. */
+export interface Course {
+  readonly moments: readonly Moment[]
+  /** By the value that they write. */
+  readonly pools: ReadonlyMap<string, readonly WritePool[]>
+  /** The values that an unanswered compare-and-set must find. */
+  readonly awaited: ReadonlySet<string | undefined>
+  /** The first values that are worth trying. `undefined` is a value that nobody reads. */
+  readonly initials: readonly (string | undefined)[]
+}
+
+export function courseOf(history: Accesses): Course {
+  const moments: Moment[] = []
+  const unanswered: Access[] = []
+  for (const access of history.all)
+    if (access.effect === "refused") continue
+    else if (access.answer === never) unanswered.push(access)
+    else
+      moments.push({ line: access.request, access, isAnswer: false }, { line: access.answer, access, isAnswer: true })
+  return {
+    moments: moments.sort((a, b) => a.line - b.line),
+    pools: poolsOf(unanswered),
+    awaited: new Set(unanswered.map(({ from }) => from)),
+    initials: initialsOf(history),
+  }
+}
+
+function poolsOf(unanswered: readonly Access[]): Course["pools"] {
+  const pools = new Map<string, Map<string | undefined, [Access, ...Access[]]>>()
+  for (const access of unanswered) {
+    const { from, to } = access
+    if (to === undefined) continue
+    const byFrom = pools.get(to) ?? new Map<string | undefined, [Access, ...Access[]]>()
+    const equal = byFrom.get(from)
+    if (equal === undefined) pools.set(to, byFrom.set(from, [access]))
+    else equal.push(access)
+  }
+  return new Map([...pools].map(([to, byFrom]) => [to, [...byFrom.values()]]))
+}
+
+/** At the first certain answer, an unknown first value has been seen or overwritten. */
+function initialsOf(history: Accesses): Course["initials"] {
+  if (history.initial !== undefined) return [history.initial]
+  const first = certainIn(history)[0]?.answer ?? 0
+  return [...new Set([undefined, ...history.all.filter(({ request }) => request <= first).map(({ from }) => from)])]
+}

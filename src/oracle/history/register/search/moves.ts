@@ -1,0 +1,53 @@
+import type { Access } from "../access.ts"
+import type { Course, Moment, WritePool } from "./course.ts"
+import type { State } from "./state.ts"
+
+/** Whether an answer needs a value that nobody can write any more. */
+export function isHopeless(course: Course, { value, usable }: State, { access: { from }, line }: Moment): boolean {
+  if (from === undefined || from === value) return false
+  return !usable.some(({ to }) => to === from) && poolsOf(course, from, line).length === 0
+}
+
+/** The open accesses that can help before an answer, with the most urgent one last. A write helps only if its value is needed. */
+export function openMoves({ awaited }: Course, state: State, { access: next }: Moment): readonly Access[] {
+  const { due, usable } = state
+  const isNeeded = (to: string | undefined): boolean =>
+    due.some(({ from }) => from === to) || usable.some(({ from }) => from === to) || awaited.has(to)
+  const helps = (one: Access): boolean =>
+    one === next || (one.from !== undefined && one.effect === "certain") || isNeeded(one.to)
+  return usable.filter((one) => isFirstChoice(one, state) && helps(one)).sort((a, b) => b.answer - a.answer)
+}
+
+/** An unanswered write that can take effect, and how many more accesses lie between it and the one that it helps. */
+export interface PoolMove {
+  readonly pool: WritePool
+  readonly distance: number
+}
+
+/** The unanswered writes that can help before an answer. They matter only just before an access that needs their value. */
+export function poolMoves(course: Course, state: State, { access: next, line }: Moment): readonly PoolMove[] {
+  const distances = new Map([...state.due.map(({ from }) => [from, 1] as const), [next.from, 0]])
+  const moves: PoolMove[] = []
+  // The map grows in this loop: a compare-and-set that writes a needed value needs another one.
+  for (const [to, distance] of distances) {
+    if (to === undefined) continue
+    const pools = poolsOf(course, to, line)
+    for (const { from } of [...state.usable.filter((one) => one.to === to), ...pools.map(([oldest]) => oldest)])
+      if (!distances.has(from)) distances.set(from, distance + 1)
+    for (const pool of pools) if (isFirstChoice(pool[0], state)) moves.push({ pool, distance })
+  }
+  return moves
+}
+
+const poolsOf = ({ pools }: Course, value: string, line: number): readonly WritePool[] =>
+  pools.get(value)?.filter(([oldest]) => oldest.request < line) ?? []
+
+const isFirstChoice = (access: Access, { value, usable, isPreparing }: State): boolean =>
+  (access.from === undefined ? !isPreparing : access.from === value) && !usable.some((one) => replaces(one, access))
+
+/** Of two equal accesses, the one with the earlier answer goes first, unless only the other must find its value. */
+const replaces = (one: Access, other: Access): boolean =>
+  one.to === other.to &&
+  one.from === other.from &&
+  one.answer < other.answer &&
+  (one.from === undefined || one.effect === "certain" || other.effect !== "certain")

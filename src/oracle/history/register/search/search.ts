@@ -1,0 +1,104 @@
+import { newAgenda } from "./agenda.ts"
+import type { Course, Moment, WritePool } from "./course.ts"
+import { newMemo } from "./memo.ts"
+import { isHopeless, openMoves, poolMoves } from "./moves.ts"
+import { afterDropping, afterEffect, firstState, pathSince, type State } from "./state.ts"
+import { countOf, hasEnough } from "./used.ts"
+
+/** `stalled`: the search can go on. `given up`: time or memory has run out. */
+export type Outcome = "found" | "impossible" | "stalled" | "given up"
+
+/** Looks for one order of accesses that explains all answers. */
+export interface Search {
+  /** Goes on until it has done so much work without getting further. */
+  run(stepLimit: number): Outcome
+  /** The state that explains the most answers. */
+  furthest(): State
+}
+
+export interface SearchOptions {
+  /** An order may use more writes than a pool has, unless the pool is counted. Fewer states differ then. */
+  isCounted(pool: WritePool): boolean
+  shouldStop(): boolean
+  /** Without it, the search begins at the start. */
+  readonly start?: State | undefined
+}
+
+/** Before it uses an unanswered write, the search goes back so many moments to do without. A later answer may need the write. */
+const detour = 64
+
+/** The memory of a search, in open accesses of all its states. A state without any counts as `stateSize`. */
+const sizeMax = 10_000_000
+const stateSize = 30
+
+/** When memory is full, the search keeps its best order up to so many moments before the end, and forgets all others. */
+const momentsKept = 2_000
+
+/** Depth first with a memo. A task finds a state, or adds more tasks. */
+export function newSearch(course: Course, { isCounted, shouldStop, start }: SearchOptions): Search {
+  const starts = start === undefined ? course.initials.map((value) => firstState(course, value)) : [start]
+  let agenda = newAgenda<() => State | undefined>()
+  let memo = newMemo(isCounted, onCompared)
+  let furthest = starts[0] as State
+  let forgottenAt = 0
+  let size = 0
+  let work = 0
+  for (const state of starts) agenda.add(state.at, () => state)
+
+  function onCompared(pairs: number): void {
+    work += pairs / 8
+  }
+
+  /** Returns false if the search has not come far enough since it last forgot. */
+  function forget(): boolean {
+    const kept = pathSince(furthest.at - momentsKept, furthest).at(-1)
+    if (kept === undefined || kept.at < forgottenAt + momentsKept) return false
+    agenda = newAgenda()
+    memo = newMemo(isCounted, onCompared)
+    agenda.add(kept.at, () => ({ ...kept, previous: undefined }))
+    forgottenAt = kept.at
+    size = 0
+    return true
+  }
+
+  function expand(state: State, moment: Moment): void {
+    const { at, isPreparing, due } = state
+    if (!isHopeless(course, state, moment)) {
+      for (const access of openMoves(course, state, moment)) agenda.add(at, () => afterEffect(course, state, access))
+      if (course.pools.size > 0) agenda.add(at - detour, () => void offerPools(state, moment))
+    }
+    if (!isPreparing && !due.includes(moment.access)) agenda.add(at, () => afterDropping(course, state, moment.access))
+  }
+
+  function offerPools(state: State, moment: Moment): void {
+    const moves = poolMoves(course, state, moment)
+    work += moves.length
+    for (const { pool, distance } of moves) {
+      const isLeft = hasEnough(pool, countOf(state.used, pool) + 1, moment.line)
+      const rank = state.at - (isLeft ? detour : 4 * detour) - 4 * distance - (pool[0].from === undefined ? 1 : 0)
+      if (isLeft || !isCounted(pool)) agenda.add(rank, () => afterEffect(course, state, pool[0], pool))
+    }
+  }
+
+  function run(stepLimit: number): Outcome {
+    let limit = work + stepLimit
+    for (let pause = 0; work < limit; work += 1) {
+      if (work >= pause) {
+        if (shouldStop() || (size > sizeMax && !forget())) return "given up"
+        pause = work + 1_000
+      }
+      const task = agenda.next()
+      if (task === undefined) return forgottenAt === 0 ? "impossible" : "given up"
+      const state = task()
+      if (state === undefined || !memo.add(state)) continue
+      size += stateSize + state.due.length + state.usable.length
+      if (state.at > furthest.at) [furthest, limit] = [state, work + stepLimit]
+      const moment = course.moments[state.at]
+      if (moment === undefined) return "found"
+      expand(state, moment)
+    }
+    return "stalled"
+  }
+
+  return { run, furthest: () => furthest }
+}

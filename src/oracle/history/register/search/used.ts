@@ -1,0 +1,56 @@
+import type { WritePool } from "./course.ts"
+
+/** The unanswered writes in an order, newest first. Orders share their common start. */
+export interface Used {
+  readonly pool: WritePool
+  /** How many writes the order has used from this pool, and from all pools. */
+  readonly count: number
+  readonly total: number
+  /** The line of the answer before which the write took effect. */
+  readonly line: number
+  readonly earlier: Used | undefined
+}
+
+export function listOf(used: Used | undefined): readonly Used[] {
+  const all: Used[] = []
+  for (let one = used; one !== undefined; one = one.earlier) all.push(one)
+  return all
+}
+
+/** Whether so many writes of a pool were sent before a line. */
+export const hasEnough = (pool: WritePool, count: number, line: number): boolean =>
+  (pool[count - 1]?.request ?? line) < line
+
+export function countOf(used: Used | undefined, pool: WritePool): number {
+  for (let one = used; one !== undefined && one.line > pool[0].request; one = one.earlier)
+    if (one.pool === pool) return one.count
+  return 0
+}
+
+export const oneMore = (used: Used | undefined, pool: WritePool, line: number): Used => ({
+  pool,
+  line,
+  count: countOf(used, pool) + 1,
+  total: (used?.total ?? 0) + 1,
+  earlier: used,
+})
+
+/** Whether one order has used at most as many writes as another, from each pool that is counted. */
+export function usesNoMore(
+  one: Used | undefined,
+  other: Used | undefined,
+  isCounted: (pool: WritePool) => boolean,
+): boolean {
+  if (one === other) return true
+  const surplus = new Map<WritePool, number>()
+  let [mine, theirs] = [one, other]
+  while (mine !== theirs)
+    if (mine !== undefined && mine.total >= (theirs?.total ?? 0)) {
+      surplus.set(mine.pool, (surplus.get(mine.pool) ?? 0) + 1)
+      mine = mine.earlier
+    } else if (theirs !== undefined) {
+      surplus.set(theirs.pool, (surplus.get(theirs.pool) ?? 0) - 1)
+      theirs = theirs.earlier
+    }
+  return [...surplus].every(([pool, more]) => more <= 0 || !isCounted(pool))
+}

@@ -1,0 +1,32 @@
+import { counted } from "../../support/text.ts"
+import type { HistoryViolation, ToldOperation } from "./report.ts"
+
+/** How many characters stay at each end of a long text, and how many right answers are named. */
+const endLength = 250
+const allowedMax = 20
+
+/** A text that people can read. An answer may have a million records. */
+export function short(text: string): string {
+  if (text.length <= 3 * endLength) return text
+  const between = counted(text.length - 2 * endLength, "character")
+  return `${text.slice(0, endLength)} … (${between} more) … ${text.slice(-endLength)}`
+}
+
+const shortOperation = ({ lines, process, request, answer }: ToldOperation): ToldOperation => ({
+  lines,
+  process: short(process),
+  request: short(request),
+  answer: short(answer),
+})
+
+export function shortened(violation: HistoryViolation): HistoryViolation {
+  const { part, operation, allowed, matters } = violation
+  const more = allowed.length > allowedMax ? [counted(allowed.length - allowedMax, "other answer")] : []
+  return {
+    ...violation,
+    part: short(part),
+    operation: shortOperation(operation),
+    allowed: [...allowed.slice(0, allowedMax).map(short), ...more],
+    matters: matters.map(shortOperation),
+  }
+}

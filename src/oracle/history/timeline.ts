@@ -1,0 +1,132 @@
+import { QuorateError } from "../../support/errors.ts"
+import type { JudgedSystem } from "./judged-system.ts"
+import { newEventReader } from "./read/event-reader.ts"
+import type { History } from "./read/history.ts"
+import { unlessStopped } from "./read/limits.ts"
+import type { Line, Operation } from "./read/line.ts"
+import { short } from "./shortened.ts"
+
+/** An operation of a client, from its request to its answer. */
+export interface Bar {
+  readonly process: string
+  readonly request: string
+  readonly answer: string
+  /** What the client learned. `open`: there is no answer. */
+  readonly outcome: "ok" | "fail" | "info" | "event" | "open"
+  /** The places of the request and of the answer in the file; the answer's is null where there is none. */
+  readonly from: number
+  readonly to: number | null
+}
+
+/** What happened between the operations, such as a fault. */
+export interface Remark {
+  readonly at: number
+  readonly text: string
+}
+
+export interface Timeline {
+  readonly bars: readonly Bar[]
+  readonly remarks: readonly Remark[]
+  /** Operations that are left out of a long history. */
+  readonly hidden: number
+}
+
+/** More operations than anybody looks at. */
+const barsMax = 150
+
+/**
+ * The operations of a history as bars in time. Of a long one it keeps those that matter, and the last ones before the place
+ * where the history ends or becomes impossible.
+ */
+export function timelineIn<E extends Event, C>(
+  { textOf, ...system }: JudgedSystem<E, C>,
+  history: History,
+  matters: readonly number[],
+): Timeline {
+  const originOf = history.originOf ?? ((number: number) => number)
+  const meant = new Set(matters)
+  const until = matters.reduce((last, one) => Math.max(last, one), 0) || Number.POSITIVE_INFINITY
+  const kept = newKept<E>((line) => meant.has(originOf(line.number)))
+  const remarks: Remark[] = []
+  const reader = newEventReader<E>(system, history)
+  let isHeader = true
+  readAsFarAsPossible(() => {
+    for (const { data, number } of history.events()) {
+      if (originOf(number) > until) return
+      const remark = isHeader ? undefined : remarkIn(data)
+      if (remark !== undefined && remarks.push({ at: number, text: remark }) > barsMax) remarks.shift()
+      if (!isHeader) for (const line of reader.read(data, number)) kept.add(line)
+      isHeader = false
+    }
+  })
+  const bars = kept.operations().map((operation) => barOf(operation, textOf(operation)))
+  const first = bars[0]?.from ?? Number.POSITIVE_INFINITY
+  return {
+    bars: bars.map((bar) => ({ ...bar, from: originOf(bar.from), to: bar.to === null ? null : originOf(bar.to) })),
+    remarks: remarks.filter(({ at }) => at >= first).map(({ at, text }) => ({ at: originOf(at), text })),
+    hidden: kept.hidden(),
+  }
+}
+
+type Event = Line["event"]
+
+function barOf<E extends Event>(
+  { request, answer }: Operation<E>,
+  text: { readonly request: string; readonly answer: string },
+): Bar {
+  const { process, type } = request.event
+  const outcome = answer === undefined ? (type === "event" ? "event" : "open") : answer.event.type
+  return {
+    process: short(process),
+    request: short(text.request),
+    answer: short(text.answer),
+    outcome: outcome === "invoke" ? "open" : outcome,
+    from: request.number,
+    to: answer?.number ?? (type === "event" ? request.number : null),
+  }
+}
+
+/** Keeps the operations that are meant, and the last others. */
+function newKept<E extends Event>(isMeant: (line: Line<E>) => boolean) {
+  const meant = new Map<Line<E>, Line<E> | undefined>()
+  const others = new Map<Line<E>, Line<E> | undefined>()
+  let count = 0
+  return {
+    add(line: Line<E>): void {
+      const { request = line } = line
+      const answer = request === line ? undefined : line
+      if (answer === undefined) count += 1
+      if (isMeant(line) || isMeant(request)) {
+        others.delete(request)
+        meant.set(request, answer)
+      } else if (answer === undefined || others.has(request)) others.set(request, answer)
+      const fuller = others.size > 0 ? others : meant
+      if (meant.size + others.size > barsMax) fuller.delete(fuller.keys().next().value as Line<E>)
+    },
+    operations: (): readonly Operation<E>[] =>
+      [...meant, ...others]
+        .map(([request, answer]) => ({ request, answer }))
+        .sort((a, b) => a.request.number - b.request.number),
+    hidden: (): number => count - meant.size - others.size,
+  }
+}
+
+/** The verdict has already said if the reading was stopped, or a line is wrong. */
+function readAsFarAsPossible(read: () => void): void {
+  try {
+    unlessStopped(read)
+  } catch (error) {
+    if (!(error instanceof QuorateError)) throw error
+  }
+}
+
+/** The text of a note. Recorders give it different names. */
+function remarkIn(data: unknown): string | undefined {
+  if (typeof data !== "object" || data === null || !("type" in data) || data.type !== "note") return undefined
+  const { type: _, ...fields } = data
+  const texts = Object.entries(fields).flatMap(([name, value]) => {
+    if (value === null || typeof value === "object") return []
+    return [name === "text" || name === "note" ? String(value) : `${name} ${value}`]
+  })
+  return texts.length === 0 ? undefined : short(texts.join(", "))
+}

@@ -1,0 +1,184 @@
+import { sameData } from "../../../../engine/data.ts"
+import { type Changed, changedBefore, changedBy, deletionsAfter } from "./changes.ts"
+import { type Facts, meets, type Need, withDates } from "./facts.ts"
+import { momentsOf, withMoment } from "./moments.ts"
+import { nodeIn, withNodes } from "./nodes.ts"
+import { named, unnamed } from "./numbered-names.ts"
+import { withOldOwner } from "./old-sessions.ts"
+import { type Answer, isMissing, isRead, type Operation, type Read, resultsOf, writesOf } from "./operations.ts"
+import { type ChangeId, join, type Order, type Place, placeAfter, start, withLater, withZxid } from "./order.ts"
+import { floorOf, isEarlier, overtaking } from "./overtaking.ts"
+import { withoutReadersFor } from "./readers.ts"
+import { receiving } from "./receiving.ts"
+import { connected, withNewSession } from "./sessions.ts"
+import { withFields } from "./sharing.ts"
+import { childrenOf, clientOf, nodeAt, type Request, type VisibleZooKeeper } from "./state.ts"
+import { isFreshSync } from "./sync.ts"
+import { withWatch } from "./watches.ts"
+import { refusalsOf } from "./writes.ts"
+
+/** All states after a client has received an answer to its request. */
+export function* answered(before: VisibleZooKeeper, request: Request, answer: Answer): Iterable<VisibleZooKeeper> {
+  const state = overtaking({ ...before, open: before.open.filter(({ id }) => id !== request.id) }, request)
+  const { operation, client } = request
+  if (operation.f === "connect") {
+    yield answer.error === undefined ? connected(state, request, answer.session) : state
+    return
+  }
+  const isWrite = operation.f === "close" || writesOf(operation).length > 0
+  if (answer.error === "other") {
+    if (request.change === undefined) yield state
+  } else if (answer.error === undefined && isWrite) {
+    if (request.overtakenAt !== undefined && request.change === undefined) return
+    for (const after of afterChange(state, request, answer))
+      yield operation.f === "close" ? withNewSession(after, client) : withoutReadersFor(after, request)
+  } else if (request.change === undefined)
+    for (const after of afterReading(state, request, answer)) yield isWrite ? withoutReadersFor(after, request) : after
+}
+
+/** All states after a client has learnt that its write has taken effect. */
+function* afterChange(state: VisibleZooKeeper, request: Request, answer: Answer): Iterable<VisibleZooKeeper> {
+  for (const { state: next, change } of changesBy(state, request, answer)) {
+    const order = answer.zxid === undefined ? next.order : withZxid(next.order, change, answer.zxid)
+    if (order === undefined) continue
+    const at = join(order, clientOf(next, request.client).at, placeAfter(order, change))
+    const after = receiving({ ...next, order }, request.client, at, [change], answer.zxid)
+    if (after !== undefined) yield after
+  }
+}
+
+/** All changes that a write can have made. */
+function* changesBy(state: VisibleZooKeeper, request: Request, answer: Answer): Iterable<Omit<Changed, "results">> {
+  if (request.change !== undefined) {
+    const known = withResults(withNames(state, request, answer), request, answer, request.change)
+    if (known !== undefined) yield { state: known, change: request.change }
+    return
+  }
+  const now = changedBy(state, request, answer)
+  if (now !== undefined) yield now
+  for (const deletion of deletionsAfter(state, request)) {
+    const before = changedBefore(state, request, deletion, answer)
+    if (before !== undefined) yield before
+  }
+}
+
+/** The state with the names of sequential nodes. Undefined if these cannot be their names. */
+function withNames(state: VisibleZooKeeper, { id, operation }: Request, answer: Answer): VisibleZooKeeper | undefined {
+  const results = resultsOf(operation, answer)
+  let next: VisibleZooKeeper | undefined = state
+  for (const [index, write] of writesOf(operation).entries()) {
+    const [from, to] = [unnamed(write.path, id, index), results[index]?.path]
+    if (next === undefined || to === undefined || write.f !== "create" || !write.sequential) continue
+    if (nodeIn(next.nodes, from) !== undefined) next = named(next, from, to)
+    else if (!nodeAt(next, to).versions.some(({ facts }) => facts.dates?.czxid === id)) return undefined
+  }
+  return next
+}
+
+/** The state with what an answer says about a change that was made before. Undefined if it says something else. */
+function withResults(
+  state: VisibleZooKeeper | undefined,
+  { operation, results = [] }: Request,
+  answer: Answer,
+  change: ChangeId,
+): VisibleZooKeeper | undefined {
+  if (state === undefined) return undefined
+  let order: Order | undefined = state.order
+  let { nodes } = state
+  const writes = writesOf(operation)
+  for (const [index, { path = writes[index]?.path, node }] of resultsOf(operation, answer).entries()) {
+    const made = results[index]
+    if (path === undefined || node === undefined || made?.exists !== true) continue
+    if (meets(made, { facts: { exists: true, ...node } }) === "no") return undefined
+    order = withDates(order, { ...made, ...node })
+    const known = nodeAt(state, path)
+    // Where a later part of a multi has changed the node again, no version is the one that was shown.
+    const versions = known.versions.map((one) =>
+      one.by === change && sameData(one.facts, made) ? { ...one, facts: { ...made, ...node } } : one,
+    )
+    nodes = withNodes(nodes, { [path]: { ...known, versions } })
+  }
+  return order && { ...state, order, nodes }
+}
+
+/** Reads, syncs and refused writes change nothing. They show how things were at one moment. */
+function* afterReading(state: VisibleZooKeeper, request: Request, answer: Answer): Iterable<VisibleZooKeeper> {
+  const { operation, client: name } = request
+  const client = clientOf(state, name)
+  const { order } = state
+  const isWrite = writesOf(operation).length > 0
+  let at = join(
+    order,
+    join(order, floorOf(state, request), leastFor(state, request, answer)),
+    isWrite && request.until === undefined ? client.wrote : start,
+  )
+  if (answer.zxid !== undefined) at = join(order, at, { clock: { answers: 0, zxid: answer.zxid }, also: [] })
+  const isShown = isRead(operation) && (answer.error === undefined || isMissing(answer))
+  for (const needs of isShown ? [needsOf(state, operation, answer)] : refusalsOf(state, request, answer))
+    for (const moment of momentsOf(state, at, needs, isRead(operation) && operation.watch === true)) {
+      const seen = withListing(
+        beforeLaterWrite(withMoment(state, moment), request, moment.at),
+        operation,
+        answer,
+        moment.at,
+      )
+      const after = seen && receiving(seen, name, moment.at, moment.after, answer.zxid)
+      if (after !== undefined)
+        yield isRead(operation)
+          ? withOldOwner(withWatch(after, name, operation, isMissing(answer)), request, operation.path)
+          : withoutEarlierWrites(after, request)
+    }
+}
+
+/** A request was done before any later write of its session. */
+function beforeLaterWrite(
+  state: VisibleZooKeeper | undefined,
+  { until }: Request,
+  at: Place,
+): VisibleZooKeeper | undefined {
+  if (state === undefined || until === undefined) return state
+  const order = withLater(state.order, until, at)
+  return order && { ...state, order }
+}
+
+/** Notes where a list of children was read. */
+function withListing(
+  state: VisibleZooKeeper | undefined,
+  operation: Operation,
+  { children }: Answer,
+  at: Place,
+): VisibleZooKeeper | undefined {
+  if (state === undefined || operation.f !== "children" || children === undefined) return state
+  const node = nodeAt(state, operation.path)
+  const listed = node.listed === undefined ? at : join(state.order, node.listed, at)
+  return withFields(state, { nodes: withNodes(state.nodes, { [operation.path]: withFields(node, { listed }) }) })
+}
+
+/** A server handles the writes of a session in their order. What was sent before a refused one was done by then, or never. */
+function withoutEarlierWrites(state: VisibleZooKeeper, request: Request): VisibleZooKeeper {
+  if (writesOf(request.operation).length === 0) return state
+  return { ...state, lost: state.lost.filter((one) => !isEarlier(one, request)) }
+}
+
+/** What an answer must show at least. A refused write was checked after everything that had happened before it was sent. */
+function leastFor(state: VisibleZooKeeper, { operation, since }: Request, { zxid }: Answer): Place {
+  const isFresh = isRead(operation)
+    ? operation.final === true
+    : operation.f !== "sync" || isFreshSync(state.rules, since.zxid, zxid)
+  return isFresh ? { clock: since, also: [] } : start
+}
+
+/** What a read shows of nodes. */
+export function needsOf(state: VisibleZooKeeper, { f, path }: Read, answer: Answer): readonly Need[] {
+  const facts: Facts = isMissing(answer) ? { exists: false } : { exists: true, ...answer.node }
+  const { children } = answer
+  if (f !== "children" || children === undefined) return [{ path, facts }]
+  const listed = children.map((name) => (path === "/" ? `/${name}` : `${path}/${name}`))
+  const others = childrenOf(state, path).filter((child) => !listed.includes(child))
+  return [
+    { path, facts },
+    ...(state.rules.countsChildren ? [{ path, facts: { exists: true, numChildren: children.length } }] : []),
+    ...listed.map((child) => ({ path: child, facts: { exists: true } })),
+    ...others.map((child) => ({ path: child, facts: { exists: false } })),
+  ]
+}

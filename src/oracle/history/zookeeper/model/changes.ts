@@ -1,0 +1,185 @@
+import type { Path } from "../../../../model/zookeeper/state.ts"
+import { type Facts, meets, merged, type Need, withDates } from "./facts.ts"
+import { withNodes } from "./nodes.ts"
+import { withNumber } from "./numbered-names.ts"
+import type { Answer } from "./operations.ts"
+import {
+  type ChangeId,
+  hasHappened,
+  isAfter,
+  join,
+  type Place,
+  placeAfter,
+  start,
+  withChange,
+  withLater,
+} from "./order.ts"
+import { withReader } from "./readers.ts"
+import { withFields } from "./sharing.ts"
+import {
+  clientOf,
+  isTurn,
+  type Node,
+  newestOf,
+  nodeAt,
+  type Request,
+  sessionOf,
+  type Version,
+  type VisibleZooKeeper,
+  withClient,
+} from "./state.ts"
+import type { Effect } from "./trial.ts"
+import { isUncertain, isWatching } from "./watches.ts"
+import { effectOf } from "./writes.ts"
+
+/** The state after a write has taken effect, and the change that it made. */
+export interface Changed {
+  readonly state: VisibleZooKeeper
+  readonly change: ChangeId
+  readonly results: Effect["results"]
+}
+
+/**
+ * A write takes effect, after all changes so far of the nodes that it needs. `answer` is what is known of its result. Undefined
+ * if that cannot be.
+ */
+export function changedBy(state: VisibleZooKeeper, request: Request, answer: Answer = {}): Changed | undefined {
+  const effect = effectOf(state, request, answer)
+  const needs = effect && merged(effect.needs)
+  const known = needs && withNeeds(state, needs)
+  if (effect === undefined || needs === undefined || known === undefined) return undefined
+  const change = request.id
+  const order = withChange(known.order, change, placeOf(known, request, needs, effect))
+  const changed: Record<Path, Node> = {}
+  for (const need of needs) {
+    const { path } = need
+    const node = nodeAt(known, path)
+    const facts = effect.makes[path]
+    if (facts === undefined) changed[path] = withReader(order, node, need, placeAfter(order, change))
+    else changed[path] = withVersion(node, { by: change, facts, events: effect.events[path] ?? [] }, need)
+  }
+  const dated = effect.results.reduce(withDates, order)
+  const next = dated && withNumbers({ ...known, order: dated, nodes: withNodes(known.nodes, changed) }, effect)
+  const ordered = next && withSessionOrder(next, request)
+  return ordered && { state: ordered, change, results: effect.results }
+}
+
+/** The state with what the names of new sequential nodes say about the order of changes. */
+function withNumbers(state: VisibleZooKeeper, { events }: Effect): VisibleZooKeeper | undefined {
+  let next: VisibleZooKeeper | undefined = state
+  for (const path of Object.keys(events)) {
+    if (next === undefined || !events[path]?.includes("NodeCreated")) continue
+    const order = withNumber(next, path, newestOf(nodeAt(next, path)))
+    next = order && { ...next, order }
+  }
+  return next
+}
+
+/** A node with a new version. If it was deleted at a certain version, nothing else has happened in between. */
+function withVersion(node: Node, version: Version, { facts }: Need): Node {
+  const isLast = version.facts.exists === false && facts.version !== undefined
+  const versions = isLast ? node.versions.with(-1, { ...newestOf(node), isLast }) : node.versions
+  return { ...node, versions: [...versions, version], found: isTurn(version.events) ? start : node.found }
+}
+
+/** The same for data that was set before its node was deleted by another change, though nobody has seen it until now. */
+export function changedBefore(
+  state: VisibleZooKeeper,
+  request: Request,
+  deletion: ChangeId,
+  answer: Answer = {},
+): Changed | undefined {
+  const path = pathOfSet(request)
+  if (path === undefined) return undefined
+  const node = nodeAt(state, path)
+  const index = node.versions.findIndex(({ by }) => by === deletion)
+  if (index < 1 || node.versions[index - 1]?.isLast === true) return undefined
+  const past = { ...node, versions: node.versions.slice(0, index) }
+  const changed = changedBy({ ...state, nodes: withNodes(state.nodes, { [path]: past }) }, request, answer)
+  if (changed === undefined) return undefined
+  const order = withLater(changed.state.order, deletion, placeAfter(changed.state.order, changed.change))
+  if (order === undefined) return undefined
+  const { nodes } = changed.state
+  const versions = [...nodeAt(changed.state, path).versions, ...node.versions.slice(index)]
+  return { ...changed, state: { ...changed.state, order, nodes: withNodes(nodes, { [path]: { ...node, versions } }) } }
+}
+
+/** The deletions before which data can have been set without being seen. Others may as well come later than the write. */
+export function deletionsAfter(state: VisibleZooKeeper, request: Request): readonly ChangeId[] {
+  const path = pathOfSet(request)
+  if (path === undefined || state.rules.countsChildren) return []
+  const place = { clock: request.since, also: [] }
+  return nodeAt(state, path)
+    .versions.filter(({ facts }, index) => index > 0 && facts.exists === false)
+    .map(({ by }) => by)
+    .filter((by) => !isAfter(state.order, place, by) && hasHappened(state.order, by, state.order.now.answers))
+}
+
+const pathOfSet = ({ operation }: Request): Path | undefined => (operation.f === "set" ? operation.path : undefined)
+
+/** The state with all that is needed of the newest versions of nodes. Undefined if a need is not met. */
+function withNeeds(state: VisibleZooKeeper, needs: readonly Need[]): VisibleZooKeeper | undefined {
+  const changed: Record<Path, Node> = {}
+  for (const need of needs) {
+    const node = nodeAt(state, need.path)
+    const last = newestOf(node)
+    const found = meets(last.facts, need)
+    if (found === "no") return undefined
+    if (found === "yes") continue
+    const facts: Facts = { ...last.facts, ...need.facts }
+    changed[need.path] = { ...node, versions: node.versions.with(-1, { ...last, facts }) }
+  }
+  return withFields(state, { nodes: withNodes(state.nodes, changed) })
+}
+
+/** What a change certainly comes after: earlier changes of its nodes, and everybody who has seen or watches the state before. */
+function placeOf(
+  state: VisibleZooKeeper,
+  { since, client: name, session, until }: Request,
+  needs: readonly Need[],
+  { makes, events }: Effect,
+): Place {
+  const { order } = state
+  const client = clientOf(state, name)
+  const isLatest = sessionOf(name, client) === session && until === undefined
+  let at = join(order, { clock: since, also: [] }, isLatest ? client.wrote : start)
+  for (const need of needs) at = join(order, at, placeAfter(order, firstToMeet(need, nodeAt(state, need.path))))
+  for (const path of Object.keys(makes)) {
+    const node = nodeAt(state, path)
+    const last = newestOf(node)
+    const happened = events[path] ?? []
+    at = join(order, join(order, at, placeAfter(order, last.by)), last.seen ?? start)
+    if (isTurn(happened)) at = join(order, at, node.found)
+    for (const other of Object.values(state.clients))
+      for (const watch of other.watches)
+        if (isWatching(watch, path, happened) && !isUncertain(watch)) at = join(order, at, other.at)
+  }
+  return at
+}
+
+/** The change since which a node has met a need. */
+function firstToMeet(need: Need, { versions }: Node): ChangeId {
+  const unmet = versions.findLastIndex(({ facts }) => meets(facts, need) !== "yes")
+  return versions[unmet + 1]?.by ?? 0
+}
+
+/** Changes of one session have the order of their requests, and none comes after its end. */
+function withSessionOrder(state: VisibleZooKeeper, request: Request): VisibleZooKeeper | undefined {
+  const { client: name, session, id, until, isTooLate } = request
+  const place = placeAfter(state.order, id)
+  const order = until === undefined ? state.order : withLater(state.order, until, place)
+  if (order === undefined || isTooLate) return undefined
+  const limited = (all: readonly Request[]) => all.map((other) => limitedBy(request, other))
+  const next = { ...state, order, open: limited(state.open), lost: limited(state.lost) }
+  const client = clientOf(state, name)
+  if (sessionOf(name, client) !== session || until !== undefined || request.operation.f === "expire") return next
+  return withClient(next, name, { ...client, wrote: place })
+}
+
+/** A request, with what another change of its session says about it. */
+function limitedBy({ session, id, operation: { f } }: Request, other: Request): Request {
+  if (other.session !== session || other.change !== undefined || other.id === id) return other
+  const isLater = other.id > id && f !== "expire"
+  if (isLater) return f === "close" ? { ...other, isTooLate: true } : other
+  return other.until === undefined ? { ...other, until: id } : other
+}

@@ -1,0 +1,60 @@
+import type { Path } from "../../../../model/zookeeper/state.ts"
+import type { Node } from "./state.ts"
+
+/**
+ * Nodes by path, sorted. Nearly every line of a history changes one of them, and copies of arrays take far less time than copies
+ * of large records.
+ */
+export interface Nodes {
+  readonly paths: readonly Path[]
+  readonly items: readonly Node[]
+}
+
+export function nodesOf(all: Readonly<Record<Path, Node>>): Nodes {
+  const paths = Object.keys(all).sort()
+  return { paths, items: paths.map((path) => all[path] as Node) }
+}
+
+/** The first index in a sorted list whose path does not come before this one. */
+export function firstNotBelow(paths: readonly Path[], path: Path): number {
+  let [from, to] = [0, paths.length]
+  while (from < to) {
+    const middle = (from + to) >> 1
+    if ((paths[middle] as Path) < path) from = middle + 1
+    else to = middle
+  }
+  return from
+}
+
+export function nodeIn(nodes: Nodes, path: Path): Node | undefined {
+  const index = firstNotBelow(nodes.paths, path)
+  return nodes.paths[index] === path ? nodes.items[index] : undefined
+}
+
+/** The nodes with some of them replaced or added. */
+export function withNodes(nodes: Nodes, changed: Readonly<Record<Path, Node>>): Nodes {
+  let { paths, items } = nodes
+  for (const path in changed) {
+    const node = changed[path] as Node
+    const index = firstNotBelow(paths, path)
+    if (paths[index] !== path) {
+      paths = paths.toSpliced(index, 0, path)
+      items = items.toSpliced(index, 0, node)
+    } else if (items[index] !== node) items = items.with(index, node)
+  }
+  return items === nodes.items ? nodes : { paths, items }
+}
+
+export function withoutNode(nodes: Nodes, path: Path): Nodes {
+  const index = firstNotBelow(nodes.paths, path)
+  if (nodes.paths[index] !== path) return nodes
+  return { paths: nodes.paths.toSpliced(index, 1), items: nodes.items.toSpliced(index, 1) }
+}
+
+/** The paths that begin like this. */
+export function pathsFrom(nodes: Nodes, start: string): readonly Path[] {
+  const found: Path[] = []
+  for (let index = firstNotBelow(nodes.paths, start); nodes.paths[index]?.startsWith(start) === true; index += 1)
+    found.push(nodes.paths[index] as Path)
+  return found
+}

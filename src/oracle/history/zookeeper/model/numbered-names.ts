@@ -1,0 +1,55 @@
+import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
+import type { Path } from "../../../../model/zookeeper/state.ts"
+import { nodeIn, pathsFrom, withNodes, withoutNode } from "./nodes.ts"
+import { type Order, placeAfter, withLater } from "./order.ts"
+import { childrenOf, newestOf, nodeAt, type Version, type VisibleZooKeeper } from "./state.ts"
+
+/** The name of a sequential node until somebody has seen its number. It is no path that ZooKeeper allows. */
+export const unnamed = (path: Path, id: number, index: number): Path => `${path}\0${id}.${index}`
+
+/** The unnamed nodes that may turn out to be this one. */
+export function namelessLike({ nodes }: VisibleZooKeeper, path: Path): readonly Path[] {
+  if (numberIn(path) === undefined) return []
+  const start = path.slice(0, -10)
+  return pathsFrom(nodes, `${start}\0`)
+}
+
+/** The state after somebody has seen the name of a sequential node. Undefined if it cannot have that name. */
+export function named(state: VisibleZooKeeper, from: Path, to: Path): VisibleZooKeeper | undefined {
+  const node = nodeIn(state.nodes, from)
+  const created = node?.versions.find(({ facts }) => facts.exists)
+  const before = nodeAt(state, to)
+  if (node === undefined || created === undefined || newestOf(before).facts.exists === true) return undefined
+  if (before.versions.some(({ by }) => by === created.by)) return undefined
+  // An earlier parent of the same path may have had a child of this name.
+  const versions = [...before.versions, ...node.versions.slice(1)]
+  const next = { ...state, nodes: withNodes(withoutNode(state.nodes, from), { [to]: { ...node, versions } }) }
+  const order = withNumber(next, to, created)
+  return order && { ...next, order }
+}
+
+/** The number in the name of a sequential node, if the name ends with one. */
+export const numberIn = (path: Path): number | undefined => (/\d{10}$/.test(path) ? Number(path.slice(-10)) : undefined)
+
+/**
+ * The parent counts its children, also those that were deleted since. So the numbers in their names have the order in which
+ * they were created. Undefined where that contradicts what is known.
+ */
+export function withNumber(state: VisibleZooKeeper, path: Path, { by, facts }: Version): Order | undefined {
+  const number = numberIn(path)
+  let order: Order | undefined = state.order
+  if (number === undefined || facts.numberedIn === undefined) return order
+  for (const sibling of childrenOf(state, parentOf(path))) {
+    const other = numberIn(sibling)
+    if (other === undefined || sibling.includes("\0")) continue
+    for (const {
+      facts: { numberedIn, dates },
+    } of nodeAt(state, sibling).versions) {
+      const created = dates?.czxid ?? by
+      if (numberedIn !== facts.numberedIn || created === by || order === undefined) continue
+      const [first, second] = other < number ? [created, by] : [by, created]
+      order = other === number ? undefined : withLater(order, second, placeAfter(order, first))
+    }
+  }
+  return order
+}

@@ -1,0 +1,60 @@
+import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
+import type { Path } from "../../../../model/zookeeper/state.ts"
+import { isAboutData, type Need } from "./facts.ts"
+import { nodeIn, withNodes } from "./nodes.ts"
+import { writesOf } from "./operations.ts"
+import { hasHappened, join, type Order, type Place, start } from "./order.ts"
+import { mappedItems, withFields } from "./sharing.ts"
+import { clientOf, type Node, newestOf, nodeAt, type Request, type VisibleZooKeeper, withClient } from "./state.ts"
+
+/**
+ * Who has seen a node matters for writes that were sent before. A later write comes after all that its client can know of. So
+ * readers are noted while a write may be under way, and forgotten after it. Otherwise many possible states would differ in
+ * nothing else.
+ */
+
+/** Notes that whatever ended a version of a node comes after somebody who has seen it. */
+export function withReader(order: Order, node: Node, need: Need, at: Place, index = node.versions.length - 1): Node {
+  if (!isAboutData(need))
+    return index + 1 < node.versions.length ? node : withFields(node, { found: join(order, node.found, at) })
+  const version = node.versions[index] ?? newestOf(node)
+  const seen = join(order, version.seen ?? start, at)
+  if (seen === version.seen) return node
+  return { ...node, versions: node.versions.with(index, { ...version, seen }) }
+}
+
+/** Whether a change of a node may be under way: a write without an answer, or the end of a session. */
+export const mayChange = (state: VisibleZooKeeper, path: Path): boolean =>
+  newestOf(nodeAt(state, path)).facts.session !== undefined ||
+  isWrittenBy(state.open, path) ||
+  isWrittenBy(state.lost, path)
+
+const isWrittenBy = (all: readonly Request[], path: Path): boolean =>
+  all.some(({ operation, change }) => change === undefined && writesOf(operation).some((write) => write.path === path))
+
+/** Forgets who has seen a node, as far as every later change comes after that anyway. */
+export function withoutReaders(order: Order, node: Node): Node {
+  const versions = mappedItems(node.versions, (version) => {
+    if (version.seen === undefined || !isOver(order, version.seen)) return version
+    const { seen: _, ...rest } = version
+    return rest
+  })
+  return withFields(node, { versions, found: isOver(order, node.found) ? start : node.found })
+}
+
+/** Whether a place lies before everything that is requested from now on. */
+const isOver = (order: Order, { also }: Place): boolean => also.every((id) => hasHappened(order, id, order.now.answers))
+
+/** The state after an answer to a write, without what mattered for that write only. */
+export function withoutReadersFor(state: VisibleZooKeeper, { operation, client: name }: Request): VisibleZooKeeper {
+  const changed: Record<Path, Node> = {}
+  for (const write of writesOf(operation))
+    for (const path of [write.path, parentOf(write.path)]) {
+      const node = nodeIn(state.nodes, path)
+      if (node !== undefined && !mayChange(state, path)) changed[path] = withoutReaders(state.order, node)
+    }
+  const next = { ...state, nodes: withNodes(state.nodes, changed) }
+  const client = clientOf(next, name)
+  const isBusy = state.open.some((other) => other.client === name)
+  return isBusy || !isOver(state.order, client.wrote) ? next : withClient(next, name, { ...client, wrote: start })
+}

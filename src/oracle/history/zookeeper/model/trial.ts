@@ -1,0 +1,163 @@
+import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
+import type { Path } from "../../../../model/zookeeper/state.ts"
+import { type Facts, meets, type Need } from "./facts.ts"
+import { numberIn, unnamed } from "./numbered-names.ts"
+import type { Answer, Write } from "./operations.ts"
+import {
+  childrenOf,
+  clientOf,
+  isChild,
+  newestOf,
+  nodeAt,
+  type Request,
+  sessionOf,
+  type Version,
+  type VisibleZooKeeper,
+} from "./state.ts"
+
+/** What a write needs, and what it makes of nodes. */
+export interface Effect {
+  readonly needs: readonly Need[]
+  readonly makes: Readonly<Record<Path, Facts>>
+  readonly events: Readonly<Record<Path, Version["events"]>>
+  /** For each part, its node just after it. */
+  readonly results: readonly Facts[]
+}
+
+/** The writes of one request, tried one after another. Each sees what those before it have made. */
+export interface Trial extends Effect {
+  /** Tries a write. Returns whether it can succeed. */
+  writes(write: Write, answer: Answer | undefined): boolean
+  /** What a need asks of the nodes before the trial: nothing where the trial has met it, undefined where it cannot be met. */
+  needed(need: Need): readonly Need[] | undefined
+  childrenOf(path: Path): readonly Path[]
+  /** Whether ZooKeeper has chosen the name of a node. */
+  isNumbered(path: Path): boolean
+  endsSession(): Effect
+}
+
+export function newTrial(state: VisibleZooKeeper, { id, session, client }: Request): Trial {
+  const needs: Need[] = []
+  const makes: Record<Path, Facts> = {}
+  const events: Record<Path, Version["events"]> = {}
+  const results: Facts[] = []
+  /** By parent, the number of the last sequential node of the trial. */
+  const numbers = new Map<Path, number>()
+  const factsOf = (path: Path): Facts => makes[path] ?? newestOf(nodeAt(state, path)).facts
+  const children = (path: Path): readonly Path[] => [
+    ...new Set([...childrenOf(state, path), ...Object.keys(makes).filter((made) => isChild(made, path))]),
+  ]
+
+  function needed(need: Need): readonly Need[] | undefined {
+    const made = makes[need.path]
+    if (made === undefined) return [need]
+    return meets(made, need) === "no" ? undefined : []
+  }
+
+  function requires(path: Path, facts: Facts): boolean {
+    const added = needed({ path, facts })
+    needs.push(...(added ?? []))
+    return added !== undefined
+  }
+
+  function happens(path: Path, event: Version["events"][number], facts: Facts): void {
+    makes[path] = facts
+    events[path] = [...(events[path] ?? []), event]
+    if (event === "NodeDataChanged" || !state.rules.countsChildren) return
+    const parent = parentOf(path)
+    requires(parent, { exists: true })
+    const { pzxid: _, cversion, numChildren, ...kept } = factsOf(parent)
+    makes[parent] = {
+      ...kept,
+      exists: true,
+      dates: { ...kept.dates, pzxid: id },
+      ...(cversion !== undefined && { cversion: cversion + 1 }),
+      ...(numChildren !== undefined && { numChildren: numChildren + (event === "NodeCreated" ? 1 : -1) }),
+    }
+  }
+
+  /** Whether a node that was just written can be as the answer shows it. */
+  function shows(path: Path, { node }: Answer): boolean {
+    const facts = { ...factsOf(path), ...node }
+    const isPossible = meets(factsOf(path), { facts }) !== "no"
+    makes[path] = facts
+    results.push(facts)
+    return isPossible
+  }
+
+  function isNextNumber(name: Path): boolean {
+    const [number = -1, last = -1] = [numberIn(name), numbers.get(parentOf(name))]
+    numbers.set(parentOf(name), number)
+    return number > last
+  }
+
+  function creates({ path, value, ephemeral = false, sequential }: Write & { f: "create" }, answer: Answer): boolean {
+    const name = sequential ? (answer.path ?? unnamed(path, id, results.length)) : path
+    const parent = parentOf(name)
+    if (sequential && answer.path !== undefined && !(name.slice(0, -10) === path && isNextNumber(name))) return false
+    if (!requires(parent, { exists: true, ephemeral: false }) || !requires(name, { exists: false })) return false
+    const sender = clientOf(state, client)
+    const isCurrent = sessionOf(client, sender) === session
+    // The end of the session would have taken the node with it.
+    if (ephemeral && isCurrent && sender.end !== undefined) return false
+    const owner = isCurrent ? sender.sessionName?.id : undefined
+    numbers.delete(name)
+    happens(name, "NodeCreated", {
+      exists: true,
+      version: 0,
+      ephemeral,
+      dates: { czxid: id, mzxid: id, pzxid: id },
+      ...(state.rules.countsChildren && { cversion: 0, numChildren: 0 }),
+      ...(value !== undefined && { value }),
+      ...(ephemeral && { session, ...(owner !== undefined && { owner }) }),
+      ...(sequential && { numberedIn: factsOf(parent).dates?.czxid ?? 0 }),
+    })
+    return shows(name, answer)
+  }
+
+  function sets({ path, value, version = -1 }: Write & { f: "set" }, answer: Answer): boolean {
+    const shown = answer.node?.version
+    const before = shown === undefined ? version : shown - 1
+    if (shown === 0 || (version !== -1 && version !== before) || !finds(path, before)) return false
+    const { value: _, mzxid: __, version: known, ...kept } = factsOf(path)
+    const last = before === -1 ? known : before
+    happens(path, "NodeDataChanged", {
+      ...kept,
+      exists: true,
+      dates: { ...kept.dates, mzxid: id },
+      ...(value !== undefined && { value }),
+      ...(last !== undefined && { version: last + 1 }),
+    })
+    return shows(path, answer)
+  }
+
+  const finds = (path: Path, version = -1): boolean =>
+    requires(path, { exists: true, ...(version !== -1 && { version }) })
+
+  function deletes(path: Path, version?: number): boolean {
+    if (!finds(path, version) || !children(path).every((child) => requires(child, { exists: false }))) return false
+    happens(path, "NodeDeleted", { exists: false })
+    return true
+  }
+
+  return {
+    needs,
+    makes,
+    events,
+    results,
+    needed,
+    childrenOf: children,
+    isNumbered: (path) => factsOf(path).numberedIn !== undefined,
+    writes(write, answer = {}) {
+      if (write.f === "create") return creates(write, answer)
+      if (write.f === "set") return sets(write, answer)
+      results.push({})
+      return (write.f === "delete" ? deletes : finds)(write.path, write.version)
+    },
+    endsSession() {
+      for (const path of state.nodes.paths)
+        if (factsOf(path).session === session && finds(path)) happens(path, "NodeDeleted", { exists: false })
+      return { needs, makes, events, results }
+    },
+  }
+}

@@ -1,0 +1,87 @@
+import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
+import type { WatchEvent } from "../../../../model/zookeeper/messages.ts"
+import type { Read } from "./operations.ts"
+import { type ChangeId, isAfter } from "./order.ts"
+import {
+  childrenOf,
+  clientOf,
+  isTurn,
+  nodeAt,
+  type Version,
+  type VisibleZooKeeper,
+  type Watch,
+  withClient,
+} from "./state.ts"
+
+export type EventType = WatchEvent["type"]
+
+/** A change that fires a watch. */
+export interface Trigger {
+  readonly by: ChangeId
+  readonly type: EventType
+}
+
+/** The changes that fire a watch, oldest first. The client sees none of them before the event. */
+export function triggersOf(state: VisibleZooKeeper, watch: Watch): readonly Trigger[] {
+  const { path, kind, exists } = watch
+  const node = nodeAt(state, path)
+  const isNew = ({ by }: Trigger) => !isAfter(state.order, watch.at, by)
+  const own = node.versions.flatMap(({ by, events }) =>
+    events.flatMap((event) => eventFor({ kind, exists }, event) ?? []).map((type): Trigger => ({ by, type })),
+  )
+  const children = kind === "data" ? [] : childrenOf(state, path).flatMap((child) => nodeAt(state, child).versions)
+  const turns = children.filter(({ events }) => isTurn(events))
+  return [...turns.map(({ by }): Trigger => ({ by, type: "NodeChildrenChanged" })), ...own].filter(isNew)
+}
+
+/**
+ * The event that a watch sends when something happens to its node, if it sends one. A server that a client turns to only
+ * compares zxids, so a node that was deleted and created again counts as changed.
+ */
+export function eventFor({ kind, exists }: Pick<Watch, "kind" | "exists">, event: EventType): EventType | undefined {
+  if (event === "NodeDeleted") return exists ? event : undefined
+  if (kind === "child") return event === "NodeDataChanged" ? undefined : "NodeChildrenChanged"
+  return exists ? "NodeDataChanged" : "NodeCreated"
+}
+
+/** Whether a change of a node fires a watch. */
+export const isWatching = ({ kind, path }: Watch, changed: string, events: Version["events"]): boolean =>
+  kind === "data"
+    ? path === changed && events.length > 0
+    : isTurn(events) && (path === changed || path === parentOf(changed))
+
+/**
+ * Whether a watch may be gone without an event. A server that a client turns to knows nothing of a node that was created and
+ * deleted in the meantime.
+ */
+export const isUncertain = ({ isLoose, exists, isDoubtful }: Watch): boolean =>
+  (isLoose && !exists) || isDoubtful === true
+
+/** The state after a client has read a node, with the watch that it asked for. */
+export function withWatch(
+  state: VisibleZooKeeper,
+  name: string,
+  { f, path, watch }: Read,
+  isMissing: boolean,
+): VisibleZooKeeper {
+  if (watch === undefined) return state
+  const told = state.tellsWatches ? state : { ...state, tellsWatches: true }
+  if (!watch || (isMissing && f !== "exists")) return told
+  const client = clientOf(told, name)
+  const added = { kind: kindOf(f), path, at: client.at, exists: !isMissing, isLoose: !client.tellsConnections }
+  const known = client.watches.filter((other) => other.path === path && other.kind === added.kind)
+  if (known.some(({ isDoubtful }) => isDoubtful !== true)) return told
+  const watches = [...client.watches.filter((other) => !known.includes(other)), added]
+  return withClient(told, name, { ...client, watches })
+}
+
+/** The state after a read without an answer, which may have set a watch. */
+export function withPossibleWatch(state: VisibleZooKeeper, name: string, { f, path, watch }: Read): VisibleZooKeeper {
+  const client = clientOf(state, name)
+  const kind = kindOf(f)
+  if (watch !== true || client.watches.some((other) => other.path === path && other.kind === kind)) return state
+  const added = { kind, path, at: client.answered, exists: true, isLoose: true, isDoubtful: true } as const
+  return withClient({ ...state, tellsWatches: true }, name, { ...client, watches: [...client.watches, added] })
+}
+
+export const kindOf = (f: Read["f"]): Watch["kind"] => (f === "children" ? "child" : "data")

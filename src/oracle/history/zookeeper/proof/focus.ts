@@ -1,0 +1,98 @@
+import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
+import type { Facts, Need } from "../model/facts.ts"
+import type { Problem, Suspect } from "../search/search.ts"
+import { needsBefore, pathsOf } from "../steps/needs.ts"
+import { childPath, isHidden, lists, nameOf, none, type Part, type Session, type Step } from "../steps/step.ts"
+
+/**
+ * What the steps say about a few nodes. Other steps keep only their place in their session, and only from the line `near` on.
+ * This allows all that the steps themselves allow, and has far fewer orders.
+ */
+export function focused(problem: Problem, paths: readonly string[], near: number): Problem {
+  const { steps } = problem
+  const deleted = new Set(
+    steps.flatMap(({ parts }) => parts.flatMap(({ write }) => (write.f === "delete" ? write.path : []))),
+  )
+  const isMeant = ({ write, path }: Part): boolean =>
+    path === undefined ? paths.some((one) => one.startsWith(write.path)) : paths.includes(path)
+  const partOf = (part: Part): Part => ({
+    ...part,
+    shown: part.shown && withoutCounts(part.shown),
+    number: deleted.has(parentOf(part.write.path)) ? undefined : part.number,
+  })
+
+  /** A sequential sibling stays for its number, which rules out the names before it. */
+  function partsOf(part: Part, isNear: boolean): readonly Part[] {
+    if (isMeant(part)) return [partOf(part)]
+    const { write, path, number } = partOf(part)
+    const isSibling = isNear && number !== undefined && paths.some((one) => one.startsWith(write.path))
+    return isSibling ? [{ write: { f: "create", path: write.path, sequential: true }, path, number }] : none
+  }
+
+  /** The sessions with a hidden write. Their next write stays, because it is too late for the hidden one then. */
+  const waiting = new Set<Session>()
+
+  /** The last write of each client stays too, because its later reads show nothing older. */
+  const lastWrites = new Map(
+    steps.flatMap((step) => (step.isWrite && step.line < near ? [[step.client, step] as const] : [])),
+  )
+  const isAnchor = (step: Step): boolean =>
+    lastWrites.get(step.client) === step || (step.isWrite && waiting.has(step.session))
+
+  function noted(step: Step | undefined): readonly Step[] {
+    if (step?.isWrite && isHidden(step)) waiting.add(step.session)
+    else if (step?.isWrite) waiting.delete(step.session)
+    return step === undefined ? none : [step]
+  }
+
+  function stepOf(step: Step): Step | undefined {
+    const { kind, watches, ends, sent } = step
+    if (kind === "event")
+      return watches.every((one) => one.kind === "data" && paths.includes(one.path)) ? step : undefined
+    const parts =
+      kind === "change" ? step.parts.flatMap((part) => partsOf(part, sent >= near && !isHidden(step))) : none
+    if (ends || parts.length > 0) return { ...step, parts }
+    if (isHidden(step) || (sent < near && !isAnchor(step))) return undefined
+    const needs = kind === "look" ? needsOn(step, paths) : none
+    const kept = watches.filter(({ path }) => paths.includes(path))
+    return { ...step, kind: "look", watches: kept, needs, listing: undefined, parts: none, error: undefined }
+  }
+
+  return { ...problem, isFlat: true, steps: steps.flatMap((step) => noted(stepOf(step))) }
+}
+
+export const withoutCounts = ({ cversion: _, numChildren: __, pzxid: ___, ...facts }: Facts): Facts => facts
+
+function needsOn(step: Step, paths: readonly string[]): readonly Need[] {
+  const { listing } = step
+  const own = needsBefore(step).filter(({ path }) => paths.includes(path))
+  const children = paths.filter((path) => path !== "/" && parentOf(path) === listing?.path)
+  return [
+    ...own.map((need) => ({ ...need, facts: withoutCounts(need.facts) })),
+    ...children.map((path) => ({ path, facts: { exists: listing !== undefined && lists(listing, nameOf(path)) } })),
+  ]
+}
+
+/** How many of the children that differ between two listings are suspected. */
+const changedMax = 12
+
+/** The sets of nodes that may suffice to show why a search was stuck, the smallest first. */
+export function focusesOf(steps: readonly Step[], suspects: readonly Suspect[]): readonly (readonly string[])[] {
+  const all = suspects.flatMap(({ step, path }) => {
+    const before = steps.slice(0, steps.indexOf(step))
+    const own = [...(path === undefined ? pathsOf(step) : [path]), ...changedIn(step, before)]
+    const last = before.findLast(({ client }) => client === step.client)
+    return [...own.map((one) => [one]), ...(last === undefined ? [] : [[...own.slice(0, 2), ...pathsOf(last)]])]
+  })
+  const distinct = new Map(all.map((some) => [...new Set(some)].sort()).map((some) => [some.join(), some]))
+  return [...distinct.values()].sort((a, b) => a.length - b.length)
+}
+
+/** The children in which a listing differs from an earlier one. */
+function changedIn({ listing, sent }: Step, before: readonly Step[]): readonly string[] {
+  if (listing === undefined) return none
+  const last = before.findLast((step) => step.listing?.path === listing.path && step.line < sent)?.listing
+  const gone = last?.names.filter((name) => !lists(listing, name)) ?? []
+  const come = listing.names.filter((name) => last === undefined || !lists(last, name))
+  return [...gone, ...come].slice(0, changedMax).map((name) => childPath(listing.path, name))
+}

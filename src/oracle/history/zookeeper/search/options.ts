@@ -1,0 +1,111 @@
+import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
+import { never, type Step } from "../steps/step.ts"
+import type { Chain } from "./chain.ts"
+import type { Plan, Task } from "./plan.ts"
+import type { Trail } from "./trail.ts"
+import type { Tree } from "./tree.ts"
+
+/** The steps that can come next in the order. */
+export interface Options {
+  /** The first line whose step has no place yet. Every step that was sent later comes after that one. */
+  frontier(): number
+  /** Takes in the clients and the hidden steps that the frontier has reached. */
+  advance(): void
+  /** For each client that is at work, the steps that it has left. */
+  clients(): readonly Chain<Task>[]
+  /** The likeliest first. The search must be in the same state each time that it takes one. */
+  all(): Iterable<Task>
+  /** The step with the lowest zxid among the next ones of all clients. */
+  lowest(): Task | undefined
+}
+
+export interface Limits {
+  /** How many lines before its first request a client may have read the tree. */
+  readonly reach: number
+  /** How many hidden steps, and how many names of a sequential node, are tried at one place. */
+  readonly breadth: number
+}
+
+/** `leavesOut` is called if a limit hides an option. */
+export function newOptions(
+  trail: Trail,
+  tree: Tree,
+  plan: Plan,
+  { reach, breadth }: Limits,
+  leavesOut: () => void,
+): Options {
+  const frontier = (): number => plan.due.next?.item.step.line ?? never
+  const firstOf = (client: Chain<Task>): Step => client.next?.item.step as Step
+  const sleeping = [...plan.clients.values()]
+    .map((client) => ({ client, wakes: Math.max(firstOf(client).after, firstOf(client).sent - reach) }))
+    .sort((a, b) => a.wakes - b.wakes)
+  if (sleeping.some(({ client, wakes }) => wakes > Math.max(firstOf(client).after, frontier()))) leavesOut()
+  const state = { clients: [] as readonly Chain<Task>[], woken: 0, hidden: [] as readonly Task[], reached: 0 }
+
+  function advance(): void {
+    const line = frontier()
+    for (let one = sleeping[state.woken]; one !== undefined && one.wakes <= line; one = sleeping[state.woken]) {
+      trail.set(state, "clients", [...state.clients.filter(({ next }) => next !== undefined), one.client])
+      trail.set(state, "woken", state.woken + 1)
+    }
+    for (let one = plan.hidden[state.reached]; one && one.step.after <= line; one = plan.hidden[state.reached]) {
+      trail.set(state, "hidden", [one, ...state.hidden.filter(({ isDone }) => !isDone)])
+      trail.set(state, "reached", state.reached + 1)
+    }
+  }
+
+  function lowest(): Task | undefined {
+    let found: Task | undefined
+    for (const { next } of state.clients) {
+      const task = next?.item.step.zxid === undefined ? next?.next?.item : next.item
+      if (task !== undefined && rankOf(task.step) < (found ? rankOf(found.step) : never)) found = task
+    }
+    return found
+  }
+
+  function hiddenSteps(): readonly Task[] {
+    const hasEffect = ({ ends, session }: Step) =>
+      !ends || plan.sessionOf(session).nodes.some(({ known }) => known.session === session)
+    return state.hidden.filter(({ isDone, previous, step }) => !isDone && previous?.isDone !== false && hasEffect(step))
+  }
+
+  function* all(): Iterable<Task> {
+    const first = plan.due.next?.item as Task
+    const [line, low] = [frontier(), lowest()]
+    const most = low === undefined ? never : rankOf(low.step)
+    const hasRoom = ({ step }: Task): boolean =>
+      step.zxid === undefined
+        ? !step.isWrite || step.kind === "look" || 2 * (tree.now.zxid + 1) <= most
+        : rankOf(step) <= most
+    const next = state.clients.flatMap(({ next }) =>
+      next && next.item.step.after <= line && hasRoom(next.item) ? next.item : [],
+    )
+    next.sort((a, b) => a.step.line - b.step.line)
+    const best = low !== undefined && next.includes(low) ? low : next[0] === first ? first : undefined
+    if (best !== undefined) yield best
+    const isNear = (task: Task) => areRelated(task.step, first.step)
+    const hidden = hiddenSteps().filter(hasRoom)
+    const [near, far] = [hidden.filter(isNear), hidden.filter((task) => !isNear(task))]
+    if (Math.max(near.length, far.length) > breadth) leavesOut()
+    yield* next.filter((task) => task !== best && isNear(task))
+    yield* near.slice(0, breadth)
+    yield* next.filter((task) => task !== best && !isNear(task))
+    yield* far.slice(0, breadth)
+  }
+
+  return { frontier, advance, clients: () => state.clients, all, lowest }
+}
+
+/** The change with a zxid comes before the reads with that zxid. */
+const rankOf = ({ zxid, kind }: Step): number => (zxid === undefined ? never : 2 * zxid - Number(kind === "change"))
+
+/** Whether a step is likely to be the one that another waits for. */
+function areRelated(one: Step, other: Step): boolean {
+  if (one.client === other.client) return true
+  const paths = [...other.needs, ...other.watches, ...other.parts.map(({ write }) => write)].map(({ path }) => path)
+  return one.parts.some(({ write, path }) =>
+    paths.some(
+      (mine) => mine === path || (write.f !== "set" && (parentOf(write.path) === mine || mine.startsWith(write.path))),
+    ),
+  )
+}

@@ -1,0 +1,174 @@
+import type { Step } from "../steps/step.ts"
+import { newNames } from "./names.ts"
+import { type Limits, newOptions } from "./options.ts"
+import { type Choices, newPlace } from "./placing.ts"
+import { planOf, type Task } from "./plan.ts"
+import { newTrail } from "./trail.ts"
+import { type Node, newTree, type Start, type Tree } from "./tree.ts"
+
+/** A history, or a part of one that allows at least as much. */
+export interface Problem extends Start {
+  readonly steps: readonly Step[]
+}
+
+export interface Effort extends Limits {
+  /** How many steps a search may try without getting further than before. */
+  readonly stepLimit: number
+  /** How many later steps it looks at for each changed node. */
+  readonly depth: number
+  shouldStop(): boolean
+}
+
+/** A step that was in the way where a search got furthest. */
+export interface Suspect {
+  readonly step: Step
+  readonly path?: string | undefined
+}
+
+export type Outcome =
+  | {
+      readonly kind: "ordered"
+      /** The tree at the end of the order. */
+      readonly tree: Tree
+      /** Takes back the last steps, up to a change. Returns those that were answered, or nothing at the start. */
+      back(): readonly Step[] | undefined
+    }
+  | ({ readonly kind: "impossible" } & Furthest)
+  /** The effort did not suffice. If it was the step limit that ended, the search can go on with more. */
+  | ({ readonly kind: "stuck"; readonly resume?: (stepLimit: number) => Outcome } & Furthest)
+
+/** How far a search has come. All lines before `line` are explained. */
+export interface Furthest {
+  readonly line: number
+  readonly suspects: readonly Suspect[]
+}
+
+/** A place in the order, and the steps that were not yet tried there. */
+interface Fork {
+  readonly mark: number
+  readonly print: number
+  readonly placed: number
+  readonly tries: Iterator<boolean>
+}
+
+const suspectsMax = 8
+
+/**
+ * Looks for one order of all steps, depth first. Zxids leave hardly any choice, and neither do versions. A read that fits is
+ * placed at once, and a state that has led nowhere is not entered again.
+ */
+export function search({ steps, ...start }: Problem, effort: Effort): Outcome {
+  const trail = newTrail()
+  const tree = newTree(trail, start)
+  const plan = planOf(steps, tree, effort.shouldStop)
+  const names = newNames(steps, tree)
+  const furthest = { line: 0, tries: 0, suspects: [] as Suspect[] }
+  const placed: Step[] = []
+  let isComplete = true
+  const options = newOptions(trail, tree, plan, effort, () => {
+    isComplete = false
+  })
+  const place = newPlace(trail, tree, plan, effort.depth, suspect)
+
+  function suspect({ step }: Task, node?: Node): void {
+    const { suspects, line } = furthest
+    const isKnown = suspects.some((one) => one.step === step && (one.path !== undefined || node === undefined))
+    if (options.frontier() >= line && suspects.length < suspectsMax && !isKnown)
+      suspects.push({ step, path: node?.path })
+  }
+
+  /** Tries a step in each way. The caller takes each try back. */
+  function* triesOf(task: Task): Generator<boolean> {
+    const picks: { index: number; readonly count: number }[] = []
+    let at = 0
+    const choices: Choices = {
+      pick(count) {
+        picks[at] ??= { index: 0, count }
+        return picks[at++]?.index ?? 0
+      },
+      nameFor(write) {
+        const known = names(write, effort.breadth + 1)
+        isComplete &&= known.length <= effort.breadth
+        return known[choices.pick(known.length + 1)] ?? `${write.path}\0${task.id}.${at}?`
+      },
+    }
+    do {
+      at = 0
+      const fits = place(task, choices)
+      if (fits) placed.push(task.step)
+      yield fits
+      while (picks.length > 0 && ++(picks.at(-1) as { index: number }).index === picks.at(-1)?.count) picks.pop()
+    } while (picks.length > 0)
+  }
+
+  function* allTries(): Generator<boolean> {
+    for (const task of options.all()) yield* triesOf(task)
+  }
+
+  /** Places a look now if that takes no possibility from any other step. */
+  function placesAtOnce(task: Task): boolean {
+    const { kind, after, zxid = 0, watches, isWrite, session } = task.step
+    if (kind !== "look" || after > options.frontier() || zxid > tree.now.zxid || watches.length > 0) return false
+    if (isWrite && (plan.sessionOf(session).hidden.next?.item.step.sent ?? after) < after) return false
+    const [mark, length] = [trail.mark(), placed.length]
+    let { lessons } = tree.now
+    for (const fits of triesOf(task)) {
+      if (fits && lessons === tree.now.lessons) return true
+      trail.backTo(mark)
+      placed.length = length
+      lessons = tree.now.lessons
+    }
+    return false
+  }
+
+  function settle(): void {
+    for (let before = -1; before !== options.frontier(); ) {
+      before = options.frontier()
+      options.advance()
+      for (const client of options.clients()) while (client.next !== undefined && placesAtOnce(client.next.item));
+    }
+  }
+
+  const forks: Fork[] = []
+  const dead = new Set<number>()
+
+  /** Goes on from the present state, unless it has led nowhere before. Returns whether all steps have their place. */
+  function enter(): boolean {
+    settle()
+    const first = plan.due.next?.item
+    if (first === undefined) return true
+    if (first.step.line > furthest.line) {
+      const low = options.lowest()
+      const suspects = [first, ...(low && low !== first ? [low] : [])].map(({ step }) => ({ step }))
+      Object.assign(furthest, { line: first.step.line, tries: 0, suspects })
+    }
+    const mark = trail.mark()
+    trail.toggle(-3, tree.now.zxid)
+    const print = trail.fingerprint()
+    trail.backTo(mark)
+    if (!dead.has(print)) forks.push({ mark, print, placed: placed.length, tries: allTries() })
+    return false
+  }
+
+  function back(): readonly Step[] | undefined {
+    const fork = forks.pop()
+    if (fork !== undefined) trail.backTo(fork.mark)
+    return fork && placed.splice(fork.placed)
+  }
+
+  function resume(stepLimit: number): Outcome {
+    for (let fork = forks.at(-1), count = 1; fork !== undefined; fork = forks.at(-1), count += 1) {
+      furthest.tries += 1
+      if (furthest.tries > stepLimit) return { kind: "stuck", ...furthest, resume }
+      if (count % 64 === 0 && effort.shouldStop()) return { kind: "stuck", ...furthest }
+      trail.backTo(fork.mark)
+      placed.length = fork.placed
+      const { done, value: fits } = fork.tries.next()
+      if (done) dead.add((forks.pop() as Fork).print)
+      else if (fits && enter()) return { kind: "ordered", tree, back }
+    }
+    return { kind: isComplete ? "impossible" : "stuck", ...furthest }
+  }
+
+  return enter() ? { kind: "ordered", tree, back } : resume(effort.stepLimit)
+}

@@ -1,0 +1,177 @@
+import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
+import type { Facts, Need } from "../model/facts.ts"
+import { numberIn } from "../model/numbered-names.ts"
+import type { Shown } from "../model/operations.ts"
+import { childPath, type Listing, nameOf, type Session } from "../steps/step.ts"
+import { mixed, type Trail } from "./trail.ts"
+
+/** What is known of a node at one place in the order. Undefined is unknown, until an answer shows it. */
+export type Known = { readonly [F in keyof Shown | "exists"]-?: Facts[F] | undefined } & {
+  /** The session that created an ephemeral node. */
+  readonly session: Session | undefined
+  /** Whether each child that is not known to exist is absent. */
+  readonly isListed: boolean
+  /** Whether ZooKeeper has chosen its name. */
+  readonly isNumbered: boolean
+  /** The lowest number that its next sequential child can get. */
+  readonly next: number
+  /** The lowest `pzxid` that it can show. */
+  readonly pzxidMin: number
+}
+
+export const unknown: Known = {
+  exists: undefined,
+  value: undefined,
+  version: undefined,
+  czxid: undefined,
+  mzxid: undefined,
+  pzxid: undefined,
+  cversion: undefined,
+  numChildren: undefined,
+  ephemeral: undefined,
+  owner: undefined,
+  session: undefined,
+  isListed: false,
+  isNumbered: false,
+  next: 0,
+  pzxidMin: 0,
+}
+
+export const absent: Known = { ...unknown, exists: false }
+
+export interface Node {
+  readonly id: number
+  readonly path: string
+  readonly name: string
+  /** The number at the end of its name. */
+  readonly number: number | undefined
+  readonly parent: Node | undefined
+  /** All children that a step has mentioned, by name. */
+  children: Map<string, Node> | undefined
+  /** How many of them are known to exist. */
+  count: number
+  known: Known
+  hash: number
+}
+
+/** The tree before the first step. */
+export interface Start {
+  /** The nodes that exist. Without it, any may. */
+  readonly nodes?: readonly string[] | undefined
+  /** Whether the steps are about some nodes only. Then nothing ties a node to its parent or its children. */
+  readonly isFlat?: boolean
+}
+
+/** The one tree that a search changes, and takes back. */
+export interface Tree {
+  readonly isFlat: boolean
+  /** The last zxid, or the lowest that it can be. `lessons` grows whenever an answer shows something unknown. */
+  readonly now: { zxid: number; lessons: number }
+  all(): Iterable<Node>
+  nodeAt(path: string): Node
+  exists(node: Node): boolean | undefined
+  put(node: Node, known: Known): void
+  /** Whether a node can meet a need. If so, it does from now on. */
+  requires(node: Node, need: Omit<Need, "path">): boolean
+  /** The same for its children. */
+  requiresListing(listing: Listing): boolean
+  raise(zxid: number): void
+}
+
+export function newTree(trail: Trail, { nodes: first, isFlat = false }: Start): Tree {
+  const nodes = new Map<string, Node>()
+  const codes = new Map<unknown, number>()
+  const now = { zxid: 0, lessons: 0 }
+  const before = first === undefined ? unknown : absent
+
+  function nodeAt(path: string): Node {
+    const known = nodes.get(path)
+    if (known !== undefined) return known
+    const parent = path === "/" ? undefined : nodeAt(parentOf(path))
+    const node = {
+      id: nodes.size,
+      path,
+      name: nameOf(path),
+      number: numberIn(path),
+      parent,
+      children: undefined,
+      count: 0,
+      known: before,
+      hash: 0,
+    }
+    nodes.set(path, node)
+    if (parent !== undefined) parent.children = (parent.children ?? new Map()).set(node.name, node)
+    return node
+  }
+
+  const exists = ({ known, parent }: Node): boolean | undefined =>
+    known.exists ?? (!isFlat && parent?.known.isListed ? false : undefined)
+
+  function hashOf(known: Known): number {
+    let hash = 0
+    for (const field in known) {
+      const value = known[field as keyof Known]
+      const isPlain = typeof value === "number" || typeof value === "boolean" || value === undefined
+      if (!isPlain && !codes.has(value)) codes.set(value, codes.size)
+      hash = mixed(hash, Number((isPlain ? value : codes.get(value)) ?? -2) | 0)
+    }
+    return hash
+  }
+
+  function put(node: Node, known: Known): void {
+    const more = Number(known.exists === true) - Number(node.known.exists === true)
+    if (more !== 0 && node.parent !== undefined) trail.set(node.parent, "count", node.parent.count + more)
+    if (node.hash !== 0) trail.toggle(node.id, node.hash)
+    trail.set(node, "known", known)
+    trail.set(node, "hash", hashOf(known))
+    if (node.hash !== 0) trail.toggle(node.id, node.hash)
+  }
+
+  function learn(node: Node, known: Known): void {
+    put(node, known)
+    now.lessons += 1
+    raise(Math.max(known.czxid ?? 0, known.mzxid ?? 0, known.pzxid ?? 0))
+  }
+
+  function raise(zxid: number): void {
+    if (zxid > now.zxid) trail.set(now, "zxid", zxid)
+  }
+
+  function requires(node: Node, { facts, notVersion }: Omit<Need, "path">): boolean {
+    const { known } = node
+    const isThere = exists(node)
+    if (isThere === !facts.exists || (notVersion !== undefined && known.version === notVersion)) return false
+    if (isThere === false) return true
+    let isNew = false
+    for (const field in facts) {
+      const value = known[field as keyof Known]
+      if (value === undefined) isNew = true
+      else if (value !== facts[field as keyof Facts]) return false
+    }
+    if (!isNew) return true
+    const { pzxid = known.pzxidMin, numChildren = node.count } = facts
+    if (pzxid < known.pzxidMin || (!isFlat && numChildren < node.count)) return false
+    learn(node, { ...known, ...(facts as Shown) })
+    return true
+  }
+
+  function requiresListing({ path, names }: Listing): boolean {
+    const parent = nodeAt(path)
+    const { isListed, numChildren = names.length } = parent.known
+    if (numChildren !== names.length || (isListed && parent.count !== names.length)) return false
+    // The newest names are the last ones, and the likeliest to be wrong.
+    for (let index = names.length - 1; index >= 0; index -= 1) {
+      const name = names[index] as string
+      const child = parent.children?.get(name) ?? nodeAt(childPath(path, name))
+      if (name === names[index + 1]) return false
+      if (child.known.exists !== true && !requires(child, { facts: { exists: true } })) return false
+    }
+    if (!isListed || parent.known.numChildren === undefined)
+      learn(parent, { ...parent.known, isListed: true, numChildren })
+    return parent.count === names.length
+  }
+
+  put(nodeAt("/"), { ...unknown, exists: true, ephemeral: false, isListed: first !== undefined })
+  for (const path of first ?? []) if (path !== "/") put(nodeAt(path), { ...unknown, exists: true, isListed: true })
+  return { isFlat, now, all: () => nodes.values(), nodeAt, exists, put, requires, requiresListing, raise }
+}

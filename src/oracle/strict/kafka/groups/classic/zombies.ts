@@ -1,0 +1,111 @@
+import fc from "fast-check"
+import type { Expectation, Steps } from "../../../core/exchange.ts"
+import { command, oneOf } from "../../../core/feature.ts"
+import { anyError } from "../../../core/pattern.ts"
+import type { Joiner } from "../../operations/groups.ts"
+import { ask } from "../../operations/index.ts"
+import type { Sender } from "../../operations/offsets.ts"
+import type { Offer, State } from "../../state.ts"
+import { memberText, nextOffset, refusedCommit } from "../commits.ts"
+import { type ClassicGroup, newName, pick } from "../state.ts"
+import { grownGroup, heartbeatText, leave, rebalance, senderOf, sharedGroup, stableGroup } from "./rebalance.ts"
+import { classicRules as rules } from "./rules.ts"
+
+const takes = { member: fc.nat(2), request: oneOf("heartbeat", "sync", "commit", "commit") }
+
+type Request = "heartbeat" | "sync" | "commit"
+
+const refusals = {
+  "old-generations-are-illegal": "ILLEGAL_GENERATION",
+  "former-members-are-unknown": "UNKNOWN_MEMBER_ID",
+  "replaced-instances-are-fenced": "FENCED_INSTANCE_ID",
+} as const
+
+/** A member that has lost its place in a stable group acts as if it still had it. */
+function* haunt(
+  state: State,
+  group: ClassicGroup,
+  member: Sender,
+  request: Request,
+  why: keyof typeof refusals,
+): Steps {
+  const error = refusals[why]
+  const expect: readonly Expectation<object>[] = [
+    [rules[request === "commit" ? "zombies-cannot-commit" : "zombies-are-refused"], anyError(error)],
+    [rules[why], { error }],
+  ]
+  const { name, protocol } = group
+  const inGeneration = ` in generation ${member.epoch}`
+  if (request === "heartbeat")
+    yield* ask("heartbeat", { group: name, member }, { says: heartbeatText(group, member), expect, writes: true })
+  else if (request === "sync") {
+    const says = `${memberText(member)} syncs group ${name}${inGeneration}`
+    yield* ask("syncGroup", { group: name, protocol, members: [member] }, { says, expect, writes: true })
+  } else if (state.partitions !== undefined)
+    yield* refusedCommit(state, { group: name, offsets: [nextOffset(state, name, 0)], member }, expect, inGeneration)
+}
+
+export const actInOldGeneration = command(2, takes, function* (state: State, given) {
+  const before = yield* stableGroup(state)
+  const member = before && pick(before.members, given.member)
+  if (before === undefined || member === undefined) return
+  const zombie = senderOf(before, member)
+  const group = (yield* rebalance(state, before, member)) && (yield* stableGroup(state))
+  if (group !== undefined) yield* haunt(state, group, zombie, given.request, "old-generations-are-illegal")
+})
+
+export const actAfterLeaving = command(2, takes, function* (state: State, given) {
+  let group = yield* sharedGroup(state)
+  const member = group && pick(group.members, given.member)
+  if (group === undefined || member === undefined) return
+  yield* leave(group, member)
+  group = yield* stableGroup(state)
+  // It knows the current generation, so only its id can give it away.
+  if (group !== undefined)
+    yield* haunt(state, group, senderOf(group, member), given.request, "former-members-are-unknown")
+})
+
+const hasStaticMembers = ({ versions }: Offer): boolean =>
+  Object.entries({ JoinGroup: 5, SyncGroup: 3, Heartbeat: 3, LeaveGroup: 3 }).every(
+    ([api, since]) => (versions[api]?.[1] ?? 0) >= since,
+  )
+
+const isStatic = ({ instance }: Joiner): boolean => instance !== undefined
+
+/** A new process with the instance id of `old` takes its place and its assignment. */
+function* replace(state: State, group: ClassicGroup, old: Joiner): Steps {
+  const { name, generation, protocol } = group
+  const member = { ...old, name: newName(state.groups, "m") }
+  const others = group.members.filter((other) => other !== old)
+  yield* ask(
+    "joinGroup",
+    { group: name, member, others, generation },
+    {
+      says: `${old.name} restarts, and joins group ${name} as ${memberText(member)} without a member id`,
+      expect: [[rules["static-members-return-quietly"], { generations: [generation] }]],
+      writes: true,
+    },
+  )
+  const { [old.name]: share = "", ...shares } = group.assignments
+  group.members = [member, ...others]
+  group.assignments = { ...shares, [member.name]: share }
+  yield* ask(
+    "syncGroup",
+    { group: name, protocol, members: [senderOf(group, member)] },
+    {
+      says: `${memberText(member)} syncs group ${name} in generation ${generation}`,
+      expect: [[rules["members-get-their-own-assignment"], { assignments: { [member.name]: share } }]],
+      writes: true,
+    },
+  )
+}
+
+export const restartStaticMember = command(2, { request: takes.request }, function* (state: State, { request }) {
+  if (!hasStaticMembers(state.offer)) return
+  let group = yield* stableGroup(state)
+  if (group?.members.some(isStatic) === false) group = yield* grownGroup(state, { instance: "i1" })
+  const old = group?.members.find(isStatic)
+  if (group === undefined || old === undefined) return
+  yield* replace(state, group, old)
+  yield* haunt(state, group, senderOf(group, old), request, "replaced-instances-are-fenced")
+})

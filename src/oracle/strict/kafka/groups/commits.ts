@@ -1,0 +1,96 @@
+import type { Expectation, Steps } from "../../core/exchange.ts"
+import type { Rule } from "../../core/rule.ts"
+import { ask } from "../operations/index.ts"
+import type { Committed, OffsetOperations, Sender } from "../operations/offsets.ts"
+import type { State } from "../state.ts"
+import { offsetRules as rules } from "./offset-rules.ts"
+
+type Commit = OffsetOperations["commitOffsets"]["request"]
+type Fetch = OffsetOperations["fetchOffsets"]
+
+const none = { offset: -1, metadata: "", leaderEpoch: -1 }
+
+export const partitionNumbers = ({ partitions = [] }: State): readonly number[] => [...partitions.keys()]
+
+export const plainOffset = (partition: number, offset: number): Committed => ({ ...none, partition, offset })
+
+/** An offset that differs from the one that the group has, so that a read shows whether the commit took effect. */
+export function nextOffset(state: State, group: string, partition: number): Committed {
+  return plainOffset(partition, (state.groups.offsets.get(group)?.get(partition)?.offset ?? 0) + 1)
+}
+
+function offsetText({ partition, offset, metadata, leaderEpoch }: Committed): string {
+  const note = metadata.length > 20 ? `${metadata.length} bytes of metadata` : metadata && `metadata "${metadata}"`
+  const extras = [note, leaderEpoch >= 0 && `leader epoch ${leaderEpoch}`].filter(Boolean).join(", ")
+  return `offset ${offset}${extras && ` (${extras})`} for partition ${partition}`
+}
+
+/** "m2 (instance i2)" */
+export const memberText = ({ name, instance }: Pick<Sender, "name" | "instance">): string =>
+  instance === undefined ? name : `${name} (instance ${instance})`
+
+/** Commits offsets, and remembers them if the server accepts. `how` ends the sentence about the request. */
+export function* commit(
+  state: State,
+  request: Commit,
+  expect: readonly Expectation<object>[],
+  how = "",
+): Steps<boolean> {
+  const { group, offsets, member } = request
+  const verb = member === undefined ? "commit" : `${memberText(member)} commits`
+  const says = `${verb} ${offsets.map(offsetText).join(" and ")} in group ${group}${how}`
+  const { error } = yield* ask("commitOffsets", request, { says, expect, writes: true })
+  if (error !== undefined) return false
+  const stored = state.groups.offsets.get(group) ?? new Map()
+  for (const one of offsets) stored.set(one.partition, { ...one, of: state.partitions?.[one.partition] })
+  state.groups.offsets.set(group, stored)
+  return true
+}
+
+/** What the group has for a partition of the current topic. */
+function committedIn(state: State, group: string, partition: number): Omit<Committed, "partition"> {
+  const stored = state.groups.offsets.get(group)?.get(partition)
+  return stored !== undefined && stored.of === state.partitions?.[partition] ? stored : none
+}
+
+export const hasOffsets = (state: State, group: string): boolean =>
+  partitionNumbers(state).some((partition) => committedIn(state, group, partition) !== none)
+
+function fetchText({ group, asksForAll, after }: Omit<Fetch["request"], "partitions">): string {
+  if (asksForAll === true) return `fetch the offsets of group ${group}, without naming a topic`
+  return `fetch the offsets of group ${group}${after === undefined ? "" : `, in one request with ${after}`}`
+}
+
+/**
+ * Reads the offsets of all partitions. A caller with a `rule` of its own reads in the plain way first. A wrong offset ends the run,
+ * so a server that loses commits breaks only the plain rule.
+ */
+export function* readOffsets(state: State, request: Omit<Fetch["request"], "partitions">, rule?: Rule): Steps {
+  const { group } = request
+  const partitions = partitionNumbers(state)
+  if (partitions.length === 0) return
+  const stored = state.groups.offsets.get(group) ?? new Map<number, never>()
+  const outlived = [...stored.values()].filter(({ partition }) => committedIn(state, group, partition) === none)
+  const right = partitions.map((partition) => committedIn(state, group, partition))
+  const offsets = right.map(({ offset }) => offset)
+  const plain = rules[outlived.length > 0 ? "deleted-topics-lose-their-offsets" : "committed-offsets-are-kept"]
+  const expect: Expectation<Fetch["answer"]>[] = hasOffsets(state, group)
+    ? [[rule ?? plain, { offsets }]]
+    : [
+        [rule ?? plain, { offsets }, { error: "GROUP_ID_NOT_FOUND" }],
+        [rules["new-groups-have-no-offsets"], { offsets }],
+      ]
+  if (right.some(({ metadata }) => metadata !== ""))
+    expect.push([rules["commit-metadata-is-kept"], { offsets, metadata: right.map(({ metadata }) => metadata) }])
+  const mayLag = outlived.length > 0 && plain
+  yield* ask("fetchOffsets", { ...request, partitions }, { says: fetchText(request), expect, writes: true, mayLag })
+  for (const { partition } of outlived) stored.delete(partition)
+}
+
+/** Sends a commit that the server should refuse, between two reads. */
+export function* refusedCommit(state: State, request: Commit, expect: readonly Expectation<object>[], how = ""): Steps {
+  const { group } = request
+  yield* readOffsets(state, { group })
+  const isAccepted = yield* commit(state, request, expect, how)
+  if (!isAccepted) yield* readOffsets(state, { group }, rules["refused-commits-change-nothing"])
+}

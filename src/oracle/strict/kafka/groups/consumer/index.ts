@@ -1,0 +1,76 @@
+import fc from "fast-check"
+import { command, type Feature } from "../../../core/feature.ts"
+import { ask } from "../../operations/index.ts"
+import { needs, type Offer, type State } from "../../state.ts"
+import { commit, nextOffset, readOffsets } from "../commits.ts"
+import { currentGroup, join, leave, mostMembers, ofMember } from "./membership.ts"
+import { heartbeats, reconcile } from "./reconcile.ts"
+import { consumerRules as rules } from "./rules.ts"
+import { commitAfterLeaving, commitInWrongEpoch, heartbeatAfterLeaving, heartbeatInWrongEpoch } from "./zombies.ts"
+
+const addConsumer = ofMember(5, function* (state, group) {
+  if (group.members.length < mostMembers) yield* join(state, group)
+})
+
+const consumerHeartbeat = ofMember(3, (state, group, member) => heartbeats(state, group, [member]))
+
+/** Kafka computes a new assignment at most once a second (group.consumer.assignment.interval.ms), so few runs wait twice. */
+const awaitAssignment = command(4, { luck: fc.nat(19) }, function* (state: State, { luck }) {
+  const { groups } = state
+  if (groups.consumers === undefined || (groups.hasWaited && luck < 19)) return
+  const group = yield* currentGroup(state)
+  if (group === undefined) return
+  const { epoch } = group
+  yield* reconcile(state, group)
+  groups.hasWaited ||= group.epoch > epoch
+})
+
+const removeConsumer = ofMember(2, (state, group, member) => leave(state, group, member))
+
+const commitAsConsumer = ofMember(3, function* (state, { name: group }, { name, epoch, partitions: [own] }) {
+  if (own === undefined) return
+  const request = { group, offsets: [nextOffset(state, group, own)], member: { name, epoch } }
+  yield* commit(state, request, [[rules["consumers-can-commit"], {}]], ` in epoch ${epoch}`)
+  yield* readOffsets(state, { group })
+})
+
+/** Kafka 4.4 also lists the partitions that a member has yet to revoke. */
+const describeConsumers = ofMember(2, function* (_, { name: group, members, held }) {
+  const consumers = members.toSorted((a, b) => a.name.localeCompare(b.name, "en"))
+  const withHeld = consumers.map((member) => ({
+    ...member,
+    partitions: [...new Set([...member.partitions, ...(held.get(member.name) ?? [])])].sort((a, b) => a - b),
+  }))
+  const expect = [[rules["consumers-are-described"], { consumers }, { consumers: withHeld }]] as const
+  yield* ask("describeConsumers", { group }, { says: `describe the consumers of group ${group}`, expect, mayLag: true })
+})
+
+/** Kafka 3.9 lists version 0 of the API and refuses it. A server that has features such as Kafka's must have this one on. */
+function lacks(offer: Offer): string | undefined {
+  const { versions, levels } = offer
+  const isOff = levels["metadata.version"] !== undefined || versions.ConsumerGroupHeartbeat?.[1] === 0
+  const missing = needs("FindCoordinator", "ConsumerGroupHeartbeat")(offer)
+  if (missing === undefined && offer.isConsumerProtocolOff === true)
+    return "consumer in group.coordinator.rebalance.protocols"
+  return missing ?? (isOff && !levels["group.version"] ? "group.version 1" : undefined)
+}
+
+/** Groups of KIP-848, whose coordinator assigns the partitions. */
+export const consumerGroups: Feature<State, Offer> = {
+  name: "consumer-groups",
+  rules,
+  commands: {
+    "add-consumer": addConsumer,
+    "consumer-heartbeat": consumerHeartbeat,
+    "await-assignment": awaitAssignment,
+    "remove-consumer": removeConsumer,
+    "commit-as-consumer": commitAsConsumer,
+    "heartbeat-in-wrong-epoch": heartbeatInWrongEpoch,
+    "heartbeat-after-leaving": heartbeatAfterLeaving,
+    "commit-in-wrong-epoch": commitInWrongEpoch,
+    "commit-after-leaving": commitAfterLeaving,
+    "describe-consumers": describeConsumers,
+  },
+  uses: ["add-partitions"],
+  lacks,
+}

@@ -1,0 +1,137 @@
+import { isDeepStrictEqual } from "node:util"
+import type { Expectation, Steps } from "../../../core/exchange.ts"
+import { Matcher, matches, type Pattern } from "../../../core/pattern.ts"
+import type { Rule } from "../../../core/rule.ts"
+import type { Consumer } from "../../operations/groups.ts"
+import { ask } from "../../operations/index.ts"
+import type { State } from "../../state.ts"
+import { partitionNumbers } from "../commits.ts"
+import type { ConsumerGroup } from "../state.ts"
+import { consumerRules as rules } from "./rules.ts"
+
+type Consumers = readonly Consumer[]
+
+/** A group that needs more changes than this does not come to rest. */
+const mostChanges = 20
+
+const ownerless = (state: State, owners: Consumers): readonly number[] =>
+  partitionNumbers(state).filter((partition) => !owners.some(({ partitions }) => partitions.includes(partition)))
+
+/** The members that send nothing in this request, with all that they may still be reading. */
+const bystanders = (group: ConsumerGroup, senders: Consumers): Consumers =>
+  group.members
+    .filter(({ name }) => !senders.some((sender) => sender.name === name))
+    .map((member) => ({ ...member, partitions: [...member.partitions, ...(group.held.get(member.name) ?? [])] }))
+
+/** Whether each answer gives only partitions that no other member holds. */
+function hasOneOwnerEach(state: State, group: ConsumerGroup, senders: Consumers, answers: Consumers): boolean {
+  const all = [...bystanders(group, senders), ...senders, ...answers]
+  return answers.every(({ name, partitions }) => {
+    const others = all.filter((other) => other.name !== name)
+    return partitions.every((partition) => ownerless(state, others).includes(partition))
+  })
+}
+
+function heartbeatsText(group: ConsumerGroup, senders: Consumers): string {
+  const texts = senders.map(({ name, epoch, partitions }) =>
+    epoch === 0 ? `${name} joins with epoch 0` : `${name} in epoch ${epoch} owns [${partitions.join(", ")}]`,
+  )
+  return `heartbeat to group ${group.name}: ${texts.join("; ")}`
+}
+
+/** Something that must come true if the heartbeats are sent for long enough. */
+interface Goal {
+  readonly rule: Rule
+  readonly says: string
+  isMetBy(answers: Consumers): boolean
+}
+
+/** Some members report what they own. Any assignment is right that gives no partition to two of them. */
+export function* heartbeats(state: State, group: ConsumerGroup, senders: Consumers, goal?: Goal): Steps {
+  const free = ownerless(state, [...bystanders(group, senders), ...senders])
+  const example = senders.map(({ name, epoch, partitions }, index) => ({
+    name,
+    epoch: Math.max(epoch, group.due),
+    partitions: index === 0 ? [...partitions, ...free].sort((a, b) => a - b) : partitions,
+  }))
+  const such = (
+    rule: Rule,
+    says: string,
+    test: (answers: Consumers) => boolean,
+  ): Expectation<{ consumers: Consumers }> => [rule, { consumers: new Matcher<Consumers>(says, example, test) }]
+  const expect = [
+    such(rules["consumer-heartbeats-are-accepted"], "with their epochs and partitions", () => true),
+    such(rules["member-epochs-never-fall"], "with epochs that did not fall", (answers) =>
+      answers.every(({ epoch }, index) => epoch >= (senders[index]?.epoch ?? 0)),
+    ),
+    such(rules["partitions-have-one-owner"], "with partitions that no other member holds", (answers) =>
+      hasOneOwnerEach(state, group, senders, answers),
+    ),
+    ...(senders.some(({ epoch }) => epoch === 0)
+      ? [
+          such(rules["consumers-get-an-epoch-at-once"], "with an epoch above 0", (answers) =>
+            answers.every(({ epoch }) => epoch > 0),
+          ),
+        ]
+      : []),
+    ...(goal === undefined ? [] : [such(goal.rule, goal.says, goal.isMetBy)]),
+  ]
+  const { consumers } = yield* ask(
+    "consumerHeartbeats",
+    { group: group.name, consumers: senders },
+    { says: heartbeatsText(group, senders), expect, writes: true, mayLag: goal?.rule ?? false },
+  )
+  if (consumers === undefined) return
+  const isSound = expect.every(([, right]) => matches(right as Pattern, { consumers }))
+  if (!isSound) state.groups.consumers = undefined
+  for (const { name, partitions } of senders) group.held.set(name, partitions)
+  group.members = [...new Map([...group.members, ...consumers].map((one) => [one.name, one])).values()]
+  group.epoch = Math.max(group.epoch, ...consumers.map(({ epoch }) => epoch))
+}
+
+/** A member that was asked to revoke partitions, as it reports itself until it has done so. */
+function slowMember({ members, held }: ConsumerGroup): Consumer | undefined {
+  for (const member of members) {
+    const partitions = held.get(member.name) ?? []
+    if (partitions.some((partition) => !member.partitions.includes(partition))) return { ...member, partitions }
+  }
+  return undefined
+}
+
+/** What the members still wait for. `isLast` allows no further step on the way there. */
+function goalOf(state: State, { members, due }: ConsumerGroup, isLast: boolean): Goal | undefined {
+  const goals: readonly Goal[] = [
+    {
+      rule: rules["every-partition-gets-an-owner"],
+      says: "that come to own all partitions",
+      isMetBy: (answers) => ownerless(state, answers).length === 0,
+    },
+    {
+      rule: rules["members-reach-a-new-epoch"],
+      says: `that come to epoch ${due} or more`,
+      isMetBy: (answers) => answers.every(({ epoch }) => epoch >= due),
+    },
+  ]
+  const goal = goals.find(({ isMetBy }) => !isMetBy(members))
+  return goal === undefined || isLast ? goal : { ...goal, isMetBy: (answers) => !isDeepStrictEqual(answers, members) }
+}
+
+/** A member takes its time to revoke, and the others ask for partitions meanwhile. */
+function* revokeSlowly(state: State, group: ConsumerGroup, slow: Consumer): Steps {
+  yield* heartbeats(state, group, [slow])
+  for (const other of group.members.filter(({ name }) => name !== slow.name))
+    if (state.groups.consumers === group) yield* heartbeats(state, group, [other])
+  const revoked = group.members.filter(({ name }) => name === slow.name)
+  if (state.groups.consumers === group) yield* heartbeats(state, group, revoked)
+}
+
+/** Sends heartbeats until the group is at rest. */
+export function* reconcile(state: State, group: ConsumerGroup): Steps {
+  for (let changes = 1; changes <= mostChanges && state.groups.consumers === group; changes++) {
+    const slow = slowMember(group)
+    const goal = goalOf(state, group, changes === mostChanges)
+    if (slow !== undefined) yield* revokeSlowly(state, group, slow)
+    else if (goal !== undefined) yield* heartbeats(state, group, group.members, goal)
+    else return
+  }
+}

@@ -1,0 +1,65 @@
+import type { Expectation, Steps } from "../core/exchange.ts"
+import { Matcher } from "../core/pattern.ts"
+import type { Rule } from "../core/rule.ts"
+import { ask, type Operations } from "./operations.ts"
+import { watchRules } from "./rules/watches.ts"
+import { by, type Due, now, type Session, type State } from "./state.ts"
+import { eventText } from "./watches.ts"
+
+type Events = readonly string[]
+
+type Expected = Expectation<Operations["events"]["answer"]>
+
+/** Removes one occurrence for each of `others`. */
+export function without(events: Events, others: Events): Events {
+  return others.reduce((left, one) => (left.includes(one) ? left.toSpliced(left.indexOf(one), 1) : left), events)
+}
+
+const textsOf = (due: readonly Due[]): Events => due.map(({ event }) => event)
+
+/** Checks the events of a session after an answer. While the session may lag, more events may be on their way. */
+export function* checkEvents(state: State, session: Session): Steps {
+  const { checked, due, seen } = session
+  const isCurrent = seen === now(state)
+  const required = due.filter(({ rule, moment }) => rule !== undefined && moment <= seen)
+  const hasNews = required.length > 0 || (isCurrent && checked !== seen)
+  if (checked === undefined || !hasNews || state.isLost) return
+
+  const awaited = textsOf(required)
+  const happened = state.log.slice(checked + 1).flatMap(({ changes }) => changes.map(eventText))
+  const extra = (events: Events): Events => without(events, textsOf(due))
+  const hasCause = (events: Events): boolean => extra(events).every((event) => happened.includes(event))
+  const rule = (kept: Rule, test: (events: Events) => boolean): Expected => [
+    kept,
+    { events: new Matcher(`[${awaited.join(", ")}]`, awaited, test) },
+  ]
+  const expect = [
+    ...required.map(({ rule: owed }, at) =>
+      rule(owed as Rule, (events) => without(awaited.slice(0, at + 1), events).length === 0),
+    ),
+    rule(watchRules["events-have-a-cause"], hasCause),
+    rule(watchRules["watches-fire-once"], (events) => extra(events).length === 0),
+  ]
+  if (required.some(({ moment }) => moment !== required[0]?.moment))
+    expect.push(rule(watchRules["events-come-in-order"], (events) => isInOrder(events, required)))
+  if (required.length > 0) expect.push([watchRules["events-come-before-answers"], { late: [] }])
+
+  const request = { session: session.number, awaited, keep: !isCurrent }
+  const { events = [] } = yield* ask("events", request, { says: by(session, "events up to its last answer"), expect })
+  // Nobody knows which watches are left after a missing or a false event.
+  state.isLost ||= without(awaited, events).length > 0 || !hasCause(events)
+  if (!isCurrent) return
+  session.due = []
+  session.checked = seen
+}
+
+/** The events of one write may come in any order. */
+function isInOrder(events: Events, required: readonly Due[]): boolean {
+  let [start, end] = [0, 0]
+  return required.every(({ event, moment }, at) => {
+    if (moment !== required[at - 1]?.moment) start = end
+    const position = events.indexOf(event, start)
+    end = Math.max(end, position + 1)
+    return position >= 0
+  })
+}

@@ -1,0 +1,25 @@
+import { convention, guarantee, named } from "../../core/rule.ts"
+import { prepareWrite } from "./sources.ts"
+
+const manual = "ZooKeeper's Java API, ZooKeeper.multi"
+
+const source = "ZooKeeper's PrepRequestProcessor, case OpCode.multi"
+
+export const multiRules = named({
+  "valid-multis-succeed": guarantee("A multi succeeds if each of its parts does", manual),
+  "later-parts-see-earlier-ones": guarantee("Each part of a multi works on the result of the parts before it", source),
+  "multi-fails-with-any-part": guarantee("A multi fails if one of its writes fails", manual),
+  "check-guards-a-multi": guarantee("A multi fails if it checks a missing node or a wrong version", prepareWrite),
+  "multi-applies-every-part": guarantee("After a multi that succeeded, reads show all its writes", manual),
+  "failed-multi-changes-nothing": guarantee("After a multi that failed, reads show none of its writes", manual),
+  "multi-returns-each-result": guarantee(
+    "A multi returns one result for each part, and the new version for each set",
+    manual,
+  ),
+  "multi-names-the-error": convention("A multi that fails has the error of the part that failed", source),
+  "multi-marks-the-other-parts": convention(
+    "In a multi that fails, earlier parts have the code Ok, and later parts RuntimeInconsistency",
+    source,
+  ),
+  "multi-has-one-zxid": convention("All changes of a multi have the zxid of its answer", source),
+})

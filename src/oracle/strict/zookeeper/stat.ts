@@ -1,0 +1,51 @@
+import { children, cversion } from "../../../model/zookeeper/data/tree.ts"
+import type { Tree, Znode } from "../../../model/zookeeper/state.ts"
+import { atLeast, type Matcher } from "../core/pattern.ts"
+import type { Expected, Said } from "./operations.ts"
+import { multiRules } from "./rules/multi.ts"
+import { ephemeralRules } from "./rules/nodes.ts"
+import { statRules } from "./rules/stat.ts"
+import { type State, treeOf } from "./state.ts"
+
+export const bytesIn = (data: unknown): number => new TextEncoder().encode(String(data ?? "")).length
+
+const zxidRules = [
+  ["czxid", statRules["czxid-names-the-create"]],
+  ["mzxid", statRules["mzxid-names-the-last-set"]],
+  ["pzxid", statRules["pzxid-names-the-last-child-change"]],
+] as const
+
+/** The stat of a node that exists. */
+export function statExpectations(state: State, tree: Tree, path: string): readonly Expected[] {
+  const node = tree.nodes[path] as Znode
+  const zxids = zxidRules.flatMap(([field, rule]): Expected[] => {
+    const { zxid, cause } = state.log[node[field]] ?? {}
+    return zxid === undefined ? [] : [[cause === "multi" ? multiRules["multi-has-one-zxid"] : rule, { [field]: zxid }]]
+  })
+  return [
+    [statRules["version-counts-sets"], { version: node.version }],
+    [ephemeralRules["ephemerals-name-their-owner"], { ephemeralOwner: node.ephemeralOwner ?? 0 }],
+    [statRules["cversion-counts-child-changes"], { cversion: cversion(tree, path) }],
+    [statRules["num-children-counts-children"], { numChildren: children(tree, path).length }],
+    [statRules["data-length-counts-bytes"], { dataLength: bytesIn(node.data) }],
+    ...zxids,
+    [statRules["ctime-is-the-time-of-the-create"], { ctime: timeAt(state, node.czxid) }],
+    [statRules["mtime-is-the-time-of-the-last-set"], { mtime: timeAt(state, node.mzxid) }],
+  ]
+}
+
+/** The clock of the server is unknown, so times are compared only with each other. */
+function timeAt({ log }: State, moment: number): number | Matcher<number> {
+  const earlier = (): number => log.findLast(({ time }, at) => at < moment && time !== undefined)?.time ?? 1
+  return log[moment]?.time ?? atLeast(earlier())
+}
+
+/** Follows an answer that has the current stat of a node. */
+export function learnStat(state: State, path: string, { version, ctime, mtime }: Partial<Said>): void {
+  const node = treeOf(state).nodes[path]
+  if (node === undefined || version === undefined) return
+  state.isLost ||= version !== node.version
+  const [created, changed] = [state.log[node.czxid], state.log[node.mzxid]]
+  if (created !== undefined) created.time ??= ctime
+  if (changed !== undefined) changed.time ??= mtime
+}

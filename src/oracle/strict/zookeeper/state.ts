@@ -1,0 +1,79 @@
+import type { Tree } from "../../../model/zookeeper/state.ts"
+import type { Rule } from "../core/rule.ts"
+import type { WatchKind } from "./operations.ts"
+
+/** How many addresses the URL has, and the newer requests that the server answers. */
+export interface Offer {
+  readonly servers: number
+  readonly create2: boolean
+  readonly getChildren2: boolean
+  readonly setWatches: boolean
+  readonly addWatch: boolean
+}
+
+export interface Change {
+  readonly type: "NodeCreated" | "NodeDeleted" | "NodeDataChanged" | "NodeChildrenChanged"
+  readonly path: string
+}
+
+/** The tree after a write. In place of zxids, its nodes have indexes of moments, because the server chooses the zxids. */
+export interface Moment {
+  readonly tree: Tree
+  readonly changes: readonly Change[]
+  readonly cause?: "multi" | "close"
+  /** Both are unknown until an answer shows them. */
+  readonly zxid?: number | undefined
+  time?: number | undefined
+}
+
+export interface Watch {
+  readonly kind: WatchKind | "persistent" | "recursive"
+  readonly path: string
+  /** It was set again on a new connection. */
+  readonly hasMoved?: boolean
+}
+
+/** An event that a session must get. Without a rule it repeats an event of the same moment, and may be left out. */
+export interface Due {
+  readonly event: string
+  readonly moment: number
+  readonly rule: Rule | undefined
+}
+
+export interface Session {
+  readonly number: number
+  server: number
+  /** The oldest moment that a read may show. */
+  seen: number
+  /** The moment at which it lost its connection, until it resumes. */
+  cutAt: number | undefined
+  watches: readonly Watch[]
+  due: Due[]
+  /** The moment up to which its events were checked. Undefined until its first watch. */
+  checked: number | undefined
+}
+
+export interface State {
+  readonly offer: Offer
+  readonly log: Moment[]
+  /** The open session of each client. */
+  readonly sessions: Map<number, Session>
+  /** The last sequence number of each parent. */
+  readonly numbers: Map<string, number>
+  sessionCount: number
+  valueCount: number
+  /** An answer has shown that the server is in another state than the model. Later commands do nothing. */
+  isLost: boolean
+}
+
+/** The index of the newest moment. */
+export const now = ({ log }: State): number => log.length - 1
+
+export const treeOf = ({ log }: State): Tree => (log.at(-1) as Moment).tree
+
+export const lastZxid = ({ log }: State): number => log.findLast(({ zxid }) => zxid !== undefined)?.zxid ?? 0
+
+/** No two writes of a run have the same value. */
+export const newValue = (state: State): string => `v${++state.valueCount}`
+
+export const by = ({ number }: Session, text: string): string => `session ${number}: ${text}`

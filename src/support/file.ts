@@ -1,0 +1,71 @@
+import { readFileSync, readSync, statSync } from "node:fs"
+import { decode } from "./encoding.ts"
+import { QuorateError } from "./errors.ts"
+import { refusal } from "./problem.ts"
+
+/** More than any scenario or trace needs; a bigger file is not one of ours. */
+const sizeLimit = 1024 * 1024
+
+/** The text of a file, or a `QuorateError` that says why there is none: missing, a folder, too big, not text. */
+export const readText = (file: string, bytesMax = sizeLimit): string => textOf(readBytes(file, bytesMax), file)
+
+/** The text in the bytes of a file, or a `QuorateError` that says where they are none. */
+export function textOf(bytes: Uint8Array, file: string): string {
+  const decoded = decode(bytes)
+  if ("text" in decoded) return decoded.text
+  throw refusal("BAD_SPEC", file, [decoded])
+}
+
+/** Reads from an open file, a pipe or a terminal, and waits if that has nothing yet. Returns 0 at the end. */
+export function readSome(descriptor: number, bytes: Uint8Array, onWait?: () => void): number {
+  for (;;)
+    try {
+      return readSync(descriptor, bytes)
+    } catch (error) {
+      const code = codeOf(error)
+      if (code === "EOF") return 0
+      if (code !== "EAGAIN" && code !== "EINTR") throw error
+      onWait?.()
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2)
+    }
+}
+
+function readBytes(file: string, bytesMax: number): Uint8Array {
+  try {
+    const { size } = openable(file)
+    if (size > bytesMax) throw refusal("BAD_SPEC", file, [tooBig(size, bytesMax)])
+    return readFileSync(file)
+  } catch (error) {
+    if (error instanceof QuorateError) throw error
+    throw new QuorateError("FILE", `${file}: ${reason(error)}`, { cause: error })
+  }
+}
+
+function openable(file: string): { readonly size: number } {
+  const stat = statSync(file)
+  if (stat.isDirectory()) throw new QuorateError("FILE", `${file}: expected a file, found a folder; name a file in it`)
+  if (!stat.isFile()) throw new QuorateError("FILE", `${file}: expected a file, found a device or a pipe`)
+  return stat
+}
+
+const tooBig = (size: number, most: number) => ({
+  line: 1,
+  column: 1,
+  says: `expected at most ${most} bytes, found ${size}`,
+})
+
+const reasons: Readonly<Record<string, string>> = {
+  ENOENT: "there is no such file",
+  ENOTDIR: "there is no such file",
+  ENAMETOOLONG: "there is no such file",
+  EACCES: "permission to read it was refused",
+  EPERM: "permission to read it was refused",
+  ELOOP: "its links lead in a circle",
+}
+
+/** What went wrong with a file, without the machine's words where we have our own. */
+export function reason(error: unknown, other = error instanceof Error ? error.message : String(error)): string {
+  return reasons[codeOf(error)] ?? other
+}
+
+const codeOf = (error: unknown): string => (error instanceof Error && "code" in error ? String(error.code) : "")

@@ -1,0 +1,57 @@
+interface Setting {
+  readonly file: string
+  readonly line: number
+  readonly name: string
+  readonly value: string
+}
+
+/** An entry of a properties file, joined from its lines. */
+export interface Entry {
+  readonly text: string
+  readonly line: number
+}
+
+/** The entries of a file in the format of `java.util.Properties`. A line that ends with a backslash goes on in the next one. */
+export function entriesIn(text: string): readonly Entry[] {
+  const entries: Entry[] = []
+  const lines = text.split("\n")
+  for (let index = 0; index < lines.length; index += 1) {
+    const line = index + 1
+    let part = (lines[index] ?? "").trimStart()
+    if (part === "" || /^[#!]/.test(part)) continue
+    let before = ""
+    while (goesOn(part)) {
+      before += part.slice(0, -1)
+      index += 1
+      part = (lines[index] ?? "").trimStart()
+    }
+    entries.push({ text: before + part, line })
+  }
+  return entries
+}
+
+/** The settings of such a file: `name=value`, `name: value` or `name value`. Of two with the same name, the last one wins. */
+export function propertiesIn(text: string, file: string): readonly Setting[] {
+  const settings = new Map<string, Setting>()
+  for (const { text: entry, line } of entriesIn(text)) {
+    let end = 0
+    while (end < entry.length && !/[\s=:]/.test(entry.charAt(end))) end += entry[end] === "\\" ? 2 : 1
+    const name = unescaped(entry.slice(0, end))
+    const value = unescaped(entry.slice(end).trimStart().replace(/^[=:]/, "")).trim()
+    if (name !== "") settings.set(name, { name, value, file, line })
+  }
+  return [...settings.values()]
+}
+
+function goesOn(line: string): boolean {
+  let backslashes = 0
+  while (line[line.length - 1 - backslashes] === "\\") backslashes += 1
+  return backslashes % 2 === 1
+}
+
+const escapes: Readonly<Record<string, string>> = { t: "\t", n: "\n", r: "\r", f: "\f" }
+
+const unescaped = (text: string): string =>
+  text.replaceAll(/\\(?:u([\da-fA-F]{4})|(.))/g, (_, code?: string, sign = "") =>
+    code === undefined ? (escapes[sign] ?? sign) : String.fromCharCode(Number.parseInt(code, 16)),
+  )

@@ -1,0 +1,46 @@
+import type { CallOptions } from "../../../kafka/connection.ts"
+import type { Answers, Api, Requests } from "../../../kafka/messages.ts"
+
+/** One request, and how a history shows it and its answer. */
+export interface Call<A extends Api, Observed> extends CallOptions {
+  readonly f: string
+  /** What the history shows of the request. */
+  readonly seen: { readonly [name: string]: unknown }
+  readonly api: A
+  readonly request: Requests[A]
+  readonly read: (answer: Answers[A]) => Observed & { readonly errorCode: number }
+  /** For writes: the errors after which it may have happened nevertheless. A read that gets no answer has failed. */
+  readonly uncertain?: readonly string[]
+}
+
+/** Infers the types of a call from its fields. */
+export function call<A extends Api, Observed>(fields: Call<A, Observed>): Call<A, Observed> {
+  return fields
+}
+
+export const uncertain = [
+  "NETWORK_EXCEPTION",
+  "REQUEST_TIMED_OUT",
+  "UNKNOWN_SERVER_ERROR",
+  "NOT_ENOUGH_REPLICAS_AFTER_APPEND",
+  "KAFKA_STORAGE_ERROR",
+  "DUPLICATE_SEQUENCE_NUMBER",
+]
+
+/** With acks=all, a leader appends first, and may lose its office while it waits for the followers. So may a coordinator. */
+export const uncertainWithAll = [
+  ...uncertain,
+  "NOT_LEADER_OR_FOLLOWER",
+  "LEADER_NOT_AVAILABLE",
+  "UNKNOWN_TOPIC_OR_PARTITION",
+  "NOT_COORDINATOR",
+  "COORDINATOR_NOT_AVAILABLE",
+]
+
+/** `orders-0`, as people write it. */
+export type Partition = `${string}-${number}`
+
+export function split(partition: Partition): readonly [topic: string, index: number] {
+  const dash = partition.lastIndexOf("-")
+  return [partition.slice(0, dash), Number(partition.slice(dash + 1))]
+}

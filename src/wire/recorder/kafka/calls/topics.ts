@@ -1,0 +1,66 @@
+import { only, type PartitionMetadata } from "../../../kafka/messages.ts"
+import { call, uncertain } from "./call.ts"
+
+function seenOf({ partitionIndex, leaderId, leaderEpoch, replicaNodes, isrNodes }: PartitionMetadata) {
+  return { partition: partitionIndex, leader: leaderId, epoch: leaderEpoch, replicas: replicaNodes, isr: isrNodes }
+}
+
+export interface Leaders {
+  readonly topics: readonly { readonly name: string; readonly partitions: readonly ReturnType<typeof seenOf>[] }[]
+}
+
+/** What a server believes of some topics. */
+export function metadata(topics: readonly string[], allowAutoTopicCreation = false) {
+  return call({
+    f: "metadata",
+    seen: { topics },
+    api: "Metadata",
+    // The first phase tests each version. librdkafka's mock cluster garbles the newest, which adds nothing that we need.
+    maxVersion: 12,
+    request: { topics: topics.map((name) => ({ name })), allowAutoTopicCreation },
+    read: (answer) => ({
+      errorCode: 0,
+      brokers: answer.brokers.map(({ nodeId }) => nodeId),
+      topics: answer.topics
+        .filter(({ errorCode, name }) => errorCode === 0 && topics.includes(name ?? ""))
+        .map(({ name, topicId, partitions }) => ({ name, id: topicId, partitions: partitions.map(seenOf) })),
+    }),
+  })
+}
+
+/** How a topic is to be replicated. Without it, the server chooses. */
+export interface Replication {
+  readonly replicationFactor: number
+  readonly configs: Readonly<Record<string, string>>
+}
+
+export function createTopic(topic: string, partitions: number, replication?: Replication) {
+  const { replicationFactor = -1, configs = {} } = replication ?? {}
+  const settings = Object.entries(configs).map(([name, value]) => ({ name, value }))
+  return call({
+    f: "create-topic",
+    seen: { topic, partitions, replicationFactor },
+    api: "CreateTopics",
+    request: {
+      topics: [{ name: topic, numPartitions: partitions, replicationFactor, configs: settings }],
+      timeoutMs: 2500,
+    },
+    read: ({ topics }) => ({ errorCode: only(topics).errorCode }),
+    uncertain,
+  })
+}
+
+const topicResource = 2
+
+export function topicSettings(topic: string) {
+  return call({
+    f: "topic-settings",
+    seen: { topic },
+    api: "DescribeConfigs",
+    request: { resources: [{ resourceType: topicResource, resourceName: topic, configurationKeys: null }] },
+    read: ({ results }) => {
+      const { errorCode, configs } = only(results)
+      return { errorCode, settings: new Map(configs.map(({ name, value }) => [name, value])) }
+    },
+  })
+}

@@ -1,0 +1,70 @@
+import { only } from "../../../kafka/messages.ts"
+import { call, type Partition, split, uncertainWithAll } from "./call.ts"
+import { commitOffset } from "./groups.ts"
+import type { Position } from "./logs.ts"
+
+/** One instance of a transactional producer. */
+export interface Instance {
+  readonly transactionalId: string
+  readonly producerId: bigint
+  readonly producerEpoch: number
+}
+
+/** JSON has no numbers of 64 bits, so a history has the id as a text. */
+function withProducer({
+  errorCode,
+  producerId,
+  producerEpoch,
+}: Omit<Instance, "transactionalId"> & { errorCode: number }) {
+  return { errorCode, producer: { id: `${producerId}`, epoch: producerEpoch } }
+}
+
+/** It never names the present epoch. A fenced producer that does can abort the transaction of its successor. */
+export function initProducer(transactionalId?: string, transactionTimeoutMs = 60_000) {
+  return call({
+    f: "init-producer",
+    seen: { transactionalId },
+    api: "InitProducerId",
+    request: { transactionalId: transactionalId ?? null, transactionTimeoutMs },
+    read: withProducer,
+    uncertain: uncertainWithAll,
+  })
+}
+
+export function addPartition(instance: Instance, partition: Partition) {
+  const [name, index] = split(partition)
+  return call({
+    f: "add-partition",
+    seen: { partition },
+    api: "AddPartitionsToTxn",
+    request: { ...instance, topics: [{ name, partitions: [index] }] },
+    read: ({ resultsByTopic }) => ({ errorCode: only(only(resultsByTopic).resultsByPartition).partitionErrorCode }),
+  })
+}
+
+export function addGroup(instance: Instance, group: string) {
+  return call({
+    f: "add-group",
+    seen: { group },
+    api: "AddOffsetsToTxn",
+    request: { ...instance, groupId: group },
+    read: ({ errorCode }) => ({ errorCode }),
+  })
+}
+
+export function sendOffset(instance: Instance, group: string, position: Position) {
+  const plain = commitOffset(group, position)
+  return call({ ...plain, f: "send-offsets", api: "TxnOffsetCommit", request: { ...instance, ...plain.request } })
+}
+
+/** With KIP-890, the answer has the epoch of the next transaction. */
+export function endTransaction(instance: Instance, end: "commit" | "abort") {
+  return call({
+    f: end,
+    seen: {},
+    api: "EndTxn",
+    request: { ...instance, committed: end === "commit" },
+    read: withProducer,
+    uncertain: uncertainWithAll,
+  })
+}

@@ -1,0 +1,68 @@
+import type { Outcome } from "../history.ts"
+import { type Partition, split } from "./calls/call.ts"
+import { findCoordinator, type keyTypes } from "./calls/groups.ts"
+import { type Leaders, metadata } from "./calls/topics.ts"
+import type { KafkaClient, Result } from "./client.ts"
+
+type Send<Observed> = (server: number) => Promise<Outcome<Observed>>
+
+/** Finds the leaders and the coordinators for a client. After a request that did not succeed, it looks them up again. */
+export class Router {
+  readonly client: KafkaClient
+  readonly #brokers: readonly number[]
+  readonly #leaders = new Map<string, { readonly leader: number; readonly epoch: number }>()
+  readonly #doubted = new Set<Partition>()
+  readonly #coordinators = new Map<string, number>()
+  #turn = 0
+
+  constructor(client: KafkaClient, brokers: readonly number[]) {
+    this.client = client
+    this.#brokers = brokers
+  }
+
+  /** Each broker in turn. */
+  anyBroker(): number {
+    this.#turn += 1
+    return this.#brokers[this.#turn % this.#brokers.length] ?? -1
+  }
+
+  /** Takes note of the leaders in an answer to `metadata`. An old broker cannot undo what a newer one said. */
+  learn(answer: Result<Leaders>): void {
+    for (const { name, partitions } of answer.type === "ok" ? answer.topics : [])
+      for (const { partition, leader, epoch } of partitions) {
+        const key = `${name}-${partition}`
+        if (epoch >= (this.#leaders.get(key)?.epoch ?? epoch)) this.#leaders.set(key, { leader, epoch })
+      }
+  }
+
+  leaderOf(partition: Partition): number | undefined {
+    const leader = this.#leaders.get(partition)?.leader ?? -1
+    return leader < 0 ? undefined : leader
+  }
+
+  async atLeader<Observed>(partition: Partition, send: Send<Observed>): Promise<Outcome<Observed>> {
+    if (this.#doubted.delete(partition) || !this.#leaders.has(partition))
+      this.learn(await this.client.send(this.anyBroker(), metadata([split(partition)[0]])))
+    const outcome = await send(this.leaderOf(partition) ?? this.anyBroker())
+    if (outcome.type !== "ok") this.#doubted.add(partition)
+    return outcome
+  }
+
+  async atCoordinator<Observed>(
+    type: keyof typeof keyTypes,
+    key: string,
+    send: Send<Observed>,
+  ): Promise<Outcome<Observed>> {
+    const name = `${type} ${key}`
+    const known = this.#coordinators.get(name)
+    const found =
+      known === undefined
+        ? await this.client.send(this.anyBroker(), findCoordinator(type, key))
+        : ({ type: "ok", coordinator: known } as const)
+    if (found.type !== "ok") return found
+    const outcome = await send(found.coordinator)
+    if (outcome.type === "ok") this.#coordinators.set(name, found.coordinator)
+    else this.#coordinators.delete(name)
+    return outcome
+  }
+}

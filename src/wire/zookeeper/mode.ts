@@ -1,0 +1,20 @@
+import { type Address, type DialOptions, dial } from "../dial.ts"
+import { asTrouble, Trouble } from "../trouble.ts"
+
+export type Mode = "standalone" | "leader" | "follower"
+
+/** What a server says it is, in its answer to `srvr`. Undefined if it does not serve, or does not allow that command. */
+export async function modeAt(address: Address, options: DialOptions): Promise<Mode | undefined> {
+  const socket = await dial(address, options).catch(asTrouble)
+  if (socket instanceof Trouble) return undefined
+  const timer = setTimeout(() => socket.destroy(), options.timeout)
+  let text = ""
+  socket.on("data", (bytes) => {
+    text += bytes
+    if (text.length > 10_000) socket.destroy()
+  })
+  socket.write("srvr")
+  await new Promise((resolve) => socket.once("close", resolve))
+  clearTimeout(timer)
+  return /^Mode: (standalone|leader|follower)$/m.exec(text)?.[1] as Mode | undefined
+}

@@ -1,0 +1,84 @@
+import { posix } from "node:path"
+import { expect, test } from "vitest"
+import { projectFiles } from "../project-files.ts"
+import { layers } from "./table.ts"
+
+type Import = readonly [from: string, to: string]
+
+const short = (path: string) => path.replace(/^src\//, "")
+
+const importsIn = (path: string, text: string) =>
+  Array.from(
+    text.matchAll(/(?:^(?:import|export|\}).* from |^import |\bimport\(\s*)"([^"]+)"/gm),
+    ([, to = ""]): Import => [short(path), to.startsWith(".") ? short(posix.join(posix.dirname(path), to)) : to],
+  )
+
+const imports = ["src", "properties", "examples"]
+  .flatMap((folder) => projectFiles(folder))
+  .filter(({ path }) => /(?<!\.(test|slow|browser))\.tsx?$|^examples.*\.ts$/.test(path))
+  .flatMap(({ path, text }) => importsIn(path, text))
+
+const isIn = (path: string, name: string) => path.startsWith(name) && "/.:".includes(path.charAt(name.length))
+const rowsOf = (path: string) => layers.filter(([part]) => isIn(path, part))
+const namesIn = (row: string) => row.split(" ").filter(Boolean)
+
+const refused = (all: readonly Import[]) =>
+  all.filter(([from, to]) =>
+    rowsOf(from).every((row) => row !== rowsOf(to).at(-1) && !namesIn(row[1]).some((name) => isIn(to, name))),
+  )
+
+test("each import is in the table of test/layers/table.ts", () => {
+  expect(imports.length).toBeGreaterThan(7000)
+  expect(refused(imports)).toEqual([])
+})
+
+test("a row names only parts above it, and only what is imported", () => {
+  const odd = layers.flatMap(([part, row], at) =>
+    namesIn(row)
+      .filter(
+        (name) =>
+          layers.slice(at).some(([later]) => isIn(later, name) || isIn(name, later)) ||
+          !imports.some(([from, to]) => isIn(from, part) && isIn(to, name)),
+      )
+      .map((name) => `${part}: ${name}`),
+  )
+  expect(odd).toEqual([])
+})
+
+test.each([
+  ["src/engine/a.ts", 'import { readFileSync } from "node:fs"'],
+  ["src/engine/a.ts", 'import "../support/file.ts"'],
+  ["src/model/a.ts", 'import "./broker/index.ts"'],
+  ["src/model/broker/a.ts", 'import type { A } from "../kraft/index.ts"'],
+  ["src/model/zk-mode/a.ts", 'export * from "../zookeeper/state.ts"'],
+  ["src/oracle/strict/a.ts", 'import {\n  a,\n} from "../../model/broker/index.ts"'],
+  ["src/oracle/history/a.ts", 'import "../strict/kafka/index.ts"'],
+  ["src/wire/a.ts", 'const a = await import("../commands/survive/survive.ts")'],
+  ["src/commands/check/a.ts", 'import "../../cli/io.ts"'],
+  ["src/unlisted/a.ts", 'import "../engine/index.ts"'],
+  ["examples/a/a.ts", 'import "../../src/index.ts"'],
+])("%s cannot say %j", (path, text) => {
+  expect(refused(importsIn(path, text))).toHaveLength(1)
+})
+
+/** The imports that are part of a cycle, or lead from one cycle to another. */
+function inCycles(all: readonly Import[]): readonly Import[] {
+  const [importing, imported] = [new Set(all.map(([from]) => from)), new Set(all.map(([, to]) => to))]
+  const left = all.filter(([from, to]) => imported.has(from) && importing.has(to))
+  return left.length === all.length ? all : inCycles(left)
+}
+
+// The linter refuses cycles everywhere, but lets those of types pass.
+test.each(["engine", "driver", "commands/check", "cli/check"])("no files of %s import each other's types", (part) => {
+  const inside = imports.filter((ends) => ends.every((path) => isIn(path, part)))
+  expect(inCycles(inside)).toEqual([])
+  expect(inCycles([...inside, ...inside.slice(0, 1).map(([from, to]): Import => [to, from])])).not.toEqual([])
+})
+
+test("no folders of the engine import each other, and only its random runs use fast-check", () => {
+  const folderOf = (path: string) => (posix.dirname(path) === "engine" ? path : posix.dirname(path))
+  const ofEngine = imports.filter(([from]) => isIn(from, "engine"))
+  const ofFolders = ofEngine.map(([from, to]): Import => [folderOf(from), folderOf(to)])
+  expect(inCycles(ofFolders.filter(([from, to]) => from !== to))).toEqual([])
+  expect(ofEngine.filter(([from, to]) => to === "fast-check" && !isIn(from, "engine/random"))).toEqual([])
+})

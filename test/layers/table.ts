@@ -1,0 +1,58 @@
+/**
+ * Who may import whom. A file belongs to the longest name that its path begins with, after `src/`. It may import its own part, and
+ * the parts and packages in its row. `model/broker` also has what `model` has. A name in a row includes the folders below it.
+ * A row names only parts above it, so no two parts import each other. Imports of types count too.
+ */
+export const layers: readonly (readonly [part: string, mayImport: string, holds: string])[] = [
+  ["support", "node yaml zod", "Errors, text, encodings, and YAML with positions"],
+  ["engine", "support/errors support/similar-names fast-check pure-rand immer", "Runs and searches any model"],
+  ["model", "engine support/errors immer zod", "Budgets, choices and schedules, which all models share"],
+  ["model/quorum", "", "The arithmetic of quorums"],
+  ["model/network", "", "Links, channels and their faults"],
+  ["model/zookeeper", "model/network model/quorum", "ZooKeeper, which knows no Kafka"],
+  ["model/broker", "model/network", "The broker and the clients of both modes"],
+  ["model/transactions", "model/broker model/network", "Transactions, on one log or on replicas"],
+  ["model/kraft", "model/broker model/network model/transactions", "The KRaft controller and its quorum"],
+  [
+    "model/zk-mode",
+    "model/broker model/network model/transactions model/zookeeper/index",
+    "The controller with ZooKeeper",
+  ],
+  ["model/published", "model/broker model/network model/quorum model/zookeeper", "Published TLA+ specifications"],
+  [
+    "oracle",
+    "engine support model/zookeeper/data model/zookeeper/state model/zookeeper/messages immer zod fast-check",
+    "What clients may see. **It imports no rule of the Kafka model**, because each checks the other. It shares ZooKeeper's data tree",
+  ],
+  ["oracle/history", "node pako", "The oracle of `judge`: histories with faults"],
+  ["oracle/strict", "node:util", "The oracle of `test`: the answers of a healthy server"],
+  ["formats", "engine support node yaml zod", "The files that Quorate reads and writes. They know no model"],
+  ["formats/spec", "", "Scenarios, rules, bugs and profiles"],
+  ["formats/trace", "formats/spec", "Traces, and their stories"],
+  ["formats/picture", "formats/trace", "SVG, Mermaid and ITF"],
+  ["properties", "engine model oracle/history formats/spec/system support/errors", "Promises and wrong models"],
+  ["driver", "engine model properties formats/spec support", "Applies an event to a model, and lets it settle"],
+  ["wire", "support node node-forge zstddec", "The protocols, the listener and the recording client"],
+  ["servers", "wire support node", "Downloads real releases, and starts them"],
+  [
+    "commands",
+    "engine support node yaml zod fast-check",
+    "What each command decides. None prints, and none imports another",
+  ],
+  ["commands/check", "formats pure-rand", "Engines, known defects, goals and shards"],
+  ["commands/bugs", "formats", "Reproduces published bugs, and compares releases"],
+  ["commands/knockout", "formats", "Disables one rule at a time"],
+  ["commands/survive", "driver model formats wire", "Reads a cluster, and tries its failures"],
+  ["commands/lockstep", "driver model properties formats servers wire", "Tapes, and `replay --real`"],
+  ["commands/test", "oracle wire", "Tests a running server"],
+  ["commands/vectors", "oracle/strict model/zookeeper/data", "Writes test vectors"],
+  ["page", "commands/test engine formats oracle properties preact preact-render-to-string zod", "The page of `--html`"],
+  [
+    "cli",
+    "commands engine formats model oracle page properties servers support wire node yaml",
+    "Parses, prints and exits",
+  ],
+  ["library-configs", "engine formats model properties", "The models as the library offers them"],
+  ["index", "commands engine formats library-configs model oracle properties support", "The library"],
+  ["examples", "quorate vitest", "They import only what a user can"],
+]

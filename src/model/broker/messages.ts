@@ -103,7 +103,12 @@ export type FetchMessage =
       readonly result:
         | { readonly error: FetchError }
         | { readonly diverging: EpochEnd; readonly highWatermark: number; readonly logStart?: number }
-        | { readonly entry: Entry | null; readonly highWatermark: number; readonly logStart: number }
+        | {
+            readonly entry: Entry | null
+            readonly more?: readonly Entry[]
+            readonly highWatermark: number
+            readonly logStart: number
+          }
     }
   | {
       readonly kind: "ListOffsets"
@@ -162,6 +167,8 @@ export type ClientMessage =
       readonly kind: "Produce"
       readonly partition: PartitionName
       readonly value: number
+      /** The other records of the batch. */
+      readonly more?: readonly number[]
       readonly acks: Acks
       readonly stamp?: ProducerStamp
       /** Set if a producer with `pipelining` has closed the connection of this request. */

@@ -20,8 +20,8 @@ export interface Logs {
   isLatest(state: View, broker: BrokerId, partition: PartitionName): boolean
   /** Whether that leader has enough replicas in sync for acks=all. */
   takesWrites(state: View, broker: BrokerId, partition: PartitionName): boolean
-  /** Appends at that leader, and returns the offset. */
-  append(draft: Draft<Transactional>, broker: BrokerId, partition: PartitionName, content: Content): number
+  /** Appends a batch at that leader, and returns its first offset. */
+  append(draft: Draft<Transactional>, broker: BrokerId, partition: PartitionName, ...batch: Content[]): number
   /** Whether a broker that once led the partition may have no replica of it now. Only older rules depend on that. */
   mayHaveMoved?(state: View, partition: PartitionName): boolean
   /** Whether two brokers can exchange a request and its answer. */

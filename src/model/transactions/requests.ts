@@ -34,6 +34,8 @@ export interface Produce extends FromProducer {
   readonly kind: "Produce"
   readonly partition: PartitionName
   readonly written: Written
+  /** The other records of the batch. */
+  readonly more?: readonly Written[]
   readonly protocol: Protocol
 }
 

@@ -13,7 +13,7 @@ import { ignoresMinInsyncReplicas, refusesDuplicates } from "./leader.variants.t
 import { append, logEnd } from "./log.ts"
 
 /**
- * Appends a producer's record at the leader, unless an idempotent producer has sent it before. With acks=all the ISR must
+ * Appends a producer's batch at the leader, unless an idempotent producer has sent it before. With acks=all the ISR must
  * be large enough, and the request then waits for the high watermark. Returns the error if the leader refuses the record
  * (Partition.appendRecordsToLeader).
  */
@@ -22,22 +22,28 @@ export function appendAsLeader(
   draft: Draft<DataPlane>,
   broker: BrokerId,
   client: ProcessName,
-  { partition, value, acks, stamp }: Extract<ClientMessage, { kind: "Produce" }>,
+  { partition, value, more = [], acks, stamp }: Extract<ClientMessage, { kind: "Produce" }>,
 ): ProduceError | null {
   const replica = draft.replicas[replicaName(broker, partition)]
   if (!replica?.leadership) return "NOT_LEADER"
   if (hasTooFewInSync(kafka, draft, broker, partition, acks, replica.leadership.isr.length))
     return "NOT_ENOUGH_REPLICAS"
-  const check = stamp === undefined ? { append: true as const } : checkSequence(replica, stamp, kafka.behaviour)
+  const values = [value, ...more]
+  const check =
+    stamp === undefined ? { append: true as const } : checkSequence(replica, stamp, kafka.behaviour, values.length)
   if ("error" in check) return check.error
   const isDuplicate = "duplicateOf" in check
   if (isDuplicate && refusesDuplicates(kafka.behaviour)) return "OUT_OF_ORDER_SEQUENCE_NUMBER"
   const offset = isDuplicate ? check.duplicateOf : logEnd(replica)
   if (!isDuplicate) {
-    append(replica, { epoch: replica.leaderEpoch, value, ...(stamp && { producer: stamp }) })
-    recordOrigin(draft, replica, value)
+    for (const [offsetDelta, value] of values.entries()) {
+      const producer = stamp && { producer: { ...stamp, sequence: stamp.sequence + offsetDelta } }
+      append(replica, { epoch: replica.leaderEpoch, value, offsetDelta, ...producer })
+      recordOrigin(draft, replica, value)
+    }
     recordRewrite(draft, broker, partition, replica)
   }
+  // The high watermark passes a batch in one step, so its first record stands for all.
   if (acks === "all") awaitHighWatermark(replica, { client, offset, value })
   if (acks === "1" && kafka.behaviour.remembersAcks1 === true)
     rememberAcknowledged(draft, partition, { topicId: replica.topicId, offset, value })
@@ -50,14 +56,15 @@ export function appendContent(
   kafka: Kafka,
   draft: Draft<DataPlane>,
   { broker, partition }: { readonly broker: BrokerId; readonly partition: PartitionName },
-  entry: Omit<Entry, "epoch">,
+  batch: readonly Omit<Entry, "epoch">[],
 ): number {
   const replica = draft.replicas[replicaName(broker, partition)]
   invariant(replica?.leadership != null, `broker ${broker} does not lead ${partition}`)
-  append(replica, { epoch: replica.leaderEpoch, ...entry })
+  for (const [offsetDelta, entry] of batch.entries())
+    append(replica, { epoch: replica.leaderEpoch, offsetDelta, ...entry })
   recordRewrite(draft, broker, partition, replica)
   advance(kafka, draft, broker, partition)
-  return logEnd(replica) - 1
+  return logEnd(replica) - batch.length
 }
 
 /** For the properties: with acks=1 the leader answers at once. */

@@ -40,16 +40,16 @@ export function applyFetchResult(
 }
 
 /**
- * Appends the record, and takes the leader's high watermark and log start. A log refuses a start above its high
+ * Appends the batch, and takes the leader's high watermark and log start. A log refuses a start above its high
  * watermark, and then the fetcher fails (ReplicaFetcherThread.processPartitionData).
  */
 function applyRecord(
   behaviour: Behaviour,
   replica: Draft<Replica>,
-  { entry, highWatermark, logStart }: Fetched,
+  { entry, more = [], highWatermark, logStart }: Fetched,
 ): boolean {
   if (entry !== null && refusesSequence(behaviour, replica, entry)) return fail(replica)
-  if (entry !== null) append(replica, entry)
+  if (entry !== null) for (const one of [entry, ...more]) append(replica, one)
   setHighWatermark(behaviour, replica, highWatermark)
   if (logStart > replica.highWatermark) return fail(replica)
   startLogAt(behaviour, replica, logStart)

@@ -2,7 +2,7 @@ import type { Draft } from "immer"
 import { current } from "../../../engine/draft/index.ts"
 import type { Behaviour } from "../config.ts"
 import { endOffsetForEpoch, epochsBefore, epochsFrom, epochsOf, epochsWith } from "../decisions/leader-epochs.ts"
-import { lastBatches } from "../decisions/producer-sequence.ts"
+import { lastBatches } from "../decisions/producer-state.ts"
 import type { EpochEnd } from "../messages.ts"
 import type { Entry, Replica } from "../state.ts"
 
@@ -24,9 +24,10 @@ export function epochEnd(
 /** Appends a record. If its epoch is new to the log, the start of that epoch is recorded too. */
 export function append(replica: Draft<Replica>, entry: Entry): void {
   replica.epochs = epochsWith(replica.epochs, entry.epoch, logEnd(replica))
-  const { epoch, value, producer, content } = entry
-  if (content !== undefined) replica.log.push({ epoch, value, content: current(content) })
-  else replica.log.push(producer === undefined ? { epoch, value } : { epoch, value, producer: { ...producer } })
+  const { epoch, value, producer, content, offsetDelta } = entry
+  const place = offsetDelta ? { epoch, value, offsetDelta } : { epoch, value }
+  if (content !== undefined) replica.log.push({ ...place, content: current(content) })
+  else replica.log.push(producer === undefined ? place : { ...place, producer: { ...producer } })
 }
 
 /**
@@ -62,8 +63,9 @@ export function startLogAt(behaviour: Behaviour, replica: Draft<Replica>, offset
 /** A broker knows the last batches of a producer until the producer's id expires (ProducerStateManager). */
 function rememberProducers(replica: Draft<Replica>, end: number): void {
   const deleted = replica.log.slice(replica.logStart, end).flatMap((entry, at) => {
-    const producer = entry?.producer
-    return producer === undefined ? [] : [{ ...producer, offset: replica.logStart + at }]
+    const offset = replica.logStart + at
+    if (entry?.producer === undefined || replica.log[offset + 1]?.offsetDelta) return []
+    return [{ ...entry.producer, offset, ...(entry.offsetDelta && { offsetDelta: entry.offsetDelta }) }]
   })
   if (deleted.length > 0) replica.deletedBatches = lastBatches([...(replica.deletedBatches ?? []), ...deleted])
 }
@@ -84,11 +86,11 @@ export function setHighWatermark(behaviour: Behaviour, replica: Draft<Replica>, 
 }
 
 /**
- * A loss of power takes the last record of a log. The file of leader epochs may be lost too, so the epochs are read
+ * A loss of power takes the last batch of a log. The file of leader epochs may be lost too, so the epochs are read
  * again from the records (LogSegment.recover).
  */
 export function recoverWithoutTail(behaviour: Behaviour, replica: Draft<Replica>): void {
-  truncate(behaviour, replica, Math.max(replica.logStart, logEnd(replica) - 1))
+  truncate(behaviour, replica, Math.max(replica.logStart, logEnd(replica) - 1 - (replica.log.at(-1)?.offsetDelta ?? 0)))
   const epochs = epochsOf(replica.log)
   replica.epochs = skipsEpochZero(behaviour) ? epochs.filter(({ epoch }) => epoch > 0) : epochs
 }

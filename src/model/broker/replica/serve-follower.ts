@@ -2,7 +2,7 @@ import type { Draft } from "immer"
 import type { Behaviour, Kafka } from "../config.ts"
 import type { EpochEnd, FetchError, FetchMessage, LogRange } from "../messages.ts"
 import { replicaName } from "../names.ts"
-import type { BrokerId, DataPlane, Replica } from "../state.ts"
+import type { BrokerId, DataPlane, Entry, Replica } from "../state.ts"
 import { advance } from "./high-watermark.ts"
 import { mayJoinIsr } from "./isr-change.ts"
 import { epochEnd, logEnd } from "./log.ts"
@@ -42,7 +42,10 @@ export function answerFetch(
     }
   }
   if (fetch.offset < replica.logStart || fetch.offset > logEnd(replica)) return { error: "OFFSET_OUT_OF_RANGE" }
-  return { entry: replica.log[fetch.offset] ?? null, highWatermark, logStart }
+  const fetched = { entry: replica.log[fetch.offset] ?? null, highWatermark, logStart }
+  let end = fetch.offset + 1
+  while (replica.log[end]?.offsetDelta) end += 1
+  return end === fetch.offset + 1 ? fetched : { ...fetched, more: replica.log.slice(fetch.offset + 1, end) as Entry[] }
 }
 
 /**

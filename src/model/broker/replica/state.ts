@@ -18,6 +18,8 @@ export interface Entry {
   readonly epoch: number
   readonly value: number
   readonly producer?: ProducerStamp
+  /** Its place in its batch. Absent in the first record. A batch is appended, copied and lost as a whole. */
+  readonly offsetDelta?: number
   /**
    * What transactions have written. Replicas copy it without looking at it. `value` is then −n for a record of transaction n,
    * and 0 for an entry that no application reads, such as a marker.
@@ -26,7 +28,8 @@ export interface Entry {
 }
 
 /** A batch that was deleted from a log, as the broker remembers it to recognize a retry. */
-export interface DeletedBatch extends ProducerStamp {
+export interface DeletedBatch extends ProducerStamp, Pick<Entry, "offsetDelta"> {
+  /** The offset and the stamp are those of its last record. */
   readonly offset: number
 }
 

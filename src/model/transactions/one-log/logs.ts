@@ -20,9 +20,14 @@ export const oneLog: Logs = {
   takesWrites: () => true,
   mayHaveMoved: (state: Visible<OneLogCluster>, partition) => (state.logs[partition]?.leaderEpoch ?? 0) > 0,
   connects: () => true,
-  append(draft: Draft<OneLogCluster>, _broker, partition, content) {
+  append(draft: Draft<OneLogCluster>, _broker, partition, ...batch) {
     const log = draft.logs[partition]
-    return log ? log.entries.push({ epoch: log.leaderEpoch, content } as Draft<LogEntry>) - 1 : 0
+    const entries = batch.map((content, at) => ({
+      epoch: log?.leaderEpoch,
+      content,
+      ...(at > 0 && { offsetDelta: at }),
+    }))
+    return log ? log.entries.push(...(entries as Draft<LogEntry>[])) - batch.length : 0
   },
 }
 

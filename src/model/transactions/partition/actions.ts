@@ -1,6 +1,7 @@
 import type { Draft } from "immer"
 import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"
+import { type ProducerState, producerState } from "../../broker/decisions/producer-state.ts"
 import type { BrokerId } from "../../broker/ids.ts"
 import { answer, awaitCommit } from "../answers.ts"
 import { type Arrival, arrivals, callOf, isOnItsWay, move } from "../calls.ts"
@@ -11,15 +12,22 @@ import { type Produce, success, type WriteTxnMarkers } from "../requests.ts"
 import type { CallName, Transactional, View } from "../state.ts"
 import { isLateCall, type Transactions } from "../transactions.ts"
 import { type Check, checkMarker, checkRecord, keepsGuard, needsVerification } from "./checks.ts"
-import { type ProducerState, producerState } from "./producer-state.ts"
 
 type ToLeader = Produce | WriteTxnMarkers
 
 const contentOf = (request: ToLeader): Written | Marker =>
   request.kind === "Produce" ? request.written : request.marker
 
-const knownTo = ({ logs }: Transactions, state: View, broker: BrokerId, request: ToLeader): ProducerState | null =>
-  producerState(current(logs.leader(state, broker, request.partition)?.entries ?? []), contentOf(request).producerId)
+const knownTo = (
+  { logs }: Transactions,
+  state: View,
+  broker: BrokerId,
+  request: ToLeader,
+): ProducerState<Marker> | null =>
+  producerState(
+    { log: current(logs.leader(state, broker, request.partition)?.entries ?? []) },
+    contentOf(request).producerId,
+  )
 
 /** What the leader of a partition does with the records and markers of transactions. */
 export function partitionActions(transactions: Transactions): readonly Action<Transactional>[] {
@@ -109,9 +117,10 @@ function appendChecked(
     return
   }
   const { logs } = transactions
+  const more = (request.kind === "Produce" && request.more) || []
   const offset =
-    check === "append" ? logs.append(draft, broker, request.partition, contentOf(request)) : check.duplicateOf
-  awaitCommit(transactions, draft, { call, broker }, request.partition, offset)
+    check === "append" ? logs.append(draft, broker, request.partition, contentOf(request), ...more) : check.duplicateOf
+  awaitCommit(transactions, draft, { call, broker }, request.partition, offset + more.length)
   if (check === "append") removeGuards(transactions, draft, broker, request)
 }
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest"
+import { producerState } from "../../broker/decisions/producer-state.ts"
 import { transactionsSection } from "../config.ts"
 import type { Content, Marker, Protocol, Written } from "../entries.ts"
 import type { Produce } from "../requests.ts"
 import { checkMarker, checkRecord, keepsGuard, needsVerification } from "./checks.ts"
-import { producerState } from "./producer-state.ts"
 import { lastStableOffset, visibleWrites } from "./stable-offset.ts"
 
 const rules = (given = {}) => transactionsSection.parse(given)
@@ -33,7 +33,7 @@ const produce = (written: Written, protocol: Protocol = "KIP-890"): Produce => (
   protocol,
 })
 const entriesOf = (...contents: Content[]) => contents.map((content) => ({ epoch: 0, content }))
-const knownFrom = (...contents: Content[]) => producerState(entriesOf(...contents), 1)
+const knownFrom = (...contents: Content[]) => producerState<Marker>({ log: entriesOf(...contents) }, 1)
 
 const oldEpoch = { error: "INVALID_PRODUCER_EPOCH" }
 const outOfOrder = { error: "OUT_OF_ORDER_SEQUENCE_NUMBER" }
@@ -77,6 +77,18 @@ describe("a leader that receives a record", () => {
     expect(check(record(0, 1), ...six, marker(0))).toEqual({ duplicateOf: 1 })
     expect(check(record(0, 0), ...six)).toEqual(outOfOrder)
     expect(check(record(0, 5), ...six, marker(1))).toEqual(oldEpoch)
+  })
+
+  it("recognises a batch of several records only as a whole", () => {
+    const log = [0, 1].map((offsetDelta) => ({ content: record(0, offsetDelta), offsetDelta }))
+    const sent = (first: number, ...more: Written[]) =>
+      checkRecord(rules(), producerState({ log }, 1), { ...produce(record(0, first)), more }, true)
+    expect([sent(0, record(0, 1)), sent(0), sent(1), sent(2)]).toEqual([
+      { duplicateOf: 0 },
+      outOfOrder,
+      outOfOrder,
+      "append",
+    ])
   })
 
   it("wants a new epoch to start at 0, and the same epoch to continue", () => {

@@ -1,34 +1,39 @@
+import type { ProducerState } from "../../broker/decisions/producer-state.ts"
+import { duplicateIn, nextSequence } from "../../broker/decisions/producer-state.ts"
 import type { Rules } from "../config.ts"
 import type { Marker } from "../entries.ts"
 import type { Produce, TransactionError } from "../requests.ts"
-import type { ProducerState } from "./producer-state.ts"
 
 /** What a leader does with a record or a marker. */
 export type Check = { readonly error: TransactionError } | { readonly duplicateOf: number } | "append"
 
-const hasOpenTransaction = (known: ProducerState | null, { written }: Produce): boolean =>
+const hasOpenTransaction = (known: ProducerState<Marker> | null, { written }: Produce): boolean =>
   known?.isOpen === true && known.producerEpoch === written.producerEpoch
 
-const isFenced = (known: ProducerState | null, { written }: Produce): boolean =>
+const isFenced = (known: ProducerState<Marker> | null, { written }: Produce): boolean =>
   known !== null && written.producerEpoch < known.producerEpoch
 
 /** Whether a leader asks the coordinator before it checks a record (UnifiedLog.maybeStartTransactionVerification). */
-export const needsVerification = (rules: Rules, known: ProducerState | null, request: Produce): boolean =>
+export const needsVerification = (rules: Rules, known: ProducerState<Marker> | null, request: Produce): boolean =>
   !isFenced(known, request) && !hasOpenTransaction(known, request) && !skipsVerification(rules, request)
 
 /** UnifiedLog.analyzeAndValidateProducerState and ProducerAppendInfo.checkSequence. */
-export function checkRecord(rules: Rules, known: ProducerState | null, request: Produce, hasGuard: boolean): Check {
-  const { sequence, producerEpoch, kind } = request.written
-  const batches = known?.producerEpoch === producerEpoch ? known.batches : []
+export function checkRecord(
+  rules: Rules,
+  known: ProducerState<Marker> | null,
+  request: Produce,
+  hasGuard: boolean,
+): Check {
+  const { sequence, producerEpoch: epoch, kind } = request.written
+  const duplicateOf = duplicateIn(known, { epoch, sequence, count: 1 + (request.more?.length ?? 0) })
   // An offset has no sequence number.
-  const duplicate = kind === "offset" ? undefined : batches.find((batch) => batch.sequence === sequence)
-  if (duplicate !== undefined) return { duplicateOf: duplicate.offset }
+  if (duplicateOf !== undefined && kind !== "offset") return { duplicateOf }
   if (isFenced(known, request)) return { error: "INVALID_PRODUCER_EPOCH" }
   if (!hasOpenTransaction(known, request) && !hasGuard && !ignoresGuard(rules, request))
     return { error: "INVALID_TXN_STATE" }
   if (kind === "offset") return "append"
   const mayStartAnywhere = known === null && (request.protocol === "KIP-98" || acceptsAnyStart(rules))
-  const isNext = sequence === (batches.at(-1)?.sequence ?? -1) + 1
+  const isNext = sequence === nextSequence(known, epoch)
   return isNext || mayStartAnywhere ? "append" : { error: "OUT_OF_ORDER_SEQUENCE_NUMBER" }
 }
 
@@ -36,7 +41,7 @@ export function checkRecord(rules: Rules, known: ProducerState | null, request: 
  * A marker of KIP-890 has a higher epoch than the records of its transaction. So one with the epoch of an open transaction is a
  * late copy of the marker before (ProducerAppendInfo.checkProducerEpoch and checkCoordinatorEpoch, KIP-1228).
  */
-export function checkMarker(rules: Rules, known: ProducerState | null, marker: Marker): Check {
+export function checkMarker(rules: Rules, known: ProducerState<Marker> | null, marker: Marker): Check {
   if (known === null) return "append"
   const { lastMarker } = known
   if (marker.producerEpoch < known.producerEpoch) return { error: "INVALID_PRODUCER_EPOCH" }

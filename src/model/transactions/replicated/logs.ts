@@ -70,8 +70,13 @@ export function replicaLogs<S extends DataPlane>(kafka: Kafka, metadataOf: (stat
           state.replicas[replicaName(broker, partition)] === null &&
           assigned.get(partition)?.includes(broker),
       ),
-    append: (draft: Draft<Replicated>, broker, partition, content) =>
-      appendContent(kafka, draft, { broker, partition }, { value: numberOf(content), content }),
+    append: (draft: Draft<Replicated>, broker, partition, ...batch) =>
+      appendContent(
+        kafka,
+        draft,
+        { broker, partition },
+        batch.map((content) => ({ value: numberOf(content), content })),
+      ),
     connects: (state: Visible<Replicated>, from, to) =>
       from === to ? isServing(state, from) : connected(state.links, brokerProcess(from), brokerProcess(to)),
   }

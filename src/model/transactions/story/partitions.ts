@@ -1,7 +1,7 @@
 import type { Happening } from "../../../engine/index.ts"
+import { producerState } from "../../broker/decisions/producer-state.ts"
 import { listed } from "../../story-parts.ts"
 import type { Marker } from "../entries.ts"
-import { producerState } from "../partition/producer-state.ts"
 import { writesIn } from "../partition/stable-offset.ts"
 import type { Produce, WriteTxnMarkers } from "../requests.ts"
 import { isLateCall } from "../transactions.ts"
@@ -35,7 +35,7 @@ function deedOf(scene: Scene, request: Produce | WriteTxnMarkers): string | unde
   const atLeader = after.calls[name]?.atLeader
   if (atLeader?.stage === "received") {
     // The question matters only if a marker can overtake its answer.
-    const awaitsMarker = producerState(entries, content.producerId)?.isOpen
+    const awaitsMarker = producerState({ log: entries }, content.producerId)?.isOpen
     return awaitsMarker || isLateCall(name) ? `receives ${what}, and asks the coordinator about it` : undefined
   }
   if (atLeader?.stage !== "appended")

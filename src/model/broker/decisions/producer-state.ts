@@ -1,0 +1,84 @@
+import type { DeletedBatch, Entry } from "../state.ts"
+
+/** So many batches of each producer are remembered, to recognise a retry (ProducerStateEntry.NUM_BATCHES_TO_RETAIN). */
+const batchesRetained = 5
+
+/** A batch as its producer has numbered it. `sequence` is that of its first record, and the others follow without a gap. */
+export interface NumberedBatch {
+  readonly epoch: number
+  readonly sequence: number
+  readonly count: number
+}
+
+/** What a replica knows about one producer, idempotent or transactional (ProducerStateEntry). */
+export interface ProducerState<Marker = object> {
+  readonly producerEpoch: number
+  /** The last batches of that epoch, the newest first, each with the offset of its first record. */
+  readonly batches: readonly (NumberedBatch & { readonly offset: number })[]
+  /** Whether a transaction is open. Its first record opens it, and any marker of the producer closes it. */
+  readonly isOpen: boolean
+  readonly lastMarker: (Marker & { readonly offset: number }) | null
+}
+
+/** What a broker reads of a transaction's entry. A marker has no sequence number. */
+interface Header {
+  readonly producerId?: number
+  readonly producerEpoch: number
+  readonly sequence?: number
+}
+
+export interface ProducersLog {
+  readonly log: readonly (Pick<Entry, "producer" | "content" | "offsetDelta"> | null)[]
+  readonly deletedBatches?: readonly DeletedBatch[]
+}
+
+/**
+ * Null if the log has never had anything of the producer. The state follows from the log alone, so it moves with truncation and
+ * with leadership. The log is read backwards, only as far as the last batches and the last marker reach.
+ */
+export function producerState<Marker>(
+  { log, deletedBatches = [] }: ProducersLog,
+  id: string | number,
+): ProducerState<Marker> | null {
+  const batches: ProducerState["batches"][number][] = []
+  let [producerEpoch, isComplete, isOpen] = [-1, false, false]
+  let lastMarker: ProducerState<Marker>["lastMarker"] = null
+  /** Takes the last record of a batch, or a marker. */
+  function take(epoch: number, sequence: number | undefined, offset: number, delta = 0): void {
+    if (producerEpoch < 0) producerEpoch = epoch
+    isComplete ||= epoch !== producerEpoch || batches.length === batchesRetained
+    if (!isComplete && sequence !== undefined)
+      batches.push({ epoch, sequence: sequence - delta, count: delta + 1, offset: offset - delta })
+  }
+  for (let offset = log.length - 1; offset >= 0 && (!isComplete || (isOpen && !lastMarker)); offset -= 1) {
+    const { producer, content, offsetDelta = 0 } = log[offset] ?? {}
+    const header = content as (Header & Marker) | undefined
+    if (producer?.id === id) take(producer.epoch, producer.sequence, offset, offsetDelta)
+    else if (header?.producerId === id) {
+      if (header.sequence === undefined) lastMarker ??= { ...header, offset }
+      isOpen ||= lastMarker === null
+      take(header.producerEpoch, header.sequence, offset, offsetDelta)
+    }
+    offset -= offsetDelta
+  }
+  for (const last of deletedBatches.filter((batch) => batch.id === id).reverse())
+    take(last.epoch, last.sequence, last.offset, last.offsetDelta)
+  return producerEpoch < 0 ? null : { producerEpoch, batches, isOpen, lastMarker }
+}
+
+/** The offset of a batch that the log has already. Its first and last number must both match (ProducerStateEntry.findDuplicateBatch). */
+export const duplicateIn = (
+  known: ProducerState | null,
+  { epoch, sequence, count }: NumberedBatch,
+): number | undefined =>
+  known?.batches.find((one) => one.epoch === epoch && one.sequence === sequence && one.count === count)?.offset
+
+/** The number with which the next batch must begin. A new epoch begins at 0 (ProducerAppendInfo.checkSequence). */
+export function nextSequence(known: ProducerState | null, epoch: number): number {
+  const last = known?.batches[0]
+  return last?.epoch === epoch ? last.sequence + last.count : 0
+}
+
+/** The last batches of each producer, of those given from the oldest to the newest. */
+export const lastBatches = (batches: readonly DeletedBatch[]): DeletedBatch[] =>
+  batches.filter(({ id }, at) => batches.slice(at).filter((later) => later.id === id).length <= batchesRetained)

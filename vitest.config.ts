@@ -24,10 +24,20 @@ class LongestFirst extends BaseSequencer {
 /** Milliseconds. This limit only ends a test that hangs. A test of speed measures CPU time, with `test/time.ts`. */
 const hangs = 1_800_000
 
+/** Tests keep all cores busy, so work in V8's background threads is not free. These flags make it collect and compile less often. */
+const v8Flags = [
+  ...["--min-semi-space-size=32", "--max-semi-space-size=32", "--single-threaded-gc"],
+  "--max-inlined-bytecode-size-cumulative=350",
+  ...(process.version.startsWith("v20.") ? ["--interrupt-budget=500000"] : []),
+]
+
 const suite = (test: TestProjectInlineConfiguration["test"]): TestProjectInlineConfiguration => ({
   plugins: [compiledImports()],
   test: {
     server: { deps: { external: [/\/\.compiled\//] } },
+    execArgv: v8Flags,
+    // Files share what they import. A test that changes something global puts it back.
+    isolate: false,
     testTimeout: hangs,
     hookTimeout: hangs,
     ...test,
@@ -41,14 +51,19 @@ export default defineConfig({
     globalSetup: "test/compile.ts",
     sequence: { sequencer: LongestFirst },
     projects: [
-      // Files share what they import. A test that changes something global puts it back.
-      { name: "unit", include: [`${folders}/**/*.test.ts`], isolate: false, sequence: { groupOrder: 3 } },
+      { name: "unit", include: [`${folders}/**/*.test.ts`], sequence: { groupOrder: 3 } },
       { name: "slow", include: [`${folders}/**/*.slow.ts`, ...runInPart], env: { QUORATE_TESTS: "thorough" } },
       { name: "corpus", include: [`${folders}/**/*.corpus.ts`] },
       { name: "engines", include: ["test/engines/*.engines.ts"] },
       { name: "browser", include: ["src/page/**/*.browser.ts"], sequence: { groupOrder: 1 } },
       // Each file starts servers, which need all cores.
-      { name: "real", include: ["conformance/**/*.real.ts"], maxWorkers: 1, sequence: { groupOrder: 2 } },
+      {
+        name: "real",
+        include: ["conformance/**/*.real.ts"],
+        globalSetup: "conformance/servers/class-archives.ts",
+        maxWorkers: 1,
+        sequence: { groupOrder: 2 },
+      },
     ].map(suite),
   },
 })

@@ -1,8 +1,10 @@
-// Bundles the page of `--html`, with the models and the engine that run in it, to `dist/page.js`. With `--print` it writes
+// Bundles the page of `--html`, with the models and the engine that run in it, to `dist/page.js.br`. With `--print` it writes
 // the code to stdout instead: in a clone, the command line wants the current sources. `npm pack` has bundled in `prepack`.
-import { readFileSync } from "node:fs"
+
+import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
+import { brotliCompressSync } from "node:zlib"
 import { build } from "esbuild"
 import { oneLanguage } from "./one-language.js"
 
@@ -39,8 +41,7 @@ const isPrinted = process.argv.includes("--print")
 const { version } = JSON.parse(readFileSync(pathOf("package.json"), "utf8"))
 const { outputFiles } = await build({
   entryPoints: [pathOf("src/page/main.tsx")],
-  outfile: pathOf("dist/page.js"),
-  write: !isPrinted,
+  write: false,
   bundle: true,
   minify: true,
   target: "es2022",
@@ -52,3 +53,4 @@ const { outputFiles } = await build({
   logLevel: "warning",
 })
 if (isPrinted) process.stdout.write(outputFiles[0].text)
+else writeFileSync(pathOf("dist/page.js.br"), brotliCompressSync(outputFiles[0].text))

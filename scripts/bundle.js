@@ -7,7 +7,7 @@ import { build } from "esbuild"
 import { oneLanguage } from "./one-language.js"
 
 const root = fileURLToPath(new URL("..", import.meta.url))
-const [folder = "dist", ...more] = process.argv.slice(2)
+const [folder = "dist", ...more] = process.argv.slice(2).filter((word) => word !== "--small")
 const outdir = resolve(root, folder)
 
 /** Entries keep their paths, and the code that they share goes to `chunks`. */
@@ -44,6 +44,8 @@ const options = {
   platform: "node",
   format: "esm",
   target: "node20",
+  // Only for the package. In a clone, a stack trace has the names of the source.
+  ...(process.argv.includes("--small") && { minify: true, lineLimit: 500 }),
   write: false,
   logLevel: "warning",
 }

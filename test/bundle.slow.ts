@@ -52,7 +52,9 @@ function modulesOf(entry: string, imports: RegExp): readonly string[] {
 const atOnce = /^(?:import|(?:import .*|export .*|\}) from) "(\.[^"]+)";$/gm
 const everNeeded = /\b(?:import[ (]|from )"(\.[^"]+)"/g
 const talksToServers = (module: string): boolean =>
-  /^src\/(wire\/|servers\/|lockstep\/real\/|live\/(run\/|.*\b(client|workload)\b))/.test(module)
+  /^src\/(wire\/(?!url)|servers\/|commands\/(lockstep\/real\/|test\/(run\/|kafka\/|zookeeper\/|.*\bworkload\b)))/.test(
+    module,
+  )
 
 test.each(["src/index.js", "src/cli/worker.js", "src/cli/test-worker.js"])(
   "%s loads the wire layer only when it talks to a server",

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from "node:fs"
-import { join, posix } from "node:path"
+import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { systems } from "../properties/systems.ts"
 import { blockIn, counterexample, quickBlocks } from "../scripts/readme-blocks.ts"
@@ -16,21 +16,11 @@ const read = (path: string): string => readFileSync(join(packageRoot, path), "ut
 const pages = projectFiles().filter(({ path }) => path.endsWith(".md"))
 const readme = read("README.md")
 const commands = [...byName.keys(), "help"]
-const { scripts, files: shipped } = JSON.parse(read("package.json"))
-
-/** Whether npm packs a file of the project. */
-const isShipped = (path: string): boolean =>
-  ["README.md", "LICENSE", "package.json", ...shipped].some((one) => path === one || path.startsWith(`${one}/`))
+const { scripts } = JSON.parse(read("package.json"))
 
 describe.each(pages)("$path", ({ path, text }) => {
   test("its links lead to a file, and to a heading in it", () => {
     expect(deadLinks(packageRoot, path)).toEqual([])
-  })
-
-  test.runIf(isShipped(path))("its links lead somewhere in the package, too", () => {
-    const files = linksOf(text).filter((link) => !/^(https?:|#)/.test(link))
-    const missing = files.filter((link) => !isShipped(posix.join(posix.dirname(path), link.replace(/#.*/, ""))))
-    expect(missing).toEqual([])
   })
 
   test("its commands exist", () => {

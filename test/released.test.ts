@@ -93,7 +93,11 @@ test.each([
 
 test("the JSON of a part of cluster-heals names the whole", () => {
   const { model, config } = readTrace(released("lost-isr-answer.yaml"), systems).data
-  const file = fileIn(toyRoot(), "heals.yaml", JSON.stringify({ model, config, properties: ["cluster-heals"] }))
+  const file = fileIn(
+    toyRoot(),
+    "heals.yaml",
+    JSON.stringify({ model, about: "Heals", config, properties: ["cluster-heals"] }),
+  )
   const { out } = quorate(
     packageRoot,
     ["check", file, "--engine", "random", "--runs", "1", "--json"],

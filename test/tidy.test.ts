@@ -104,7 +104,8 @@ describe("files", () => {
       places(files, /\bregistry\.[\w-]+\.\w+|\bnpmjs\.\w+|\byarnp[k]g\b|\bnpmm[i]rror\b|\bartifa[c]tory\b/g),
     ).toEqual([])
     // The readers of containers name these folders of public images, and no others.
-    const inImage = /^src\/survive\/files\/\S+: \/(mnt\/shared|opt\/(bitnami|kafka)|tmp\/(kafka|kraft|zookeeper))$/
+    const inImage =
+      /^src\/commands\/survive\/files\/\S+: \/(mnt\/shared|opt\/(bitnami|kafka)|tmp\/(kafka|kraft|zookeeper))$/
     const paths = places(files, /(?<![\w.*)}\]-])\/(?:home|root|Users|work|mnt|opt|tmp)\/\w+/g)
     expect(paths.filter((place) => !inImage.test(place))).toEqual([])
   })

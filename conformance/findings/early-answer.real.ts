@@ -1,10 +1,12 @@
-import { expect, test } from "vitest"
+import { test } from "vitest"
 import { historyOf, judgeHistory } from "../../src/index.ts"
 import { earlyAnswer } from "./early-answer.ts"
 
 const attempt = { release: "kafka-4.4.0", say: () => {} } as const
 
-test("a leader that knows of a larger min.insync.replicas too late acknowledges a record that is lost", async () => {
+test.concurrent("a leader that knows of a larger min.insync.replicas too late acknowledges a record that is lost", async ({
+  expect,
+}) => {
   const { isBroken, history } = await earlyAnswer.reproduce({ ...attempt, isControl: false })
 
   const { violation } = judgeHistory(historyOf(history.lines))
@@ -12,6 +14,6 @@ test("a leader that knows of a larger min.insync.replicas too late acknowledges 
   expect(violation?.promise?.name).toBe("acknowledged-records-survive")
 })
 
-test("a leader that knows of it in time does not acknowledge that record", async () => {
+test.concurrent("a leader that knows of it in time does not acknowledge that record", async ({ expect }) => {
   expect((await earlyAnswer.reproduce({ ...attempt, isControl: true })).isBroken).toBe(false)
 })

@@ -1,12 +1,12 @@
-import { expect, onTestFinished, test } from "vitest"
+import { test } from "vitest"
 import { playOn, twoBrokers } from "./lock-out.ts"
 import { removedLastLeader } from "./removed-last-leader.ts"
 import { staleElrIndex } from "./stale-elr-index.ts"
 
-test.each([
+test.concurrent.for([
   ["stale-elr-index", staleElrIndex],
   ["removed-last-leader", removedLastLeader],
-])("%s locks a broker out, and its control run does not", async (_, lockOut) => {
+] as const)("%s locks a broker out, and its control run does not", async ([, lockOut], { expect, onTestFinished }) => {
   const cluster = await twoBrokers({ release: "kafka-4.4.0" })
   onTestFinished(() => cluster.close())
   const play = (isControl: boolean) => playOn(cluster, lockOut, { isControl, say: () => {} })

@@ -1,16 +1,18 @@
-import { expect, test } from "vitest"
+import { test } from "vitest"
 import { removedController } from "./removed-controller.ts"
 
 const attempt = { release: "kafka-4.4.0", say: () => {} } as const
 
-test("of two controllers nobody leads any more after the leader appended its own removal and crashed", async () => {
+test.concurrent("of two controllers nobody leads any more after the leader appended its own removal and crashed", async ({
+  expect,
+}) => {
   const { isBroken, result } = await removedController.reproduce({ ...attempt, isControl: false })
 
   expect(result).toEqual([expect.stringContaining("nobody is elected")])
   expect(isBroken).toBe(true)
 })
 
-test("of two controllers one leads again after a crash of the leader", async () => {
+test.concurrent("of two controllers one leads again after a crash of the leader", async ({ expect }) => {
   const { isBroken, result } = await removedController.reproduce({ ...attempt, isControl: true })
 
   expect(result).toEqual([expect.stringContaining("is elected")])

@@ -44,5 +44,5 @@ export const rows = Object.entries(tlcFigures as Readonly<Record<string, readonl
   ([module, all]) => all.map((figures) => compared(module, figures)),
 )
 
-/** The largest number of states that the unit tests search. Larger rows are in the slow suite. */
+/** The largest number of states that the unit tests search. `npm run test:engines` searches all rows. */
 export const smallStates = 100_000

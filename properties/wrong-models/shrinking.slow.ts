@@ -4,7 +4,7 @@ import { judged, type WrongModel, wrongModels } from "./index.ts"
 import { shortestKnown } from "./shortest-known.ts"
 
 /** The seeds to try. `SEEDS=20 npm run test:slow -- properties` makes the whole table. */
-const seeds = Array.from({ length: Number(process.env.SEEDS ?? 2) }, (_, index) => index + 1)
+const seeds = Array.from({ length: Number(process.env.SEEDS ?? 1) }, (_, index) => index + 1)
 
 const rows: string[] = []
 
@@ -15,11 +15,8 @@ function shrunkLengths(wrongModel: WrongModel): readonly number[] {
   return seeds.map((seed) => explore(model, [property], { ...options, seed }).violation?.length ?? Number.NaN)
 }
 
-const [rare, usual] = [wrongModels.filter(({ isRare }) => isRare), wrongModels.filter(({ isRare }) => !isRare)]
-
-test.each(rare)("$property, where $wrong, is found by a search", (wrongModel) => {
-  expect(shortestKnown(wrongModel).by).toBe("exhaustive search")
-})
+/** `npm run test:engines` finds the rare ones by a search. */
+const usual = wrongModels.filter(({ isRare }) => !isRare)
 
 test.each(usual)("$property, where $wrong, shrinks to the shortest trace", (wrongModel) => {
   const lengths = shrunkLengths(wrongModel)

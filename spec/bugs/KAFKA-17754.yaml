@@ -1,5 +1,5 @@
 id: KAFKA-17754
-also: [KAFKA-14562, KIP-890]
+also: [KAFKA-14562, KIP-890, late-commit]
 system: kafka
 says: >-
   With a producer of KIP-98, a late copy of EndTxn ends the next transaction.

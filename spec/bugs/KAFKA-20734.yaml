@@ -1,4 +1,5 @@
 id: KAFKA-20734
+also: [offline-partition]
 system: kraft
 says: >-
   A transaction coordinator takes a partition without a leader for deleted. It writes no marker there, and the transaction hangs.

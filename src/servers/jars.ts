@@ -9,7 +9,7 @@ import { ServerProcesses } from "./server-processes.ts"
 
 export interface Jars {
   readonly folder: string
-  /** The jars, and before them the folder with the logging configuration. */
+  /** The jars, and the folder with the logging configuration. A class archive works only if the jars come first. */
   readonly classpath: string
 }
 
@@ -29,7 +29,7 @@ export async function jarsOf(
     say(`Downloading ${release} with Maven into ${folder}. This happens once, and can take a few minutes.`)
     await download(release, version, recipe, folder)
   }
-  return { folder, classpath: [recipe, join(folder, "*")].join(delimiter) }
+  return { folder, classpath: [join(folder, "*"), recipe].join(delimiter) }
 }
 
 /** An installed package may be read-only, and an update replaces it. So only a checkout keeps the jars in its own folder. */

@@ -1,4 +1,4 @@
-import { rmSync } from "node:fs"
+import { existsSync, rmSync } from "node:fs"
 import { delimiter, join } from "node:path"
 import { type CallOptions, Connection } from "../wire/kafka/connection.ts"
 import { type Answers, type Api, namedVersions, type Requests } from "../wire/kafka/messages.ts"
@@ -12,18 +12,25 @@ import { modeOf, startZooKeeper, type ZooKeeperServer } from "./zookeeper-server
 
 const javaOptions = ["-Xms64m", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"]
 
+/** The tests put this file beside the jars. With it, a server starts in about half the CPU time. */
+export const classArchive = "classes.jsa"
+
 /** A real Kafka cluster on this machine. */
 export class KafkaCluster {
   readonly plan: ClusterPlan
   readonly processes: ServerProcesses
   readonly #classpath: string
+  readonly #java: readonly string[]
   readonly #ports: ClusterPorts
   #disks = new Map<number, string>()
 
-  private constructor(plan: ClusterPlan, { classpath }: Jars, processes: ServerProcesses, ports: ClusterPorts) {
+  private constructor(plan: ClusterPlan, { classpath, folder }: Jars, processes: ServerProcesses, ports: ClusterPorts) {
     this.processes = processes
     this.plan = plan
     this.#classpath = plan.classes === undefined ? classpath : plan.classes + delimiter + classpath
+    const archive = join(folder, classArchive)
+    const shared = plan.classes === undefined && existsSync(archive) ? [`-XX:SharedArchiveFile=${archive}`] : []
+    this.#java = [...javaOptions, ...shared, ...(plan.javaOptions ?? []), "-cp", this.#classpath]
     this.#ports = ports
   }
 
@@ -36,7 +43,7 @@ export class KafkaCluster {
       const servers = [...new Set([...plan.controllers, ...plan.brokers])]
       for (const server of servers) cluster.#configure(server)
       if (usesZooKeeper(plan)) await cluster.#startZooKeeper()
-      else cluster.#disks = await format(plan, cluster.processes, ports, [...javaOptions, "-cp", cluster.#classpath])
+      else cluster.#disks = await format(plan, cluster.processes, ports, cluster.#java)
       for (const server of servers) if (!cluster.isRunning(server)) cluster.restart(server)
       await cluster.ready()
     })
@@ -45,13 +52,7 @@ export class KafkaCluster {
 
   /** Starts a broker or a controller, for the first time or again. */
   restart(server: number): void {
-    this.processes.start(`${server}`, [
-      ...javaOptions,
-      "-cp",
-      this.#classpath,
-      "kafka.Kafka",
-      this.settingsFile(server),
-    ])
+    this.processes.start(`${server}`, [...this.#java, "kafka.Kafka", this.settingsFile(server)])
   }
 
   /** Gives a server that does not run an empty disk. With KRaft the disk is formatted, and has a new id. */

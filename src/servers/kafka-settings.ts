@@ -21,6 +21,7 @@ export interface ClusterPlan {
   readonly settings?: Settings
   /** Changes the complete settings of a server, for example to put a relay between it and another one. */
   readonly adjust?: (server: number, settings: Settings) => Settings
+  readonly javaOptions?: readonly string[]
   /** Folder with classes of Kafka to use in place of those in the jars. */
   readonly classes?: string | undefined
 }
@@ -31,6 +32,7 @@ export const usesZooKeeper = ({ controllers }: ClusterPlan): boolean => controll
 const small: Settings = {
   "num.network.threads": 2,
   "num.io.threads": 4,
+  "log.cleaner.dedupe.buffer.size": 4_000_000,
   "default.replication.factor": 3,
   "min.insync.replicas": 2,
   "auto.create.topics.enable": false,

@@ -87,6 +87,3 @@ function tlsReason(code: string, message: string): string {
   if (code.startsWith("ERR_")) return `TLS failed (${code})`
   return `the server's certificate is not trusted (${message.split(";")[0]}). Check ssl.truststore.location or ssl.ca.location`
 }
-
-/** Seconds that a command waits for an answer, unless `--timeout` is given. */
-export const usualTimeout = 10

@@ -41,3 +41,6 @@ function checkedPath(url: string, path: string): string {
     throw new QuorateError("USAGE", `${url}: expected the path of a node, such as /test, found ${path}`)
   return path
 }
+
+/** Seconds that a command waits for an answer, unless `--timeout` is given. */
+export const usualTimeout = 10

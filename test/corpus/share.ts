@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
-import { examine, type Figures, isAsExpected, type RunsOfSeed, runsOfSeed } from "../../src/commands/bugs/examine.ts"
+import { examine, type Figures, isAsExpected, runsOfSeed } from "../../src/commands/bugs/examine.ts"
 import type { Side } from "../../src/commands/bugs/pair.ts"
 import { recordedFigures } from "../../src/commands/bugs/recorded.ts"
 import { costOf, shares } from "../../src/commands/bugs/shares.ts"
@@ -12,8 +12,6 @@ import { packageRoot } from "../../src/support/package-root.ts"
 
 /** Files beside this one, each of which a worker of its own can take: more than most machines have cores. */
 const count = 4
-/** Bugs that need more random runs than this are looked for with their quickest seed only. `npm run corpus` tries all ten. */
-const runsMax = 2_000
 
 /** The tests of one share of the corpus, by its number, from 1 on. */
 export function testShare(number: 1 | 2 | 3 | 4): void {
@@ -25,8 +23,8 @@ export function testShare(number: 1 | 2 | 3 | 4): void {
   test.each(mine)("$id is found by a shortest trace, and gone with the rule of today", (bug) => {
     const { random } = figuresOf(bug.id)
     const { medianRuns, quickest } = random
-    const withQuickest = (side: Side) => ({ medianRuns, quickest: runsOfSeed(side, bug, quickest as RunsOfSeed) })
-    const examined = examine(bug, systems, {}, isRare(random) ? withQuickest : undefined)
+    const withQuickest = (side: Side) => ({ medianRuns, quickest: quickest && runsOfSeed(side, bug, quickest) })
+    const examined = examine(bug, systems, {}, withQuickest)
     expect(isAsExpected(bug, examined.figures)).toBe(true)
     expect(examined.figures).toEqual(figuresOf(bug.id))
     const recordedTrace = readFileSync(join(packageRoot, "traces/bugs", `${bug.id}.yaml`), "utf8")
@@ -34,11 +32,6 @@ export function testShare(number: 1 | 2 | 3 | 4): void {
   })
 }
 
-const isRare = ({ medianRuns, quickest }: Figures["random"]): boolean =>
-  quickest !== null && (medianRuns === null || medianRuns > runsMax)
-
-/** What a bug costs in these tests: ten seeds, or the quickest one. */
+/** These tests look for a bug with its quickest seed only. `npm run corpus` tries all ten, and records their median. */
 const costHere = (figures: Figures): number =>
-  isRare(figures.random)
-    ? costOf({ ...figures, random: { ...figures.random, medianRuns: (figures.random.quickest?.runs ?? 0) / 10 } })
-    : costOf(figures)
+  costOf({ ...figures, random: { ...figures.random, medianRuns: (figures.random.quickest?.runs ?? 0) / 10 } })

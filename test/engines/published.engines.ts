@@ -12,6 +12,9 @@ import { sameSearches } from "./compare.ts"
 interface Figures {
   readonly distinct: number
   readonly depth: number
+  /** The steps that TLC has generated, and the same without those that it takes twice. */
+  readonly generated?: number
+  readonly once?: number
   readonly symmetry?: boolean
 }
 
@@ -27,6 +30,7 @@ function expectFigures(
   const properties = system.properties(config).filter((one) => holding?.includes(one.name) ?? true)
   const { verdict, states, depth } = sameSearches({ system, config, properties }, { symmetry })
   expect([verdict, states.distinct, depth]).toEqual(["holds", figures.distinct, figures.depth])
+  expect(states.generated).toBe(figures.once ?? figures.generated ?? states.generated)
 }
 
 test.each(rows)("$module within $figures.bounds", ({ module, figures }) => {

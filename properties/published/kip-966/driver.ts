@@ -16,5 +16,5 @@ export const figuresOf = ({ distinct, depth, generated, once = generated }: Kip9
   depth,
 })
 
-/** Of rows with up to this many states, the unit tests search a part. The slow suite searches all rows. */
+/** Of rows with up to this many states, the unit tests search a part. `npm run test:engines` searches all rows. */
 export const smallStates = 15_000

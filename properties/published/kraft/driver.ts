@@ -17,5 +17,5 @@ export const figuresOf = ({ distinct, depth, once }: KraftFigures) => ({
   depth,
 })
 
-/** Rows with up to this many states run in the unit tests. Larger ones run in the slow suite. */
+/** Rows with up to this many states run in the unit tests. `npm run test:engines` searches all rows. */
 export const smallStates = 11_000

@@ -14,5 +14,5 @@ export const figuresOf = ({ distinct, depth, generated }: TxnFigures) => ({
   depth,
 })
 
-/** Rows with up to this many states run in the unit tests. Larger ones run in the slow suite. */
+/** Rows with up to this many states run in the unit tests. `npm run test:engines` searches all rows. */
 export const smallStates = 11_000

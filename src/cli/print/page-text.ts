@@ -3,6 +3,7 @@ import { createHash } from "node:crypto"
 import { existsSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { createContext, runInContext } from "node:vm"
+import { brotliDecompressSync } from "node:zlib"
 import type { PageData } from "../../page/page-data.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { packageRoot } from "../../support/package-root.ts"
@@ -61,7 +62,7 @@ function pageCode(): PageCode {
 /** The code of the page, with the engine and the models. A package has it ready, and a clone bundles its current sources. */
 function bundle(): string {
   const bundler = join(packageRoot, "scripts/bundle-page.js")
-  if (!existsSync(bundler)) return readFileSync(join(packageRoot, "dist/page.js"), "utf8")
+  if (!existsSync(bundler)) return brotliDecompressSync(readFileSync(join(packageRoot, "dist/page.js.br"))).toString()
   try {
     return execFileSync(process.execPath, [bundler, "--print"], {
       encoding: "utf8",

@@ -1,5 +1,5 @@
 import type { Call } from "../../oracle/strict/core/feature.ts"
-import { usualTimeout } from "../../wire/dial.ts"
+import { usualTimeout } from "../../wire/url.ts"
 
 /** A divergence that was saved, to be run again. */
 export interface SavedCase {

@@ -102,4 +102,5 @@ const titled = (title: string, schema: object): object => ({
 })
 
 /** The text of a schema file. */
-export const schemaText = (schema: object): string => `${JSON.stringify(schema, null, 2)}\n`
+export const schemaText = (schema: object): string =>
+  `${JSON.stringify(schema, null, 1).replaceAll(/(?<!\},)\n *|(?<=\n) +/g, "")}\n`

@@ -1,6 +1,9 @@
+import { join } from "node:path"
 import { isAlias, isMap, isScalar, isSeq, LineCounter, type Node, type Pair, parseDocument } from "yaml"
+import { cached } from "../collections.ts"
 import { type ErrorCode, invariant } from "../errors.ts"
 import { readText } from "../file.ts"
+import { packageRoot } from "../package-root.ts"
 import { dotted, type Path, type Problem, refusal } from "../problem.ts"
 import { guard } from "./guard.ts"
 import { explainSyntax, unlikeSpace } from "./syntax.ts"
@@ -15,9 +18,16 @@ export interface SpecDocument {
   typed(path: Path): string | undefined
 }
 
+/** Each scenario needs the package's own rules and bugs. They do not change, and parsing them takes about a second. */
+const shipped = new Map<string, SpecDocument>()
+
 /** Reads one YAML document from a file; everything that can be wrong with it is a `QuorateError`. */
-export const readDocument = (file: string, code: ErrorCode = "BAD_SPEC"): SpecDocument =>
-  parseText(readText(file), file, code)
+export function readDocument(file: string, code: ErrorCode = "BAD_SPEC"): SpecDocument {
+  const read = (): SpecDocument => parseText(readText(file), file, code)
+  return ["spec/bugs/", "spec/rules/"].some((folder) => file.startsWith(join(packageRoot, folder)))
+    ? cached(shipped, file, read)
+    : read()
+}
 
 /** With a fixed schema, a line `%YAML 1.1` does not turn `on` into `true` and 0777 into 511. */
 const options = { schema: "core", prettyErrors: false, uniqueKeys: false, logLevel: "error" } as const

@@ -1,0 +1,23 @@
+import { execFileSync } from "node:child_process"
+import { existsSync } from "node:fs"
+import { join } from "node:path"
+import { testServer } from "../../src/commands/test/test-server.ts"
+import { jarsOf } from "../../src/servers/jars.ts"
+import { javaProgram } from "../../src/servers/java.ts"
+import { classArchive } from "../../src/servers/kafka-cluster.ts"
+import { startHealthyKafka } from "../live/healthy-kafka.ts"
+
+/** The tests start over a hundred servers. So Java first archives the classes that one of them loads (class data sharing). */
+export async function setup(): Promise<void> {
+  for (const release of ["kafka-4.4.0", "kafka-3.9.1"] as const) {
+    const { folder } = await jarsOf(release)
+    const [list, archive] = [join(folder, "classes.txt"), join(folder, classArchive)]
+    if (existsSync(archive)) continue
+    const plan = { controllers: [1], javaOptions: [`-XX:DumpLoadedClassList=${list}`] }
+    const cluster = await startHealthyKafka(release, 1, {}, plan)
+    await testServer(cluster.url, { features: ["transactions", "classic-groups"], runs: 2, timeout: 60 })
+    await cluster.processes.stop("1").finally(() => cluster.close())
+    const files = [`-XX:SharedClassListFile=${list}`, `-XX:SharedArchiveFile=${archive}`]
+    execFileSync(javaProgram(), ["-Xshare:dump", ...files, "-cp", join(folder, "*")], { stdio: "ignore" })
+  }
+}

@@ -14,7 +14,7 @@ export function headlineFigures(): string {
   return [
     "| What | Figure |",
     "|---|---|",
-    `| Bugs of Kafka and ZooKeeper, published or found here, each reproduced by a shortest trace | ${readBugs(join(packageRoot, "spec/bugs")).length} |`,
+    `| Bugs of Kafka and ZooKeeper, published or found here, each with a shortest trace in the model | ${readBugs(join(packageRoot, "spec/bugs")).length} |`,
     `| Those of them that \`check\` finds without a hint, in a sample of ${blind.bugs} | ${blind.in30} in 30 s, ${blind.in300} in 5 minutes |`,
     `| Mistakes that a program made in the rules: those that \`check\` finds with default options, of the ${mutants.harmful} shown to be harmful in a sample of ${mutants.sample} | ${mutants.found} |`,
     `| The smallest cluster with one known defect corrected, all promises and every fair run: ${cluster.states} states | ${cluster.seconds} s |`,

@@ -31,14 +31,14 @@ export function promisesByTopic(): string {
       .filter(({ promises }) => promises.length > 0)
       .flatMap(({ file, promises }) => [
         `### ${title(file)}`,
-        `${introduction(file)} [Its rules](../spec/rules/${file})`,
+        `${introduction(file)} [Its rules](../../spec/rules/${file})`,
         table(promises),
       ]),
     "### Other topics",
     "These rules have no promises of their own.",
     topics
       .filter(({ promises }) => promises.length === 0)
-      .map(({ file }) => `- [${title(file)}](../spec/rules/${file}). ${introduction(file)}`)
+      .map(({ file }) => `- [${title(file)}](../../spec/rules/${file}). ${introduction(file)}`)
       .join("\n"),
   ].join("\n\n")
 }
@@ -105,5 +105,5 @@ const code = (text: string): string => `\`${text}\``
 /** A name leads to the trace of a wrong model that breaks the promise. */
 function linked({ name, says }: Pick<Row, "name" | "says">): string {
   const wrong = wrongModelOf({ name, says })
-  return wrong === undefined ? code(name) : `[${code(name)}](../traces/${wrong.system}/${name}.yaml)`
+  return wrong === undefined ? code(name) : `[${code(name)}](../../traces/${wrong.system}/${name}.yaml)`
 }

@@ -4,8 +4,10 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { atomic, twoPhaseCommit } from "../examples/two-phase-commit/two-phase-commit.ts"
 import { assertModel } from "../src/engine/index.ts"
+import { readOpenBugs } from "../src/formats/spec/bugs.ts"
 import { glossary } from "../src/formats/spec/glossary.ts"
 import { packageRoot } from "../src/support/package-root.ts"
+import { layers } from "../test/layers/table.ts"
 import { bundledCommand } from "./bundled-command.ts"
 import { headlineFigures } from "./headline-figures.ts"
 import { goals, promisesByTopic, unpromised } from "./promise-tables.ts"
@@ -37,13 +39,15 @@ export function quickBlocks(): readonly Block[] {
   const survive = ["survive", "--controllers", "3"]
   const quorum = ["quorum", "3", "4", "5"]
   return [
-    { name: "survives", page: "README.md", text: shell(survive, printed(survive)) },
+    { name: "survives", page: "docs/guides/survive.md", text: shell(survive, printed(survive)) },
+    { name: "layers", page: "docs/internals/layers.md", text: layersTable() },
+    { name: "defects", page: "docs/reference/bugs.md", text: defectsTable() },
     { name: "figures", page: "README.md", text: headlineFigures() },
-    { name: "quorum", page: "docs/quorums.md", text: shell(quorum, printed(quorum)) },
-    { name: "glossary", page: "docs/glossary.md", text: glossaryTable() },
-    { name: "promises", page: "docs/modelled.md", text: promisesByTopic() },
-    { name: "goals", page: "docs/modelled.md", text: goals() },
-    { name: "unpromised", page: "docs/modelled.md", text: unpromised() },
+    { name: "quorum", page: "docs/guides/quorums.md", text: shell(quorum, printed(quorum)) },
+    { name: "glossary", page: "docs/reference/glossary.md", text: glossaryTable() },
+    { name: "promises", page: "docs/reference/modelled.md", text: promisesByTopic() },
+    { name: "goals", page: "docs/reference/modelled.md", text: goals() },
+    { name: "unpromised", page: "docs/reference/modelled.md", text: unpromised() },
     {
       name: "failure",
       page: "examples/two-phase-commit/README.md",
@@ -52,14 +56,30 @@ export function quickBlocks(): readonly Block[] {
   ]
 }
 
-const glossaryTable = (): string =>
-  [
-    "| Our word | The usual words | Meaning |",
-    "|---|---|---|",
-    ...glossary.map(({ term, also, says }) => `| ${term} | ${also.join(", ")} | ${says} |`),
-  ].join("\n")
+const table = (head: readonly string[], rows: readonly (readonly string[])[]): string =>
+  [head, head.map(() => "---"), ...rows].map((cells) => `| ${cells.join(" | ")} |`).join("\n")
 
-/** The picture at the top of the README. */
+const glossaryTable = (): string =>
+  table(
+    ["Our word", "The usual words", "Meaning"],
+    glossary.map(({ term, also, says }) => [term, also.join(", "), says]),
+  )
+
+const layersTable = (): string =>
+  table(
+    ["Part", "What it holds", "May import"],
+    layers.map(([part, row, holds]) => [`\`${part}\``, holds, row.replaceAll(" ", ", ")]),
+  )
+
+function defectsTable(): string {
+  const rows = readOpenBugs(join(packageRoot, "spec/bugs")).map(({ id, model, says, mended = {}, real }) => {
+    const correction = Object.entries(mended).map(([rule, value]) => `\`${rule}=${value}\``)
+    return [id, `\`${model}\``, says, correction.join(", "), real?.is ?? ""]
+  })
+  return table(["Defect", "Model", "What can happen", "Correction", "On real servers"], rows)
+}
+
+/** The picture in the README. */
 export const counterexample = (): { readonly path: string; readonly text: string } => ({
   path: "docs/kip-101.svg",
   text: `${printed(["replay", "KIP-101", "--svg"])}\n`,
@@ -82,7 +102,7 @@ export function judgedBlock(cwd: string): Block {
     spawnSync(process.execPath, ["--import", import.meta.resolve("tsx"), recorder]).stdout,
   )
   const judge = ["judge", "history.ndjson"]
-  return { name: "judged", page: "docs/judge-your-own.md", text: shell(judge, printed(judge, cwd)) }
+  return { name: "judged", page: "docs/guides/judge-your-own.md", text: shell(judge, printed(judge, cwd)) }
 }
 
 /** A famous bug: found, replayed, and gone under the current rule. And a history, judged. */
@@ -96,8 +116,8 @@ export function searchBlocks(): readonly Block[] {
     const fixed = [...replay, "--set", "kafka.truncation=fetch"]
     return [
       judgedBlock(cwd),
-      { name: "replay", page: "docs/traces.md", text: shell(replay, printed(replay, cwd)) },
-      { name: "fixed", page: "docs/traces.md", text: shell(fixed, printed(fixed, cwd)) },
+      { name: "replay", page: "docs/reference/traces.md", text: shell(replay, printed(replay, cwd)) },
+      { name: "fixed", page: "docs/reference/traces.md", text: shell(fixed, printed(fixed, cwd)) },
     ]
   } finally {
     rmSync(cwd, { recursive: true, force: true })

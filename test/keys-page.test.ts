@@ -9,7 +9,7 @@ import { partAt } from "../src/support/validate.ts"
 import { quoted, tableRows } from "./markdown.ts"
 import { fileIn, toyRoot } from "./toy-io.ts"
 
-const rows = tableRows(readFileSync(join(packageRoot, "docs/keys.md"), "utf8"), "Key").map(
+const rows = tableRows(readFileSync(join(packageRoot, "docs/guides/scenarios.md"), "utf8"), "Key").map(
   ([key, models, standard, kafkaName, kafkaDefault = ""]) => ({
     key: quoted(key)[0] ?? "",
     models: quoted(models),
@@ -24,7 +24,7 @@ const valueIn = (model: string, key: string, config: object = {}): unknown => {
   return partAt(readScenario(file, systems).config, key.split("."))
 }
 
-test("docs/keys.md has twelve keys", () => {
+test("docs/guides/scenarios.md has twelve keys", () => {
   expect(rows).toHaveLength(12)
 })
 

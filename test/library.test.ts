@@ -10,7 +10,7 @@ import { examplesOf } from "./markdown.ts"
 import { isThorough } from "./thorough.ts"
 
 const { always, committedMetadata, explore, kraftCluster, kraftClusterConfig, replicaOf } = library
-const examples = ["docs/library.md", "docs/search.md"].flatMap((page) =>
+const examples = ["docs/reference/library.md", "docs/reference/search.md"].flatMap((page) =>
   examplesOf(readFileSync(join(packageRoot, page), "utf8")),
 )
 

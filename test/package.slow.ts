@@ -90,7 +90,7 @@ describe.each([
     const needed = ["dist/src/index.js", "dist/src/index.d.ts", "dist/src/cli/bin.js", "dist/src/cli/worker.js"]
     const data = ["spec/scenarios/default.yaml", "spec/rules/quorum.yaml", "LICENSE", "README.md", "package.json"]
     expect(files).toEqual(expect.arrayContaining([...needed, ...data]))
-    // The rules of Kafka come as source, because docs/replication.md links to them.
+    // The rules of Kafka come as source, because docs/guides/replication.md links to them.
     const unwanted =
       /^(src\/(?!model($|\/(broker|kraft|zk-mode)))|test\/|scripts\/)|tsbuildinfo|^(dist|src)\/.*(\.(test|slow)\.|toys)/
     expect(files.filter((path) => unwanted.test(path))).toEqual([])
@@ -149,7 +149,7 @@ describe.each([
       ),
     ]
     for (const source of sources) cpSync(source, join(app, basename(source)))
-    const snippets = ["README.md", "docs/library.md", "docs/search.md"].flatMap((page) =>
+    const snippets = ["README.md", "docs/reference/library.md", "docs/reference/search.md"].flatMap((page) =>
       examplesOf(readFileSync(join(installed, page), "utf8")),
     )
     for (const [index, { code }] of snippets.entries()) writeFileSync(join(app, `snippet${index + 1}.ts`), code)

@@ -8,7 +8,7 @@ import { commands as byName } from "../src/cli/main.ts"
 import { bugSchema } from "../src/formats/spec/bugs.ts"
 import { checkStrategies } from "../src/formats/spec/scenario.ts"
 import { packageRoot } from "../src/support/package-root.ts"
-import { deadLinks, fencedBlocks, linksOf, quoted, tableRows } from "./markdown.ts"
+import { deadLinks, linksOf, quoted, tableRows } from "./markdown.ts"
 import { projectFiles } from "./project-files.ts"
 import { fileIn, quorate, toyRoot } from "./toy-io.ts"
 
@@ -38,19 +38,23 @@ describe("the README", () => {
     expect(readme.split("\n").slice(0, 20).join("\n")).toMatch(/npm ci && npm start .*\nnpm test /)
   })
 
-  test("shows the counterexample on its first screen, as the command draws it (npm run readme)", () => {
+  test("shows the counterexample as the command draws it (npm run readme)", () => {
     const { path, text } = counterexample()
-    expect(linksOf(readme.split("\n").slice(0, 20).join("\n"))).toContain(path)
+    expect(linksOf(readme)).toContain(path)
     expect(read(path)).toBe(text)
   })
 
-  test("has at most 160 lines", () => {
-    expect(readme.trimEnd().split("\n").length).toBeLessThanOrEqual(160)
+  test("has at most 100 lines", () => {
+    expect(readme.trimEnd().split("\n").length).toBeLessThanOrEqual(100)
   })
 
-  test("leads to every page under docs/, and to each finding through their table", () => {
+  test("leads to every page through the index, and to each finding through their table", () => {
     const findings = linksOf(read("docs/findings/README.md")).filter((link) => !link.startsWith("../"))
-    const links = [...linksOf(readme), ...findings.map((link) => `docs/findings/${link}`)]
+    const links = [
+      ...linksOf(readme),
+      ...linksOf(read("docs/README.md")).map((link) => `docs/${link}`),
+      ...findings.map((link) => `docs/findings/${link}`),
+    ]
     const linked = links.map((link) => link.replace(/#.*/, ""))
     expect(pages.map(({ path }) => path).filter((path) => path.startsWith("docs/") && !linked.includes(path))).toEqual(
       [],
@@ -58,14 +62,14 @@ describe("the README", () => {
   })
 })
 
-test("docs/modelled.md names every promise of every system", () => {
-  const page = read("docs/modelled.md")
+test("docs/reference/modelled.md names every promise of every system", () => {
+  const page = read("docs/reference/modelled.md")
   const names = systems.flatMap(({ config, properties }) => properties(config.parse({}))).map(({ name }) => name)
   expect(names.filter((name) => !page.includes(`\`${name}\``))).toEqual([])
 })
 
-test("docs/scenarios.md says what every strategy is good at", () => {
-  const found = tableRows(read("docs/scenarios.md"), "Strategy").flatMap(([name]) => quoted(name))
+test("docs/guides/scenarios.md says what every strategy is good at", () => {
+  const found = tableRows(read("docs/guides/scenarios.md"), "Strategy").flatMap(([name]) => quoted(name))
   expect(found.toSorted()).toEqual(checkStrategies.toSorted())
 })
 
@@ -76,16 +80,16 @@ test("spec/README.md explains every folder, and every key of a bug", () => {
   expect(names.filter((name) => !page.includes(`\`${name}\``))).toEqual([])
 })
 
-test("docs/exit-codes.md has the exit code of every verdict", () => {
-  const found = tableRows(read("docs/exit-codes.md"), "Code").map(([code, verdict]) => [
+test("docs/reference/exit-codes.md has the exit code of every verdict", () => {
+  const found = tableRows(read("docs/reference/exit-codes.md"), "Code").map(([code, verdict]) => [
     quoted(verdict)[0],
     Number(code),
   ])
   expect(Object.fromEntries(found)).toEqual(exitCodes)
 })
 
-test.each(["README.md", "docs/scenarios.md", "docs/keys.md"])("%s has a scenario that passes", (path) => {
-  const file = fileIn(toyRoot(), "page.yaml", fencedBlocks(read(path), "yaml")[0]?.text ?? "")
+test.each(["README.md", "docs/guides/scenarios.md"])("%s has a scenario that passes", (path) => {
+  const file = fileIn(toyRoot(), "page.yaml", /^model:.*?(?=^EOF|^```)/ms.exec(read(path))?.[0] ?? "")
   expect(quorate(packageRoot, ["check", file, "--runs", "5"], {}, undefined, systems)).toMatchObject({ code: 0 })
 })
 

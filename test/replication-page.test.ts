@@ -8,8 +8,8 @@ import { packageRoot } from "../src/support/package-root.ts"
 import { linksOf } from "./markdown.ts"
 
 const read = (...path: string[]) => readFileSync(join(packageRoot, ...path), "utf8")
-const page = read("docs/replication.md")
-const rules = [...page.matchAll(/\[`(\w+)`\]\((\.\.\/src\/[^)]+)\)/g)].map(
+const page = read("docs/guides/replication.md")
+const rules = [...page.matchAll(/\[`(\w+)`\]\((\.\.\/\.\.\/src\/[^)]+)\)/g)].map(
   ([, name = "", file = ""]) => [name, file] as const,
 )
 const choices = systems
@@ -17,7 +17,7 @@ const choices = systems
   .flatMap(({ path, values }) => values.map((value) => new RegExp(`\\b${path.at(-1)} [!=]== "${value}"`)))
 
 test("the README links to the page, and the page to the rules", () => {
-  expect(linksOf(read("README.md"))).toContain("docs/replication.md")
+  expect(linksOf(read("README.md"))).toContain("docs/guides/replication.md")
   expect(rules.map(([name]) => name)).toEqual(
     expect.arrayContaining(["becomeFollower", "answerFetch", "advance", "mayJoinIsr", "grants"]),
   )
@@ -26,7 +26,7 @@ test("the README links to the page, and the page to the rules", () => {
 test.each(rules)("%s stands first in its file, fits a screen, and names no version", (name, file) => {
   const [rule = "", first] =
     /^\/\*\*(?:(?!\*\/).)*\*\/\n(?:export )?(?:function|const) (\w+)(?: = )?\(.*?\n(?=\n\S|$(?!\n))/ms.exec(
-      read("docs", file),
+      read("docs/guides", file),
     ) ?? []
   expect(first).toBe(name)
   expect(rule.split("\n").length).toBeLessThanOrEqual(45)

@@ -20,7 +20,7 @@ npm run lockstep -- compare TAPE...  only compares the model with tapes; needs n
   --profile    compares with another profile than that of the release
   --out        the folder for new tapes (tapes)
 
-Exit code 0: the model agrees. 1: it differs. 2: a run broke off. See docs/lockstep.md.`
+Exit code 0: the model agrees. 1: it differs. 2: a run broke off. See docs/internals/lockstep.md.`
 
 const commands = ["record", "play", "examine", "compare"] as const
 

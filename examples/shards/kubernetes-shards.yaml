@@ -1,4 +1,4 @@
-# Sixteen shards as an Indexed Job. docs/parallel.md says how to run it.
+# Sixteen shards as an Indexed Job. docs/guides/parallel.md says how to run it.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

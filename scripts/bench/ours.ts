@@ -71,7 +71,7 @@ const onOneAndTwo = (workload: string, args: readonly string[], kind = ""): read
   ways.slice(0, 2).map(([name, way]) => ({ name: `${kind}${name}`, workload, args: [...args, ...way] }))
 
 const longRuns = onOneAndTwo(
-  "the default cluster, 2,500 runs",
+  "the cluster with ZooKeeper, 2,500 runs",
   ["check", ...usual("usual-faults"), "--runs", "2500"],
   "random, ",
 )
@@ -141,7 +141,7 @@ export const ours: readonly OurCase[] = [
   },
   ...onOneAndTwo("the smallest cluster, a late channel", lateSearch),
   ...random("KIP-320 3,2,2,2", kipRuns),
-  ...random("the default cluster", ["check", ...usual("usual-faults")]),
+  ...random("the cluster with ZooKeeper", ["check", ...usual("usual-faults")]),
   ...longRuns,
   ...longRuns.slice(0, 1).map(twice),
   ...random("the cluster with KRaft", ["check", ...usual("usual-faults-kraft")]),

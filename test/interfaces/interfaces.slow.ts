@@ -12,7 +12,7 @@ const { types, flags, json }: Record<"types" | "flags" | "json", Tree> = JSON.pa
 )
 const run: Run = (argv) => quorate(packageRoot, argv, {}, toyDemonstration, systems).out
 
-/** These were gone in the last release already. docs/upgrading.md says what replaces them. */
+/** These were gone in the last release already. docs/guides/upgrading.md says what replaces them. */
 const replaced = /\.outstanding\.producer\.(partition|value|offset)$|\.history\.unstopped$/
 
 test("the library has each export and each field of a release", () => {

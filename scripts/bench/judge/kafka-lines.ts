@@ -1,4 +1,4 @@
-import { newRandom } from "../../../src/commands/vectors/random.ts"
+import { newRandom } from "../../../src/commands/vectors/vector.ts"
 import { upTo } from "../../../src/model/up-to.ts"
 
 export interface KafkaLoad {

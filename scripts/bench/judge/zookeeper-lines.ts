@@ -1,4 +1,4 @@
-import { newRandom, type Random } from "../../../src/commands/vectors/random.ts"
+import { newRandom, type Random } from "../../../src/commands/vectors/vector.ts"
 import { upTo } from "../../../src/model/up-to.ts"
 
 /** A request, and what a correct server does with it. A write gets a zxid, even if it is refused. */

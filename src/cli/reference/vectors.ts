@@ -6,7 +6,7 @@ import { oneOf, parse, wholeNumber } from "../input/arguments.ts"
 export const vectorsHelp = `quorate vectors --system kafka|zookeeper
 
 Prints requests in their order, each with every answer that a correct system can give, as one JSON object a line. Send
-them to your implementation one after another, and compare. docs/judge-your-own.md says how.
+them to your implementation one after another, and compare. docs/guides/judge-your-own.md says how.
 
   --system kafka|zookeeper
   --seed N       the same seed gives the same requests; 1 by default

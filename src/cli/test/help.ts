@@ -22,7 +22,7 @@ Several clients at once (the feature concurrency)
   --record FILE           keep their history, for quorate judge
 
 Access
-  --command-config FILE   a client.properties with the settings for TLS and SASL; see docs/connecting.md
+  --command-config FILE   a client.properties with the settings for TLS and SASL; see docs/guides/connecting.md
   --allow-advertised      also connect to the addresses that the brokers advertise
   --allow-shared          test a server although it holds other topics or nodes
 

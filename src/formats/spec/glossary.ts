@@ -6,7 +6,7 @@ export interface Word {
   readonly says: string
 }
 
-/** `quorate explain` prints these, and `npm run readme` writes them to docs/glossary.md. */
+/** `quorate explain` prints these, and `npm run readme` writes them to docs/reference/glossary.md. */
 export const glossary: readonly Word[] = [
   {
     term: "promise",
@@ -48,6 +48,28 @@ export const glossary: readonly Word[] = [
     also: ["counterexample"],
     says: "The steps that break a promise or reach a goal. `replay` runs them again.",
   },
+  {
+    term: "story",
+    also: ["printed trace"],
+    says: "The steps of a trace in sentences, with a column for each process.",
+  },
+  { term: "profile", also: ["release"], says: "The rule choices of one release of Kafka or ZooKeeper." },
+  {
+    term: "witness",
+    also: ["linearization"],
+    says: "An order of events in which a correct system gives all answers of a history.",
+  },
+  {
+    term: "tape",
+    also: ["recording"],
+    says: "The events that real servers went through, and their state after each one.",
+  },
+  {
+    term: "lockstep",
+    also: ["differential test"],
+    says: "The model follows a tape, and the two are compared after each event.",
+  },
+  { term: "stage", also: ["reproduce"], says: "To play the steps of a trace on real servers, with `replay --real`." },
   {
     term: "wrong model",
     also: ["mutant"],

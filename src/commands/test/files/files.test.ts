@@ -84,7 +84,7 @@ describe("a list of known divergences", () => {
 })
 
 test("the manual shows files that can be read", () => {
-  const blocks = fencedBlocks(readFileSync(join(packageRoot, "docs/test.md"), "utf8"))
+  const blocks = fencedBlocks(readFileSync(join(packageRoot, "docs/guides/test.md"), "utf8"))
   const shown = (start: string): string =>
     fileIn(root, "shown", blocks.find(({ text }) => text.startsWith(start))?.text ?? "")
   expect(readCases(shown("format:"), "kafka")).toHaveLength(1)

@@ -102,7 +102,7 @@ describe.each([
 
   test("the links of its pages lead somewhere", () => {
     const pages = readdirSync(installed, { recursive: true, encoding: "utf8" }).filter((path) => path.endsWith(".md"))
-    expect(pages).toContain(join("docs", "limits.md"))
+    expect(pages).toContain(join("docs", "README.md"))
     expect(pages.flatMap((page) => deadLinks(installed, page).map((link) => `${page}: ${link}`))).toEqual([])
   })
 

@@ -43,6 +43,3 @@ function compared(module: string, figures: TlcFigures): Compared {
 export const rows = Object.entries(tlcFigures as Readonly<Record<string, readonly TlcFigures[]>>).flatMap(
   ([module, all]) => all.map((figures) => compared(module, figures)),
 )
-
-/** The largest number of states that the unit tests search. `npm run test:engines` searches all rows. */
-export const smallStates = 100_000

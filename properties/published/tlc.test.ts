@@ -1,8 +1,8 @@
-import { describe, expect, test } from "vitest"
+import { expect, test } from "vitest"
 import { publishedConfig } from "../../src/model/published/kafka/config.ts"
 import { publishedSpecs } from "../../src/model/published/kafka/specs.ts"
 import { some } from "../../test/thorough.ts"
-import { invariants, rows, searched, smallStates } from "./compare-with-tlc.ts"
+import { invariants, rows, searched } from "./compare-with-tlc.ts"
 import { publishedProperties } from "./index.ts"
 import { tlcFigures } from "./tlc.ts"
 
@@ -11,16 +11,7 @@ test("there are figures for every module", () => {
   expect(rows.length).toBeGreaterThan(80)
 })
 
-const small = rows.filter(({ figures }) => figures.distinct <= smallStates)
-
-describe.each(some(small))("$module within $figures.bounds", ({ figures, search }) => {
-  test("has the states and the depth that TLC finds", () => {
-    const kept = invariants.filter((name) => figures[name] === "holds")
-    const { verdict, states, depth } = search(kept)
-    expect([verdict, states.distinct, depth]).toEqual(["holds", figures.distinct, figures.depth])
-  })
-})
-
+// `test/engines/published.engines.ts` compares the numbers of states.
 const breaking = rows.flatMap((row) =>
   invariants.flatMap((name) =>
     typeof row.figures[name] === "number" ? [{ ...row, name, states: row.figures[name] }] : [],

@@ -1,4 +1,8 @@
+import { frozen } from "../engine/data.ts"
 import { isEnabled, stepsOf, take } from "../engine/walk.ts"
+import { type BrokerId, brokerProcess } from "../model/broker/index.ts"
+import { controllerProcess } from "../model/kraft/names.ts"
+import { ends, type ProcessName } from "../model/network/state.ts"
 import { invariant } from "../support/errors.ts"
 import type { Driver, Situation } from "./driver.ts"
 
@@ -21,4 +25,67 @@ export function applyEvent(
       return { ...situation, state: take(state, step), trail: { from: state, steps: [step], before: situation.trail } }
   }
   return undefined
+}
+
+/** Cuts links in both directions. The action `CutLink` would need a step for each. */
+export function withCuts(situation: Situation, isCut: (a: ProcessName, b: ProcessName) => boolean): Situation {
+  const { state } = situation
+  const links = Object.entries(state.links).map(([link, works]) => {
+    const { from, to } = ends(link)
+    return [link, works && !isCut(from, to) && !isCut(to, from)]
+  })
+  return { ...situation, state: frozen({ ...state, links: Object.fromEntries(links) }) }
+}
+
+/** Brokers and ZooKeeper servers fail in the same moment. The cluster has not noticed it yet. */
+export function crash(
+  driver: Driver,
+  situation: Situation,
+  brokers: readonly BrokerId[],
+  servers: readonly number[] = [],
+): Situation {
+  const after = brokers.reduce((now, broker) => applyEvent(driver, now, "CrashBroker", { broker }) ?? now, situation)
+  return servers.reduce((now, server) => applyEvent(driver, now, "CrashServer", { server }) ?? now, after)
+}
+
+/** How a broker comes back: with all that was on its disk, with an empty disk, or without the last record of each log. */
+const returns = {
+  whole: "RestartBroker",
+  withoutDisk: "RestartBrokerWithoutDisk",
+  withoutTail: "RestartBrokerWithoutTail",
+} as const
+
+/** Brokers that are down start again. A broker without records has nothing to lose. */
+export const startAgain = (
+  driver: Driver,
+  situation: Situation,
+  brokers: readonly BrokerId[],
+  how: keyof typeof returns = "whole",
+): Situation =>
+  brokers.reduce(
+    (now, broker) =>
+      applyEvent(driver, now, returns[how], { broker }) ?? applyEvent(driver, now, returns.whole, { broker }) ?? now,
+    situation,
+  )
+
+/**
+ * What becomes of a KRaft quorum when controllers fail or return. While a majority runs, another one takes over. The one that
+ * fails may be the active one, which is the worst case. Without a majority, no broker reaches a controller, and nothing is
+ * committed.
+ *
+ * With `kraft.grain: raft` the model counts the controllers itself. But it has at most five of them, and an event takes about three
+ * times as long, so that grain is left to the full search.
+ */
+export type QuorumChange = "none" | "failover" | "lost" | "back"
+
+export function withQuorum(driver: Driver, situation: Situation, change: QuorumChange): Situation {
+  if (change === "none" || driver.hasZooKeeper) return situation
+  if (change === "failover") return applyEvent(driver, situation, "ChangeController", {}) ?? situation
+  const links = driver.brokers.flatMap((broker) => [
+    { from: brokerProcess(broker), to: controllerProcess },
+    { from: controllerProcess, to: brokerProcess(broker) },
+  ])
+  const action = change === "lost" ? "CutLink" : "HealLink"
+  const changed = { ...situation, hasQuorum: change === "back" }
+  return links.reduce((now, link) => applyEvent(driver, now, action, link) ?? now, changed)
 }

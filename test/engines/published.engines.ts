@@ -28,9 +28,12 @@ function expectFigures(
   const system = systems.find((one) => one.name === name) as System
   const config = system.config.parse(given)
   const properties = system.properties(config).filter((one) => holding?.includes(one.name) ?? true)
-  const { verdict, states, depth } = sameSearches({ system, config, properties }, { symmetry })
+  const { verdict, states, depth, symmetry: merged } = sameSearches({ system, config, properties }, { symmetry })
   expect([verdict, states.distinct, depth]).toEqual(["holds", figures.distinct, figures.depth])
   expect(states.generated).toBe(figures.once ?? figures.generated ?? states.generated)
+  const table = name === "zookeeper/published" ? zabFigures : kraftFigures
+  const plain = table.find((one) => !one.symmetry && one.bounds.join() === Object.values(given).join())
+  if (symmetry && plain) expect(merged?.represented).toBe(plain.distinct)
 }
 
 test.each(rows)("$module within $figures.bounds", ({ module, figures }) => {

@@ -1,5 +1,5 @@
 import { onServer, wireOperation } from "../../src/commands/test/zookeeper/translate.ts"
-import { newRandom } from "../../src/commands/vectors/random.ts"
+import { newRandom } from "../../src/commands/vectors/vector.ts"
 import { drawCalls } from "../../src/oracle/strict/core/cases.ts"
 import type { Steps } from "../../src/oracle/strict/core/exchange.ts"
 import type { Command } from "../../src/oracle/strict/core/feature.ts"

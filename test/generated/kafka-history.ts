@@ -1,4 +1,4 @@
-import { newRandom, type Random } from "../../src/commands/vectors/random.ts"
+import { newRandom, type Random } from "../../src/commands/vectors/vector.ts"
 
 type Event = Readonly<Record<string, unknown>>
 

@@ -1,4 +1,4 @@
-import { newRandom } from "../../src/commands/vectors/random.ts"
+import { newRandom } from "../../src/commands/vectors/vector.ts"
 
 export interface RegisterRun {
   readonly operations: number

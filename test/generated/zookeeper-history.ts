@@ -1,4 +1,4 @@
-import { newRandom } from "../../src/commands/vectors/random.ts"
+import { newRandom } from "../../src/commands/vectors/vector.ts"
 import { drawRequest } from "../../src/commands/vectors/zookeeper-requests.ts"
 import type { Result } from "../../src/model/zookeeper/data/operations.ts"
 import { treeWith } from "../../src/model/zookeeper/data/tree.ts"

@@ -1,4 +1,4 @@
-import { newRandom } from "../../src/commands/vectors/random.ts"
+import { newRandom } from "../../src/commands/vectors/vector.ts"
 import { treeWith } from "../../src/model/zookeeper/data/tree.ts"
 import { isFiredBy, type Watch, type ZooKeeperEvent } from "./zookeeper-history.ts"
 import { type Entry, ended, opened, sessionId, statOf, written } from "./zookeeper-log.ts"

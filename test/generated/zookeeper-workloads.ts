@@ -1,4 +1,4 @@
-import type { Random } from "../../src/commands/vectors/random.ts"
+import type { Random } from "../../src/commands/vectors/vector.ts"
 import { parentOf } from "../../src/model/zookeeper/data/tree.ts"
 import type { ZooKeeperEvent } from "./zookeeper-history.ts"
 

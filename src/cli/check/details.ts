@@ -4,9 +4,8 @@ import type { PropertyReport } from "../../engine/index.ts"
 import { whereText } from "../../formats/trace/where.ts"
 import { counted, wrapped } from "../../support/text.ts"
 import { type Io, type Paint, paintFor } from "../io.ts"
-import { fullCoverageLines } from "./coverage-lines.ts"
-import { noticeLines } from "./notice-lines.ts"
-import { sweepLines } from "./sweep-lines.ts"
+import { fullCoverageLines, sweepLines } from "./coverage-lines.ts"
+import { noticeLines } from "./defect-lines.ts"
 
 /** What `--verbose` prints: every promise and goal with its result, and all that was covered. */
 export function detailLines(checked: Checked, io: Io): readonly string[] {

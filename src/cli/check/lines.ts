@@ -7,15 +7,14 @@ import { type Io, paintFor } from "../io.ts"
 import { commandLine } from "../print/command-line.ts"
 import { type Shown, traceLines } from "../print/violation-lines.ts"
 import { againCommand, continueCommand, type Repeated, searchCommand } from "./command-again.ts"
+import { unusedLines } from "./coverage-lines.ts"
 import { allowedLossLines, defectLines } from "./defect-lines.ts"
 import { detailLines } from "./details.ts"
 import { meaningOf } from "./meaning.ts"
 import type { Detail } from "./name-lines.ts"
 import { overviewLines } from "./overview.ts"
 import type { SavedTraces } from "./save-traces.ts"
-import { canContinue, savedLines } from "./saved-lines.ts"
-import { boundLines, headLines, knownLines, otherPromises, sizeLines } from "./summary.ts"
-import { unusedLines } from "./unused-lines.ts"
+import { boundLines, canContinue, headLines, knownLines, otherPromises, savedLines, sizeLines } from "./summary.ts"
 
 /** What a check came to: the story of each violation, or what was covered without one; and how to go on. */
 export function checkLines(

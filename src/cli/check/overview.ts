@@ -3,11 +3,10 @@ import { goalsOf, isFine, leftOut, promisesOf } from "../../commands/check/resul
 import type { PropertyReport } from "../../engine/index.ts"
 import { counted } from "../../support/text.ts"
 import type { Io } from "../io.ts"
-import { coveredLines } from "./coverage-lines.ts"
+import { coveredLines, sweepLines } from "./coverage-lines.ts"
+import { noticeLines } from "./defect-lines.ts"
 import { propertyLines } from "./details.ts"
 import { type Detail, minorLinesMax, nameLines } from "./name-lines.ts"
-import { noticeLines } from "./notice-lines.ts"
-import { sweepLines } from "./sweep-lines.ts"
 
 /** The middle of a report without a violation. With its head and its end, it fits on one screen. */
 export function overviewLines(checked: Checked, detail: Detail, io: Io): readonly string[] {

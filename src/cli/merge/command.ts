@@ -10,8 +10,7 @@ import type { Context } from "../context.ts"
 import { parse } from "../input/arguments.ts"
 import { setOptions } from "../input/set-options.ts"
 import { mergeHelp } from "./help.ts"
-import { readShard } from "./shard-file.ts"
-import { completeShards, type ShardFile } from "./shard-set.ts"
+import { completeShards, readShard, type ShardFile } from "./shard-set.ts"
 
 /** `quorate merge REPORT…`: makes the check of some shards again, with their tallies in place of the runs. */
 export function merge(args: readonly string[], context: Context): number {

@@ -1,8 +1,18 @@
-import { closeSync, existsSync, fsyncSync, openSync, readSync, realpathSync, rmSync, writeSync } from "node:fs"
+import {
+  closeSync,
+  existsSync,
+  fsyncSync,
+  openSync,
+  readdirSync,
+  readSync,
+  realpathSync,
+  rmSync,
+  writeSync,
+} from "node:fs"
+import { basename, dirname, join } from "node:path"
 import type { Checkpoint } from "../../engine/index.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { reason } from "../../support/file.ts"
-import { removeDrafts } from "./remove-drafts.ts"
 import { replaceFile } from "./replace-file.ts"
 
 /**
@@ -91,5 +101,23 @@ function loaderOf(path: string): Checkpoint["load"] {
     }
     position += at
     return bytes.subarray(0, at)
+  }
+}
+
+/** Removes the drafts of a file that processes left behind when they were killed. They can be as large as the file. */
+function removeDrafts(path: string): void {
+  const [folder, name] = [dirname(path), basename(path)]
+  for (const other of readdirSync(folder)) {
+    const [, id] = other.startsWith(`${name}.`) ? (/^\.(\d+)\.tmp$/.exec(other.slice(name.length)) ?? []) : []
+    if (id !== undefined && !isRunning(Number(id))) rmSync(join(folder, other), { force: true })
+  }
+}
+
+function isRunning(id: number): boolean {
+  try {
+    process.kill(id, 0)
+    return true
+  } catch (error) {
+    return !(error instanceof Error && "code" in error && error.code === "ESRCH")
   }
 }

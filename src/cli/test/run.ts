@@ -1,8 +1,10 @@
 import { casesText } from "../../commands/test/files/cases.ts"
+import type { Progress } from "../../commands/test/options.ts"
 import { testServer } from "../../commands/test/test-server.ts"
 import { reportLines } from "../../commands/test/words/report-lines.ts"
 import type { Tested } from "../../commands/test/words/sentences.ts"
 import { printable } from "../../support/printable.ts"
+import { counted } from "../../support/text.ts"
 import { parseUrl } from "../../wire/url.ts"
 import { exitCodes, exitInterrupted, exitUnwritable } from "../exit.ts"
 import { type Io, paintFor } from "../io.ts"
@@ -14,7 +16,6 @@ import { nextSteps } from "./next-steps.ts"
 import { optionsOf } from "./options.ts"
 import { checkOutputFiles, writeOutput } from "./output-files.ts"
 import { testPage } from "./page.ts"
-import { progressText } from "./progress.ts"
 
 /** Tests the server, and gives the exit code. */
 export async function runTest(url: string, values: Values, io: Io): Promise<number> {
@@ -41,4 +42,11 @@ export function deliver(tested: Tested, values: Values, io: Io): number {
   if (html !== undefined) writePages(html, [testPage(tested)], io)
   if (report.stoppedBy === "interrupt") return exitInterrupted
   return exitCodes[report.verdict] || (isSaved && hasJunit ? 0 : exitUnwritable)
+}
+
+const phases = { runs: "", together: "; now several clients at once", cleanup: "; cleaning up" } as const
+
+function progressText({ phase, runs, requests, divergences, seconds }: Progress): string {
+  const counts = [counted(runs, "run"), counted(requests, "request"), counted(divergences, "divergence")]
+  return `… ${Math.round(seconds)} s: ${counts.join(", ")}${phases[phase]}`
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import type { Figures } from "./examine.ts"
-import { costOf, shares } from "./shares.ts"
+import { costOf, shares } from "./recorded.ts"
 
 test.each([1, 2, 3, 7])("%i parts have everything once, and none weighs much more than the others", (count) => {
   const all = Array.from({ length: 45 }, (_, index) => ((index * 37) % 45) + 1)

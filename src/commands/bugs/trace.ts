@@ -40,7 +40,7 @@ export function bugTraceAgain(bug: Bug, { system, config, model, property }: Sid
 }
 
 /**
- * The same with as few changes as possible. The trace keeps the former values of choices that were added after it, if its steps lead
+ * The text of a bug's trace, with as few changes as possible. The trace keeps the former values of choices that were added after it, if its steps lead
  * to the bug with and without them.
  */
 export function keptTraceText(bug: Bug, side: Side, recorded: string): string | null {

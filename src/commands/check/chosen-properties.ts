@@ -1,7 +1,8 @@
 import { isNotice, type Property, propertiesNamed } from "../../engine/index.ts"
-import type { Scenario } from "../../formats/spec/scenario.ts"
+import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { suggestion } from "../../support/nearest.ts"
+import type { CheckOptions } from "./options.ts"
 
 /** Whether the user asked for runs that judge nothing. */
 export const isNone = (names: readonly string[] | undefined): boolean => names?.length === 1 && names[0] === "none"
@@ -20,4 +21,23 @@ export function propertiesFor(
   if (unknown === undefined) return propertiesNamed(allProperties, [...names, ...notices.map(({ name }) => name)])
   const near = suggestion(unknown, [...valid, "none"])
   throw new QuorateError("UNKNOWN_PROPERTY", `--property: expected a property of the model, found ${unknown}${near}`)
+}
+
+/**
+ * A scenario whose model remembers what notices need. A trace of a notice needs the same configuration to replay. Other traces
+ * do not, so the configuration stays as it was written.
+ */
+export function watchedScenario(
+  scenario: Scenario,
+  { engine }: RunSettings,
+  { goal, known }: Pick<CheckOptions, "goal" | "known">,
+): Scenario {
+  const { system, config, allProperties } = scenario
+  const isWanted = allProperties.some((property) => property.name === goal && isNotice(property))
+  const mayRemember = engine !== "exhaustive" && goal === undefined && known === undefined
+  if (system.watched === undefined || !(isWanted || mayRemember)) return scenario
+  const watched = system.watched(config)
+  if (watched === config) return scenario
+  const model = system.model(watched)
+  return isWanted ? { ...scenario, model, config: watched } : { ...scenario, model }
 }

@@ -1,8 +1,9 @@
-import type { AlwaysNext, Report, Verdict } from "../../engine/index.ts"
+import { type AlwaysNext, exhaustive, isNotice, type Property, type Report, type Verdict } from "../../engine/index.ts"
 import { asPromise } from "../../formats/spec/goal.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { list, nearest } from "../../support/nearest.ts"
+import { judgesAll } from "./results.ts"
 
 /** The goal of `--goal` as a promise. Fails where the scenario has no such goal. */
 export function neverReached(
@@ -22,4 +23,42 @@ export function neverReached(
 export function goalVerdict({ verdict }: Pick<Report, "verdict">, isStopped: boolean): Verdict | "reached" {
   if (verdict === "violated") return "reached"
   return isStopped || verdict === "undecided" ? "undecided" : "unreached"
+}
+
+/**
+ * The need of a goal can be met although no run reaches it. A search that has visited every state has proved that the scenario
+ * rules such a goal out, so its verdict stands. A goal that the scenario names must still be reached.
+ */
+export function withoutRuledOutGoals(scenario: Scenario, report: Report): Report {
+  if (report.engine !== "exhaustive" || report.verdict !== "unreached" || report.bounds.length > 0) return report
+  const { system, config } = scenario
+  const asked = system.properties(config).map(({ name }) => name)
+  const isRuledOut = report.properties.every(
+    ({ name, verdict }) => verdict !== "unreached" || (asked.includes(name) && system.needOf?.(name) !== undefined),
+  )
+  return isRuledOut && judgesAll({ scenario, properties: scenario.properties })
+    ? { ...report, verdict: "holds" }
+    : report
+}
+
+/** Such a loss needs few steps, so a short search finds it or is in vain. */
+const statesMax = 20_000
+
+/**
+ * An exhaustive search keeps its states small, so its model does not remember what some notices need. Looks for those that it
+ * has not seen, in a short search of a model that does.
+ */
+export function withUnseenNotices(scenario: Scenario, properties: readonly Property<object>[], report: Report): Report {
+  const { system, config } = scenario
+  const watched = system.watched?.(config)
+  if (report.engine !== "exhaustive" || watched === undefined || watched === config) return report
+  const known = new Set(report.properties.map(({ name }) => name))
+  const unseen = properties.filter((one) => isNotice(one) && !known.has(one.name))
+  if (unseen.length === 0) return report
+  const goals = unseen.map(({ name }) => neverReached(scenario, name))
+  const judged = exhaustive(system.model(watched), goals, { maxStates: statesMax, all: true }).properties
+  const found = judged
+    .filter(({ verdict }) => verdict === "violated")
+    .map(({ name }) => ({ name, kind: "sometimes", verdict: "reached" }) as const)
+  return { ...report, properties: [...report.properties, ...found] }
 }

@@ -5,7 +5,7 @@ import type { MetDefect, Unused } from "./mixed/report.ts"
 import type { Searched } from "./mixed/search.ts"
 import type { JobResult } from "./mixed/work.ts"
 import type { CheckOptions } from "./options.ts"
-import type { SavedIn } from "./saving.ts"
+import type { SavedIn } from "./saved-search.ts"
 import type { CheckWatch, Stopped } from "./watch.ts"
 
 /** What every way to check a scenario is given. */

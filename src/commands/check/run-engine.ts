@@ -11,19 +11,15 @@ import {
 import { withAllowedLosses } from "../../formats/spec/allowed-losses.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { propertiesFor } from "./chosen-properties.ts"
-import { neverReached } from "./goal.ts"
+import { propertiesFor, watchedScenario } from "./chosen-properties.ts"
+import { neverReached, withoutRuledOutGoals, withUnseenNotices } from "./goal.ts"
 import type { Host } from "./host.ts"
 import type { CheckOptions } from "./options.ts"
 import type { Outcome, Running } from "./outcome.ts"
-import { withoutRuledOutGoals } from "./ruled-out-goals.ts"
-import { identityOf, isFormerSearch, knownIn, savedIn, withFileName } from "./saved-search.ts"
-import { savingIn } from "./saving.ts"
+import { identityOf, isFormerSearch, knownIn, savedIn, savingIn, withFileName } from "./saved-search.ts"
 import { crewOf } from "./threads/crew.ts"
 import { newRunCrew } from "./threads/run-crew.ts"
-import { withUnseenNotices } from "./unseen-notices.ts"
 import { bytesLeft } from "./watch.ts"
-import { watchedScenario } from "./watched-scenario.ts"
 
 /** One exhaustive search, or random runs of one strategy, in the scenario's own cluster. `more` are options of those runs. */
 export function runEngine(given: Scenario, running: Running, more: ExploreOptions = {}): Outcome {

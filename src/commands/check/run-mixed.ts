@@ -5,7 +5,7 @@ import { propertiesFor } from "./chosen-properties.ts"
 import { neverReached } from "./goal.ts"
 import { planOf, searchBy } from "./mixed/search.ts"
 import type { Outcome, Running } from "./outcome.ts"
-import { newJobCrew } from "./threads/job-crew.ts"
+import { newJobCrew } from "./threads/run-crew.ts"
 
 /** The strategy `mixed`: random runs in drawn clusters, and sweeps of a few faults. */
 export function runMixed(scenario: Scenario, { host, settings, request, watch, shards }: Running): Outcome {

@@ -9,8 +9,8 @@ import { resend } from "../../oracle/strict/kafka/producers/resending.ts"
 import { type Writer, writeNext } from "../../oracle/strict/kafka/producers/sequences.ts"
 import { newRecords, partitionAt } from "../../oracle/strict/kafka/state.ts"
 import { invariant } from "../../support/errors.ts"
-import { newRandom } from "./random.ts"
 import type { RequestVector, Vector, VectorOptions } from "./vector.ts"
+import { newRandom } from "./vector.ts"
 
 /**
  * Requests to two empty partitions, one after another, with the answers of the strict model. Records are sent with acks=all, so

@@ -1,5 +1,5 @@
 import { parentOf } from "../../model/zookeeper/data/tree.ts"
-import type { Random } from "./random.ts"
+import type { Random } from "./vector.ts"
 
 type Fields = Readonly<Record<string, unknown>>
 

@@ -8,8 +8,8 @@ import { read, sync } from "../../oracle/strict/zookeeper/reads.ts"
 import { sessionOf } from "../../oracle/strict/zookeeper/sessions.ts"
 import type { State } from "../../oracle/strict/zookeeper/state.ts"
 import { write } from "../../oracle/strict/zookeeper/writes.ts"
-import { newRandom } from "./random.ts"
 import type { Answer, Vector, VectorOptions } from "./vector.ts"
+import { newRandom } from "./vector.ts"
 import { drawRequest } from "./zookeeper-requests.ts"
 
 const paths = ["/a", "/b", "/a/x"]

@@ -1,9 +1,11 @@
-import { type MessagePort, receiveMessageOnPort } from "node:worker_threads"
+import { MessageChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads"
 import type { RunCrew, RunTally } from "../../../engine/index.ts"
 import type { Host } from "../host.ts"
+import type { Plan } from "../mixed/plan.ts"
+import type { SearchCrew } from "../mixed/schedule.ts"
+import type { JobResult } from "../mixed/work.ts"
 import type { CheckOptions } from "../options.ts"
-import type { RunsJob } from "./jobs.ts"
-import { startThreads } from "./start-threads.ts"
+import type { PlanJob, RunsJob } from "./jobs.ts"
 import { newThreadCount } from "./thread-count.ts"
 
 /** The threads of the random runs of one check. */
@@ -36,6 +38,62 @@ export function newRunCrew(host: Host, request: CheckOptions, built: Omit<RunsJo
     close() {
       for (const port of ports) port.close()
       return threads
+    },
+  }
+}
+
+/** Gives a job to all threads of random runs except the first, says so, and returns a port to each. */
+function startThreads(host: Host, job: RunsJob | PlanJob, threads: number): readonly MessagePort[] {
+  host.err(`note: random runs use ${threads} threads`)
+  const channels = Array.from({ length: threads - 1 }, () => new MessageChannel())
+  host.startRuns?.(
+    job,
+    channels.map(({ port2 }) => port2),
+  )
+  return channels.map(({ port1 }) => port1)
+}
+
+/** The other threads of the strategy `mixed`. */
+export interface JobCrew extends SearchCrew {
+  /** Ends their work, and returns how many threads there were. */
+  close(): number
+}
+
+/** Jobs that a thread holds. It gets new ones only between the jobs of the first thread, and must not run dry meanwhile. */
+const queuedMax = 3
+
+/** Each other thread receives the plan, and then the numbers of its jobs through a channel of its own. */
+export function newJobCrew(host: Host, request: CheckOptions, { system, ...plan }: Plan): JobCrew | undefined {
+  if (host.startRuns === undefined) return undefined
+  const threadsFor = newThreadCount(host, request)
+  let members: readonly { readonly port: MessagePort; queued: number }[] = []
+  const idlest = () => members.toSorted((a, b) => a.queued - b.queued).find(({ queued }) => queued < queuedMax)
+
+  return {
+    isFree(jobs) {
+      const threads = members.length > 0 ? 1 : threadsFor(jobs)
+      if (threads > 1)
+        members = startThreads(host, { system: system.name, plan }, threads).map((port) => ({ port, queued: 0 }))
+      return idlest() !== undefined
+    },
+    give(order) {
+      const member = idlest()
+      if (member === undefined) return
+      member.queued += 1
+      member.port.postMessage(order)
+    },
+    receive() {
+      for (const member of members) {
+        const received = receiveMessageOnPort(member.port)
+        if (received === undefined) continue
+        member.queued -= 1
+        return received.message as JobResult
+      }
+      return undefined
+    },
+    close() {
+      for (const { port } of members) port.close()
+      return members.length + 1
     },
   }
 }

@@ -1,6 +1,4 @@
-import { applyEvent } from "../../../driver/apply.ts"
-import { withQuorum } from "../../../driver/controllers.ts"
-import { withCuts } from "../../../driver/cuts.ts"
+import { applyEvent, withCuts, withQuorum } from "../../../driver/apply.ts"
 import type { Situation } from "../../../driver/driver.ts"
 import { frozen } from "../../../engine/data.ts"
 import { findStep, take } from "../../../engine/walk.ts"

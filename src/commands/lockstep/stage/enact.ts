@@ -1,5 +1,4 @@
-import { applyEvent } from "../../../driver/apply.ts"
-import { withQuorum } from "../../../driver/controllers.ts"
+import { applyEvent, withQuorum } from "../../../driver/apply.ts"
 import type { Situation } from "../../../driver/driver.ts"
 import { changed } from "../../../engine/index.ts"
 import { type BrokerId, type DataPlane, partitionName } from "../../../model/broker/index.ts"

@@ -1,5 +1,5 @@
+import { crash } from "../../../driver/apply.ts"
 import type { Situation } from "../../../driver/driver.ts"
-import { crash } from "../../../driver/processes.ts"
 import { heal } from "../../../engine/healing.ts"
 import type { Property, Where } from "../../../engine/index.ts"
 import { enabledOf } from "../../../engine/walk.ts"

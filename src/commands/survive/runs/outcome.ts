@@ -1,6 +1,5 @@
-import { withQuorum } from "../../../driver/controllers.ts"
+import { startAgain, withQuorum } from "../../../driver/apply.ts"
 import type { Driver, Situation } from "../../../driver/driver.ts"
-import { startAgain } from "../../../driver/processes.ts"
 import { settle } from "../../../driver/settle.ts"
 import { upTo } from "../../../model/up-to.ts"
 import { cached } from "../../../support/collections.ts"

@@ -12,7 +12,7 @@ import { read } from "../../../oracle/strict/kafka/logs/reading.ts"
 import { hasOpenTransaction } from "../../../oracle/strict/kafka/producers/state.ts"
 import type { Offer, State } from "../../../oracle/strict/kafka/state.ts"
 import { apis } from "../../../wire/kafka/messages.ts"
-import { newRandom } from "../../vectors/random.ts"
+import { newRandom } from "../../vectors/vector.ts"
 
 type Commands = ReadonlyMap<string, Command<State>>
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { kafkaHistory } from "../../../../test/generated/kafka-history.ts"
-import { newRandom } from "../../../commands/vectors/random.ts"
+import { newRandom } from "../../../commands/vectors/vector.ts"
 import { judgeHistory } from "../judge-history.ts"
 import { historyOf } from "../read/history.ts"
 

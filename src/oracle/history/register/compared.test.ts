@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { type RegisterLine, registerHistory } from "../../../../test/generated/register-history.ts"
 import { runs } from "../../../../test/thorough.ts"
-import { newRandom } from "../../../commands/vectors/random.ts"
+import { newRandom } from "../../../commands/vectors/vector.ts"
 import { upTo } from "../../../model/up-to.ts"
 import { follow } from "../follow/index.ts"
 import { judgeHistory } from "../judge-history.ts"

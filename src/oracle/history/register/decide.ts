@@ -4,7 +4,7 @@ import { type Course, courseOf, type WritePool } from "./search/course.ts"
 import { newSearch, type SearchOptions } from "./search/search.ts"
 import { hasEnough, listOf } from "./search/used.ts"
 
-/** Whether the answers about one register have an order. */
+/** Whether the answers about one register are linearizable: whether one order of all operations explains them. */
 export interface Decision extends Progress {
   readonly outcome: "found" | "impossible" | "given up"
   /** Answers that have no order by themselves, if the search has come across them. */
@@ -20,7 +20,8 @@ export function decide(history: Accesses, shouldStop: () => boolean): Decision {
   const counted = new Set<string | undefined>()
   const options = { shouldStop, isCounted: ([oldest]: WritePool): boolean => counted.has(oldest.to) }
   for (;;) {
-    const decision = searched(history, course, options)
+    const decision = searchOrder(history, course, options)
+    // By each line of the history, an order may have used only those unanswered writes that had been sent.
     const tooMany = listOf(decision.furthest.used).filter(({ pool, count, line }) => !hasEnough(pool, count, line))
     if (tooMany.length === 0 || decision.outcome === "given up") return decision
     for (const { pool } of tooMany) counted.add(pool[0].to)
@@ -28,7 +29,7 @@ export function decide(history: Accesses, shouldStop: () => boolean): Decision {
 }
 
 /** A search that is stuck would try every order of the whole past. Mostly a few answers show that none can help. */
-function searched(history: Accesses, course: Course, options: SearchOptions): Decision {
+function searchOrder(history: Accesses, course: Course, options: SearchOptions): Decision {
   const search = newSearch(course, options)
   for (let stepLimit = 2_000; ; stepLimit *= 2) {
     const outcome = search.run(stepLimit)

@@ -1,11 +1,12 @@
 import { told } from "../judged-system.ts"
 import type { HistoryViolation, ToldOperation } from "../report.ts"
 import { type Access, type Accesses, certainIn, knownAt } from "./access.ts"
-import { conflictIn, lineOf, shrunk } from "./conflict.ts"
+import { conflictIn, lineOf, type Progress, shrunk } from "./conflict.ts"
 import { type Decision, decide } from "./decide.ts"
 import { registerEvents } from "./events.ts"
 import type { Impossible } from "./first-impossible.ts"
-import { readable } from "./readable.ts"
+import { newSearch } from "./search/search.ts"
+import { pathSince } from "./search/state.ts"
 
 /** Why a line about a register is impossible. */
 export function explained(part: string, impossible: Impossible): HistoryViolation {
@@ -64,4 +65,36 @@ function blamesStart(core: readonly Access[], { line, history, decision }: Impos
   const firstWrite = certainIn(history).find(({ to }) => to !== undefined)?.answer ?? line
   if (history.initial === undefined || core.every(({ request }) => request > firstWrite)) return false
   return decide({ ...knownAt(line, history), initial: undefined }, decision.options.shouldStop).outcome !== "impossible"
+}
+
+/** How many moments before the read the order may change, how many other values are tried, and with how much work each. */
+const momentsMax = 40
+const valuesMax = 20
+const stepLimit = 500
+
+/**
+ * The values that an impossible read could have shown: those of the best order while the read was open, and those that a
+ * change at the end of this order explains. So every value is right, but in a long history one may be missing.
+ */
+function readable({ course, furthest, options }: Progress): readonly string[] {
+  const answer = course.moments[furthest.at]
+  if (answer === undefined || answer.access.to !== undefined) return []
+  const read = answer.access
+  const asked = course.moments.findLastIndex(({ access, isAnswer }) => access === read && !isAnswer)
+  const path = pathSince(asked - momentsMax, furthest)
+  const held = new Set(path.filter(({ at }) => at > asked).map(({ value }) => value))
+  const start = path.at(-1)?.previous
+  const moments = course.moments.slice(0, furthest.at + 1)
+  const written = moments.slice(start?.at).map(({ access }) => access.to)
+  const others = [...new Set([...written.reverse(), ...[...course.pools.keys()].reverse(), ...course.initials])]
+
+  function canRead(from: string | undefined): boolean {
+    if (from === undefined || from === read.from || held.has(from)) return false
+    const access = { ...read, from }
+    moments[asked] = { line: read.request, access, isAnswer: false }
+    moments[furthest.at] = { line: read.answer, access, isAnswer: true }
+    return newSearch({ ...course, moments }, { ...options, isCounted: () => true, start }).run(stepLimit) === "found"
+  }
+
+  return [...held, ...others.slice(0, valuesMax).filter(canRead)].filter((value) => value !== undefined)
 }

@@ -3,7 +3,7 @@ import { withAlteredAnswer } from "../../../../test/generated/altered-zookeeper-
 import { byChecker, byModel } from "../../../../test/generated/judge-quickly.ts"
 import { type SessionsSize, zooKeeperSessions } from "../../../../test/generated/zookeeper-sessions.ts"
 import { runs } from "../../../../test/thorough.ts"
-import { newRandom } from "../../../commands/vectors/random.ts"
+import { newRandom } from "../../../commands/vectors/vector.ts"
 import { upTo } from "../../../model/up-to.ts"
 import { historyOf } from "../read/history.ts"
 import { linesIn } from "../read/lines-in.ts"

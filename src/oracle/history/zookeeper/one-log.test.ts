@@ -3,7 +3,7 @@ import { verdictOn } from "../../../../test/generated/judge-quickly.ts"
 import { explainedByOneLog } from "../../../../test/generated/one-log.ts"
 import { type ZooKeeperEvent, zooKeeperHistory } from "../../../../test/generated/zookeeper-history.ts"
 import { runs } from "../../../../test/thorough.ts"
-import { newRandom } from "../../../commands/vectors/random.ts"
+import { newRandom } from "../../../commands/vectors/vector.ts"
 
 const histories = runs(300)
 

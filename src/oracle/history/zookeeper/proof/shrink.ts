@@ -49,7 +49,7 @@ export function shrunk({ excerpt, line, effort }: Proof): Problem {
   )
 }
 
-/** The nodes that a single step is about. Where nothing ties nodes together, their changes need not stay as hidden ones. */
+/** The nodes that only one step names. If nodes are independent (`isFlat`), no other step can see a change to them, so shrinking may drop it. */
 function lonelyIn({ steps, isFlat }: Problem): ReadonlySet<string | undefined> {
   const times = new Map<string, number>()
   for (const path of isFlat ? steps.flatMap(pathsOf) : []) times.set(path, (times.get(path) ?? 0) + 1)

@@ -25,7 +25,7 @@ export interface Stage {
   transactionalId(name: string): string
 }
 
-/** Clients at work. */
+/** The running clients of the concurrent phase. `done` settles when all have stopped. */
 export interface Clients {
   readonly done: Promise<unknown>
   readonly producers: readonly TransactionalProducer[]

@@ -9,6 +9,7 @@ import { Lines } from "./lines.ts"
 import { isNotYet, refusal } from "./refusal.ts"
 import { undo } from "./removal.ts"
 import { errorsIn, lawfulCause } from "./terms/refusals.ts"
+import { below } from "./terms/settings.ts"
 
 export interface Sending {
   /** The request cannot be put into a version outside these. */
@@ -133,6 +134,11 @@ export class Link {
     for (const refused of errorsIn(answer)) {
       if (refused.error === "THROTTLING_QUOTA_EXCEEDED")
         return this.#callAgain(pause, () => this.call(broker, api, request, sending))
+      const limit = api === "JoinGroup" ? "group.max.size" : "group.consumer.max.size"
+      const full =
+        refused.error === "GROUP_MAX_SIZE_REACHED" &&
+        this.brokers.terms.settings.blame(limit, below(10), "allows no further member")
+      if (full) throw full
       const cause = lawfulCause(api, refused)
       if (cause !== undefined) throw new Hindered(cause)
     }

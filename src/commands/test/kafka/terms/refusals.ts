@@ -50,8 +50,6 @@ export function lawfulCause(api: Api, { error, message }: Refused): string | und
       return printable(`a policy refuses ${api}: ${String(message ?? error).replaceAll(ownNames, `${ownPrefix}…`)}`)
     case "TOPIC_DELETION_DISABLED":
       return "delete.topic.enable=false"
-    case "GROUP_MAX_SIZE_REACHED":
-      return `${api === "JoinGroup" ? "group.max.size" : "group.consumer.max.size"} allows no further member`
     default:
       return undefined
   }

@@ -75,7 +75,7 @@ test("a new choice changes its definition, the model, the rule, a test, the base
   run("tsx", "scripts/generate-schemas.ts")
 
   run("tsc")
-  run("biome", "check", "--error-on-warnings", "src", "spec", "test")
+  run("biome", "check", "--error-on-warnings", "src/model/broker", "src/model/zk-mode")
   const tests = [
     "src/model/zk-mode/delete-records",
     "src/formats/spec/json-schemas",

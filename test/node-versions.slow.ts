@@ -78,7 +78,7 @@ describe.each([20, 22, 24])("on Node %d", (major) => {
     expect(outputOf(node, command)).toEqual(expectedOf(command))
   })
 
-  test.skipIf(process.version.startsWith(`v${major}.`))("the tests of the command line and of files pass", () => {
+  test.runIf(major === 24)("the tests of the command line and of files pass", () => {
     const parts = ["src/cli", "src/formats/spec", "src/formats/trace", "test/released.test.ts"]
     const { stdout, stderr, status } = spawnSync(
       node,

@@ -5,6 +5,7 @@ import { kraftFigures } from "../../properties/published/kraft/tlc.ts"
 import { txnFigures } from "../../properties/published/transactions/tlc.ts"
 import { zabFigures } from "../../properties/published/zab/tlc.ts"
 import { systems } from "../../properties/systems.ts"
+import { exhaustive } from "../../src/engine/index.ts"
 import type { System } from "../../src/formats/spec/system.ts"
 import { publishedSpecs } from "../../src/model/published/kafka/specs.ts"
 import { sameSearches } from "./compare.ts"
@@ -18,6 +19,9 @@ interface Figures {
   readonly symmetry?: boolean
 }
 
+/** The three kinds of loops are compared up to so many states. The kernel alone searches a larger row to its end. */
+const comparedMax = 50_000
+
 /** Judges the promises that hold, which by default are all. */
 function expectFigures(
   name: string,
@@ -28,7 +32,17 @@ function expectFigures(
   const system = systems.find((one) => one.name === name) as System
   const config = system.config.parse(given)
   const properties = system.properties(config).filter((one) => holding?.includes(one.name) ?? true)
-  const { verdict, states, depth, symmetry: merged } = sameSearches({ system, config, properties }, { symmetry })
+  const isLarge = figures.distinct > comparedMax
+  const compared = sameSearches(
+    { system, config, properties },
+    { symmetry, ...(isLarge && { maxStates: comparedMax }) },
+  )
+  const {
+    verdict,
+    states,
+    depth,
+    symmetry: merged,
+  } = isLarge ? exhaustive(system.model(config), properties, { symmetry }) : compared
   expect([verdict, states.distinct, depth]).toEqual(["holds", figures.distinct, figures.depth])
   expect(states.generated).toBe(figures.once ?? figures.generated ?? states.generated)
   const table = name === "zookeeper/published" ? zabFigures : kraftFigures

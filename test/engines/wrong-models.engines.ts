@@ -1,22 +1,16 @@
 import { expect, test } from "vitest"
 import { judged, wrongModels } from "../../properties/wrong-models/index.ts"
+import { exhaustive } from "../../src/engine/index.ts"
 import { sameRuns, sameSearches } from "./compare.ts"
 
-const find = {
-  runs: 20_000,
-  depth: 80,
-  seed: 1,
-  extraRuns: 0,
-  shrinkStatesMax: 1_000,
-  certifyStatesMax: 0,
-  healEvery: 1,
-}
-/** Some wrong models are too large for a search. Random runs find those, and the searches are compared up to this limit. */
-const maxStates = 20_000
+/** The engines are compared up to these limits. `shrinking.slow.ts` finds each usual wrong model, and this suite the rare ones. */
+const maxStates = 5_000
+const runs = { runs: 60, depth: 80, seed: 1, extraRuns: 0, shrinkStatesMax: 1_000, certifyStatesMax: 0, healEvery: 1 }
 
 test.each(wrongModels)("$property, where $wrong", (wrongModel) => {
   const { property, ...built } = judged(wrongModel, "wrong")
   const compared = { ...built, properties: [property] }
-  const searched = sameSearches(compared, wrongModel.isRare ? {} : { maxStates })
-  expect((wrongModel.isRare ? searched : sameRuns(compared, find)).verdict).toBe("violated")
+  const { verdict } = sameSearches(compared, { maxStates })
+  if (!wrongModel.isRare) sameRuns(compared, runs)
+  else if (verdict !== "violated") expect(exhaustive(built.model, [property]).verdict).toBe("violated")
 })

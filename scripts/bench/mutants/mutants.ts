@@ -28,7 +28,7 @@ const sample = shuffled(all, values.seed)
   .slice(0, Number(values.count))
 const furtherSeeds = Array.from({ length: Number(values.further) }, (_, index) => index + 2)
 
-/** A further search gives a mutant so many of the drivers in which it takes effect. */
+/** A further search gives a mutant so many of the trials in which it takes effect. */
 const furtherTrialsMax = 60
 const weakestFirst: readonly Effect[] = ["never ran", "changed no outcome", "no promise noticed"]
 
@@ -59,14 +59,14 @@ try {
 }
 
 async function runControl(search: Search): Promise<void> {
-  const drivers = await pool.run("control", search)
-  controls.set(nameOf(search), drivers)
-  const broken = drivers.flatMap((one) => one.broken ?? [])
+  const trials = await pool.run("control", search)
+  controls.set(nameOf(search), trials)
+  const broken = trials.flatMap((one) => one.broken ?? [])
   const note =
     broken.length === 0
       ? ""
       : `; ${broken.length} are left out, as they break ${[...new Set(broken)].join(", ")} without a mutant`
-  process.stderr.write(`${nameOf(search)}: ${drivers.length} drivers${note}\n`)
+  process.stderr.write(`${nameOf(search)}: ${trials.length} trials${note}\n`)
 }
 
 /** The first find or crash in some searches, or else the strongest effect. */

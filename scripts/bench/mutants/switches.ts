@@ -1,4 +1,4 @@
-/** A mutant that takes effect so often in one driver has made a loop endless. */
+/** A mutant that takes effect so often in one trial has made a loop endless. */
 const effectsMax = 20_000_000
 
 /** One build holds all mutants of a sample. This turns one of them on, and notes where the others would have made a difference. */

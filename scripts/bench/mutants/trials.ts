@@ -18,9 +18,9 @@ import { readTrace, type Trace } from "../../../src/formats/trace/read.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
 import { partAt } from "../../../src/support/validate.ts"
 
-/** What one driver has shown. */
+/** What one trial has shown. */
 export interface Tried {
-  /** The same for drivers that visited the same states. */
+  /** The same for trials that visited the same states. */
   readonly digest: string
   /** The known defects that it met. */
   readonly met: readonly string[]
@@ -28,7 +28,7 @@ export interface Tried {
   readonly broken?: { readonly property: string; isBrokenAgain(): boolean } | undefined
 }
 
-/** A search as a list of drivers. Each builds its own models, so it depends on others only through the defects that they met. */
+/** A search as a list of trials. Each builds its own models, so it depends on others only through the defects that they met. */
 export interface Trials {
   readonly length: number
   correctedIn(number: number, metIn: ReadonlyMap<string, number>): readonly string[]
@@ -66,7 +66,7 @@ export function trialsOfCheck(name: string, seed: number): Trials {
   return { length, correctedIn, run }
 }
 
-/** Each stored trace has a scenario that was tuned for one rule. A driver follows the trace with the right rules, and makes some runs. */
+/** Each stored trace has a scenario that was tuned for one rule. A trial follows the trace with the right rules, and makes some runs. */
 export function trialsOfTraces(): Trials {
   const folder = join(packageRoot, "traces")
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" })

@@ -5,7 +5,7 @@ import { type Trials, type Tried, trialsOfCheck, trialsOfTraces } from "./trials
 /** A general scenario with a seed, or the scenarios of the stored traces. */
 export type Search = { readonly scenario: string; readonly seed: number } | "traces"
 
-/** A driver without a mutant: the mutants whose code ran, and those that would have given another value. */
+/** A trial without a mutant: the mutants whose code ran, and those that would have given another value. */
 export interface Control extends Pick<Tried, "digest" | "met"> {
   readonly corrected: readonly string[]
   readonly ran: readonly number[]
@@ -35,12 +35,12 @@ function noteDefects(metIn: Map<string, number>, { met }: Pick<Tried, "met">, nu
 }
 
 function control(search: Search): readonly Control[] {
-  const drivers = trialsOf(search)
+  const trials = trialsOf(search)
   const metIn = new Map<string, number>()
-  return Array.from({ length: drivers.length }, (_, number) => {
+  return Array.from({ length: trials.length }, (_, number) => {
     switches.turnOn(null)
-    const corrected = drivers.correctedIn(number, metIn)
-    const tried = drivers.run(number, corrected)
+    const corrected = trials.correctedIn(number, metIn)
+    const tried = trials.run(number, corrected)
     noteDefects(metIn, tried, number)
     return {
       ...tried,
@@ -52,22 +52,22 @@ function control(search: Search): readonly Control[] {
   })
 }
 
-/** Runs up to `trialsMax` drivers in which the mutant can make a difference. The others would repeat their control step by step. */
+/** Runs up to `trialsMax` trials in which the mutant can make a difference. The others would repeat their control step by step. */
 function attempt(search: Search, controls: readonly Control[], mutant: number, trialsMax: number): Result {
   if (controls.every(({ differed }) => !differed.includes(mutant)))
     return { effect: controls.some(({ ran }) => ran.includes(mutant)) ? "changed no outcome" : "never ran" }
-  const drivers = trialsOf(search)
+  const trials = trialsOf(search)
   const metIn = new Map<string, number>()
   let [left, isChanged] = [trialsMax, false]
   try {
     for (const [number, known] of controls.entries()) {
-      const corrected = drivers.correctedIn(number, metIn)
+      const corrected = trials.correctedIn(number, metIn)
       const isSame = !known.differed.includes(mutant) && String(corrected) === String(known.corrected)
       switches.turnOn(mutant)
-      const tried = isSame || known.broken !== undefined || left-- <= 0 ? undefined : drivers.run(number, corrected)
+      const tried = isSame || known.broken !== undefined || left-- <= 0 ? undefined : trials.run(number, corrected)
       switches.turnOn(null)
       if (tried?.broken?.isBrokenAgain() === false)
-        return { effect: "found", detail: `${tried.broken.property}, driver ${number}` }
+        return { effect: "found", detail: `${tried.broken.property}, trial ${number}` }
       noteDefects(metIn, tried ?? known, number)
       isChanged ||= tried !== undefined && tried.digest !== known.digest
     }

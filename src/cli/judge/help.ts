@@ -18,8 +18,9 @@ export const judgeHelp = `quorate judge HISTORY…
 
 Reads what the clients of a real system saw, and says whether a correct system could have given all these answers. If
 not, it names the first impossible one, what would have been right, and the few operations that contradict each other.
-HISTORY is a file with one JSON object a line, or - for standard input. docs/reference/judge.md describes the format. Histories of
-Jepsen's tests of Kafka, lists and registers are read too. A setting replaces the one in the header of a history.
+HISTORY is a file with one JSON object a line, or - for standard input. docs/reference/judge.md describes the format.
+Histories of Jepsen's tests of Kafka, lists and registers are read too. A setting replaces the one in the header of a
+history.
 
   --format NAME  quorate or jepsen, where the file does not show it
   --witness      also print how the answers can come about

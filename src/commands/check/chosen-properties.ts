@@ -3,9 +3,7 @@ import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { suggestion } from "../../support/nearest.ts"
 import type { CheckOptions } from "./options.ts"
-
-/** Whether the user asked for runs that judge nothing. */
-export const isNone = (names: readonly string[] | undefined): boolean => names?.length === 1 && names[0] === "none"
+import { isNone } from "./options.ts"
 
 /** The properties that `--property` names, or those of the scenario, with the notices. */
 export function propertiesFor(

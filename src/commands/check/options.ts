@@ -1,7 +1,6 @@
 import type { Property, Shard } from "../../engine/index.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { isNone } from "./chosen-properties.ts"
 
 /** How to check a scenario. `run` has only the settings that replace those of the scenario. */
 export interface CheckOptions {
@@ -80,3 +79,6 @@ function strategyFor({ model }: Scenario, { strategy }: RunSettings, request: Ch
 const searchOptions = ["symmetry", "all", "verify"] as const satisfies readonly (keyof SearchRequest)[]
 
 const isGiven = (value: unknown): boolean => value !== undefined && value !== "off" && value !== false
+
+/** Whether the user asked for runs that judge nothing. */
+export const isNone = (names: readonly string[] | undefined): boolean => names?.length === 1 && names[0] === "none"

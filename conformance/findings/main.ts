@@ -6,6 +6,8 @@ import { runCommand } from "../run-command.ts"
 import { abortedSuccessor } from "./aborted-successor.ts"
 import { earlyAnswer } from "./early-answer.ts"
 import type { Finding } from "./finding.ts"
+import { groupFinding } from "./groups/group-stage.ts"
+import { groupScripts } from "./groups/scripts.ts"
 import { lastEpochRetry } from "./last-epoch-retry.ts"
 import { lateCommit, lateMarker } from "./late-requests.ts"
 import { findingOf } from "./lock-out.ts"
@@ -41,10 +43,11 @@ const findings: Readonly<Record<string, Finding>> = {
   "unlisted-partition": unlistedPartition,
   "skipped-marker": skippedMarker,
   "offline-partition": offlinePartition,
+  ...Object.fromEntries(Object.entries(groupScripts).map(([name, script]) => [name, groupFinding(script)])),
 }
 
 function usageOf(name: string, { says, control, releases }: Finding): string {
-  return `npm run -s ${name} -- [${releases.join(" | ")}] [--control] [--classes FOLDER] [--out FILE]
+  return `npm run -s finding -- ${name} [${releases.join(" | ")}] [--control] [--classes FOLDER] [--out FILE]
 
 ${says}
   --control  ${control}
@@ -54,7 +57,7 @@ ${says}
 The exit code is 1 if Kafka broke a promise, and 0 if it did not.`
 }
 
-/** `npm run missed-epoch`, and the same for each other finding. */
+/** `npm run finding -- NAME`. The older findings also have scripts of their own names. */
 await runCommand(async () => {
   const [name = "", ...args] = process.argv.slice(2)
   const finding = findings[name]

@@ -1,0 +1,117 @@
+import { spawn } from "node:child_process"
+import { join } from "node:path"
+import { createInterface } from "node:readline"
+import { jarsOf } from "../../../src/servers/jars.ts"
+import { javaProgram } from "../../../src/servers/java.ts"
+import type { KafkaCluster } from "../../../src/servers/kafka-cluster.ts"
+import type { Settings } from "../../../src/servers/server-processes.ts"
+import { waitFor } from "../../../src/servers/waiting.ts"
+import { packageRoot } from "../../../src/support/package-root.ts"
+import type { Attempt, Finding } from "../finding.ts"
+import { oneBroker } from "../one-broker.ts"
+
+/** A consumer of Kafka's Java client, with auto commit off. */
+export interface Member {
+  readonly owned: ReadonlySet<string>
+  readonly events: readonly string[]
+  set(flag: "poll" | "assigned" | "empty" | "revoked" | "close"): void
+  clear(flag: "poll" | "empty"): void
+  sees(event: string): Promise<unknown>
+  owns(count: number): Promise<unknown>
+  close(): Promise<unknown>
+}
+
+/** A group and a topic of two partitions, which have the same name. */
+export interface GroupStage {
+  readonly name: string
+  readonly cluster: KafkaCluster
+  start(name: string, ...settings: readonly Settings[]): Member
+}
+
+export interface GroupScript extends Pick<Finding, "says" | "control"> {
+  /** Returns whether Kafka has broken its promise. */
+  play(stage: GroupStage, isControl: boolean): Promise<boolean>
+}
+
+export const until = (what: string, isSo: () => boolean | Promise<boolean>): Promise<unknown> =>
+  waitFor(what, isSo, { seconds: 120, pause: 50 })
+
+/** One broker, and one process for the consumers of any number of scripts. That process ends with its input. */
+export async function startGroupStages(attempt: Pick<Attempt, "release" | "classes">) {
+  const cluster = await oneBroker(attempt, {
+    "offsets.topic.replication.factor": 1,
+    "group.initial.rebalance.delay.ms": 3000,
+  })
+  const source = join(packageRoot, "conformance/findings/groups/Consumers.java")
+  const { classpath } = await jarsOf(attempt.release)
+  const java = spawn(javaProgram(), ["-XX:TieredStopAtLevel=1", "-cp", classpath, source], {
+    stdio: ["pipe", "pipe", "inherit"],
+  })
+  const listeners = new Map<string | undefined, (words: readonly string[]) => void>()
+  createInterface(java.stdout).on("line", (line) => listeners.get(line.split(" ")[1])?.(line.split(" ").slice(2)))
+
+  function start(group: string, say: Attempt["say"], name: string, settings: readonly Settings[]): Member {
+    const [owned, events] = [new Set<string>(), [] as string[]]
+    const tell = (command: string): void => void java.stdin.write(`${group}/${name} ${command}\n`)
+    listeners.set(`${group}/${name}`, ([event = "", ...about]) => {
+      events.push([event, ...about].join(" "))
+      say(`consumer ${name}: ${events.at(-1)}`)
+      for (const partition of about) owned[event === "assigned" ? "add" : "delete"](partition)
+    })
+    const usual = {
+      "bootstrap.servers": `127.0.0.1:${cluster.port(1)}`,
+      "group.id": group,
+      "enable.auto.commit": false,
+      "metadata.max.age.ms": 2000,
+    }
+    const { topics = group, ...all } = Object.assign(usual, ...settings)
+    tell(
+      `start ${topics} ${Object.entries(all)
+        .map((pair) => pair.join("="))
+        .join(" ")}`,
+    )
+    const sees = (event: string) => until(`${name}: ${event}`, () => events.some((one) => one.startsWith(event)))
+    return {
+      ...{ owned, events, sees },
+      set: (flag) => tell(`set ${flag}`),
+      clear: (flag) => tell(`clear ${flag}`),
+      owns: (count) => until(`${name} to own ${count}`, () => owned.size === count),
+      close() {
+        tell("set close")
+        return sees("closed")
+      },
+    }
+  }
+
+  return {
+    async play(
+      script: GroupScript,
+      name: string,
+      { isControl, say }: Pick<Attempt, "isControl" | "say">,
+    ): Promise<boolean> {
+      const topics = [{ name, numPartitions: 2, replicationFactor: 1 }]
+      await until(
+        "the topic",
+        async () => (await cluster.ask(1, "CreateTopics", { topics, timeoutMs: 60_000 })) !== undefined,
+      )
+      return script.play(
+        { name, cluster, start: (member, ...settings) => start(name, say, member, settings) },
+        isControl,
+      )
+    },
+    close(): Promise<void> {
+      java.stdin.end()
+      return cluster.close()
+    },
+  }
+}
+
+export const groupFinding = (script: GroupScript): Finding => ({
+  ...script,
+  releases: ["kafka-4.4.0"],
+  async reproduce(attempt) {
+    const stages = await startGroupStages(attempt)
+    const isBroken = await stages.play(script, "orders", attempt).finally(stages.close)
+    return { isBroken, logs: [], result: [isBroken ? `Shown: ${script.says}` : "Kafka kept its promise."] }
+  },
+})

@@ -1,0 +1,183 @@
+import { setTimeout as sleep } from "node:timers/promises"
+import { waitFor } from "../../../src/servers/waiting.ts"
+import { errorName } from "../../../src/wire/kafka/errors.ts"
+import { type GroupScript, type GroupStage, type Member, until } from "./group-stage.ts"
+
+const modern = { "group.protocol": "consumer" }
+const classic = { "group.protocol": "classic" }
+const cooperative = {
+  ...classic,
+  "partition.assignment.strategy": "org.apache.kafka.clients.consumer.CooperativeStickyAssignor",
+}
+const instance = { "group.instance.id": "s" }
+
+/** Whether something happens within five heartbeats of KIP-848, or eight classic ones. */
+const soon = (isSo: () => boolean): Promise<boolean> =>
+  waitFor("it", isSo, { seconds: 25, pause: 100 }).catch(() => false)
+const ownedBy = (members: readonly Member[]): readonly string[] => members.flatMap(({ owned }) => [...owned])
+const overlap = (...members: readonly Member[]) => soon(() => new Set(ownedBy(members)).size < ownedBy(members).length)
+const staysUnowned = async (partitions: number, ...members: readonly Member[]) =>
+  !(await soon(() => ownedBy(members).length === partitions))
+
+async function startAlone({ start }: GroupStage, ...given: Parameters<GroupStage["start"]>): Promise<Member> {
+  const member = start(...given)
+  await member.owns(2)
+  return member
+}
+
+function stopPolling(member: Member): Promise<unknown> {
+  member.set("poll")
+  return member.sees("waits poll")
+}
+
+/** Defects of consumer groups, by the names of their entries. The broker and the consumers have their default time-outs. */
+export const groupScripts: Readonly<Record<string, GroupScript>> = {
+  "two-owners": {
+    says: "With KIP-848 and without any fault, two members own one partition.",
+    control: "b's first callback ends only after its next heartbeat",
+    async play(stage, isControl) {
+      const a = await startAlone(stage, "a", modern)
+      await stopPolling(a)
+      const b = stage.start("b", modern)
+      b.set("empty")
+      b.set("assigned")
+      await b.sees("waits empty")
+      await a.close()
+      // The group becomes Stable at the heartbeat that gives b both partitions. The next one comes five seconds later.
+      const groups = async () => (await stage.cluster.ask(1, "ListGroups", {}))?.groups ?? []
+      await until("b's heartbeat", async () =>
+        (await groups()).some((one) => one.groupId === stage.name && one.groupState === "Stable"),
+      )
+      await sleep(1100)
+      const c = stage.start("c", modern)
+      await c.sees("assigned")
+      if (isControl) await sleep(8000)
+      b.clear("empty")
+      return overlap(b, c)
+    },
+  },
+  "upgrade-overlap": {
+    says: "An upgrade to KIP-848 gives away a partition that a member is still revoking.",
+    control: "the newcomer is a classic consumer",
+    async play(stage, isControl) {
+      const a = await startAlone(stage, "a", cooperative)
+      a.set("revoked")
+      const b = stage.start("b", cooperative)
+      await a.sees("waits revoked")
+      return overlap(a, b, stage.start("c", isControl ? cooperative : modern))
+    },
+  },
+  "stranded-partition": {
+    says: "After a downgrade to the classic protocol, nobody gets one of the partitions.",
+    control: "the static member returns with KIP-848",
+    async play(stage, isControl) {
+      await (await startAlone(stage, "a", modern, instance)).close()
+      await sleep(1100)
+      const b = stage.start("b", classic)
+      await b.sees("assigned")
+      return staysUnowned(2, b, stage.start("c", isControl ? modern : classic, instance))
+    },
+  },
+  "early-upgrade": {
+    says: "A consumer of KIP-848 fails if it joins during the initial delay of a classic group.",
+    control: "it joins after the first rebalance",
+    async play({ start, cluster, name }, isControl) {
+      const a = start("a", classic)
+      const groups = async () => (await cluster.ask(1, "ListGroups", {}))?.groups ?? []
+      if (isControl) await a.owns(2)
+      else
+        await until("the first join", async () =>
+          (await groups()).some((one) => one.groupId === name && one.groupState !== "Empty"),
+        )
+      const b = start("b", modern)
+      return soon(() => b.events.includes("failed UnknownServerException"))
+    },
+  },
+  "fatal-downgrade": {
+    says: "The last member of KIP-848 fails if it is removed from a group that has classic members.",
+    control: "the other member has KIP-848 too",
+    async play(stage, isControl) {
+      const a = await startAlone(stage, "a", modern, instance)
+      await stage.start("b", isControl ? modern : classic).owns(1)
+      await stage.cluster.ask(1, "LeaveGroup", {
+        groupId: stage.name,
+        members: [{ memberId: "", groupInstanceId: "s" }],
+      })
+      return soon(() => a.events.includes("failed GroupIdNotFoundException"))
+    },
+  },
+  "self-fencing": {
+    says: "A static member of KIP-848 is refused when it repeats its first heartbeat. The run sends both requests itself.",
+    control: "the member is dynamic",
+    async play(stage, isControl) {
+      await startAlone(stage, "a", modern)
+      const member = { groupId: stage.name, memberId: "b", instanceId: isControl ? null : "s", memberEpoch: 0 }
+      const request = { ...member, rebalanceTimeoutMs: 60_000, subscribedTopicNames: [stage.name], topicPartitions: [] }
+      const send = async () =>
+        errorName((await stage.cluster.ask(1, "ConsumerGroupHeartbeat", request, { timeout: 60_000 }))?.errorCode ?? -1)
+      return (await send()) === "NONE" && (await send()) === "UNRELEASED_INSTANCE_ID"
+    },
+  },
+  "KAFKA-12759": {
+    says: "A static member returns with a new topic, and nobody gets its partitions.",
+    control: "the member is dynamic",
+    async play({ start }, isControl) {
+      const a = start("a", classic, isControl ? {} : instance, { topics: "none" })
+      await a.sees("assigned")
+      await a.close()
+      return staysUnowned(2, start("b", classic, isControl ? {} : instance))
+    },
+  },
+  "downgrade-overlap": {
+    says: "A downgrade to the classic protocol gives away a partition that a member still owns.",
+    control: "the static member returns with KIP-848",
+    async play(stage, isControl) {
+      const a = await startAlone(stage, "a", cooperative)
+      await stopPolling(a)
+      const b = stage.start("b", modern, instance)
+      await b.sees("assigned")
+      await b.close()
+      return overlap(a, stage.start("c", isControl ? modern : cooperative, instance))
+    },
+  },
+  "downgrade-fencing": {
+    says: "A downgrade to the classic protocol makes a healthy member lose its partitions.",
+    control: "that member polls before the downgrade",
+    async play(stage, isControl) {
+      const a = await startAlone(stage, "a", classic)
+      if (!isControl) await stopPolling(a)
+      const b = stage.start("b", modern)
+      await (isControl ? b.owns(1) : b.sees("assigned"))
+      await b.close()
+      await sleep(7000)
+      a.clear("poll")
+      return soon(() => a.events.some((event) => event.startsWith("lost")))
+    },
+  },
+  "forgotten-rebalance": {
+    says: "An upgrade to KIP-848 drops the rebalance under way, and nobody gets one of the partitions.",
+    control: "the static member returns with the classic protocol",
+    async play(stage, isControl) {
+      const a = await startAlone(stage, "a", classic, instance)
+      const b = stage.start("b", classic)
+      await Promise.all([a.owns(1), b.owns(1)])
+      await a.close()
+      await b.close()
+      return staysUnowned(2, stage.start("c", isControl ? classic : modern, instance))
+    },
+  },
+  "unwatched-partition": {
+    says: "Nobody gets a partition that was added while the static leader of a classic group restarted.",
+    control: "the partition is added after the restart",
+    async play(stage, isControl) {
+      const topics = [{ name: stage.name, count: 3, assignments: null }]
+      const grow = () => stage.cluster.ask(1, "CreatePartitions", { topics, timeoutMs: 60_000 }, { timeout: 60_000 })
+      await (await startAlone(stage, "a", classic, instance)).close()
+      if (!isControl) await grow().then(() => sleep(3000))
+      const b = stage.start("b", classic, instance)
+      await b.sees("assigned")
+      if (isControl) await grow()
+      return staysUnowned(3, b)
+    },
+  },
+}

@@ -2,6 +2,9 @@ import { type System, system } from "../src/formats/spec/system.ts"
 import { settingsWithKraft, settingsWithZooKeeper } from "../src/model/broker/known-settings.ts"
 import { newerFeatures } from "../src/model/broker/newer-features.ts"
 import { sweepOf } from "../src/model/broker/sweep.ts"
+import { groupsConfig, promptInGroups } from "../src/model/groups/config.ts"
+import { groupSettings, newerInGroups } from "../src/model/groups/known-settings.ts"
+import { consumerGroups, groupWorld, notesOnClients } from "../src/model/groups/model.ts"
 import { kraftCluster, kraftClusterConfig, kraftTransactions } from "../src/model/kraft/index.ts"
 import { quorumAlone } from "../src/model/kraft/model.ts"
 import { notesOnTiming } from "../src/model/network/timing.ts"
@@ -19,10 +22,12 @@ import { cluster, clusterConfig, clusterTransactions } from "../src/model/zk-mod
 import { zooKeeper, zooKeeperConfig } from "../src/model/zookeeper/index.ts"
 import { zooKeeperSettings } from "../src/model/zookeeper/known-settings.ts"
 import { administrationPromises } from "./administration/index.ts"
+import { groupProperties } from "./groups/index.ts"
 import { expectationsOf } from "./kafka/expectations.ts"
 import { kafkaProperties } from "./kafka/index.ts"
 import { noticesFor } from "./kafka/lost-records.ts"
 import { kraftClusterProperties } from "./kraft/index.ts"
+import { needsOfGroups } from "./needs/consumer-groups.ts"
 import { byNeeds, needsOfCluster, needsOfKraft, needsOfZooKeeper } from "./needs/index.ts"
 import { needsOfTransactions } from "./needs/transactions.ts"
 import { publishedProperties, validHighWatermark } from "./published/index.ts"
@@ -142,6 +147,25 @@ export const systems: readonly System[] = [
     promptGroups: ["partitions", "answers", "verification", "coordinator"],
     sweep: oneLogSweep,
     ...byNeeds((config) => transactionProperties(oneLogTransactions(config)), needsOfTransactions),
+  }),
+  system({
+    name: "consumer-groups",
+    about:
+      "A consumer group: its coordinator, the classic protocol and KIP-848, consumers with their callbacks, and committed offsets",
+    config: groupsConfig,
+    rulesAt: [["group"]],
+    profileAt: ["kafka"],
+    profileDecides: [["group"]],
+    knownSettings: groupSettings,
+    newerFeatures: newerInGroups,
+    model: consumerGroups,
+    notes: notesOnClients,
+    promptGroups: Object.keys(promptInGroups),
+    sweep: ({ prompt }) => ({
+      work: { consumerStarts: 1 },
+      settings: [{ prompt: [...new Set([...prompt, "log", "answers", "callbacks"])] }],
+    }),
+    ...byNeeds((config) => groupProperties(groupWorld(config)), needsOfGroups),
   }),
   ...publishedSpecs.map(({ name, about, model }) =>
     system({ name, about, config: publishedConfig, model, properties: () => publishedProperties }),

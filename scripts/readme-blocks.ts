@@ -2,9 +2,10 @@ import { spawnSync } from "node:child_process"
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
+import { groupScripts } from "../conformance/findings/groups/scripts.ts"
 import { atomic, twoPhaseCommit } from "../examples/two-phase-commit/two-phase-commit.ts"
 import { assertModel } from "../src/engine/index.ts"
-import { readOpenBugs } from "../src/formats/spec/bugs.ts"
+import { type Bug, readOpenBugs } from "../src/formats/spec/bugs.ts"
 import { glossary } from "../src/formats/spec/glossary.ts"
 import { packageRoot } from "../src/support/package-root.ts"
 import { layers } from "../test/layers/table.ts"
@@ -42,6 +43,7 @@ export function quickBlocks(): readonly Block[] {
     { name: "survives", page: "docs/guides/survive.md", text: shell(survive, printed(survive)) },
     { name: "layers", page: "docs/internals/layers.md", text: layersTable() },
     { name: "defects", page: "docs/reference/bugs.md", text: defectsTable() },
+    { name: "group-defects", page: "docs/findings/consumer-groups.md", text: groupDefects() },
     { name: "figures", page: "README.md", text: headlineFigures() },
     { name: "quorum", page: "docs/guides/quorums.md", text: shell(quorum, printed(quorum)) },
     { name: "glossary", page: "docs/reference/glossary.md", text: glossaryTable() },
@@ -77,6 +79,25 @@ function defectsTable(): string {
     return [id, `\`${model}\``, says, correction.join(", "), real?.is ?? ""]
   })
   return table(["Defect", "Model", "What can happen", "Correction", "On real servers"], rows)
+}
+
+/** Those with a real run come first, in the order of their scripts. */
+function groupDefects(): string {
+  const rank = ({ id }: Bug): number => [...Object.keys(groupScripts), id].indexOf(id)
+  const bugs = readOpenBugs(join(packageRoot, "spec/bugs")).filter(({ model }) => model === "consumer-groups")
+  const sections = bugs
+    .toSorted((a, b) => rank(a) - rank(b))
+    .flatMap(({ id, says, story, source, fix }) => {
+      const control = groupScripts[id]?.control
+      const real = control ? `Real Kafka shows it, and does not if ${control}.` : "It was not run on real Kafka."
+      return [
+        `## ${id}`,
+        `${says} ${real}`,
+        story.map((line, at) => `${at + 1}. ${line}`).join("\n"),
+        `Code: \`${"section" in source && source.section}\`. Fix: ${fix}`,
+      ]
+    })
+  return sections.join("\n\n")
 }
 
 /** The picture in the README. */

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
+import { groupScripts } from "../conformance/findings/groups/scripts.ts"
 import { currentDefects, stagingOf } from "../scripts/obstacles.ts"
 import { packageRoot } from "../src/support/package-root.ts"
 import { isThorough } from "./thorough.ts"
@@ -23,6 +24,7 @@ test("a defect that was reproduced names its own command", () => {
   for (const { id, real } of defects) {
     const script = scriptNames[id] ?? id
     const commands = [`quorate replay ${id} --real`, ...(script in scripts ? [`npm run ${script}`] : [])]
+    if (id in groupScripts) commands.push(`npm run finding -- ${id}`)
     if (real?.is === "reproduced") expect(commands).toContain(real.by)
   }
 })

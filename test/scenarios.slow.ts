@@ -10,12 +10,14 @@ import { quorate, toyDemonstration } from "./toy-io.ts"
 
 /** What each scenario that we ship comes to, as it is run without an option. */
 const verdicts: Readonly<Record<string, string>> = {
+  "consumer-groups": "passed",
   default: "passed",
   ensemble: "passed",
   groups: "passed",
   growing: "passed",
   "kip-101": "violated",
   kraft: "passed",
+  "librdkafka-auto-commit": "violated",
   "published/async-isr": "holds",
   "published/kafka-truncate-to-high-watermark": "violated",
   "published/kip-101": "violated",
@@ -26,6 +28,8 @@ const verdicts: Readonly<Record<string, string>> = {
   "published/kraft": "holds",
   "published/transactions": "holds",
   "published/zab": "holds",
+  "skipped-at-latest": "violated",
+  "slow-handler": "violated",
   smallest: "holds",
   "split-brain": "violated",
   transactions: "passed",

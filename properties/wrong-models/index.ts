@@ -1,5 +1,6 @@
 import type { Property } from "../../src/engine/index.ts"
 import { clusterWrongModels } from "./cluster.ts"
+import { consumerGroupWrongModels } from "./consumer-groups.ts"
 import { groupWrongModels } from "./groups.ts"
 import { healingWrongModels } from "./healing.ts"
 import { judged } from "./judged.ts"
@@ -36,6 +37,7 @@ export const wrongModels: readonly WrongModel[] = [
   ...kip966WrongModels,
   ...publishedTxnWrongModels,
   ...groupWrongModels,
+  ...consumerGroupWrongModels,
 ]
 
 /**

@@ -522,3 +522,71 @@
     budgets.reads: 0
     budgets.coordinatorChanges: 1
     budgets.leaderChanges: 0
+
+- models: [consumer-groups]
+  later:
+  frozen:
+    kafka.topics: { orders: {} }
+    kafka.topics.*.partitions: 2
+    consumers: { a: {}, b: {} }
+    consumers.*.client: java
+    consumers.*.protocol: classic
+    consumers.*.autoCommit: true
+    consumers.*.commitOnRevoke: false
+    consumers.*.offsetReset: latest
+    consumers.*.handler: quick
+    consumers.*.starts: first
+    prompt: []
+    group.newcomer: getsIdFirst
+    group.lastPendingId: endsJoining
+    group.generation: raised
+    group.predecessor: replaced
+    group.returnWhileCompleting: rebalances
+    group.returningLeader: told
+    group.staticSubscription: ignored
+    group.partitionsWhileAway: missed
+    group.replacedSync: awaited
+    group.storedAssignors: chosen
+    group.heldPartitions: awaited
+    group.unsubscribedTopics: revoked
+    group.repeatedStaticJoin: refused
+    group.earlyUpgrade: fails
+    group.upgradeClaims: ignored
+    group.upgradeTarget: stored
+    group.removedClaimant: admitted
+    group.rebalanceAtDowngrade: ifTargetIsOld
+    group.downgradeEpochs: forgotten
+    group.downgradeRecord: stable
+    group.heartbeatAfterDowngrade: fatal
+    group.commitCheck: member
+    group.commitEpoch: sinceAssignment
+    group.commitAnswer: afterReplication
+    group.grain: log
+    group.lateJoin: handled
+    group.lateHeartbeat: handled
+    group.rejoinEnds: atSync
+    group.refusedSync: rejoins
+    group.refusedCommit: rejoins
+    group.oldErrors: ignored
+    group.rivalClaims: laterWins
+    group.oldClaims: tolerated
+    group.memberId: ofClient
+    group.reportedPartitions: finished
+    group.revocation: inPoll
+    group.commitBeforeRevoking: sent
+    group.failedOffsetFetch: repeated
+    budgets.records: 1
+    budgets.consumerStarts: 1
+    budgets.consumerCloses: 1
+    budgets.consumerCrashes: 1
+    budgets.consumerPauses: 0
+    budgets.slowPolls: 0
+    budgets.subscriptionChanges: 0
+    budgets.partitionsAdded: 0
+    budgets.disconnects: 0
+    budgets.lateRequests: 0
+    budgets.earlyHeartbeats: 0
+    budgets.delayedAssignments: 0
+    budgets.coordinatorChanges: 0
+    budgets.brokerCrashes: 0
+    budgets.sessionExpiries: 0

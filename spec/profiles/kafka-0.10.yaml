@@ -1,5 +1,5 @@
 name: kafka-0.10
-system: cluster
+system: [cluster, consumer-groups]
 version: 0.10.2.0
 about: >-
   The last before leader epochs: followers go back to their own high watermark, and a replica outside the ISR may lead unless that is forbidden.

@@ -1,5 +1,5 @@
 name: kafka-3.9
-system: [cluster, kraft, transactions]
+system: [cluster, kraft, transactions, consumer-groups]
 version: 3.9.0
 about: >-
   The last line with ZooKeeper.

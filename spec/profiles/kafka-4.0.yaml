@@ -1,5 +1,5 @@
 name: kafka-4.0
-system: [kraft, transactions]
+system: [kraft, transactions, consumer-groups]
 version: 4.0.0
 about: >-
   Without ZooKeeper. Eligible leader replicas (KIP-966) can be switched on; here that is `kraft.eligibleLeaderReplicas=on`.

@@ -1,5 +1,5 @@
 name: kafka-4.2
-system: [kraft, transactions]
+system: [kraft, transactions, consumer-groups]
 version: 4.2.0
 about: >-
   A topic that is created and deleted between two reads of the metadata log leaves no trace on a broker (KAFKA-19497).

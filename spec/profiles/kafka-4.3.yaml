@@ -1,5 +1,5 @@
 name: kafka-4.3
-system: [kraft, transactions]
+system: [kraft, transactions, consumer-groups]
 version: 4.3.0
 about: >-
   A reassignment waits again only for the replicas that it adds, unless there will be fewer (KAFKA-19975).

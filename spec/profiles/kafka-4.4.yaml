@@ -1,5 +1,5 @@
 name: kafka-4.4
-system: [kraft, transactions]
+system: [kraft, transactions, consumer-groups]
 version: 4.4.0
 about: >-
   The newest release that was read.

@@ -234,8 +234,8 @@
   also: [KIP-345, KIP-429]
   status: out of scope
   reason: >-
-    One step stands for a whole rebalance, so there are no rounds, assignors or static members. Committed offsets depend only
-    on its result: an owner and a generation.
+    Beside transactions, one step stands for a whole rebalance. The model consumer-groups has the protocol, but not the old
+    rules of the bugs below.
   hides:
     - see: KAFKA-10284
       from: 2.3.0
@@ -268,7 +268,8 @@
   also: [KIP-848]
   status: out of scope
   reason: >-
-    The group has one generation, like a classic one. Members have no epochs of their own, and revoke nothing step by step.
+    Beside transactions, members have no epochs of their own. The model consumer-groups has the protocol, but not the old
+    rules of the bugs below.
   hides:
     - see: KAFKA-16147
       from: 3.7.0

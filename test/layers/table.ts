@@ -18,6 +18,11 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
     "model/broker model/network model/transactions model/zookeeper/index",
     "The controller with ZooKeeper",
   ],
+  [
+    "model/groups",
+    "model/broker model/network model/transactions model/kraft",
+    "Consumer groups, on one log or on replicas",
+  ],
   ["model/published", "model/broker model/network model/quorum model/zookeeper", "Published TLA+ specifications"],
   [
     "oracle",

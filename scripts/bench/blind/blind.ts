@@ -19,10 +19,11 @@ const { values, positionals: named } = parseArgs({
     seconds: { type: "string", default: "300" },
     tuning: { type: "boolean" },
     transactions: { type: "boolean", default: false },
+    groups: { type: "boolean", default: false },
     write: { type: "boolean" },
   },
 })
-const { seed, count, seconds, transactions } = values
+const { seed, count, seconds, transactions, groups } = values
 const scenarios = { ...generalScenarios, ...transactionScenarios }
 
 /** The search was also tuned on the missed epoch. */
@@ -33,12 +34,16 @@ const sample =
   named.length > 0
     ? bugs.filter(({ id }) => named.includes(id))
     : shuffled(bugs, seed)
-        .filter((bug) => hasTransactions(bug) === transactions)
-        .filter((bug) => transactions || isTuned(bug) === (values.tuning === true))
+        .filter((bug) => hasTransactions(bug) === transactions && (bug.model === "consumer-groups") === groups)
+        .filter((bug) => transactions || groups || isTuned(bug) === (values.tuning === true))
         .slice(0, Number(count))
 
 const results = await examineAll(sample, ({ id }) => [id, seed, seconds])
-report("blind", [...table(), "", `Seed ${seed}. ${machine}`].join("\n"), values.write === true && !transactions)
+report(
+  "blind",
+  [...table(), "", `Seed ${seed}. ${machine}`].join("\n"),
+  values.write === true && !transactions && !groups,
+)
 
 function table(): readonly string[] {
   const limits = [...[5, 30].filter((limit) => limit < Number(seconds)), Number(seconds)]

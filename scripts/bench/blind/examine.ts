@@ -20,6 +20,7 @@ export const generalScenarios: Readonly<Record<string, string>> = {
   cluster: "default",
   kraft: "kraft",
   zookeeper: "ensemble",
+  "consumer-groups": "consumer-groups",
 }
 
 /** The same for bugs of transactions. */

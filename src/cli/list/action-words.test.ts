@@ -15,6 +15,7 @@ const anyChoice = {
   from: 1,
   to: 2,
   member: 1,
+  consumer: "a",
   partition: "orders-0",
 }
 

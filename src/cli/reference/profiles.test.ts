@@ -64,6 +64,7 @@ test("profiles says which profiles a tape backs, for the model of its mode", () 
     { system: "cluster", tapes: [] },
     { system: "kraft", tapes: [{ release: "kafka-3.9.1", file: "spec/tapes/one.jsonl" }] },
     { system: "transactions", tapes: [] },
+    { system: "consumer-groups", tapes: [] },
   ])
 })
 

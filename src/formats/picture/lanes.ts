@@ -2,7 +2,17 @@ import type { Summary } from "../../engine/index.ts"
 import type { PictureStep } from "./picture.ts"
 
 /** Processes that send requests stand on the left, and those that only serve others on the right. */
-const order = ["client", "producer", "coordinator", "controller", "broker", "replica", "server", "ZooKeeper"]
+const order = [
+  "client",
+  "producer",
+  "consumer",
+  "coordinator",
+  "controller",
+  "broker",
+  "replica",
+  "server",
+  "ZooKeeper",
+]
 
 /**
  * Splits the columns of a summary into processes and other facts. A process has a number, as in `broker 1`, stands at an
@@ -20,12 +30,12 @@ export function lanesOf(
   )
   const columns = [...new Set(rows.flatMap((row) => Object.keys(row)))]
   const filled = columns.filter((name) => rows.some((row) => (row[name] ?? "") !== ""))
-  const isProcess = (name: string): boolean => / \d+$/.test(name) || ends.has(name)
+  const isProcess = (name: string): boolean => / \d+$|^consumer /.test(name) || ends.has(name)
   const lanes = [...new Set([...filled.filter(isProcess), ...ends])]
   return { lanes: lanes.toSorted(byKind), facts: filled.filter((name) => !isProcess(name)) }
 }
 
-const kindOf = (name: string): string => name.replace(/ \d+$/, "")
+const kindOf = (name: string): string => name.replace(/ \d+$|(?<=^consumer) .*/, "")
 
 function byKind(a: string, b: string): number {
   // A partition, such as `orders-0`, only serves.

@@ -54,7 +54,9 @@ class Reading {
 
   document(): SpecDocument {
     const data = this.#value(this.#written.data, [], []) as Fields
-    for (const borrowed of this.#borrowed) this.#settle(data, borrowed)
+    // The setting of one topic or consumer goes before the default for all.
+    for (const borrowed of this.#borrowed.toSorted((a, b) => b.part.length - a.part.length))
+      this.#settle(data, borrowed)
     return {
       file: this.#written.file,
       data,

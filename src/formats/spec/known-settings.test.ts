@@ -14,6 +14,6 @@ test.each(settings.map((one) => [one.model, one.setting.in, one.setting.name, on
     if (setting.is === undefined) return
     expect(shapesAt(shape, at(setting.is))).not.toEqual([])
     const items = [...choicesAt(shape, at(setting.is)), ...choicesAt(shape, [...at(setting.is), 0])]
-    for (const value of Object.values(setting.values ?? {})) expect(items).toContain(value)
+    for (const value of Object.values(setting.values ?? {}).flat()) expect(items).toContain(value)
   },
 )

@@ -28,7 +28,9 @@ export function meantOverrides(system: System, config: unknown, overrides: reado
     const { path, found } = targetOfSet(dotted(one.path), { shape, settings, config: now, value: one.value })
     const all = found === undefined ? [{ ...one, path }] : borrowed(found.setting, path, one, now)
     if (all.length > 1)
-      notes.push(`--set ${one.text} is for all topics: ${list(all.map((each) => String(each.path.at(-2))))}`)
+      notes.push(
+        `--set ${one.text} is for all ${String(all[0]?.path.at(-3))}: ${list(all.map((each) => String(each.path.at(-2))))}`,
+      )
     const read = all.map((each) => ({ ...each, value: valueAt(each, shape, system) }))
     for (const each of read) fieldsAt(now, each.path.slice(0, -1))[String(each.path.at(-1))] = each.value
     return read

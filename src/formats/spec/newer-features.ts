@@ -19,9 +19,9 @@ export function newerThan(
   config: unknown,
   isChosen: (path: Path) => boolean,
 ): Lacking {
-  const wanted = newerFeatures.filter(
-    (one) => compareVersions(version, one.since) < 0 && isWanted(one, partAt(config, one.path)),
-  )
+  const wanted = newerFeatures
+    .flatMap((one) => forEachName(one, config))
+    .filter((one) => compareVersions(version, one.since) < 0 && isWanted(one, partAt(config, one.path)))
   const isRefused = ({ path, value }: NewerFeature) => value !== undefined || path[0] !== "budgets" || isChosen(path)
   return {
     refused: wanted.filter(isRefused).map(({ path, since, what, see }) => ({
@@ -33,4 +33,14 @@ export function newerThan(
 }
 
 const isWanted = ({ value }: NewerFeature, given: unknown): boolean =>
-  value === undefined ? Boolean(given) : given === value
+  value === undefined ? Boolean(given) : [given].flat().includes(value)
+
+/** A `*` in a path stands for every name that the configuration has there. */
+function forEachName(feature: NewerFeature, config: unknown): readonly NewerFeature[] {
+  const star = feature.path.indexOf("*")
+  if (star < 0) return [feature]
+  return Object.keys(partAt(config, feature.path.slice(0, star)) ?? {}).map((name) => ({
+    ...feature,
+    path: feature.path.with(star, name),
+  }))
+}

@@ -38,8 +38,10 @@ const decidedElsewhere: Readonly<Record<string, readonly string[]>> = {
   ],
   "two-phase commit is not modelled": ["transaction.two.phase.commit.enable"],
   "there is one group, and it needs no name; `transactions.application` says what its consumers do": ["group.id"],
-  "the rebalance protocols are not modelled; `transactions.application` adds a group, whose partition moves in one step":
-    ["group.protocol", "group.coordinator.rebalance.protocols"],
+  "write `model: consumer-groups`; here `transactions.application` adds a group whose partition moves in one step": [
+    "group.protocol",
+    "group.coordinator.rebalance.protocols",
+  ],
   "one partition stands for all of an internal topic": [
     "transaction.state.log.num.partitions",
     "offsets.topic.num.partitions",

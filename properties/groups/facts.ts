@@ -1,0 +1,76 @@
+import { type Always, always, type Where } from "../../src/engine/property.ts"
+import type { PartitionName } from "../../src/model/broker/ids.ts"
+import type { GroupsConfig } from "../../src/model/groups/config.ts"
+import { partitionsIn } from "../../src/model/groups/coordinator/group.ts"
+import { recordName } from "../../src/model/groups/history.ts"
+import { type Grouped, type GroupWorld, type Incident, latestGroup } from "../../src/model/groups/state.ts"
+
+/** The budgets after which a member may be removed, lose its partitions, or repeat a record. */
+export const faults = [
+  "consumerCrashes",
+  "consumerPauses",
+  "slowPolls",
+  "disconnects",
+  "lateRequests",
+  "coordinatorChanges",
+  "brokerCrashes",
+  "sessionExpiries",
+] as const
+
+/** Whether a run has had one of these, or a consumer that failed or was too slow. */
+export const isDisturbed = (
+  { config }: GroupWorld,
+  state: Grouped,
+  kinds: readonly (keyof GroupsConfig["budgets"])[] = faults,
+): boolean =>
+  kinds.some((kind) => state.budgets[kind] !== config.budgets[kind]) ||
+  state.history.overran.length > 0 ||
+  state.history.incidents.fatal !== undefined
+
+/** Two of these that have the same partition. */
+export function sharedAmong(
+  all: readonly (readonly [name: string, partitions: readonly PartitionName[]])[],
+): Where | null {
+  for (const [at, [consumer, partitions]] of all.entries())
+    for (const [other, theirs] of all.slice(at + 1)) {
+      const partition = partitions.find((one) => theirs.includes(one))
+      if (partition !== undefined) return { partition, consumer, other }
+    }
+  return null
+}
+
+export const overlapOf = ({ consumers }: Grouped, names: readonly string[]): Where | null =>
+  sharedAmong(names.map((name) => [name, consumers[name]?.owned ?? []]))
+
+export const isMember = (world: GroupWorld, state: Grouped, name: string): boolean =>
+  latestGroup(world, state)?.group?.members.some(({ memberId }) => memberId === state.consumers[name]?.memberId) ??
+  false
+
+/** A record after the group's first position that nobody has processed or is processing, and that every reader has passed. */
+export function skippedRecord({ names }: GroupWorld, { consumers, history }: Grouped): Where | null {
+  for (const partition of partitionsIn(history.firstPositions)) {
+    const positions = names.flatMap((name) => consumers[name]?.positions[partition] ?? [])
+    const passed = positions.length === 0 ? 0 : Math.min(...positions)
+    for (let offset = history.firstPositions[partition] ?? 0; offset < passed; offset += 1) {
+      const record = recordName({ partition, offset })
+      const isInHand = (name: string) =>
+        consumers[name]?.tasks.some((task) => "offset" in task && recordName(task) === record)
+      if (!history.processed.includes(record) && !names.some(isInHand)) return { partition, record }
+    }
+  }
+  return null
+}
+
+/** A promise that an incident happens only with an excuse. */
+export const forbid = (
+  incident: Incident,
+  about: Pick<Always<Grouped>, "name" | "says" | "cites">,
+  isExcused = (_state: Grouped, _where: Where): boolean => false,
+): Always<Grouped> =>
+  always({
+    ...about,
+    broken(state) {
+      const where = state.history.incidents[incident]
+      return where === undefined || isExcused(state, where) ? null : where
+    },
+  })

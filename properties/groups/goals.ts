@@ -1,0 +1,69 @@
+import { type Property, sometimes } from "../../src/engine/property.ts"
+import { consumerOf, type Grouped, type GroupWorld, latestGroup, without } from "../../src/model/groups/state.ts"
+import { isMember, overlapOf, skippedRecord } from "./facts.ts"
+
+/** What runs must reach. Most of these disprove something that people believe about groups. */
+export function groupGoals(world: GroupWorld): readonly Property<Grouped>[] {
+  const { names } = world
+  const groupIn = (state: Grouped) => latestGroup(world, state)?.group
+  return [
+    sometimes({
+      name: "a-partition-changes-its-owner",
+      says: "A consumer takes a partition in a rebalance",
+      reached: (before, after) =>
+        names.some(
+          (name) => without(after.consumers[name]?.owned ?? [], before.consumers[name]?.owned ?? []).length > 0,
+        ),
+    }),
+    sometimes({
+      name: "two-consumers-own-a-partition",
+      says: "Two consumers own one partition at once. A fetch names no group, so a removed consumer reads on",
+      reached: (_, state) => overlapOf(state, names) !== null,
+    }),
+    sometimes({
+      name: "a-removed-member-returns",
+      says: "A new coordinator counts a member that the old one had removed, and accepts its heartbeats and commits. A classic removal is not written",
+      reached: (before, after, { action }) =>
+        (action === "LoadGroups" || action === "MoveGroupCoordinator") &&
+        after.history.evicted.some((name) => isMember(world, after, name) && !isMember(world, before, name)),
+    }),
+    sometimes({
+      name: "a-group-offset-falls",
+      says: "A commit lowers the offset of a group. The later commit wins, whatever its offset",
+      reached: (_, { history }) => Object.keys(history.fallenOffsets).length > 0,
+    }),
+    sometimes({
+      name: "a-stable-group-leaves-a-partition-unread",
+      says: "A group is Stable, although the holder of a partition is gone. The partition waits a whole session",
+      reached(_, state) {
+        const group = groupIn(state)
+        const isGone = (id: string): boolean =>
+          state.consumers[consumerOf(id)]?.topics.length === 0 && state.connections[consumerOf(id)]?.calls.length === 0
+        return (
+          group?.type === "classic" &&
+          group.state === "Stable" &&
+          group.members.some(({ memberId, assignment }) => assignment !== "" && isGone(memberId))
+        )
+      },
+    }),
+    sometimes({
+      name: "a-record-is-processed-again",
+      says: "A record is processed twice, because its first consumer did not commit it",
+      reached: (_, { history }) => history.incidents.repeat !== undefined,
+    }),
+    sometimes({
+      name: "a-group-changes-its-protocol",
+      says: "A group with members migrates between the classic and the consumer protocol",
+      reached(before, after) {
+        const [old, now] = [groupIn(before), groupIn(after)]
+        return old != null && now != null && old.members.length > 0 && old.type !== now.type
+      },
+    }),
+    sometimes({
+      name: "a-group-skips-a-record",
+      says: "The group passes a record that nobody has processed, because of auto.offset.reset=latest or librdkafka's automatic commit",
+      isNotice: true,
+      reached: (_, state) => skippedRecord(world, state) !== null,
+    }),
+  ]
+}

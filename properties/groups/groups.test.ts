@@ -1,0 +1,64 @@
+import { expect, test } from "vitest"
+import { exhaustive } from "../../src/engine/index.ts"
+import { findScenario } from "../../src/formats/spec/find-scenario.ts"
+import { asPromise } from "../../src/formats/spec/goal.ts"
+import { parseOverride } from "../../src/formats/spec/overrides.ts"
+import { readScenario, scenarioOf } from "../../src/formats/spec/scenario.ts"
+import { storyText } from "../../src/formats/trace/story-text.ts"
+import { parseText } from "../../src/support/yaml/document.ts"
+import { some } from "../../test/thorough.ts"
+import { systems } from "../systems.ts"
+
+const scenario = (config: string) =>
+  scenarioOf(parseText(`model: consumer-groups\nabout: x\notherBudgets: 0\nconfig: { ${config} }`, "s.yaml"), systems)
+
+test.each(["slow-handler", "skipped-at-latest", "librdkafka-auto-commit"])("the cure that %s names works", (name) => {
+  const read = (...set: string[]) =>
+    readScenario(findScenario(name).path, systems, { overrides: set.map(parseOverride) })
+  const { model, properties } = read()
+  const { violation } = exhaustive(model, properties)
+  const cured = read(/Cure:.*--set\s+(\S+)/s.exec(violation ? storyText(model, violation) : "")?.[1] ?? "")
+  expect(exhaustive(cured.model, cured.properties).verdict).toBe("holds")
+})
+
+test.each(
+  some([
+    ["two-consumers-own-a-partition", "consumerPauses: 1"],
+    ["a-removed-member-returns", "consumerPauses: 1, coordinatorChanges: 1"],
+    ["a-group-offset-falls", "records: 2, lateRequests: 1"],
+    ["a-stable-group-leaves-a-partition-unread", "consumerCrashes: 1"],
+    ["a-record-is-processed-again", "records: 1, consumerCrashes: 1"],
+  ]),
+)("%s is asked for with %s, and has a short story", (name, budgets) => {
+  const { model, properties } = scenario(
+    `kafka: { topics: { orders: { partitions: 1 } } }, group: { auto.offset.reset: earliest }, prompt: [log, answers, callbacks, polls], budgets: { ${budgets} }`,
+  )
+  const goals = properties.flatMap((one) => (one.kind === "sometimes" && one.name === name ? [asPromise(one)] : []))
+  expect(exhaustive(model, goals).violation?.length).toBeLessThan(14)
+})
+
+test.each([
+  ["cooperative-sticky", ["cooperative-sticky"]],
+  ["org.apache.kafka.clients.consumer.CooperativeStickyAssignor", ["cooperative-sticky"]],
+  ['"range,roundrobin"', ["range", "roundrobin"]],
+  ["[RangeAssignor, StickyAssignor]", ["range", "sticky"]],
+])("a scenario takes Kafka's keys, with the strategy %s", (strategy, assignors) => {
+  const { config } = scenario(
+    `group: { enable.auto.commit: "false" }, consumers: { a: { partition.assignment.strategy: ${strategy}, group.instance.id: pod-0 }, b: { group.protocol: CONSUMER, enable.auto.commit: true } }`,
+  )
+  expect(config).toMatchObject({
+    consumers: {
+      a: { assignors, instanceId: "pod-0", autoCommit: false },
+      b: { protocol: "consumer", autoCommit: true },
+    },
+  })
+})
+
+test.each([
+  ["consumers: { a: { client: kafkajs, group.instance.id: x } }", "kafkajs has no static members"],
+  ["group: { max.poll.interval.ms: 300000 }", "handler: slow"],
+  ["kafka: { profile: kafka-3.9 }, group: { group.protocol: consumer }", "from 4.0.0 on"],
+  ["consumers: { a: { topics: [order] } }", "expected topics of kafka.topics"],
+])("%s is refused", (config, says) => {
+  expect(() => scenario(config)).toThrow(says)
+})

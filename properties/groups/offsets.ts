@@ -1,0 +1,47 @@
+import { always, type Property } from "../../src/engine/property.ts"
+import { partitionsIn } from "../../src/model/groups/coordinator/group.ts"
+import { type Grouped, type GroupWorld, latestGroup } from "../../src/model/groups/state.ts"
+import { forbid, isDisturbed, skippedRecord } from "./facts.ts"
+
+/** Which records a group processes. */
+export const offsetPromises = (world: GroupWorld): readonly Property<Grouped>[] => [
+  forbid(
+    "repeat",
+    {
+      name: "clean-handover",
+      says: "Without a fault or a failed commit, no record is processed twice",
+      cites: ["groups.commit-before-revoking"],
+    },
+    (state) =>
+      isDisturbed(world, state) ||
+      (state.history.incidents.failedCommit ?? state.history.incidents.dropped) !== undefined,
+  ),
+  forbid("blindReset", {
+    name: "starts-at-the-committed-offset",
+    says: "A new owner starts at the committed offset. It resets only if the coordinator says that there is none",
+    cites: ["groups.failed-offset-fetch"],
+  }),
+  always({
+    name: "groups-skip-nothing",
+    says: "Once a group has begun to read a partition, it passes no record that nobody has processed",
+    cites: ["groups.auto-commit"],
+    broken: (state) => skippedRecord(world, state),
+  }),
+  always({
+    name: "acknowledged-offsets-survive",
+    says: "The coordinator keeps an acknowledged offset until another commit replaces it",
+    cites: ["groups.commit-answer"],
+    broken(state) {
+      const { acknowledgedOffsets, fallenOffsets } = state.history
+      for (const partition of partitionsIn(acknowledgedOffsets)) {
+        const offset = Math.min(
+          acknowledgedOffsets[partition] ?? 0,
+          fallenOffsets[partition] ?? Number.POSITIVE_INFINITY,
+        )
+        const offsets = latestGroup(world, state)?.offsets
+        if (offsets !== undefined && (offsets[partition] ?? -1) < offset) return { partition, offset }
+      }
+      return null
+    },
+  }),
+]

@@ -1,0 +1,48 @@
+import { always, type Property } from "../../src/engine/property.ts"
+import { holdersIn } from "../../src/model/groups/codec.ts"
+import { consumerOf, type Grouped, type GroupWorld, latestGroup, without } from "../../src/model/groups/state.ts"
+import { forbid, isMember, overlapOf, sharedAmong } from "./facts.ts"
+
+/** Who has which partition. The coordinator's members *hold* partitions, and the consumers *own* them. */
+export const ownershipPromises = (world: GroupWorld): readonly Property<Grouped>[] => [
+  always({
+    name: "one-holder",
+    says: "The coordinator never has a partition at two members",
+    cites: ["groups.held-partitions", "groups.rival-claims"],
+    broken: (state) =>
+      sharedAmong(
+        holdersIn(latestGroup(world, state)?.group).map(({ memberId, held }) => [consumerOf(memberId), held]),
+      ),
+  }),
+  forbid("sharedEpoch", {
+    name: "one-holder-per-epoch",
+    says: "A partition changes its holder only together with the generation or member epoch. A static successor counts as its predecessor",
+    cites: ["groups.generation"],
+  }),
+  always({
+    name: "members-do-not-overlap",
+    says: "No two members own one partition. A consumer that missed a time-out counts again once it has joined without partitions",
+    cites: ["groups.held-partitions", "groups.callbacks"],
+    broken: (state) =>
+      overlapOf(state, world.names) &&
+      overlapOf(
+        state,
+        without(world.names, state.history.evicted).filter((name) => isMember(world, state, name)),
+      ),
+  }),
+  forbid("foreignCommit", {
+    name: "only-holders-commit",
+    says: "The coordinator stores no offset of a partition that another member holds",
+    cites: ["groups.commit-check"],
+  }),
+  forbid("foreignRecord", {
+    name: "polls-return-what-is-owned",
+    says: "A poll returns records only of partitions that the consumer owns",
+    cites: ["groups.poll"],
+  }),
+  forbid("unsubscribed", {
+    name: "assigned-is-subscribed",
+    says: "With the consumer protocol, no heartbeat leaves a member assigned to a topic that it has unsubscribed from",
+    cites: ["groups.unsubscribed-topics"],
+  }),
+]

@@ -1,0 +1,78 @@
+import {
+  type ConsumerSettings,
+  type GroupsConfig,
+  isCooperative,
+  partitionsOfTopics,
+} from "../../src/model/groups/config.ts"
+import { type Needs, need } from "./need.ts"
+
+const allOf = ({ consumers }: GroupsConfig): readonly ConsumerSettings[] => Object.values(consumers)
+const firstOf = (config: GroupsConfig): readonly ConsumerSettings[] =>
+  allOf(config).filter(({ starts }) => starts === "first")
+const isClassic = ({ protocol }: ConsumerSettings): boolean => protocol === "classic"
+const maySkip = (config: GroupsConfig): boolean =>
+  allOf(config).some((one) => one.offsetReset === "latest" || (one.client === "librdkafka" && one.autoCommit))
+const hasTwo = (config: GroupsConfig): boolean =>
+  firstOf(config).filter(({ topics }) => topics === undefined).length > 1
+const startsClassic = (config: GroupsConfig): boolean => firstOf(config).length > 0 && firstOf(config).every(isClassic)
+
+export const needsOfGroups: Needs<GroupsConfig> = {
+  "groups-skip-nothing": need(
+    "in a consumer group, auto.offset.reset=earliest and no automatic commit of librdkafka",
+    (config) => !maySkip(config),
+  ),
+  "a-group-skips-a-record": need(
+    "a record, and auto.offset.reset=latest or the automatic commit of librdkafka",
+    (config) => config.budgets.records > 0 && maySkip(config),
+  ),
+  "clean-handover": need("`commitOnRevoke` in each cooperative consumer that commits automatically", (config) =>
+    allOf(config).every((one) => !isCooperative(one) || !one.autoCommit || one.commitOnRevoke),
+  ),
+  "a-partition-changes-its-owner": need(
+    "two consumers, and one that closes or crashes",
+    (config) => hasTwo(config) && config.budgets.consumerCloses + config.budgets.consumerCrashes > 0,
+  ),
+  "two-consumers-own-a-partition": need(
+    "two consumers, and a pause",
+    (config) => hasTwo(config) && config.budgets.consumerPauses > 0,
+  ),
+  "a-removed-member-returns": need(
+    "two classic consumers, a pause, and a change of the coordinator on one log",
+    (config) =>
+      hasTwo(config) &&
+      startsClassic(config) &&
+      config.group.grain === "log" &&
+      config.budgets.consumerPauses > 0 &&
+      config.budgets.coordinatorChanges > 0 &&
+      !config.prompt.includes("heartbeats"),
+  ),
+  "a-group-offset-falls": need(
+    "a single partition, two records, and a late request",
+    (config) =>
+      firstOf(config).length > 0 &&
+      partitionsOfTopics(config).length === 1 &&
+      config.budgets.records > 1 &&
+      config.budgets.lateRequests > 0 &&
+      !config.prompt.includes("requests"),
+  ),
+  "a-stable-group-leaves-a-partition-unread": need(
+    "a classic consumer that crashes",
+    (config) => startsClassic(config) && config.budgets.consumerCrashes > 0,
+  ),
+  "a-record-is-processed-again": need(
+    "two consumers with auto.offset.reset=earliest, a record, and a crash",
+    (config) =>
+      hasTwo(config) &&
+      !maySkip(config) &&
+      config.budgets.records > 0 &&
+      config.budgets.consumerCrashes > 0 &&
+      !config.prompt.includes("requests"),
+  ),
+  "a-group-changes-its-protocol": need(
+    "a classic group, and a dynamic consumer of KIP-848 that starts later",
+    (config) =>
+      startsClassic(config) &&
+      allOf(config).some((one) => !isClassic(one) && one.instanceId === undefined) &&
+      config.budgets.consumerStarts > 0,
+  ),
+}

@@ -1,0 +1,29 @@
+id: KAFKA-13435
+system: kafka
+says: >-
+  After its static leader has restarted, a group does not notice new partitions.
+choice:
+  group.returningLeader: untold
+rules: [groups.returning-leader]
+model: consumer-groups
+config:
+  kafka: { topics: { orders: { partitions: 1 } } }
+  group: { partitionsWhileAway: noticed }
+  consumers: { a: { instanceId: s } }
+  prompt: [log, requests, answers, callbacks, polls, heartbeats]
+  budgets: { records: 0, consumerStarts: 1, consumerCloses: 1, consumerCrashes: 0, partitionsAdded: 1 }
+property: groups-settle
+length: 3
+affected: 2.3.0 to 3.1.2
+fixed: 3.2.0
+fix: >-
+  The coordinator tells it that it leads, and that it need not assign (KIP-814).
+story:
+  - >-
+    The static leader restarts, and is not told that it still leads.
+  - >-
+    A partition is added. Only a leader watches for that, so nobody gets it.
+source: { document: KAFKA-13435, section: GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin }
+sure: medium
+because: >-
+  The old rule follows from the fix, and no old release was run. The first affected release is an estimate.

@@ -1,0 +1,28 @@
+id: KAFKA-19546
+system: kafka
+says: >-
+  A classic static member replaces the last member of KIP-848, and its new topic is never assigned.
+choice:
+  group.rebalanceAtDowngrade: never
+rules: [groups.rebalance-at-downgrade]
+model: consumer-groups
+config:
+  kafka: { topics: { orders: { partitions: 1 }, payments: { partitions: 1 } } }
+  consumers: { a: { protocol: consumer, instanceId: s, topics: [orders] }, b: { instanceId: s, starts: later } }
+  prompt: [log, requests, answers, callbacks, polls, heartbeats]
+  budgets: { records: 0, consumerStarts: 1, consumerCloses: 1, consumerCrashes: 0 }
+property: groups-settle
+length: 2
+affected: 4.0.0 to 4.1.0
+fixed: 4.0.2 and 4.1.1
+fix: >-
+  The downgrade rebalances if the subscription has changed.
+story:
+  - >-
+    A static member of KIP-848 closes. Its classic successor subscribes to one more topic.
+  - >-
+    The group becomes classic and stable with the old assignment.
+source: { document: KAFKA-19546, section: GroupMetadataManager.classicGroupJoinToConsumerGroup }
+sure: medium
+because: >-
+  The old rule follows from the fix, and no old release was run. The first affected release is an estimate.

@@ -1,0 +1,28 @@
+id: KAFKA-20066
+system: kafka
+says: >-
+  With KIP-848, a commit of a partition that the member keeps fails if it crosses a heartbeat.
+choice:
+  group.commitEpoch: exact
+rules: [groups.commit-epoch]
+model: consumer-groups
+config:
+  kafka: { topics: { orders: { partitions: 1 } } }
+  consumers: { a: { offsetReset: earliest, protocol: consumer, autoCommit: false }, b: { offsetReset: earliest, protocol: consumer, starts: later } }
+  prompt: [requests, answers, callbacks, polls, heartbeats]
+  budgets: { records: 1, consumerStarts: 1, consumerCloses: 0, consumerCrashes: 0 }
+property: members-are-kept
+length: 8
+affected: 4.0.0 to 4.2.1
+fixed: 4.3.0
+fix: >-
+  The coordinator keeps the epoch in which each partition was assigned (KIP-1251).
+story:
+  - >-
+    A heartbeat raises the member's epoch. Before the answer arrives, the consumer commits.
+  - >-
+    The commit has the old epoch, and gets STALE_MEMBER_EPOCH.
+source: { document: KAFKA-20066, section: ConsumerGroup.validateOffsetCommit }
+sure: medium
+because: >-
+  The old rule follows from the fix, and no old release was run. The first affected release is an estimate.

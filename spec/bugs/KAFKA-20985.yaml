@@ -1,0 +1,32 @@
+id: KAFKA-20985
+system: kafka
+says: >-
+  The abandoned JoinGroup of a static member arrives after its retry, and fences it.
+choice: {}
+mended:
+  group.lateJoin: dropped
+rules: [groups.late-join]
+model: consumer-groups
+config:
+  kafka: { topics: { orders: { partitions: 1 } } }
+  consumers: { a: { instanceId: s, starts: later } }
+  prompt: [log, answers, callbacks, polls, heartbeats]
+  budgets: { records: 0, consumerStarts: 1, consumerCloses: 0, consumerCrashes: 0, lateRequests: 1 }
+property: consumers-fail-for-a-reason
+length: 4
+affected: from 2.3.0
+fixed: not yet
+fix: >-
+  No release has one. In the model, the coordinator drops a join that a later request has overtaken.
+story:
+  - >-
+    A static member gives up waiting for its JoinGroup, and joins again.
+  - >-
+    The first request arrives, and replaces the member as a new process would.
+source: { document: Apache Kafka 4.4.0, section: GroupMetadataManager.classicGroupJoinNewStaticMember }
+sure: medium
+because: >-
+  It rests on the model and on the code of 4.4.0. The first release named is the one that brought the feature.
+real:
+  is: cannot be staged
+  because: Only traces of the models kraft and cluster can be staged. This one is of consumer-groups.

@@ -1,0 +1,35 @@
+id: awaited-predecessor
+number: CANDIDATE-78
+system: kafka
+says: >-
+  A healthy group rebalances minutes after a static member has repeated its JoinGroup.
+choice: {}
+mended:
+  group.replacedSync: forgotten
+rules: [groups.replaced-sync]
+model: consumer-groups
+config:
+  consumers: { a: {}, b: { instanceId: s, starts: later } }
+  prompt: [log, requests, callbacks, polls, heartbeats]
+  budgets: { records: 0, consumerStarts: 1, consumerCloses: 0, consumerCrashes: 0, disconnects: 1 }
+property: no-needless-wait
+length: 5
+affected: from 3.0.0
+fixed: not yet
+fix: >-
+  No release has one. In the model, the group no longer waits for the old id of a replaced member.
+story:
+  - >-
+    A static member loses the answer to its first join. The others finish the rebalance, and its retry gets a new id.
+  - >-
+    The old id still owes a SyncGroup, so the rebalance time-out begins another rebalance.
+source: { document: Apache Kafka 4.4.0, section: ClassicGroup.replaceStaticMember }
+sure: medium
+because: >-
+  It rests on the model and on the code of 4.4.0. The first release named is the one that brought the feature.
+real:
+  is: cannot be staged
+  because: Only traces of the models kraft and cluster can be staged. This one is of consumer-groups.
+matrix:
+  - profiles: [kafka-2.4, kafka-2.7]
+    because: The timer for SyncGroup came with KAFKA-12890 in 3.0, but the model has it in every release.

@@ -1,0 +1,31 @@
+id: downgrade-overlap
+number: CANDIDATE-70
+system: kafka
+says: >-
+  A downgrade to the classic protocol gives away a partition that a member still owns.
+choice: {}
+mended:
+  group.rebalanceAtDowngrade: always
+rules: [groups.rebalance-at-downgrade]
+model: consumer-groups
+config:
+  group: { downgradeEpochs: kept }
+  consumers: { a: { assignors: [cooperative-sticky] }, b: { protocol: consumer, instanceId: s, starts: later }, c: { assignors: [cooperative-sticky], instanceId: s, starts: later } }
+  prompt: [log, requests, answers, callbacks, polls]
+  budgets: { records: 0, consumerStarts: 2, consumerCloses: 1, consumerCrashes: 0 }
+property: members-do-not-overlap
+length: 4
+affected: from 4.0.0
+fixed: not yet
+fix: >-
+  No release has one. In the model, every downgrade rebalances.
+story:
+  - >-
+    A static member of KIP-848 waits for a partition that a classic member has not revoked yet.
+  - >-
+    It restarts as a classic member. The target becomes the assignment, so it gets the partition at once.
+source: { document: Apache Kafka 4.4.0, section: GroupMetadataManager.classicGroupJoinToConsumerGroup }
+sure: high
+because: >-
+  Seen with Kafka 4.4.0. Earlier releases were not run: the first one named is the one that brought the feature.
+real: { is: reproduced, release: kafka-4.4.0, by: npm run finding -- downgrade-overlap }

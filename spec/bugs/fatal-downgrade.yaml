@@ -1,0 +1,30 @@
+id: fatal-downgrade
+number: CANDIDATE-68
+system: kafka
+says: >-
+  The last member of KIP-848 fails if it is removed from a group that has classic members.
+choice: {}
+mended:
+  group.heartbeatAfterDowngrade: rejoins
+rules: [groups.heartbeat-after-downgrade]
+model: consumer-groups
+config:
+  consumers: { a: { protocol: consumer }, b: {} }
+  prompt: [log, requests, answers, callbacks, polls, heartbeats]
+  budgets: { records: 0, consumerStarts: 0, consumerCloses: 0, consumerCrashes: 0, consumerPauses: 1 }
+property: consumers-fail-for-a-reason
+length: 3
+affected: from 4.0.0
+fixed: not yet
+fix: >-
+  No release has one. In the model, a classic group answers such a heartbeat with UNKNOWN_MEMBER_ID.
+story:
+  - >-
+    The only member of KIP-848 misses its session, so the group becomes classic.
+  - >-
+    Its next heartbeat gets GROUP_ID_NOT_FOUND, which is fatal.
+source: { document: Apache Kafka 4.4.0, section: GroupMetadataManager.getOrMaybeCreateConsumerGroup }
+sure: high
+because: >-
+  Seen with Kafka 4.4.0. Earlier releases were not run: the first one named is the one that brought the feature.
+real: { is: reproduced, release: kafka-4.4.0, by: npm run finding -- fatal-downgrade }

@@ -1,0 +1,32 @@
+id: forgotten-assignors
+number: CANDIDATE-74
+system: kafka
+says: >-
+  After the coordinator moves, a newcomer fails although every member offers its assignor.
+choice: {}
+mended:
+  group.storedAssignors: all
+rules: [groups.stored-assignors]
+model: consumer-groups
+config:
+  consumers: { a: {}, b: { assignors: [cooperative-sticky], starts: later } }
+  prompt: [log, requests, answers, callbacks, polls, heartbeats]
+  budgets: { records: 0, consumerStarts: 1, consumerCloses: 0, consumerCrashes: 0, coordinatorChanges: 1 }
+property: consumers-fail-for-a-reason
+length: 2
+affected: from 2.4.0
+fixed: not yet
+fix: >-
+  No release has one. In the model, the record of a group keeps all assignors of each member.
+story:
+  - >-
+    The members offer range and cooperative-sticky, and use range. The coordinator moves, and loads only range.
+  - >-
+    A consumer with only cooperative-sticky joins, as in the second step of that upgrade. It gets INCONSISTENT_GROUP_PROTOCOL.
+source: { document: Apache Kafka 4.4.0, section: GroupCoordinatorRecordHelpers.newGroupMetadataRecord }
+sure: medium
+because: >-
+  It rests on the model and on the code of 4.4.0. The first release named is the one that brought the feature.
+real:
+  is: cannot be staged
+  because: Only traces of the models kraft and cluster can be staged. This one is of consumer-groups.

@@ -1,0 +1,31 @@
+id: forgotten-rebalance
+number: CANDIDATE-76
+system: kafka
+says: >-
+  An upgrade to KIP-848 drops the rebalance under way, and nobody gets the partitions of the member that left.
+choice: {}
+mended:
+  group.upgradeTarget: computed
+onlyStalls: true
+rules: [groups.upgrade-target]
+model: consumer-groups
+config:
+  consumers: { a: { instanceId: s }, b: {}, c: { protocol: consumer, instanceId: s, starts: later } }
+  prompt: [log, requests, answers, callbacks, polls, heartbeats]
+  budgets: { records: 0, consumerStarts: 1, consumerCloses: 2, consumerCrashes: 0 }
+property: groups-settle
+length: 3
+affected: from 4.0.0
+fixed: not yet
+fix: >-
+  No release has one. In the model, an upgrade always raises the group epoch.
+story:
+  - >-
+    A static member closes. Another member leaves, which begins a rebalance.
+  - >-
+    The static member returns with KIP-848. No subscription has changed, so the old assignment stays the target.
+source: { document: Apache Kafka 4.4.0, section: ConsumerGroup.fromClassicGroup }
+sure: high
+because: >-
+  Seen with Kafka 4.4.0. Earlier releases were not run: the first one named is the one that brought the feature.
+real: { is: reproduced, release: kafka-4.4.0, by: npm run finding -- forgotten-rebalance }

@@ -1,0 +1,32 @@
+id: late-heartbeat
+number: CANDIDATE-71
+system: kafka
+says: >-
+  With KIP-848, a late copy of a member's first heartbeat gives away a partition that it is reading.
+choice: {}
+mended:
+  group.lateHeartbeat: dropped
+rules: [groups.late-heartbeat]
+model: consumer-groups
+config:
+  consumers: { a: { protocol: consumer, starts: later }, b: { protocol: consumer, starts: later } }
+  prompt: [log, answers, callbacks, polls, heartbeats]
+  budgets: { records: 0, consumerStarts: 2, consumerCloses: 0, consumerCrashes: 0, lateRequests: 1 }
+property: members-do-not-overlap
+length: 7
+affected: from 4.0.0
+fixed: not yet
+fix: >-
+  No release has one. In the model, the coordinator drops a heartbeat that a later request has overtaken.
+story:
+  - >-
+    A member repeats its first heartbeat, and gets all partitions. A newcomer joins.
+  - >-
+    The first copy arrives. It lists no partitions, which counts as a revocation.
+source: { document: Apache Kafka 4.4.0, section: CurrentAssignmentBuilder.ownsRevokedPartitions }
+sure: medium
+because: >-
+  It rests on the model and on the code of 4.4.0. The first release named is the one that brought the feature.
+real:
+  is: cannot be staged
+  because: Only traces of the models kraft and cluster can be staged. This one is of consumer-groups.

@@ -1,0 +1,33 @@
+id: returning-claimant
+number: CANDIDATE-75
+system: kafka
+says: >-
+  A group of KIP-848 takes back a classic member that it has removed, which then overwrites the new owner's offset.
+choice: {}
+mended:
+  group.removedClaimant: refused
+rules: [groups.removed-claimant]
+model: consumer-groups
+config:
+  kafka: { topics: { orders: { partitions: 1 } } }
+  consumers: { a: { offsetReset: earliest, assignors: [cooperative-sticky], commitOnRevoke: true, autoCommit: false }, b: { offsetReset: earliest, protocol: consumer, autoCommit: false, starts: later } }
+  prompt: [log, requests, answers, callbacks]
+  budgets: { records: 1, consumerStarts: 1, consumerCloses: 0, consumerCrashes: 0, consumerPauses: 1 }
+property: only-holders-commit
+length: 10
+affected: from 4.0.0
+fixed: not yet
+fix: >-
+  No release has one. In the model, an unknown member that claims partitions gets UNKNOWN_MEMBER_ID.
+story:
+  - >-
+    A cooperative member is about to join again, and misses its session. Its partition goes to another member.
+  - >-
+    Its join is admitted, so it revokes the partition in place of losing it. Its commit has the present epoch, and is stored.
+source: { document: Apache Kafka 4.4.0, section: GroupMetadataManager.classicGroupJoinToConsumerGroup }
+sure: medium
+because: >-
+  It rests on the model and on the code of 4.4.0. The first release named is the one that brought the feature.
+real:
+  is: cannot be staged
+  because: Only traces of the models kraft and cluster can be staged. This one is of consumer-groups.

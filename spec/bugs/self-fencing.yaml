@@ -1,0 +1,31 @@
+id: self-fencing
+number: CANDIDATE-69
+system: kafka
+says: >-
+  A static member of KIP-848 fails if the answer to its first heartbeat is lost.
+choice: {}
+mended:
+  group.repeatedStaticJoin: accepted
+rules: [groups.repeated-static-join]
+model: consumer-groups
+config:
+  kafka: { topics: { orders: { partitions: 1 } } }
+  consumers: { a: { protocol: consumer, instanceId: s, starts: later } }
+  prompt: [log, requests, callbacks, polls, heartbeats]
+  budgets: { records: 0, consumerStarts: 1, consumerCloses: 0, consumerCrashes: 0, disconnects: 1 }
+property: consumers-fail-for-a-reason
+length: 3
+affected: from 4.0.0
+fixed: not yet
+fix: >-
+  No release has one. In the model, the holder of an instance id may join again. Kafka's pull request 23542 is about this defect.
+story:
+  - >-
+    A static member joins, and its connection breaks before the answer arrives.
+  - >-
+    Its retry gets UNRELEASED_INSTANCE_ID, because its first request holds the instance id.
+source: { document: Apache Kafka 4.4.0, section: GroupMetadataManager.getOrMaybeSubscribeStaticConsumerGroupMember }
+sure: high
+because: >-
+  Seen with Kafka 4.4.0. Earlier releases were not run: the first one named is the one that brought the feature.
+real: { is: reproduced, release: kafka-4.4.0, by: npm run finding -- self-fencing }

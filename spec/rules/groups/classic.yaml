@@ -1,0 +1,124 @@
+# The classic protocol of consumer groups: members join, one of them assigns the partitions, and the coordinator hands them out.
+
+- id: groups.join
+  says: >-
+    A new member, new metadata, or a join of the leader begins a rebalance.
+  details: >-
+    The coordinator holds all joins until every member has sent one.
+  source: { document: Apache Kafka 4.4.0, section: GroupMetadataManager.classicGroupJoinExistingMember }
+  status: modelled
+
+- id: groups.newcomer
+  says: >-
+    A dynamic newcomer first gets its member id, and becomes a member only when it joins with that id.
+  details: >-
+    Under `admitted`, the first join makes it a member.
+  source: { document: Apache Kafka 4.4.0, section: GroupMetadataManager.classicGroupJoinNewDynamicMember }
+  choice: group.newcomer
+  history:
+    - { is: admitted, until: 2.2.0, see: KIP-394 }
+  status: modelled
+
+- id: groups.last-pending-id
+  says: >-
+    Joining ends as soon as all members have joined and no id is pending.
+  details: >-
+    In an empty group it lasts for the initial delay.
+  source: { document: Apache Kafka 4.4.0, section: GroupMetadataManager.addMemberThenRebalanceOrCompleteJoin }
+  choice: group.lastPendingId
+  status: modelled
+
+- id: groups.generation
+  says: >-
+    When joining ends, absent dynamic members are removed, the generation rises, and the leader gets everybody's metadata.
+  source: { document: Apache Kafka 4.4.0, section: GroupMetadataManager.completeClassicGroupJoin }
+  choice: group.generation
+  status: modelled
+
+- id: groups.sync
+  says: >-
+    The leader's SyncGroup brings the assignment.
+  details: >-
+    Once that is committed in the log, the group is stable and each member gets its share.
+  source: { document: Apache Kafka 4.4.0, section: GroupMetadataManager.classicGroupSyncToClassicGroup }
+  status: modelled
+
+- id: groups.predecessor
+  says: >-
+    A join with a known instance id takes over that member under a new id, and fences the old process.
+  source: { document: Apache Kafka 4.4.0, section: GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin }
+  choice: group.predecessor
+  status: modelled
+
+- id: groups.return-while-completing
+  says: >-
+    A static member that returns while the leader assigns begins another rebalance.
+  details: >-
+    Under `answered`, it gets the present generation, and the leader assigns to its old id.
+  source: { document: Apache Kafka 4.4.0, section: GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin }
+  choice: group.returnWhileCompleting
+  history:
+    - { is: answered, from: 2.3.0, until: 2.5.0, see: KAFKA-9801 }
+  status: modelled
+
+- id: groups.returning-leader
+  says: >-
+    A static leader that returns to a stable group is told that it leads, and that it need not assign.
+  details: >-
+    Under `untold`, it takes itself for a follower.
+  source: { document: Apache Kafka 4.4.0, section: GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin }
+  choice: group.returningLeader
+  history:
+    - { is: untold, from: 2.3.0, until: 3.2.0, see: KAFKA-13435 }
+  status: modelled
+
+- id: groups.static-subscription
+  says: >-
+    A stable group rebalances for a returning static member only if the chosen assignor changes.
+  details: >-
+    It does not compare subscriptions.
+  source: { document: Apache Kafka 4.4.0, section: GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin }
+  choice: group.staticSubscription
+  status: modelled
+
+- id: groups.partitions-while-away
+  says: >-
+    A returning static leader watches for changes from the partitions that exist when it returns.
+  source: { document: Apache Kafka 4.4.0, section: ConsumerCoordinator.rejoinNeededOrPending }
+  choice: group.partitionsWhileAway
+  status: modelled
+
+- id: groups.replaced-sync
+  says: >-
+    The old id of a replaced static member stays among those that owe a SyncGroup.
+  source: { document: Apache Kafka 4.4.0, section: ClassicGroup.replaceStaticMember }
+  choice: group.replacedSync
+  status: modelled
+
+- id: groups.timeouts
+  says: >-
+    The coordinator removes a member that is silent for its session, or that does not join or sync within the rebalance time-out.
+  source: { document: Apache Kafka 4.4.0, section: GroupMetadataManager.expireClassicGroupMemberHeartbeat }
+  status: modelled
+
+- id: groups.load
+  says: >-
+    A new coordinator knows a classic group as its last record has it.
+  details: >-
+    It forgets the rebalance under way, and later joins and removals.
+  source: { document: Apache Kafka 4.4.0, section: GroupMetadataManager.replay }
+  status: modelled
+
+- id: groups.stored-assignors
+  says: >-
+    The record of a classic group has each member's metadata for the chosen assignor only.
+  source: { document: Apache Kafka 4.4.0, section: GroupCoordinatorRecordHelpers.newGroupMetadataRecord }
+  choice: group.storedAssignors
+  status: modelled
+
+- id: groups.grain
+  says: >-
+    The leader of a partition of __consumer_offsets coordinates its groups, and keeps them in that log.
+  source: { document: Apache Kafka 4.4.0, section: CoordinatorRuntime }
+  choice: group.grain
+  status: modelled

@@ -1,0 +1,43 @@
+# A consumer group with the rules of the last release, under every kind of fault.
+# Copy it, change what you like (`quorate check FILE`), or try a change first: `quorate check consumer-groups --set group.grain=replicas`.
+model: consumer-groups
+about: Consumers of both protocols that come and go, static and dynamic, with every kind of fault
+config:
+  consumers: { a: { offsetReset: earliest }, b: { offsetReset: earliest }, c: { offsetReset: earliest, starts: later } }
+  # How often each may happen in one run. A run draws a few kinds, those with a larger budget more often.
+  budgets: { consumerStarts: 6, consumerCloses: 4, records: 3 }
+otherBudgets: 2
+# The search draws one line of each list, the earlier ones more often.
+vary:
+  protocols:
+    - { consumers.a.protocol: consumer, consumers.b.protocol: consumer, consumers.c.protocol: consumer }
+    - { consumers.a.assignors: [cooperative-sticky], consumers.b.assignors: [cooperative-sticky], consumers.c.assignors: [cooperative-sticky] }
+    - { consumers.a.assignors: [cooperative-sticky], consumers.b.assignors: [cooperative-sticky], consumers.c.protocol: consumer }
+    - { consumers.a.protocol: consumer, consumers.a.instanceId: s, consumers.c.instanceId: s }
+    - {}
+    - { consumers.a.assignors: [sticky], consumers.b.assignors: [sticky], consumers.c.assignors: [sticky] }
+    - { consumers.c.assignors: [cooperative-sticky] }
+  members:
+    - {}
+    - { consumers.b.starts: later }
+    - { consumers.a.instanceId: s }
+    - { consumers.a.instanceId: s, consumers.c.instanceId: s }
+    - { consumers.a.starts: later, consumers.b.starts: later }
+  commits:
+    - { consumers.a.autoCommit: false, consumers.b.autoCommit: false, consumers.c.autoCommit: false, consumers.a.commitOnRevoke: true }
+    - {}
+  topics:
+    - {}
+    - { kafka.topics: { orders: { partitions: 2 }, payments: { partitions: 1 } } }
+  # Some promises hold only in runs without a fault.
+  faults:
+    - {}
+    - { budgets.consumerCrashes: 0, budgets.consumerPauses: 0, budgets.slowPolls: 0, budgets.lateRequests: 0, budgets.coordinatorChanges: 0 }
+  timing:
+    - { prompt: [log, answers] }
+    - {}
+# Defects that the release has. `quorate bugs two-owners` explains one.
+knownDefects: all
+run:
+  runs: 2000
+  seed: 1

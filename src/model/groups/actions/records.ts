@@ -1,0 +1,130 @@
+import { type Action, action } from "../../../engine/model.ts"
+import type { PartitionName, TopicName } from "../../broker/ids.ts"
+import { partitionName, topicOf } from "../../broker/names.ts"
+import { holdersIn } from "../codec.ts"
+import { isCooperative, partitionsOfTopics } from "../config.ts"
+import { mayCommit, sendCommit, withoutPosition } from "../consumer/positions.ts"
+import { awaits, doFirst, type Process, type Seen, send } from "../consumer/process.ts"
+import { consumerAction, endTask, isCallback, protocolOf } from "../consumer/thread.ts"
+import { partitionsIn } from "../coordinator/group.ts"
+import { note, noteEvicted, recordName } from "../history.ts"
+import { type Grouped, type GroupWorld, latestGroup, type Task, union } from "../state.ts"
+
+/** A poll first does what the group needs. An eager member gets no records while it joins. */
+const isPolling = (it: Seen): boolean =>
+  it.own.tasks.length === 0 &&
+  !protocolOf(it).mustRebalance(it) &&
+  (isCooperative(it.settings) || !awaits(it, "JoinGroup", "SyncGroup"))
+
+/** The background thread leaves the group, and the handler goes on. kafkajs has none, so it only falls silent. */
+function exceedPollInterval(it: Process): void {
+  it.own.isOverdue = true
+  if (it.settings.client === "kafkajs") return
+  noteEvicted(it.draft, [it.name])
+  protocolOf(it).leave(it)
+}
+
+/** How records arrive, and how consumers read, process and commit them. */
+export function recordActions(world: GroupWorld): readonly Action<Grouped>[] {
+  const { kafka, budgets } = world.config
+  const topics = Object.keys(kafka.topics).sort()
+  const partitions = partitionsOfTopics(world.config, budgets.partitionsAdded).map((partition) => ({ partition }))
+  const isListed = ({ own, state }: Seen): boolean =>
+    holdersIn(latestGroup(world, state)?.group).some(({ memberId }) => memberId === own.memberId)
+  const isProcessing = ({ own }: Seen): boolean => own.tasks[0]?.does === "process"
+  return [
+    action<Grouped, { readonly partition: PartitionName }>("AppendRecord", {
+      kind: "workload",
+      spends: "records",
+      cites: ["groups.poll"],
+      choices: partitions,
+      guard: ({ ends }, { partition }) => partition in ends,
+      effect({ ends }, { partition }) {
+        ends[partition] = (ends[partition] ?? 0) + 1
+      },
+    }),
+    action<Grouped, { readonly topic: TopicName }>("AddPartition", {
+      kind: "workload",
+      spends: "partitionsAdded",
+      cites: ["groups.rejoin"],
+      choices: topics.map((topic) => ({ topic })),
+      guard: () => true,
+      effect({ ends }, { topic }) {
+        ends[partitionName(topic, partitionsIn(ends).filter((one) => topicOf(one) === topic).length)] = 0
+      },
+    }),
+    consumerAction(world, "FetchCommittedOffsets", {
+      kind: "protocol",
+      cites: ["groups.failed-offset-fetch"],
+      // Without records, positions would only add states.
+      choices: budgets.records > 0 ? [{}] : [],
+      guard: (it) => withoutPosition(it.own).length > 0 && !awaits(it, "OffsetFetch") && isPolling(it),
+      effect(it) {
+        const { memberId, epoch } = it.own
+        send(it, {
+          kind: "OffsetFetch",
+          member: it.settings.protocol === "consumer" ? { memberId, epoch } : null,
+          partitions: withoutPosition(it.own),
+        })
+      },
+    }),
+    consumerAction(world, "PollRecord", {
+      kind: "protocol",
+      cites: ["groups.poll"],
+      choices: partitions,
+      guard: (it, { partition }) =>
+        partition in it.own.positions && it.own.positions[partition] !== it.state.ends[partition] && isPolling(it),
+      effect(it, { partition }) {
+        const { own } = it
+        const offset = own.positions[partition] ?? 0
+        own.positions = { ...own.positions, [partition]: offset + 1 }
+        own.uncommitted = union(own.uncommitted, [partition])
+        doFirst(it, { does: "collected", partition, offset })
+        if (it.settings.protocol === "classic" || it.rules.revocation === "inPoll") endTask(it)
+      },
+    }),
+    consumerAction(world, "ReturnCollectedRecord", {
+      kind: "protocol",
+      cites: ["groups.revocation"],
+      guard: ({ own }) => own.tasks[0]?.does === "collected",
+      effect: endTask,
+    }),
+    consumerAction(world, "ProcessRecord", {
+      kind: "protocol",
+      cites: ["groups.poll"],
+      guard: (it) =>
+        isProcessing(it) &&
+        (it.settings.handler === "quick" || (it.own.isOverdue && !(it.settings.client === "kafkajs" && isListed(it)))),
+      effect: endTask,
+    }),
+    consumerAction(world, "AutoCommit", {
+      kind: "protocol",
+      cites: ["groups.auto-commit"],
+      guard(it) {
+        const { autoCommit, client } = it.settings
+        if (!autoCommit || it.own.uncommitted.length === 0 || awaits(it, "OffsetCommit") || !mayCommit(it)) return false
+        return client === "librdkafka" || (client === "java" && it.own.tasks.length === 0)
+      },
+      effect: (it) => sendCommit(it, partitionsIn(it.own.positions)),
+    }),
+    consumerAction(world, "ExceedPollInterval", {
+      kind: "fault",
+      spends: "slowPolls",
+      cites: ["groups.poll-interval"],
+      guard: (it) => !it.own.isOverdue && (isProcessing(it) || isCallback(it.own.tasks[0])),
+      effect: exceedPollInterval,
+    }),
+    consumerAction(world, "RunSlowHandler", {
+      kind: "protocol",
+      cites: ["groups.poll-interval"],
+      guard: (it) => it.settings.handler === "slow" && !it.own.isOverdue && isProcessing(it),
+      effect(it) {
+        const { history } = it.draft
+        const record = recordName(it.own.tasks[0] as Extract<Task, { offset: number }>)
+        if (history.overran.includes(record)) note(it.draft, "secondOverrun", { consumer: it.name, record })
+        history.overran = union(history.overran, [record])
+        exceedPollInterval(it)
+      },
+    }),
+  ]
+}

@@ -1,0 +1,45 @@
+import type { PartitionName, TopicName } from "../broker/ids.ts"
+import type { Subscription } from "./assignors.ts"
+import { type Group, type Identity, partitionsIn } from "./coordinator/group.ts"
+import type { ConsumerCodec } from "./coordinator/operation.ts"
+
+const listIn = (text = ""): readonly string[] => (text === "" ? [] : text.split(","))
+
+/** The metadata of a classic member. Real clients send bytes; the model's send text that a trace can show. */
+export const metadataText = (
+  topics: readonly TopicName[],
+  owned: readonly PartitionName[],
+  claims: readonly PartitionName[],
+  generation: number,
+): string => `${topics}|${owned}|${claims}|${generation}`
+
+export function readMetadata(
+  text: string,
+): Subscription & { readonly claims: readonly PartitionName[]; readonly generation: number } {
+  const [topics, owned, claims, generation] = text.split("|")
+  return { topics: listIn(topics), owned: listIn(owned), claims: listIn(claims), generation: Number(generation) }
+}
+
+export const textCodec: ConsumerCodec = {
+  subscriptionOf: readMetadata,
+  partitionsOf: listIn,
+  assignmentOf: (partitions) => partitions.join(),
+}
+
+/** Each member with the partitions that the coordinator counts as its own. */
+export const holdersIn = (
+  group: Group | null | undefined,
+): readonly (Identity & { readonly epoch: number; readonly held: readonly PartitionName[] })[] =>
+  group?.type === "classic"
+    ? group.members.map(({ memberId, instanceId, assignment }) => ({
+        memberId,
+        instanceId,
+        epoch: group.generation,
+        held: listIn(assignment),
+      }))
+    : (group?.members ?? []).map(({ memberId, instanceId, epoch, assigned, revoking }) => ({
+        memberId,
+        instanceId,
+        epoch,
+        held: partitionsIn({ ...assigned, ...revoking }),
+      }))

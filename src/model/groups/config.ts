@@ -1,0 +1,176 @@
+import { z } from "zod"
+import { brokersAndClients } from "../broker/config.ts"
+import type { PartitionName } from "../broker/ids.ts"
+import { partitionName } from "../broker/names.ts"
+import { count } from "../broker/topics-config.ts"
+import { most } from "../budgets.ts"
+import { choice } from "../choice.ts"
+import { those } from "../story-parts.ts"
+import { upTo } from "../up-to.ts"
+import { consumerBehaviour } from "./consumer/behaviour.ts"
+import { coordinatorBehaviour } from "./coordinator/behaviour.ts"
+
+export const assignorNames = ["range", "roundrobin", "sticky", "cooperative-sticky"] as const
+const name = z.string().regex(/^[A-Za-z][\w-]{0,39}$/, "a name of letters, digits and hyphens")
+
+const consumer = z.strictObject({
+  client: z
+    .enum(["java", "librdkafka", "kafkajs"])
+    .default("java")
+    .describe("The client library. They commit at different moments."),
+  protocol: z.enum(["classic", "consumer"]).default("classic").describe("group.protocol. `consumer` is KIP-848."),
+  assignors: z
+    .array(z.enum(assignorNames))
+    .min(1)
+    .optional()
+    .describe("partition.assignment.strategy. Default: that of the client, which is eager."),
+  instanceId: z.string().min(1).max(249).optional().describe("group.instance.id, which makes it a static member."),
+  autoCommit: z
+    .boolean()
+    .default(true)
+    .describe("enable.auto.commit. Without it, the application commits after each record, and waits for the answer."),
+  commitOnRevoke: z.boolean().default(false).describe("Whether its callback commits the partitions that are revoked."),
+  offsetReset: z
+    .enum(["latest", "earliest"])
+    .default("latest")
+    .describe("auto.offset.reset: where it starts without a committed offset."),
+  handler: z
+    .enum(["quick", "slow"])
+    .default("quick")
+    .describe("`slow`: every poll takes longer than max.poll.interval.ms, or with kafkajs than the session."),
+  topics: z.array(name).min(1).optional().describe("The topics that it subscribes to. Default: all."),
+  starts: z
+    .enum(["first", "later"])
+    .default("first")
+    .describe("`later`: it joins during a run, which spends `budgets.consumerStarts`."),
+})
+
+const budgets = z.strictObject({
+  records: most(1, "A record arrives in a partition"),
+  consumerStarts: most(1, "A consumer starts, for the first time or again"),
+  consumerCloses: most(1, "A consumer closes in order"),
+  consumerCrashes: most(1, "A consumer crashes"),
+  consumerPauses: most(0, "A consumer stands still, perhaps for longer than its session"),
+  slowPolls: most(0, "A handler or a callback exceeds max.poll.interval.ms"),
+  subscriptionChanges: most(0, "A consumer subscribes to one topic more or less"),
+  partitionsAdded: most(0, "A topic gets another partition"),
+  disconnects: most(0, "The connection to the coordinator breaks, and its requests and answers are lost"),
+  lateRequests: most(0, "A consumer gives up a request, which still arrives later"),
+  earlyHeartbeats: most(
+    0,
+    "A heartbeat leaves before the coordinator has news. Other heartbeats without news are no steps",
+  ),
+  delayedAssignments: most(
+    0,
+    "A group of KIP-848 keeps its old target for one heartbeat, because it has only just computed it",
+  ),
+  coordinatorChanges: most(
+    0,
+    "Another broker becomes the coordinator. It may lack records that were not committed. Only with `grain: log`.",
+  ),
+  brokerCrashes: most(0, "A broker crashes. Only with `grain: replicas`."),
+  sessionExpiries: most(
+    0,
+    "The controller fences a broker that still runs, and may still act as the coordinator. Only with `grain: replicas`.",
+  ),
+})
+
+/** What happens at once, for each value of `prompt`. */
+export const promptInGroups = {
+  log: ["ReplicateGroupRecord", "AnswerAfterReplication", "LoadGroups"],
+  requests: ["HandleGroupRequest"],
+  answers: ["ReceiveGroupAnswer"],
+  callbacks: ["EndCallback"],
+  polls: ["Rebalance", "FetchCommittedOffsets"],
+  heartbeats: ["SendGroupHeartbeat"],
+} as const
+
+/** Configuration of the model `consumer-groups`. */
+export const groupsConfig = z
+  .strictObject({
+    kafka: z
+      .strictObject({
+        topics: z
+          .record(name, z.strictObject({ partitions: count(1, 8, 2, "The number of partitions at the start") }))
+          .prefault({ orders: {} })
+          .describe("The topics that the group reads, by name"),
+        profile: brokersAndClients.shape.profile,
+      })
+      .prefault({})
+      .describe("The cluster"),
+    group: coordinatorBehaviour
+      .extend({
+        grain: choice(
+          { log: "setting", replicas: "setting" },
+          "What keeps __consumer_offsets: one log, or three brokers with KRaft.",
+        ),
+        ...consumerBehaviour,
+      })
+      .prefault({})
+      .describe(
+        "The rules of the coordinator and the consumers. Kafka's settings of a consumer apply to all consumers here",
+      ),
+    consumers: z.record(name, consumer).prefault({ a: {}, b: {} }).describe("The consumers of the group, by name"),
+    prompt: z
+      .array(z.enum(Object.keys(promptInGroups) as (keyof typeof promptInGroups)[]))
+      .default([])
+      .describe(
+        "What happens in the same step in which it becomes possible. This leaves far fewer states, but some orders of events cannot occur. `log`: the coordinator's records are replicated and loaded. `requests` and `answers` arrive. `callbacks` end. `polls`: a consumer takes part in a rebalance, and looks up its offsets. `heartbeats` are sent.",
+      ),
+    budgets: budgets.prefault({}).describe("How often each fault and request can happen in one run"),
+  })
+  .superRefine(({ kafka, consumers }, context) => {
+    const refuse = (message: string, ...path: string[]): void => context.addIssue({ code: "custom", path, message })
+    for (const [all, ...path] of [
+      [consumers, "consumers"],
+      [kafka.topics, "kafka", "topics"],
+    ] as const) {
+      const { length } = Object.keys(all)
+      if (length < 1 || length > 6) refuse(`expected 1 to 6 of them, found ${length}`, ...path)
+    }
+    for (const [name, one] of Object.entries(consumers))
+      for (const [key, message] of mistakesOf(one, Object.keys(kafka.topics))) refuse(message, "consumers", name, key)
+  })
+
+function mistakesOf(
+  one: ConsumerSettings,
+  topics: readonly string[],
+): readonly (readonly [key: string, message: string])[] {
+  const isKafkajs = one.client === "kafkajs"
+  return those<readonly [string, string]>(
+    [
+      one.topics?.some((topic) => !topics.includes(topic)),
+      ["topics", `expected topics of kafka.topics: ${topics.join(", ")}`],
+    ],
+    [
+      one.protocol === "consumer" && one.assignors,
+      ["assignors", "expected none: with group.protocol=consumer, the coordinator assigns"],
+    ],
+    [isKafkajs && one.protocol === "consumer", ["protocol", "expected classic: kafkajs has no other protocol"]],
+    [isKafkajs && one.instanceId, ["instanceId", "expected none: kafkajs has no static members"]],
+    [isKafkajs && one.assignors, ["assignors", "expected none: kafkajs has only its own eager assignor"]],
+    [isKafkajs && one.commitOnRevoke, ["commitOnRevoke", "expected false: kafkajs has no such callback"]],
+  )
+}
+
+export type GroupsConfig = z.output<typeof groupsConfig>
+export type ConsumerSettings = z.output<typeof consumer>
+
+const usualAssignors = {
+  java: ["range", "cooperative-sticky"],
+  librdkafka: ["range", "roundrobin"],
+  kafkajs: ["RoundRobinAssigner"],
+}
+
+export const assignorsOf = ({ assignors, client }: ConsumerSettings): readonly string[] =>
+  assignors ?? usualAssignors[client]
+
+/** A classic consumer keeps its partitions during a rebalance only if all its assignors allow that. */
+export const isCooperative = ({ assignors }: ConsumerSettings): boolean =>
+  assignors?.every((one) => one === "cooperative-sticky") ?? false
+
+/** The partitions of all topics, each with so many added. */
+export const partitionsOfTopics = ({ kafka }: GroupsConfig, added = 0): PartitionName[] =>
+  Object.entries(kafka.topics)
+    .flatMap(([topic, { partitions }]) => upTo(partitions + added).map((number) => partitionName(topic, number - 1)))
+    .sort()

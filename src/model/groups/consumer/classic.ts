@@ -1,0 +1,128 @@
+import { sameData } from "../../../engine/data.ts"
+import { subscribedAmong } from "../assignors.ts"
+import { textCodec } from "../codec.ts"
+import { assignorsOf, isCooperative } from "../config.ts"
+import { partitionsIn } from "../coordinator/group.ts"
+import type { GroupResponse, Heartbeat, JoinGroup, OffsetCommit, SyncGroup } from "../coordinator/requests.ts"
+import { noteFreshJoin } from "../history.ts"
+import { without } from "../state.ts"
+import { assignAsLeader, protocolsOf, seesNewPartitions } from "./leader.ts"
+import { dropPositions, loseAll } from "./positions.ts"
+import { awaits, doFirst, fail, identityOf, lastCommit, type Process, revoke, type Seen, send } from "./process.ts"
+
+/** Whether the next poll of a classic consumer joins the group, or applies an assignment (rejoinNeededOrPending). */
+export function classicMustRebalance(it: Seen): boolean {
+  const { own } = it
+  if (own.tasks.length > 0 || awaits(it, "JoinGroup", "SyncGroup")) return false
+  return own.received !== null || own.rejoinNeeded || !sameData(own.topics, own.sentTopics) || seesNewPartitions(it)
+}
+
+export function classicRebalance(it: Process): void {
+  const { own, rules } = it
+  const { received } = own
+  if (received === null) {
+    own.rejoinNeeded = true
+    own.tasks = own.isPrepared ? [{ does: "join" }] : [...lastCommit(it), { does: "prepareJoin" }, { does: "join" }]
+    return
+  }
+  // ConsumerCoordinator.onJoinComplete
+  own.received = null
+  own.isPrepared = false
+  const revoked = without(own.owned, received)
+  const isOutdated = subscribedAmong(received, [own]).length < received.length
+  own.rejoinNeeded ||= isOutdated || revoked.length > 0
+  if (isOutdated) return
+  if (rules.rejoinEnds === "atJoin") dropPositions(it, without(partitionsIn(own.positions), own.owned))
+  if (assignorsOf(it.settings).includes("sticky") || rules.oldClaims === "fatal")
+    Object.assign(own, { applied: received, appliedIn: own.epoch })
+  own.tasks = [...revoke(it, revoked), { does: "assigned", partitions: without(received, own.owned) }]
+}
+
+/** An eager member gives up everything, and a cooperative one only what it has unsubscribed from (ConsumerCoordinator.onJoinPrepare). */
+export function prepareJoin(it: Process): void {
+  const { own } = it
+  own.isPrepared = true
+  if (own.epoch < 0) loseAll(it)
+  else
+    doFirst(it, ...revoke(it, without(own.owned, isCooperative(it.settings) ? subscribedAmong(own.owned, [own]) : [])))
+}
+
+export function sendJoin(it: Process): void {
+  const { own } = it
+  if (!own.isPrepared) return
+  own.phase = "joining"
+  own.sentTopics = own.topics
+  if (own.owned.length === 0) noteFreshJoin(it.draft, it.name)
+  send(it, { kind: "JoinGroup", ...identityOf(it), protocolType: "consumer", protocols: protocolsOf(it) })
+}
+
+/** Null while it sends none. kafkajs has no thread for heartbeats. */
+export function classicHeartbeat(it: Seen): Heartbeat | null {
+  const { own, settings, rules } = it
+  const isOn = own.phase === "stable" || (own.phase === "joining" && own.epoch >= 0 && rules.oldErrors === "obeyed")
+  return isOn && (settings.client !== "kafkajs" || own.tasks.length === 0)
+    ? { kind: "Heartbeat", ...identityOf(it), generation: own.epoch }
+    : null
+}
+
+/** A static member sends nothing, so that its partitions wait for it (AbstractCoordinator.maybeLeaveGroup). */
+export function classicLeave(it: Process): void {
+  if (it.settings.instanceId === undefined && it.own.memberId !== "")
+    send(it, { kind: "LeaveGroup", ...identityOf(it) })
+  resetGeneration(it, true)
+}
+
+function resetGeneration({ own }: Process, forgetsId: boolean): void {
+  Object.assign(own, { phase: "unjoined", epoch: -1, received: null, rejoinNeeded: true, isPrepared: false })
+  if (forgetsId) own.memberId = ""
+}
+
+/** The response handlers of AbstractCoordinator. */
+export function classicAnswer(
+  it: Process,
+  request: JoinGroup | SyncGroup | Heartbeat | OffsetCommit,
+  response: GroupResponse,
+): void {
+  const { own, rules } = it
+  const isOutdated =
+    request.kind === "JoinGroup"
+      ? own.phase !== "joining"
+      : request.generation !== own.epoch || request.memberId !== own.memberId
+  if (isOutdated && !(request.kind === "Heartbeat" && rules.oldErrors === "obeyed")) return
+  switch (response.error) {
+    case "NONE":
+      if (request.kind === "JoinGroup") sendSync(it, response)
+      if (request.kind === "SyncGroup")
+        Object.assign(own, {
+          phase: "stable",
+          rejoinNeeded: false,
+          received: textCodec.partitionsOf(response.assignment ?? ""),
+        })
+      break
+    case "MEMBER_ID_REQUIRED":
+      own.memberId = response.memberId ?? ""
+      break
+    case "REBALANCE_IN_PROGRESS":
+      own.rejoinNeeded = true
+      if (request.kind === "SyncGroup" && rules.refusedSync === "resets") resetGeneration(it, false)
+      if (request.kind === "OffsetCommit" && rules.refusedCommit === "resets") resetGeneration(it, true)
+      break
+    case "ILLEGAL_GENERATION":
+    case "UNKNOWN_MEMBER_ID":
+      resetGeneration(it, response.error === "UNKNOWN_MEMBER_ID")
+      break
+    case "NOT_COORDINATOR":
+      break
+    default:
+      fail(it, response.error)
+  }
+}
+
+function sendSync(it: Process, response: GroupResponse): void {
+  const { own } = it
+  Object.assign(own, { phase: "syncing", memberId: response.memberId, epoch: response.generation, watched: [] })
+  if (it.rules.rejoinEnds === "atJoin") own.rejoinNeeded = false
+  const assignments = response.leader === own.memberId ? assignAsLeader(it, response) : []
+  if (assignments === null) fail(it, "IllegalStateException")
+  else send(it, { kind: "SyncGroup", ...identityOf(it), generation: own.epoch, assignments })
+}

@@ -1,0 +1,98 @@
+import { sameData } from "../../../engine/data.ts"
+import type { PartitionName } from "../../broker/ids.ts"
+import type { ConsumerGroupHeartbeat, GroupResponse } from "../coordinator/requests.ts"
+import { noteFreshJoin } from "../history.ts"
+import { type Consumer, type Task, union, without } from "../state.ts"
+import { giveUp, loseAll } from "./positions.ts"
+import { awaits, fail, identityOf, lastCommit, type Process, revoke, type Seen, send } from "./process.ts"
+
+/** The assignment that it is applying. It finishes that one even if a newer one arrives. */
+const inProgress = ({ tasks }: Consumer): readonly PartitionName[] | undefined =>
+  tasks.flatMap((task) => (task.does === "acknowledge" ? [task.partitions] : []))[0]
+
+/** Whether a consumer of KIP-848 can join, or begin to apply an assignment (AbstractMembershipManager.maybeReconcile). */
+export function modernMustRebalance(it: Seen): boolean {
+  const { own, settings } = it
+  const isInPoll = own.tasks.length === 0
+  if (own.phase === "unjoined") return isInPoll && (own.owned.length > 0 || !awaits(it, "ConsumerGroupHeartbeat"))
+  if (own.received === null || inProgress(own) !== undefined || own.tasks.at(-1)?.does === "leave") return false
+  return (
+    isInPoll ||
+    (!settings.autoCommit && (without(own.owned, own.received).length === 0 || own.tasks[0]?.does === "collected"))
+  )
+}
+
+export function modernRebalance(it: Process): void {
+  const { own } = it
+  const partitions = own.received
+  if (partitions === null) {
+    if (own.owned.length > 0) loseAll(it)
+    else joinWithEpochZero(it)
+    return
+  }
+  own.received = null
+  if (own.tasks[0]?.does === "collected") giveUp(it, without(own.owned, partitions))
+  const changes: Task[] = [
+    ...lastCommit(it),
+    ...revoke(it, without(own.owned, partitions)),
+    { does: "assigned", partitions: without(partitions, own.owned) },
+  ]
+  own.tasks = [...own.tasks, ...(sameData(own.applied, partitions) ? [] : changes), { does: "acknowledge", partitions }]
+}
+
+function joinWithEpochZero(it: Process): void {
+  const { own, connection } = it
+  if (own.memberId === "" && it.rules.memberId === "ofClient") own.memberId = `${it.name}.${++connection.ids}`
+  Object.assign(own, { phase: "joining", epoch: 0, owes: "everything" })
+  noteFreshJoin(it.draft, it.name)
+}
+
+/** It lists its partitions only when it has finished an assignment, and after a failure (HeartbeatState.buildRequestData). */
+export function modernHeartbeat(it: Seen): ConsumerGroupHeartbeat | null {
+  const { own, rules } = it
+  if (own.phase === "unjoined") return null
+  const coming = union(inProgress(own) ?? [], own.received ?? [])
+  const listed = union(own.applied ?? [], coming.length > 0 && rules.reportedPartitions === "granted" ? coming : [])
+  const isFull = own.owes === "everything"
+  const topics = isFull || !sameData(own.topics, own.sentTopics) ? own.topics : null
+  return {
+    kind: "ConsumerGroupHeartbeat",
+    ...identityOf(it),
+    memberEpoch: own.epoch,
+    topics,
+    owned: own.owes === "nothing" ? null : listed,
+    isFull,
+  }
+}
+
+export function modernLeave(it: Process): void {
+  const memberEpoch = it.settings.instanceId === undefined ? -1 : -2
+  if (it.own.phase !== "unjoined")
+    send(it, {
+      kind: "ConsumerGroupHeartbeat",
+      ...identityOf(it),
+      memberEpoch,
+      topics: null,
+      owned: null,
+      isFull: false,
+    })
+  becomeFenced(it)
+}
+
+/** The task under way ends, but the rest of an assignment is dropped. The next poll loses all partitions. */
+function becomeFenced({ own }: Process): void {
+  const tasks = own.tasks.filter(({ does }, at) => at === 0 || !["assigned", "revoked", "acknowledge"].includes(does))
+  Object.assign(own, { phase: "unjoined", epoch: -1, received: null, applied: null, owes: "nothing", tasks })
+}
+
+export function modernAnswer(it: Process, { error, memberId, generation, partitions }: GroupResponse): void {
+  const { own } = it
+  if (own.phase === "unjoined") return
+  if (error === "NONE") {
+    Object.assign(own, { phase: "stable", memberId, epoch: generation })
+    if (partitions !== undefined && !sameData(partitions, own.received ?? inProgress(own) ?? own.applied))
+      own.received = partitions
+  } else if (error === "NOT_COORDINATOR") own.owes = "everything"
+  else if (error === "FENCED_MEMBER_EPOCH" || error === "UNKNOWN_MEMBER_ID") becomeFenced(it)
+  else fail(it, error)
+}

@@ -1,0 +1,59 @@
+import type { PartitionName } from "../../broker/ids.ts"
+import { topicOf } from "../../broker/names.ts"
+import { assignRanges, assignSticky, subscribedAmong } from "../assignors.ts"
+import { metadataText, readMetadata, textCodec } from "../codec.ts"
+import { assignorsOf } from "../config.ts"
+import { type Protocol, partitionsIn } from "../coordinator/group.ts"
+import type { GroupResponse, SyncGroup } from "../coordinator/requests.ts"
+import { without } from "../state.ts"
+import type { Process, Seen } from "./process.ts"
+
+/** What a classic member claims in its JoinGroup. A sticky one names its last assignment, although it has given that up. */
+export function protocolsOf({ own, settings, rules }: Seen): readonly Protocol[] {
+  return assignorsOf(settings).map((name) => {
+    const claims = name === "sticky" ? (own.applied ?? []) : own.owned
+    const generation = name === "sticky" || rules.oldClaims === "fatal" ? own.appliedIn : own.epoch
+    // kafkajs sends the same metadata in every round.
+    return {
+      name,
+      metadata: metadataText(own.topics, own.owned, claims, settings.client === "kafkajs" ? -1 : generation),
+    }
+  })
+}
+
+/** The leader computes everybody's assignment, and from now on watches the topics. Null if it throws (ConsumerCoordinator.onLeaderElected). */
+export function assignAsLeader(
+  { own, state, rules }: Process,
+  { members = [], protocolName, skipAssignment }: GroupResponse,
+): SyncGroup["assignments"] | null {
+  const all = members
+    .map(({ memberId, metadata }) => ({ memberId, ...readMetadata(metadata) }))
+    .sort((a, b) => (a.memberId < b.memberId ? -1 : 1))
+  own.watched = subscribedAmong(partitionsIn(state.ends), all)
+  if (skipAssignment) return []
+  const wins = (member: (typeof all)[number], partition: PartitionName): boolean =>
+    all.every(
+      (one) =>
+        one === member ||
+        !one.claims.includes(partition) ||
+        one.generation < member.generation ||
+        rules.rivalClaims === "bothKept",
+    )
+  const claims = all.map((member) => ({ ...member, owned: member.claims.filter((one) => wins(member, one)) }))
+  const shares = (protocolName === "range" ? assignRanges : assignSticky)(own.watched, claims)
+  const movesOldClaim = all.some(
+    ({ generation, owned }, at) =>
+      all.some((one) => one.generation > generation) && without(owned, shares[at] ?? []).length > 0,
+  )
+  if (movesOldClaim && rules.oldClaims === "fatal") return null
+  // A partition that changes hands goes to nobody. Its owner gives it up and joins again (CooperativeStickyAssignor.adjustAssignment).
+  const busy = all.flatMap(({ owned }) => owned)
+  return claims.map(({ memberId, owned }, at) => ({
+    memberId,
+    assignment: textCodec.assignmentOf(without(shares[at] ?? [], without(busy, owned))),
+  }))
+}
+
+export const seesNewPartitions = ({ own: { watched }, state }: Seen): boolean =>
+  watched.length > 0 &&
+  subscribedAmong(partitionsIn(state.ends), [{ topics: watched.map(topicOf) }]).length > watched.length

@@ -1,0 +1,75 @@
+import type { PartitionName } from "../../broker/ids.ts"
+import type { GroupResponse, OffsetCommit, OffsetFetch } from "../coordinator/requests.ts"
+import { note, noteAcknowledged, noteStart } from "../history.ts"
+import { type Consumer, union, without } from "../state.ts"
+import { awaits, doFirst, identityOf, type Process, type Seen, send } from "./process.ts"
+
+export function dropPositions({ own }: Process, partitions: readonly PartitionName[]): void {
+  own.positions = Object.fromEntries(Object.entries(own.positions).filter(([one]) => !partitions.includes(one)))
+  own.uncommitted = without(own.uncommitted, partitions)
+}
+
+export function giveUp(it: Process, partitions: readonly PartitionName[]): void {
+  it.own.owned = without(it.own.owned, partitions)
+  // Consumers with this older rule kept their positions until the next assignment.
+  if (it.rules.rejoinEnds !== "atJoin") dropPositions(it, partitions)
+}
+
+/** Others may own its partitions already, so it does not commit them. */
+export function loseAll(it: Process): void {
+  const partitions = it.own.owned
+  if (partitions.length === 0) return
+  note(it.draft, "dropped", { consumer: it.name, what: `loses ${partitions.join(", ")}` })
+  doFirst(it, { does: "lost", partitions })
+}
+
+/** A classic client refuses a commit between its JoinGroup and the answer to its SyncGroup (sendOffsetCommitRequest). */
+export const mayCommit = ({ own, rules }: Seen): boolean =>
+  own.phase === "stable" || (own.phase === "syncing" && rules.refusedCommit === "resets")
+
+/** Returns whether a request left. Java commits every position; the others only those that a record has moved. */
+export function sendCommit(it: Process, partitions: readonly PartitionName[]): boolean {
+  const { own, settings } = it
+  const offsets = Object.entries(own.positions).filter(
+    ([one]) => partitions.includes(one) && (settings.client === "java" || own.uncommitted.includes(one)),
+  )
+  if (offsets.length === 0) return false
+  if (mayCommit(it))
+    send(it, { kind: "OffsetCommit", ...identityOf(it), generation: own.epoch, offsets: Object.fromEntries(offsets) })
+  else note(it.draft, "failedCommit", {})
+  return mayCommit(it)
+}
+
+export function commitAnswer(it: Process, { offsets }: OffsetCommit, { error }: GroupResponse): void {
+  const { own, draft } = it
+  if (own.tasks[0]?.does === "awaitCommit" && !awaits(it, "OffsetCommit")) {
+    own.tasks = own.tasks.slice(1)
+    if (error === "NOT_COORDINATOR") doFirst(it, { does: "commit", partitions: own.owned })
+  }
+  if (error === "NONE") {
+    own.uncommitted = own.uncommitted.filter((one) => offsets[one] !== own.positions[one])
+    noteAcknowledged(draft, offsets)
+  } else if (error !== "NOT_COORDINATOR") {
+    note(draft, "failedCommit", {})
+    if (error !== "REBALANCE_IN_PROGRESS")
+      note(draft, "dropped", { consumer: it.name, what: `gets ${error} for a commit` })
+  }
+}
+
+export const withoutPosition = ({ owned, positions }: Consumer): PartitionName[] =>
+  owned.filter((one) => !(one in positions))
+
+/** A partition starts at its committed offset. auto.offset.reset applies only if there is none (updateFetchPositions). */
+export function offsetsAnswer(it: Process, { partitions }: OffsetFetch, { error, offsets }: GroupResponse): void {
+  const { own, settings, draft } = it
+  if (error !== "NONE" && it.rules.failedOffsetFetch === "repeated") return
+  for (const partition of withoutPosition(own).filter((one) => partitions.includes(one))) {
+    const committed = offsets?.[partition] ?? -1
+    const reset = settings.offsetReset === "earliest" ? 0 : (draft.ends[partition] ?? 0)
+    const position = committed < 0 ? reset : committed
+    own.positions = { ...own.positions, [partition]: position }
+    if (committed < 0 && settings.client === "java" && settings.autoCommit)
+      own.uncommitted = union(own.uncommitted, [partition])
+    noteStart(draft, { consumer: it.name, partition, position }, offsets?.[partition])
+  }
+}

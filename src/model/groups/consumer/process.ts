@@ -1,0 +1,99 @@
+import type { Draft } from "immer"
+import { current } from "../../../engine/draft/index.ts"
+import type { PartitionName } from "../../broker/ids.ts"
+import { those } from "../../story-parts.ts"
+import type { ConsumerSettings, GroupsConfig } from "../config.ts"
+import type { Identity } from "../coordinator/group.ts"
+import type { GroupRequest } from "../coordinator/requests.ts"
+import { noteFatal } from "../history.ts"
+import {
+  type Connection,
+  type Consumer,
+  type Grouped,
+  type GroupView,
+  type GroupWorld,
+  idleConsumer,
+  type Task,
+} from "../state.ts"
+
+/** One consumer as a guard sees it. */
+export interface Seen {
+  readonly name: string
+  readonly settings: ConsumerSettings
+  readonly rules: GroupsConfig["group"]
+  readonly state: GroupView
+  readonly own: Consumer
+  readonly connection: Connection
+}
+
+type Writable<T> = { -readonly [K in keyof T]: T[K] }
+
+/** One consumer as an effect changes it. `own` and `connection` are shallow copies, so their fields are replaced and not changed. */
+export interface Process extends Seen {
+  readonly draft: Draft<Grouped>
+  readonly own: Writable<Consumer>
+  readonly connection: Writable<Connection>
+}
+
+export const seenIn = ({ config }: GroupWorld, state: GroupView, name: string): Seen => ({
+  name,
+  settings: config.consumers[name] as ConsumerSettings,
+  rules: config.group,
+  state,
+  own: state.consumers[name] as Consumer,
+  connection: state.connections[name] as Connection,
+})
+
+export function changeConsumer(
+  world: GroupWorld,
+  draft: Draft<Grouped>,
+  name: string,
+  change: (it: Process) => void,
+): void {
+  const seen = seenIn(world, draft, name)
+  const it = { ...seen, draft, own: { ...current(seen.own) }, connection: { ...current(seen.connection) } }
+  change(it)
+  draft.consumers[name] = it.own as Draft<Consumer>
+  draft.connections[name] = it.connection as Draft<Connection>
+}
+
+export const identityOf = ({ own, settings }: Seen): Identity => ({
+  memberId: own.memberId,
+  instanceId: settings.instanceId ?? null,
+})
+
+export function send({ connection }: Process, request: GroupRequest): void {
+  connection.calls = [...connection.calls, { request, response: "sent" }]
+}
+
+export const awaits = ({ connection }: Seen, ...kinds: GroupRequest["kind"][]): boolean =>
+  connection.calls.some(({ request }) => kinds.includes(request.kind))
+
+/** Puts tasks before all others. */
+export function doFirst({ own }: Process, ...tasks: readonly Task[]): void {
+  own.tasks = [...tasks, ...own.tasks]
+}
+
+export const revoke = ({ settings }: Seen, partitions: readonly PartitionName[]): Task[] =>
+  partitions.length === 0
+    ? []
+    : those<Task>([settings.commitOnRevoke, { does: "commit", partitions }], [true, { does: "revoked", partitions }])
+
+/** The automatic commit before a rebalance, and at the end. */
+export const lastCommit = ({ settings, own, rules }: Seen): Task[] =>
+  those<Task>([settings.autoCommit && rules.commitBeforeRevoking === "sent", { does: "commit", partitions: own.owned }])
+
+export function closeConnection({ connection }: Process): void {
+  Object.assign(connection, {
+    number: connection.number + (connection.calls.length > 0 ? 1 : 0),
+    broker: null,
+    calls: [],
+  })
+}
+
+/** `poll` throws, and the application ends. */
+export function fail(it: Process, error: string): void {
+  noteFatal(it.draft, it.name, it.settings.instanceId, error)
+  Object.assign(it.own, idleConsumer("failed"))
+  closeConnection(it)
+}

@@ -1,0 +1,98 @@
+import { z } from "zod"
+import { choice } from "../../choice.ts"
+
+export const coordinatorBehaviour = z.strictObject({
+  maxSize: z.int().min(1).optional().describe("group.max.size: the most members of a group. Default: no limit."),
+  newcomer: choice(
+    { getsIdFirst: "current", admitted: "older" },
+    "What a dynamic member's first JoinGroup gets. `admitted`: it is a member at once, so each retry adds another.",
+  ),
+  lastPendingId: choice(
+    { endsJoining: "current", unnoticed: "wrong" },
+    "Whether joining ends when the last awaited newcomer uses its id. `unnoticed`: the group waits for the rebalance time-out.",
+  ),
+  generation: choice({ raised: "current", kept: "wrong" }, "Whether each classic rebalance begins a new generation."),
+  predecessor: choice(
+    { replaced: "current", kept: "wrong" },
+    "What becomes of a static member of a classic group when a new process joins with its instance id.",
+  ),
+  returnWhileCompleting: choice(
+    { rebalances: "current", answered: "older" },
+    "What happens when a static member returns while the leader assigns. `answered`: it gets the present generation.",
+  ),
+  returningLeader: choice(
+    { told: "current", untold: "older" },
+    "Whether a static leader that returns to a stable group learns that it leads, and so watches for new partitions.",
+  ),
+  staticSubscription: choice(
+    { ignored: "current", compared: "unreleased" },
+    "Whether a classic group rebalances when a static member returns with other topics.",
+  ),
+  partitionsWhileAway: choice(
+    { missed: "current", noticed: "unreleased" },
+    "Whether a classic group rebalances when a static member returns, and a subscribed partition is assigned to nobody.",
+  ),
+  replacedSync: choice(
+    { awaited: "current", forgotten: "unreleased" },
+    "Whether a stable classic group still waits for the SyncGroup of a static member that was replaced.",
+  ),
+  storedAssignors: choice(
+    { chosen: "current", all: "unreleased" },
+    "Which assignors of a member the record of a classic group keeps.",
+  ),
+  heldPartitions: choice(
+    { awaited: "current", assigned: "wrong" },
+    "Whether a member of KIP-848 waits for a partition until its holder has given it up.",
+  ),
+  unsubscribedTopics: choice(
+    { revoked: "current", stayAssigned: "older" },
+    "Whether a member of KIP-848 loses the partitions of a topic as soon as it unsubscribes.",
+  ),
+  repeatedStaticJoin: choice(
+    { refused: "current", accepted: "unreleased" },
+    "What a static member of KIP-848 gets when it joins again with the member id that holds its instance id.",
+  ),
+  earlyUpgrade: choice(
+    { fails: "current", works: "unreleased" },
+    "What happens when a member of KIP-848 joins a classic group that has chosen no assignor yet.",
+  ),
+  upgradeClaims: choice(
+    { ignored: "current", kept: "unreleased" },
+    "Whether an upgrade to KIP-848 waits for the partitions that classic members have claimed, beyond their stored assignment.",
+  ),
+  upgradeTarget: choice(
+    { stored: "current", computed: "unreleased" },
+    "Whether an upgrade to KIP-848 always computes a new target. `stored`: only if a subscription changes.",
+  ),
+  removedClaimant: choice(
+    { admitted: "current", refused: "unreleased" },
+    "What a group of KIP-848 does with a classic member that it has removed, and that joins again with its old id and partitions.",
+  ),
+  rebalanceAtDowngrade: choice(
+    { ifTargetIsOld: "current", never: "older", always: "unreleased" },
+    "Whether a group rebalances when a classic static member replaces its last member of KIP-848.",
+  ),
+  downgradeEpochs: choice(
+    { forgotten: "current", kept: "unreleased" },
+    "Whether classic members keep their own epochs and partitions from a downgrade until its rebalance ends.",
+  ),
+  downgradeRecord: choice(
+    { stable: "current", rebalancing: "unreleased" },
+    "Whether the record of a downgrade says that the group still has to rebalance.",
+  ),
+  heartbeatAfterDowngrade: choice(
+    { fatal: "current", rejoins: "unreleased" },
+    "What a removed member of KIP-848 gets from a group that has become classic: GROUP_ID_NOT_FOUND, or UNKNOWN_MEMBER_ID.",
+  ),
+  commitCheck: choice({ member: "current", none: "wrong" }, "Whether the coordinator checks who commits an offset."),
+  commitEpoch: choice(
+    { sinceAssignment: "current", exact: "older" },
+    "The member epochs with which a group of KIP-848 accepts a commit.",
+  ),
+  commitAnswer: choice(
+    { afterReplication: "current", atOnce: "wrong" },
+    "When the coordinator acknowledges an offset.",
+  ),
+})
+
+export type CoordinatorRules = z.output<typeof coordinatorBehaviour>

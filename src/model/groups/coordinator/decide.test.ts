@@ -1,0 +1,95 @@
+import fc from "fast-check"
+import { expect, test } from "vitest"
+import { frozen } from "../../../engine/data.ts"
+import { upTo } from "../../up-to.ts"
+import { textCodec } from "../codec.ts"
+import { coordinatorBehaviour } from "./behaviour.ts"
+import { decide } from "./decide.ts"
+import { type GroupRecord, type Groups, replayRecord } from "./records.ts"
+import type { ConsumerGroupHeartbeat, GroupAnswer, GroupInput, JoinGroup } from "./requests.ts"
+
+/** A coordinator whose log commits at once. */
+function newCoordinator(rules = {}, partitions = ["t-0", "t-1"]) {
+  const it = { groups: {} as Groups, log: [] as GroupRecord[], ask }
+  function ask(ticket: string, input: GroupInput, groupId = "g"): readonly GroupAnswer[] {
+    const context = {
+      rules: coordinatorBehaviour.parse(rules),
+      codec: textCodec,
+      partitions,
+      groupId,
+      ticket,
+      newMemberId: ticket,
+      mayAssign: true,
+    }
+    const { groups, records, answers, deferred } = frozen(decide(context, it.groups, input))
+    it.groups = groups
+    it.log.push(...records)
+    return [...answers, ...deferred.flatMap((one) => ("to" in one ? [one] : ask("", one, groupId)))]
+  }
+  return it
+}
+
+const join = (memberId: string, metadata = "\u0000any bytes"): JoinGroup => ({
+  kind: "JoinGroup",
+  memberId,
+  instanceId: null,
+  protocolType: "connect",
+  protocols: [{ name: "x", metadata }],
+})
+const heartbeat = (memberId: string, memberEpoch: number, owned: readonly string[] = []): ConsumerGroupHeartbeat => ({
+  kind: "ConsumerGroupHeartbeat",
+  memberId,
+  instanceId: null,
+  memberEpoch,
+  topics: ["t"],
+  owned,
+  isFull: true,
+})
+
+test("a classic group passes metadata on unread, and a move forgets its rebalance", () => {
+  const { ask, log } = newCoordinator()
+  const from = { memberId: "a", instanceId: null, generation: 1 }
+  expect(ask("a", join(""))).toEqual([{ to: "a", error: "MEMBER_ID_REQUIRED", memberId: "a" }])
+  expect(ask("a", join("a"))).toEqual([])
+  expect(ask("", { kind: "Timeout", timer: "initialDelay", memberIds: [] })).toMatchObject([
+    { to: "a", leader: "a", generation: 1, members: [{ metadata: "\u0000any bytes" }] },
+  ])
+  expect(ask("a", { kind: "OffsetCommit", ...from, offsets: { "t-0": 1 } })).toMatchObject([
+    { error: "REBALANCE_IN_PROGRESS" },
+  ])
+  expect(ask("a", { kind: "SyncGroup", ...from, assignments: [{ memberId: "a", assignment: "?" }] })).toMatchObject([
+    { assignment: "?" },
+  ])
+  expect(ask("c", heartbeat("c", 0))).toMatchObject([{ error: "GROUP_ID_NOT_FOUND" }])
+  ask("b", join(""))
+  ask("b", join("b"))
+  expect(ask("a", { kind: "Heartbeat", ...from })).toMatchObject([{ error: "REBALANCE_IN_PROGRESS" }])
+  expect(log.reduce(replayRecord, {}).g?.group).toMatchObject({
+    state: "Stable",
+    generation: 1,
+    members: [{ memberId: "a" }],
+  })
+})
+
+test("groups are apart, whatever their names, and each has its limit", () => {
+  const { ask } = newCoordinator({ maxSize: 1 })
+  for (const groupId of ["g", "__proto__", "constructor"]) {
+    expect(ask("a", heartbeat("a", 0), groupId)).toMatchObject([{ generation: 2, partitions: ["t-0", "t-1"] }])
+    expect(ask("b", heartbeat("b", 0), groupId)).toMatchObject([{ error: "GROUP_MAX_SIZE_REACHED" }])
+    expect(ask("a", heartbeat("a", 3), groupId)).toMatchObject([{ error: "FENCED_MEMBER_EPOCH" }])
+  }
+})
+
+test("any number of members of KIP-848 share any number of partitions evenly, and the log has all of it", () => {
+  const property = fc.property(fc.integer({ min: 1, max: 20 }), fc.integer({ min: 1, max: 100 }), (members, count) => {
+    const partitions = upTo(count).map((number) => `t-${number - 1}`)
+    const coordinator = newCoordinator({}, partitions)
+    let last: (GroupAnswer | undefined)[] = upTo(members).map(() => undefined)
+    for (const _ of upTo(4))
+      last = last.map((one, at) => coordinator.ask("", heartbeat(`m${at}`, one?.generation ?? 0, one?.partitions))[0])
+    expect(last.flatMap((one) => one?.partitions).sort()).toEqual(partitions.toSorted())
+    for (const one of last) expect(Math.abs((one?.partitions?.length ?? 0) - count / members)).toBeLessThan(1)
+    expect(coordinator.log.reduce(replayRecord, {})).toEqual(coordinator.groups)
+  })
+  fc.assert(property, { seed: 1, numRuns: 8 })
+})

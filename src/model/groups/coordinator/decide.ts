@@ -1,0 +1,73 @@
+import { sameData } from "../../../engine/data.ts"
+import { consumerGroupHeartbeat } from "./consumer-heartbeat.ts"
+import type { Group, Offsets } from "./group.ts"
+import { joinClassicGroup } from "./join-group.ts"
+import { heartbeatToConsumerGroup, joinConsumerGroup, syncConsumerGroup } from "./mixed-group.ts"
+import { commitOffsets, fetchOffsets } from "./offsets.ts"
+import { answerTo, type GroupContext, type Operation, type Reply, writeGroup } from "./operation.ts"
+import { entryOf, type GroupRecord, type Groups, replayRecord } from "./records.ts"
+import { expire, leaveGroup } from "./removal.ts"
+import type { GroupAnswer, GroupInput, Stored } from "./requests.ts"
+import { afterStoring, heartbeatToClassicGroup, syncClassicGroup } from "./sync-group.ts"
+
+export interface GroupDecision {
+  readonly groups: Groups
+  readonly records: readonly GroupRecord[]
+  /** To send at once. */
+  readonly answers: readonly GroupAnswer[]
+  /** For the moment when all records so far are committed: answers to send, and inputs to decide. */
+  readonly deferred: readonly (GroupAnswer | Stored)[]
+}
+
+/** The group coordinator as a pure function of its state and one request or time-out (GroupMetadataManager). */
+export function decide(context: GroupContext, groups: Groups, input: GroupInput): GroupDecision {
+  const { groupId, ticket, rules } = context
+  const before = entryOf(groups, groupId)
+  const copy = before.group && ({ ...before.group, members: before.group.members.map((one) => ({ ...one })) } as Group)
+  const op: Operation = { ...context, group: copy, records: [], answers: [], deferred: [] }
+  const reply = handle(op, input, before.offsets)
+  const { group, records, answers, deferred } = op
+  const isEarly = input.kind === "OffsetCommit" && rules.commitAnswer === "atOnce"
+  // An error is an exception in Kafka, which does not wait for the log.
+  if (reply !== null)
+    (isEarly || (typeof reply === "string" && reply !== "NONE") ? answers : deferred).push(answerTo(ticket, reply))
+  if (records.length === 0 && sameData(group, before.group)) return { groups, records, answers, deferred }
+  if (group?.type === "consumer" && !sameData(group, before.group)) writeGroup(op, group)
+  const { offsets } = entryOf(records.reduce(replayRecord, groups), groupId)
+  return { groups: { ...groups, [groupId]: { group, offsets } }, records, answers, deferred }
+}
+
+function handle(op: Operation, input: GroupInput, offsets: Offsets): Reply {
+  const { group } = op
+  const modern = group?.type === "consumer" && group.members.length > 0 ? group : null
+  const classic = group?.type === "classic" ? group : null
+  switch (input.kind) {
+    case "JoinGroup":
+      return modern ? joinConsumerGroup(op, modern, input) : atOnce(op, joinClassicGroup(op, input))
+    case "SyncGroup":
+      if (modern) return syncConsumerGroup(op, modern, input)
+      return classic ? atOnce(op, syncClassicGroup(op, classic, input)) : "UNKNOWN_MEMBER_ID"
+    case "Heartbeat":
+      if (modern) return heartbeatToConsumerGroup(modern, input)
+      return classic ? heartbeatToClassicGroup(classic, input) : "UNKNOWN_MEMBER_ID"
+    case "LeaveGroup":
+      return leaveGroup(op, input)
+    case "ConsumerGroupHeartbeat":
+      return consumerGroupHeartbeat(op, input)
+    case "OffsetCommit":
+      return commitOffsets(op, input)
+    case "OffsetFetch":
+      return fetchOffsets(group, offsets, input)
+    case "Timeout":
+      expire(op, input)
+      return null
+    default:
+      if (classic) afterStoring(op, classic, input)
+      return null
+  }
+}
+
+function atOnce(op: Operation, reply: Reply): null {
+  if (reply !== null) op.answers.push(answerTo(op.ticket, reply))
+  return null
+}

@@ -1,0 +1,150 @@
+import type { PartitionName, TopicName } from "../../broker/ids.ts"
+
+/** Names the connection of a request, so that its answer can come later. The caller makes it up. */
+export type Ticket = string
+
+/** An assignor that a classic member offers. The coordinator reads `metadata` only to migrate a group. */
+export interface Protocol {
+  readonly name: string
+  readonly metadata: string
+}
+
+export interface Identity {
+  memberId: string
+  /** `group.instance.id`. Null in a dynamic member. */
+  instanceId: string | null
+}
+
+export interface ClassicMember extends Identity {
+  protocols: readonly Protocol[]
+  /** What the leader gave it. Empty if nothing. */
+  assignment: string
+  /** The requests that the coordinator holds. While there is one, the session does not expire. */
+  awaitingJoin: Ticket | null
+  awaitingSync: Ticket | null
+  /** Only with `downgradeEpochs: kept`: it stands for the generation until the next one begins. */
+  epoch?: number
+}
+
+export interface ClassicGroup {
+  readonly type: "classic"
+  state: "Empty" | "PreparingRebalance" | "CompletingRebalance" | "Stable"
+  generation: number
+  protocolType: string | null
+  /** The assignor of this generation. Null until the first members have joined. */
+  protocolName: string | null
+  leader: string | null
+  members: ClassicMember[]
+  /** Ids that newcomers have got, and not yet used (KIP-394). */
+  pendingMembers: string[]
+  /** Members of this generation that have not sent SyncGroup. */
+  pendingSync: string[]
+}
+
+/** Partitions, each with the member epoch in which it was assigned. */
+export type Held = Readonly<Record<PartitionName, number>>
+
+export interface ConsumerMember extends Identity {
+  /** At most the group's `assignmentEpoch`. It is −2 while a static member is away. */
+  epoch: number
+  previousEpoch: number
+  state: "STABLE" | "UNREVOKED_PARTITIONS" | "UNRELEASED_PARTITIONS"
+  topics: readonly TopicName[]
+  target: readonly PartitionName[]
+  /** No other member has a partition of these two. */
+  assigned: Held
+  revoking: Held
+  /** Null unless the member speaks the classic protocol. */
+  protocols: readonly Protocol[] | null
+}
+
+/** A group of KIP-848. All of it is written to the log. */
+export interface ConsumerGroup {
+  readonly type: "consumer"
+  groupEpoch: number
+  /** The group epoch for which the members' targets were computed. */
+  assignmentEpoch: number
+  /** The subscribed partitions in this group epoch. Kafka keeps a hash of them. */
+  partitions: readonly PartitionName[]
+  members: ConsumerMember[]
+}
+
+export type Group = ClassicGroup | ConsumerGroup
+export type Offsets = Readonly<Record<PartitionName, number>>
+
+export const emptyClassicGroup = (): ClassicGroup => ({
+  type: "classic",
+  state: "Empty",
+  generation: 0,
+  protocolType: null,
+  protocolName: null,
+  leader: null,
+  members: [],
+  pendingMembers: [],
+  pendingSync: [],
+})
+
+export const emptyConsumerGroup = (): ConsumerGroup => ({
+  type: "consumer",
+  groupEpoch: 1,
+  assignmentEpoch: 1,
+  partitions: [],
+  members: [],
+})
+
+export const newClassicMember = (
+  { memberId, instanceId }: Identity,
+  protocols: readonly Protocol[],
+  assignment = "",
+): ClassicMember => ({
+  memberId,
+  instanceId,
+  protocols,
+  assignment,
+  awaitingJoin: null,
+  awaitingSync: null,
+})
+
+export const newConsumerMember = ({ memberId, instanceId }: Identity): ConsumerMember => ({
+  memberId,
+  instanceId,
+  epoch: 0,
+  previousEpoch: -1,
+  state: "STABLE",
+  topics: [],
+  target: [],
+  assigned: {},
+  revoking: {},
+  protocols: null,
+})
+
+export const partitionsIn = (held: Held): PartitionName[] => Object.keys(held).sort()
+export const heldSince = (epoch: number, partitions: readonly PartitionName[]): Held =>
+  Object.fromEntries(partitions.map((partition) => [partition, epoch]))
+
+export const staticMember = <M extends Identity>(members: readonly M[], { instanceId }: Identity): M | undefined =>
+  instanceId === null ? undefined : members.find((one) => one.instanceId === instanceId)
+
+/** The member that a request comes from, or the error for it (ClassicGroup.validateMember). */
+export function validateMember<M extends Identity>(
+  members: readonly M[],
+  from: Identity,
+): M | "UNKNOWN_MEMBER_ID" | "FENCED_INSTANCE_ID" {
+  const member =
+    from.instanceId === null ? members.find(({ memberId }) => memberId === from.memberId) : staticMember(members, from)
+  if (member === undefined) return "UNKNOWN_MEMBER_ID"
+  return member.memberId === from.memberId ? member : "FENCED_INSTANCE_ID"
+}
+
+export const isSupported = (members: readonly Pick<ConsumerMember, "protocols">[], { name }: Protocol): boolean =>
+  members.every(({ protocols }) => protocols?.some((one) => one.name === name) ?? true)
+
+/** Each member votes for its first assignor among those that all have (ClassicGroup.selectProtocol). */
+export function selectProtocol(members: readonly ClassicMember[]): string | null {
+  const votes = members.flatMap(({ protocols }) => protocols.find((one) => isSupported(members, one))?.name ?? [])
+  const count = (name: string): number => votes.filter((vote) => vote === name).length
+  return [...new Set(votes)].sort((a, b) => count(b) - count(a))[0] ?? null
+}
+
+export const metadataOf = ({ protocols }: ClassicMember, protocolName: string | null): string =>
+  (protocols.find(({ name }) => name === protocolName) ?? protocols[0])?.metadata ?? ""

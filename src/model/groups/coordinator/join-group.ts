@@ -1,0 +1,110 @@
+import { sameData } from "../../../engine/data.ts"
+import { topicOf } from "../../broker/names.ts"
+import { subscribedAmong } from "../assignors.ts"
+import {
+  type ClassicGroup,
+  type ClassicMember,
+  emptyClassicGroup,
+  isSupported,
+  metadataOf,
+  newClassicMember,
+  selectProtocol,
+  staticMember,
+  validateMember,
+} from "./group.ts"
+import { type Operation, type Reply, release, writeGroup } from "./operation.ts"
+import { joinResponse, rebalance, removeFromClassic } from "./rebalance.ts"
+import { asWritten } from "./records.ts"
+import type { JoinGroup } from "./requests.ts"
+
+/** JoinGroup for a classic group. An empty group of KIP-848 becomes one (classicGroupJoinToClassicGroup). */
+export function joinClassicGroup(op: Operation, request: JoinGroup): Reply {
+  if (op.group?.type !== "classic") {
+    if (request.memberId !== "") return "UNKNOWN_MEMBER_ID"
+    op.group = emptyClassicGroup()
+    writeGroup(op, emptyClassicGroup())
+  }
+  const { group } = op
+  if (!hasRoom(op, group, request)) {
+    removeFromClassic(op, group, [request.memberId])
+    return "GROUP_MAX_SIZE_REACHED"
+  }
+  const fitsType = group.state === "Empty" ? request.protocolType !== "" : request.protocolType === group.protocolType
+  if (!fitsType || !request.protocols.some((one) => isSupported(group.members, one)))
+    return "INCONSISTENT_GROUP_PROTOCOL"
+  if (request.memberId === "") return joinAsNewcomer(op, group, { ...request, memberId: op.newMemberId })
+  if (group.pendingMembers.includes(request.memberId)) return addMember(op, group, request)
+
+  const member = validateMember(group.members, request)
+  if (typeof member === "string") return member
+  const isRepeated =
+    group.state === "CompletingRebalance" || (group.state === "Stable" && member.memberId !== group.leader)
+  if (isRepeated && sameData(member.protocols, request.protocols)) return joinResponse(group, member)
+  member.protocols = request.protocols
+  member.awaitingJoin = op.ticket
+  rebalance(op, group)
+  return null
+}
+
+/** While a rebalance is prepared, only those count who have joined (acceptJoiningMember). */
+function hasRoom({ rules }: Operation, { state, members }: ClassicGroup, { memberId }: JoinGroup): boolean {
+  const counted = members.filter(({ awaitingJoin }) => state !== "PreparingRebalance" || awaitingJoin !== null)
+  return (
+    counted.length < (rules.maxSize ?? Number.POSITIVE_INFINITY) || counted.some((one) => one.memberId === memberId)
+  )
+}
+
+function joinAsNewcomer(op: Operation, group: ClassicGroup, request: JoinGroup): Reply {
+  const predecessor = staticMember(group.members, request)
+  if (predecessor !== undefined && op.rules.predecessor === "replaced")
+    return replaceMember(op, group, predecessor, request)
+  if (request.instanceId !== null || op.rules.newcomer === "admitted") return addMember(op, group, request)
+  group.pendingMembers = [...group.pendingMembers, request.memberId]
+  return { error: "MEMBER_ID_REQUIRED", memberId: request.memberId }
+}
+
+function addMember(op: Operation, group: ClassicGroup, request: JoinGroup): null {
+  const wasAwaited = group.state === "PreparingRebalance" && group.pendingMembers.includes(request.memberId)
+  group.pendingMembers = group.pendingMembers.filter((id) => id !== request.memberId)
+  group.members.push({ ...newClassicMember(request, request.protocols), awaitingJoin: op.ticket })
+  group.protocolType = request.protocolType
+  if (!wasAwaited || op.rules.lastPendingId === "endsJoining") rebalance(op, group)
+  return null
+}
+
+/** A static member returns under a new id. A stable group goes on without a rebalance (updateStaticMemberThenRebalanceOrCompleteJoin). */
+function replaceMember(op: Operation, group: ClassicGroup, member: ClassicMember, request: JoinGroup): Reply {
+  const old = { ...member }
+  const { memberId, protocols } = request
+  release(op, member, "awaitingJoin", "FENCED_INSTANCE_ID")
+  release(op, member, "awaitingSync", "FENCED_INSTANCE_ID")
+  if (op.rules.replacedSync === "forgotten") group.pendingSync = group.pendingSync.filter((id) => id !== old.memberId)
+  if (group.leader === old.memberId) group.leader = memberId
+  Object.assign(member, { memberId, protocols, awaitingJoin: op.ticket })
+  if (
+    group.state === "Stable" &&
+    selectProtocol(group.members) === group.protocolName &&
+    !seesNewTopics(op, old, member) &&
+    !seesUnassigned(op, group)
+  ) {
+    writeGroup(op, asWritten(op.rules, group))
+    op.deferred.push({ kind: "ReplacementStored", memberId })
+  } else if (group.state === "CompletingRebalance" && op.rules.returnWhileCompleting === "answered") {
+    group.pendingSync = group.pendingSync.filter((id) => id !== old.memberId)
+    release(op, member, "awaitingJoin", joinResponse(group, member))
+  } else rebalance(op, group)
+  return null
+}
+
+/** The correction of KAFKA-12759. */
+function seesNewTopics({ rules, codec }: Operation, old: ClassicMember, member: ClassicMember): boolean {
+  const topicsOf = (one: ClassicMember) => codec.subscriptionOf(metadataOf(one, null)).topics
+  return rules.staticSubscription === "compared" && !sameData(topicsOf(old), topicsOf(member))
+}
+
+/** The correction of `unwatched-partition`. */
+function seesUnassigned({ rules, codec, partitions }: Operation, { members }: ClassicGroup): boolean {
+  if (rules.partitionsWhileAway !== "noticed") return false
+  const assigned = members.flatMap(({ assignment }) => codec.partitionsOf(assignment))
+  return subscribedAmong(partitions, [{ topics: assigned.map(topicOf) }]).length > assigned.length
+}

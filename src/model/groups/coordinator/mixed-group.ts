@@ -1,0 +1,65 @@
+import { type ConsumerGroup, type ConsumerMember, isSupported, partitionsIn, validateMember } from "./group.ts"
+import { downgrade, hasOnlyClassicMembers } from "./migration.ts"
+import type { Operation, Reply } from "./operation.ts"
+import { admit, isFullFor, isHeldByOther, reconcile, updateSubscription, updateTarget } from "./reconcile.ts"
+import type { GroupError, Heartbeat, JoinGroup, SyncGroup } from "./requests.ts"
+
+/** A classic member joins a group of KIP-848. Nobody leads, and its member epoch is its generation (classicGroupJoinToConsumerGroup). */
+export function joinConsumerGroup(op: Operation, group: ConsumerGroup, request: JoinGroup): Reply {
+  const { protocols, instanceId } = request
+  const [first] = protocols
+  const isNew = request.memberId === ""
+  const memberId = request.memberId || op.newMemberId
+  if (isFullFor(op, group.members, request)) return "GROUP_MAX_SIZE_REACHED"
+  if (
+    first === undefined ||
+    request.protocolType !== "consumer" ||
+    !protocols.some((one) => isSupported(group.members, one))
+  )
+    return "INCONSISTENT_GROUP_PROTOCOL"
+  if (isNew && instanceId === null) return { error: "MEMBER_ID_REQUIRED", memberId }
+  const { topics, owned } = op.codec.subscriptionOf(first.metadata)
+  const mustBeKnown = instanceId !== null || (owned.length > 0 && op.rules.removedClaimant === "refused")
+  const member = mustBeKnown && !isNew ? validateMember(group.members, request) : admit(group, { memberId, instanceId })
+  if (typeof member === "string") return member
+
+  const { groupEpoch } = group
+  member.protocols = protocols
+  updateSubscription(op, group, member, topics)
+  if (hasOnlyClassicMembers(group)) {
+    const rebalances = { ifTargetIsOld: group.assignmentEpoch < group.groupEpoch, never: false, always: true }[
+      op.rules.rebalanceAtDowngrade
+    ]
+    if (!rebalances) reconcile(op, group, member, owned)
+    downgrade(op, { ...group, groupEpoch }, rebalances)
+  } else {
+    updateTarget(op, group)
+    reconcile(op, group, member, owned)
+  }
+  return { error: "NONE", memberId, generation: member.epoch, protocolName: first.name, leader: null, members: [] }
+}
+
+function classicMemberOf(group: ConsumerGroup, request: SyncGroup | Heartbeat): ConsumerMember | GroupError {
+  const member = validateMember(group.members, request)
+  if (typeof member === "string") return member
+  if (member.protocols === null) return "UNKNOWN_MEMBER_ID"
+  return member.epoch === request.generation ? member : "ILLEGAL_GENERATION"
+}
+
+export function syncConsumerGroup({ codec }: Operation, group: ConsumerGroup, request: SyncGroup): Reply {
+  const member = classicMemberOf(group, request)
+  if (typeof member === "string") return member
+  if (member.epoch < group.assignmentEpoch && member.state !== "UNREVOKED_PARTITIONS") return "REBALANCE_IN_PROGRESS"
+  return { error: "NONE", assignment: codec.assignmentOf(partitionsIn(member.assigned)) }
+}
+
+/** A classic member moves only when it joins. So it is told to, whenever it can take a step. */
+export function heartbeatToConsumerGroup(group: ConsumerGroup, request: Heartbeat): Reply {
+  const member = classicMemberOf(group, request)
+  if (typeof member === "string") return member
+  const waits =
+    member.state === "UNRELEASED_PARTITIONS" && member.target.some((one) => isHeldByOther(group, member, one))
+  return member.epoch < group.assignmentEpoch || (member.state !== "STABLE" && !waits)
+    ? "REBALANCE_IN_PROGRESS"
+    : "NONE"
+}

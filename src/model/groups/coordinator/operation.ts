@@ -1,0 +1,56 @@
+import type { PartitionName, TopicName } from "../../broker/ids.ts"
+import type { CoordinatorRules } from "./behaviour.ts"
+import type { ClassicMember, Group, Ticket } from "./group.ts"
+import type { GroupRecord } from "./records.ts"
+import type { GroupAnswer, GroupError, GroupResponse, Stored } from "./requests.ts"
+
+/** Reads and writes the metadata of classic members whose protocol type is `consumer`. Only a migration needs it. */
+export interface ConsumerCodec {
+  subscriptionOf(metadata: string): { readonly topics: readonly TopicName[]; readonly owned: readonly PartitionName[] }
+  partitionsOf(assignment: string): readonly PartitionName[]
+  assignmentOf(partitions: readonly PartitionName[]): string
+}
+
+/** All that a decision takes from outside. */
+export interface GroupContext {
+  readonly rules: CoordinatorRules
+  readonly codec: ConsumerCodec
+  /** The partitions that exist. */
+  readonly partitions: readonly PartitionName[]
+  readonly groupId: string
+  readonly ticket: Ticket
+  /** An id that nobody has had, in case a newcomer needs one. */
+  readonly newMemberId: string
+  /** False within `group.consumer.assignment.interval.ms` of the last target assignment. */
+  readonly mayAssign: boolean
+}
+
+/** A decision while it is made. `group` is a copy, so the rules change it in place, as Kafka's do. */
+export interface Operation extends GroupContext {
+  group: Group | null
+  readonly records: GroupRecord[]
+  readonly answers: GroupAnswer[]
+  readonly deferred: (GroupAnswer | Stored)[]
+}
+
+/** An error, a response, or null if the request is held or has its answer already. */
+export type Reply = GroupError | GroupResponse | null
+
+export const answerTo = (to: Ticket, reply: GroupError | GroupResponse): GroupAnswer =>
+  typeof reply === "string" ? { to, error: reply } : { to, ...reply }
+
+/** Answers a held request, if the member has one. */
+export function release(
+  op: Operation,
+  member: ClassicMember,
+  held: "awaitingJoin" | "awaitingSync",
+  reply: GroupError | GroupResponse,
+): void {
+  const ticket = member[held]
+  if (ticket !== null) op.answers.push(answerTo(ticket, reply))
+  member[held] = null
+}
+
+export function writeGroup(op: Operation, group: Group): void {
+  op.records.push({ groupId: op.groupId, group })
+}

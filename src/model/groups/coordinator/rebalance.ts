@@ -1,0 +1,60 @@
+import { type ClassicGroup, type ClassicMember, metadataOf, selectProtocol } from "./group.ts"
+import { type Operation, release, writeGroup } from "./operation.ts"
+import { asWritten } from "./records.ts"
+import type { GroupResponse } from "./requests.ts"
+
+export const isInInitialDelay = ({ state, protocolName }: ClassicGroup): boolean =>
+  state === "PreparingRebalance" && protocolName === null
+
+export const hasAllJoined = ({ members, pendingMembers }: ClassicGroup): boolean =>
+  pendingMembers.length === 0 && members.every(({ awaitingJoin }) => awaitingJoin !== null)
+
+/** Begins a rebalance unless one is being prepared, and ends its joining if nobody is missing (maybePrepareRebalanceOrCompleteJoin). */
+export function rebalance(op: Operation, group: ClassicGroup): void {
+  if (group.state === "CompletingRebalance")
+    for (const member of group.members) {
+      member.assignment = ""
+      release(op, member, "awaitingSync", "REBALANCE_IN_PROGRESS")
+    }
+  group.pendingSync = []
+  group.state = "PreparingRebalance"
+  if (!isInInitialDelay(group) && hasAllJoined(group)) completeJoin(op, group)
+}
+
+/** Begins the next generation. Absent dynamic members are removed, and absent static ones stay (completeClassicGroupJoin). */
+export function completeJoin(op: Operation, group: ClassicGroup): void {
+  group.members = group.members.filter(({ awaitingJoin, instanceId }) => awaitingJoin !== null || instanceId !== null)
+  const joined = group.members.filter(({ awaitingJoin }) => awaitingJoin !== null)
+  const leader = joined.find(({ memberId }) => memberId === group.leader) ?? joined[0]
+  if (leader === undefined && group.members.length > 0) return
+  group.leader = leader?.memberId ?? null
+  group.generation += op.rules.generation === "kept" && group.generation > 0 ? 0 : 1
+  for (const member of group.members) delete member.epoch
+  group.protocolName = selectProtocol(group.members)
+  group.state = leader === undefined ? "Empty" : "CompletingRebalance"
+  group.pendingSync = group.members.map(({ memberId }) => memberId)
+  if (leader === undefined) writeGroup(op, asWritten(op.rules, group))
+  for (const member of joined) release(op, member, "awaitingJoin", joinResponse(group, member))
+}
+
+/** Only the leader learns who the members are. */
+export function joinResponse(group: ClassicGroup, { memberId }: ClassicMember): GroupResponse {
+  const { generation, protocolName, leader } = group
+  const members = (memberId === leader ? group.members : []).map((one) => ({
+    memberId: one.memberId,
+    instanceId: one.instanceId,
+    metadata: metadataOf(one, protocolName),
+  }))
+  return { error: "NONE", memberId, generation, protocolName, leader, members }
+}
+
+/** Forgets members and pending ids (ClassicGroup.remove). */
+export function removeFromClassic(op: Operation, group: ClassicGroup, memberIds: readonly string[]): void {
+  for (const member of group.members.filter(({ memberId }) => memberIds.includes(memberId))) {
+    release(op, member, "awaitingJoin", "UNKNOWN_MEMBER_ID")
+    // Kafka lets this request time out. Its client then learns the same.
+    release(op, member, "awaitingSync", "UNKNOWN_MEMBER_ID")
+  }
+  group.members = group.members.filter(({ memberId }) => !memberIds.includes(memberId))
+  group.pendingMembers = group.pendingMembers.filter((id) => !memberIds.includes(id))
+}

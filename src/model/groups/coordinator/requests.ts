@@ -1,0 +1,111 @@
+import type { PartitionName, TopicName } from "../../broker/ids.ts"
+import type { Identity, Offsets, Protocol, Ticket } from "./group.ts"
+
+export interface JoinGroup extends Identity {
+  readonly kind: "JoinGroup"
+  readonly protocolType: string
+  readonly protocols: readonly Protocol[]
+}
+
+export interface SyncGroup extends Identity {
+  readonly kind: "SyncGroup"
+  readonly generation: number
+  /** Only the leader's count. */
+  readonly assignments: readonly { readonly memberId: string; readonly assignment: string }[]
+}
+
+export interface Heartbeat extends Identity {
+  readonly kind: "Heartbeat"
+  readonly generation: number
+}
+
+/** An administrator names a static member by its instance id alone. */
+export interface LeaveGroup extends Identity {
+  readonly kind: "LeaveGroup"
+}
+
+export interface ConsumerGroupHeartbeat extends Identity {
+  readonly kind: "ConsumerGroupHeartbeat"
+  /** 0 joins, −1 leaves, and −2 leaves the partitions to a static successor. */
+  readonly memberEpoch: number
+  /** Each of these two is null if it has not changed. */
+  readonly topics: readonly TopicName[] | null
+  readonly owned: readonly PartitionName[] | null
+  /** Whether it has every field, as after a failure. Then the answer repeats the assignment. */
+  readonly isFull: boolean
+}
+
+export interface OffsetCommit extends Identity {
+  readonly kind: "OffsetCommit"
+  /** Or the member epoch. */
+  readonly generation: number
+  readonly offsets: Offsets
+}
+
+export interface OffsetFetch {
+  readonly kind: "OffsetFetch"
+  /** Only members of KIP-848 name themselves. */
+  readonly member: { readonly memberId: string; readonly epoch: number } | null
+  readonly partitions: readonly PartitionName[]
+}
+
+export type GroupRequest =
+  | JoinGroup
+  | SyncGroup
+  | Heartbeat
+  | LeaveGroup
+  | ConsumerGroupHeartbeat
+  | OffsetCommit
+  | OffsetFetch
+
+/** A timer that runs. Its caller keeps the clock, and hands it to `decide` when it is over. */
+export interface Timeout {
+  readonly kind: "Timeout"
+  readonly timer: "session" | "pendingId" | "revocation" | "initialDelay" | "join" | "sync"
+  /** The members that it waits for. */
+  readonly memberIds: readonly string[]
+}
+
+/** What a classic group still has to do once its record is committed. */
+export type Stored =
+  | ({ readonly kind: "AssignmentStored" } & Pick<SyncGroup, "generation" | "assignments">)
+  | { readonly kind: "ReplacementStored"; readonly memberId: string }
+
+export type GroupInput = GroupRequest | Timeout | Stored
+
+export type GroupError =
+  | "NONE"
+  | "NOT_COORDINATOR"
+  | "UNKNOWN_MEMBER_ID"
+  | "ILLEGAL_GENERATION"
+  | "REBALANCE_IN_PROGRESS"
+  | "MEMBER_ID_REQUIRED"
+  | "INCONSISTENT_GROUP_PROTOCOL"
+  | "GROUP_MAX_SIZE_REACHED"
+  | "FENCED_INSTANCE_ID"
+  | "UNRELEASED_INSTANCE_ID"
+  | "FENCED_MEMBER_EPOCH"
+  | "STALE_MEMBER_EPOCH"
+  | "GROUP_ID_NOT_FOUND"
+  | "UNKNOWN_SERVER_ERROR"
+
+/** The fields of all responses. Each has those of its API. */
+export interface GroupResponse {
+  readonly error: GroupError
+  readonly memberId?: string
+  /** Or the member epoch. */
+  readonly generation?: number
+  readonly protocolName?: string | null
+  readonly leader?: string | null
+  readonly members?: readonly (Identity & { readonly metadata: string })[]
+  readonly skipAssignment?: boolean
+  /** Of SyncGroup. */
+  readonly assignment?: string
+  /** Of ConsumerGroupHeartbeat. */
+  readonly partitions?: readonly PartitionName[]
+  readonly offsets?: Offsets
+}
+
+export interface GroupAnswer extends GroupResponse {
+  readonly to: Ticket
+}

@@ -1,0 +1,57 @@
+import { type ClassicGroup, type ClassicMember, validateMember } from "./group.ts"
+import { type Operation, type Reply, release, writeGroup } from "./operation.ts"
+import { joinResponse } from "./rebalance.ts"
+import { asWritten } from "./records.ts"
+import type { GroupError, Heartbeat, Stored, SyncGroup } from "./requests.ts"
+
+function memberOfGeneration(group: ClassicGroup, request: SyncGroup | Heartbeat): ClassicMember | GroupError {
+  const member = validateMember(group.members, request)
+  if (typeof member === "string") return member
+  if (request.generation !== (member.epoch ?? group.generation)) return "ILLEGAL_GENERATION"
+  return group.state === "PreparingRebalance" ? "REBALANCE_IN_PROGRESS" : member
+}
+
+export function heartbeatToClassicGroup(group: ClassicGroup, request: Heartbeat): Reply {
+  const member = memberOfGeneration(group, request)
+  return typeof member === "string" ? member : "NONE"
+}
+
+const shareOf = ({ assignments }: Pick<SyncGroup, "assignments">, { memberId }: ClassicMember): string =>
+  assignments.findLast((one) => one.memberId === memberId)?.assignment ?? ""
+
+/** The leader's request brings the assignment, which nobody checks. All wait until it is committed (classicGroupSyncToClassicGroup). */
+export function syncClassicGroup(op: Operation, group: ClassicGroup, request: SyncGroup): Reply {
+  const member = memberOfGeneration(group, request)
+  if (typeof member === "string") return member
+  group.pendingSync = group.pendingSync.filter((id) => id !== member.memberId)
+  if (group.state === "Stable") return { error: "NONE", assignment: member.assignment }
+  member.awaitingSync = op.ticket
+  if (member.memberId === group.leader) {
+    writeGroup(
+      op,
+      asWritten(op.rules, group, (one) => shareOf(request, one)),
+    )
+    op.deferred.push({ kind: "AssignmentStored", generation: request.generation, assignments: request.assignments })
+  }
+  return null
+}
+
+/** Answers the requests that waited for a record of the group. */
+export function afterStoring(op: Operation, group: ClassicGroup, stored: Stored): void {
+  if (stored.kind === "ReplacementStored") {
+    const member = group.members.find(({ memberId }) => memberId === stored.memberId)
+    // A returning leader must watch the topics again, but assigns nothing (KIP-814).
+    const role = op.rules.returningLeader === "told" ? { skipAssignment: true } : { leader: null, members: [] }
+    if (member)
+      release(op, member, "awaitingJoin", {
+        ...joinResponse(group, member),
+        ...(member.memberId === group.leader && role),
+      })
+  } else if (group.state === "CompletingRebalance" && group.generation === stored.generation) {
+    group.state = "Stable"
+    for (const member of group.members) {
+      member.assignment = shareOf(stored, member)
+      release(op, member, "awaitingSync", { error: "NONE", assignment: member.assignment })
+    }
+  }
+}

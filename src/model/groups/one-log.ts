@@ -1,0 +1,57 @@
+import type { Draft } from "immer"
+import { current } from "../../engine/draft/index.ts"
+import { type Action, action, type Visible } from "../../engine/model.ts"
+import { upTo } from "../up-to.ts"
+import { unload } from "./actions/runtime.ts"
+import { type GroupRecord, type Groups, replayRecord } from "./coordinator/records.ts"
+import type { Grouped, GroupWorld, OffsetsLog, Storage } from "./state.ts"
+
+/** The log of whichever broker leads. Its committed part is folded, so that offsets count from the high watermark. */
+interface OnOneLog extends Grouped {
+  readonly offsetsLog: { readonly committed: Groups; readonly tail: readonly GroupRecord[] }
+}
+
+export const oneOffsetsLog: OffsetsLog = {
+  brokers: [0],
+  leaderEpoch: () => 0,
+  isLatest: () => true,
+  takesWrites: () => true,
+  isCommitted: (_state, _broker, end) => end === 0,
+  load: ({ offsetsLog }: Visible<OnOneLog>) =>
+    current(offsetsLog.tail).reduce(replayRecord, current(offsetsLog.committed)),
+  append: ({ offsetsLog }: Draft<OnOneLog>, _broker, records) =>
+    offsetsLog.tail.push(...(records as Draft<GroupRecord>[])),
+}
+
+/** The part of the model that keeps the log with `grain: log`. */
+export const oneLogStorage = (world: GroupWorld): Storage => ({
+  initial: { offsetsLog: { committed: {}, tail: [] } },
+  components: { offsetsLog: "each" },
+  actions: [
+    action<OnOneLog>("ReplicateGroupRecord", {
+      kind: "protocol",
+      cites: ["groups.grain"],
+      guard: ({ offsetsLog }) => offsetsLog.tail.length > 0,
+      effect({ offsetsLog, groupCoordinators: { 0: coordinator } }) {
+        const [first, ...rest] = current(offsetsLog.tail)
+        Object.assign(offsetsLog, {
+          committed: replayRecord(current(offsetsLog.committed), first as GroupRecord),
+          tail: rest,
+        })
+        if (coordinator)
+          coordinator.waiting = current(coordinator.waiting).map((one) => ({ ...one, end: Math.max(0, one.end - 1) }))
+      },
+    }),
+    action<OnOneLog, { readonly lost: number }>("MoveGroupCoordinator", {
+      kind: "fault",
+      spends: "coordinatorChanges",
+      cites: ["groups.load"],
+      choices: ({ offsetsLog }) => [0, ...upTo(offsetsLog.tail.length)].map((lost) => ({ lost })),
+      guard: ({ offsetsLog }, { lost }) => lost <= offsetsLog.tail.length,
+      effect(draft, { lost }) {
+        draft.offsetsLog.tail.length -= lost
+        unload(world, draft, 0)
+      },
+    }),
+  ] as Action<Grouped>[],
+})

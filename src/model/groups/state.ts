@@ -1,0 +1,203 @@
+import type { Draft } from "immer"
+import type { Action, Visible } from "../../engine/model.ts"
+import type { Where } from "../../engine/property.ts"
+import type { BrokerId, PartitionName, TopicName } from "../broker/ids.ts"
+import type { Budgets } from "../budgets.ts"
+import type { StoryPart } from "../story-parts.ts"
+import type { GroupsConfig } from "./config.ts"
+import type { GroupDecision } from "./coordinator/decide.ts"
+import type { Group, Offsets } from "./coordinator/group.ts"
+import { entryOf, type GroupEntry, type GroupRecord, type Groups } from "./coordinator/records.ts"
+import type { GroupRequest, GroupResponse } from "./coordinator/requests.ts"
+
+/** The one group of a scenario. */
+export const groupId = "app"
+
+/** What the application's thread does, in order. The first task is under way. */
+export type Task =
+  | { readonly does: "process" | "collected"; readonly partition: PartitionName; readonly offset: number }
+  | {
+      readonly does: "assigned" | "revoked" | "lost" | "commit" | "acknowledge"
+      readonly partitions: readonly PartitionName[]
+    }
+  | { readonly does: "awaitCommit" | "prepareJoin" | "join" | "leave" }
+
+export interface Consumer {
+  readonly status: "new" | "running" | "paused" | "closed" | "crashed" | "failed"
+  readonly topics: readonly TopicName[]
+  readonly phase: "unjoined" | "joining" | "syncing" | "stable"
+  readonly memberId: string
+  /** Its generation or member epoch. −1 if it has none. */
+  readonly epoch: number
+  /** Its partitions, from the start of their assigned callback to the end of revoked or lost. */
+  readonly owned: readonly PartitionName[]
+  readonly positions: Offsets
+  /** The partitions whose position has moved since their last commit. */
+  readonly uncommitted: readonly PartitionName[]
+  readonly tasks: readonly Task[]
+  /** Whether the present task has outlasted max.poll.interval.ms. */
+  readonly isOverdue: boolean
+  /** An assignment that it has received, and not begun to apply. */
+  readonly received: readonly PartitionName[] | null
+  /** The last assignment that it has applied, and in a classic group its generation. Only some rules need them. */
+  readonly applied: readonly PartitionName[] | null
+  readonly appliedIn: number
+  /** The topics that it has last sent. */
+  readonly sentTopics: readonly TopicName[]
+  /** Classic: it must join, and whether it has given up its partitions for that. */
+  readonly rejoinNeeded: boolean
+  readonly isPrepared: boolean
+  /** Classic: the partitions that it has assigned as the leader. */
+  readonly watched: readonly PartitionName[]
+  /** KIP-848: what the next heartbeat must have. */
+  readonly owes: "nothing" | "partitions" | "everything"
+}
+
+export interface GroupCall {
+  readonly request: GroupRequest
+  readonly response: GroupResponse | "sent" | "held"
+}
+
+/** A consumer's connection to the coordinator. A broker reads the next request only after it has answered the last one. */
+export interface Connection {
+  /** Rises when the connection is replaced, so that answers to the old one reach nobody. */
+  readonly number: number
+  /** Null until a coordinator has read a request. */
+  readonly broker: BrokerId | null
+  readonly calls: readonly GroupCall[]
+  /** A request of an earlier connection that is still on its way. */
+  readonly late: GroupRequest | null
+  /** How many member ids were made for this consumer. */
+  readonly ids: number
+}
+
+export interface GroupCoordinator {
+  readonly leaderEpoch: number
+  readonly groups: Groups
+  /** Decisions that wait until the high watermark reaches `end`, the oldest first. */
+  readonly waiting: readonly ({ readonly end: number } & Pick<GroupDecision, "records" | "deferred">)[]
+}
+
+/** What only promises and stories read. */
+export interface GroupHistory {
+  /** The first time that each of these happened. */
+  readonly incidents: Readonly<Partial<Record<Incident, Where>>>
+  /** Consumers that the group has gone on without, and that have not joined afresh since. */
+  readonly evicted: readonly string[]
+  /** The processes that have had each instance id. */
+  readonly processes: readonly string[]
+  /** Records, as `orders-0@1`: those that were processed, and those whose slow handler cost a consumer its place. */
+  readonly processed: readonly string[]
+  readonly overran: readonly string[]
+  /** For each partition: the group's first position, its highest acknowledged offset, and the lowest that a commit has lowered it to. */
+  readonly firstPositions: Offsets
+  readonly acknowledgedOffsets: Offsets
+  readonly fallenOffsets: Offsets
+  /** The last holder of each partition in the committed records. */
+  readonly holders: Readonly<
+    Record<PartitionName, { readonly holder: string; readonly epoch: number; readonly type: Group["type"] }>
+  >
+}
+
+export type Incident =
+  | "foreignCommit"
+  | "foreignRecord"
+  | "sharedEpoch"
+  | "unsubscribed"
+  | "blindReset"
+  | "repeat"
+  | "failedCommit"
+  | "dropped"
+  | "fatal"
+  | "timeout"
+  | "secondOverrun"
+
+export interface Grouped {
+  /** The end of each partition that the group can read. */
+  readonly ends: Offsets
+  readonly consumers: Readonly<Record<string, Consumer>>
+  readonly connections: Readonly<Record<string, Connection>>
+  readonly groupCoordinators: Readonly<Record<BrokerId, GroupCoordinator | null>>
+  readonly budgets: Budgets
+  readonly history: GroupHistory
+}
+
+export type GroupView = Visible<Grouped>
+
+/** All that a coordinator needs of `__consumer_offsets`. */
+export interface OffsetsLog {
+  readonly brokers: readonly BrokerId[]
+  /** Null unless the broker takes itself for the leader. */
+  leaderEpoch(state: GroupView, broker: BrokerId): number | null
+  /** Whether no later leader has been chosen. No broker knows that: it is for promises. */
+  isLatest(state: GroupView, broker: BrokerId): boolean
+  takesWrites(state: GroupView, broker: BrokerId): boolean
+  isCommitted(state: GroupView, broker: BrokerId, end: number): boolean
+  load(state: GroupView, broker: BrokerId): Groups
+  /** Returns the end of the log. */
+  append(draft: Draft<Grouped>, broker: BrokerId, records: readonly GroupRecord[]): number
+}
+
+export interface GroupWorld {
+  readonly config: GroupsConfig
+  readonly log: OffsetsLog
+  /** Of the consumers, sorted. */
+  readonly names: readonly string[]
+}
+
+export const idleConsumer = (status: Consumer["status"]): Consumer => ({
+  status,
+  topics: [],
+  phase: "unjoined",
+  memberId: "",
+  epoch: -1,
+  owned: [],
+  positions: {},
+  uncommitted: [],
+  tasks: [],
+  isOverdue: false,
+  received: null,
+  applied: null,
+  appliedIn: -1,
+  sentTopics: [],
+  rejoinNeeded: false,
+  isPrepared: false,
+  watched: [],
+  owes: "nothing",
+})
+
+export const noGroupHistory: GroupHistory = {
+  incidents: {},
+  evicted: [],
+  processes: [],
+  processed: [],
+  overran: [],
+  firstPositions: {},
+  acknowledgedOffsets: {},
+  fallenOffsets: {},
+  holders: {},
+}
+
+export const groupAt = (state: GroupView, broker: BrokerId): GroupEntry =>
+  entryOf(state.groupCoordinators[broker]?.groups ?? {}, groupId)
+
+/** The group at the latest coordinator. Undefined until that one has loaded its log. */
+export function latestGroup({ log }: GroupWorld, state: GroupView): GroupEntry | undefined {
+  const broker = log.brokers.find((one) => state.groupCoordinators[one] && log.isLatest(state, one))
+  return broker === undefined ? undefined : groupAt(state, broker)
+}
+
+/** Member ids look like `a.2`: the second one of consumer a. So do tickets. */
+export const consumerOf = (id: string): string => id.slice(0, id.lastIndexOf("."))
+
+export const without = <T>(all: readonly T[], some: readonly T[]): T[] => all.filter((one) => !some.includes(one))
+export const union = (all: readonly string[], more: readonly string[]): string[] =>
+  [...all, ...without(more, all)].sort()
+
+/** What keeps `__consumer_offsets`: its part of the state, its actions, and its words. */
+export interface Storage {
+  readonly initial: object
+  readonly components: object
+  readonly actions: readonly Action<Grouped>[]
+  readonly story?: StoryPart<Grouped>
+}

@@ -1,0 +1,71 @@
+import { sameData } from "../../../engine/data.ts"
+import type { Step } from "../../../engine/model.ts"
+import type { PartitionName } from "../../broker/ids.ts"
+import { listed, those } from "../../story-parts.ts"
+import { holdersIn } from "../codec.ts"
+import type { Seen } from "../consumer/process.ts"
+import { type Group, type Offsets, partitionsIn } from "../coordinator/group.ts"
+import type { GroupEntry } from "../coordinator/records.ts"
+import { consumerOf, without } from "../state.ts"
+
+const offsetsText = (offsets: Offsets, partitions: readonly PartitionName[]): string =>
+  listed(partitions.map((one) => `offset ${offsets[one]} of ${one}`))
+
+/** What a coordinator has changed, as clauses without their subject. */
+export function groupNews(before: GroupEntry, { group, offsets }: GroupEntry): readonly string[] {
+  const [old, now] = [holdersIn(before.group), holdersIn(group)]
+  const [oldIds, ids] = [old.map(({ memberId }) => memberId), now.map(({ memberId }) => memberId)]
+  const [gone, come] = [without(oldIds, ids).map(consumerOf), without(ids, oldIds).map(consumerOf)]
+  const stateOf = (one: Group | null): string | undefined => (one?.type === "classic" ? one.state : undefined)
+  const committed = partitionsIn(offsets).filter((one) => offsets[one] !== before.offsets[one])
+  const shares = now.flatMap(({ memberId, held }) => {
+    const had = old.find((one) => one.memberId === memberId)?.held ?? []
+    const [gained, freed] = [without(held, had), without(had, held)]
+    return those(
+      [freed.length > 0, `takes ${listed(freed)} from ${consumerOf(memberId)}`],
+      [gained.length > 0, `assigns ${listed(gained)} to ${consumerOf(memberId)}`],
+    )
+  })
+  return [
+    ...those(
+      [
+        old.length > 0 && before.group?.type !== group?.type,
+        `converts the group to ${group?.type === "classic" ? "the classic protocol" : "KIP-848"}`,
+      ],
+      [gone.length > 0, `removes ${listed(gone)}`],
+      [come.length > 0, `admits ${listed(come)}`],
+      [stateOf(group) === "PreparingRebalance" && stateOf(before.group) !== stateOf(group), "begins a rebalance"],
+      [committed.length > 0, `stores ${offsetsText(offsets, committed)}`],
+    ),
+    ...shares,
+  ]
+}
+
+/** What has changed in a consumer. */
+export function consumerNews(before: Seen, { own, connection, settings }: Seen, { action }: Step): readonly string[] {
+  const [call] = before.connection.calls
+  const isAnswered = action === "ReceiveGroupAnswer" && !sameData(before.connection.calls, connection.calls)
+  const { error = "NONE", offsets = {} } = isAnswered && typeof call?.response === "object" ? call.response : {}
+  const [gained, gone] = [without(own.owned, before.own.owned), without(before.own.owned, own.owned)]
+  const started = without(partitionsIn(own.positions), partitionsIn(before.own.positions))
+  const sent =
+    action === "SendGroupHeartbeat" &&
+    connection.calls.length > before.connection.calls.length &&
+    connection.calls.at(-1)?.request
+  const reported = sent && sent.kind === "ConsumerGroupHeartbeat" && sent.memberEpoch > 0 ? sent.owned : null
+  const hasProcessed = action === "ProcessRecord" && !sameData(before.own.tasks, own.tasks)
+  return those(
+    [error !== "NONE" && error !== "MEMBER_ID_REQUIRED", `gets ${error} for its ${call?.request.kind}`],
+    [own.status === "failed" && before.own.status !== "failed", "fails"],
+    [own.isOverdue && !before.own.isOverdue && own.phase === "unjoined", "leaves the group"],
+    [hasProcessed && own.phase === "unjoined", "cannot commit it"],
+    [
+      gone.length > 0 && own.status === "running",
+      `${before.own.tasks[0]?.does === "lost" ? "loses" : "gives up"} ${listed(gone)}`,
+    ],
+    [gained.length > 0, `takes ${listed(gained)}`],
+    [reported, `reports that it has ${listed(reported ?? []) || "nothing"}`],
+    [started.some((one) => offsets[one] === -1), `finds no committed offset, and resets to ${settings.offsetReset}`],
+    [started.length > 0, `starts at ${offsetsText(own.positions, started)}`],
+  )
+}

@@ -1,0 +1,57 @@
+# unwatched-partition: Nobody gets a partition that was added while the static leader of a classic group restarted.
+# 1. The static leader closes, and a partition is added.
+# 2. The leader returns, and skips the assignment. It sees no change from then on.
+# Fixed: No release has one. In the model, the group rebalances if a subscribed partition is assigned to nobody.
+#
+# Broken: unwatched-partition: Nobody gets a partition that was added while the static leader of a classic group restarted.
+# by 3 steps.
+# See it happen: quorate replay traces/bugs/unwatched-partition.yaml
+
+property: groups-settle
+says: "unwatched-partition: Nobody gets a partition that was added while the static leader of a classic group restarted."
+model: consumer-groups
+baseline: defaults-2026
+config:
+  kafka: { topics: { orders: { partitions: 1 } } }
+  consumers: {
+    a: { client: java, protocol: classic, instanceId: s, autoCommit: true, commitOnRevoke: false, offsetReset: latest, handler: quick, starts: first } }
+  prompt: [ log, requests, answers, callbacks, polls, heartbeats ]
+  budgets: { records: 0, consumerCrashes: 0, partitionsAdded: 1 }
+found: { by: exhaustive, states: 13, depth: 4, shortest: true }
+where: { what: "Nobody owns orders-1, although a member subscribes to it" }
+steps:
+  - action: CloseConsumer # 1
+    choice: { consumer: a }
+    changes:
+      consumers.a.status: running → closed
+      consumers.a.topics: "[orders] → []"
+      consumers.a.phase: stable → unjoined
+      consumers.a.memberId: "a.1 → "
+      consumers.a.epoch: 1 → -1
+      consumers.a.owned: "[orders-0] → []"
+      consumers.a.sentTopics: "[orders] → []"
+      consumers.a.watched: "[orders-0] → []"
+      budgets.consumerCloses: 1 → 0
+  - action: AddPartition # 2
+    choice: { topic: orders }
+    changes:
+      ends: "{orders-0: 0} → {orders-0: 0, orders-1: 0}"
+      budgets.partitionsAdded: 1 → 0
+  - action: StartConsumer # 3
+    choice: { consumer: a }
+    changes:
+      offsetsLog.committed.app.group.leader: a.1 → a.2
+      offsetsLog.committed.app.group.members.0.memberId: a.1 → a.2
+      consumers.a.status: closed → running
+      consumers.a.topics: "[] → [orders]"
+      consumers.a.phase: unjoined → stable
+      consumers.a.memberId: " → a.2"
+      consumers.a.epoch: -1 → 1
+      consumers.a.owned: "[] → [orders-0]"
+      consumers.a.sentTopics: "[] → [orders]"
+      consumers.a.watched: "[] → [orders-0, orders-1]"
+      connections.a.ids: 1 → 2
+      groupCoordinators.0.groups.app.group.leader: a.1 → a.2
+      groupCoordinators.0.groups.app.group.members.0.memberId: a.1 → a.2
+      budgets.consumerStarts: 1 → 0
+      history.processes: "[s] → [s, s]"

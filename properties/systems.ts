@@ -162,8 +162,8 @@ export const systems: readonly System[] = [
     notes: notesOnClients,
     promptGroups: Object.keys(promptInGroups),
     sweep: ({ prompt }) => ({
-      work: { consumerStarts: 1 },
-      settings: [{ prompt: [...new Set([...prompt, "log", "answers", "callbacks"])] }],
+      work: { consumerStarts: 2 },
+      settings: [{ prompt: [...new Set([...prompt, "log", "requests", "answers", "polls"])] }],
     }),
     ...byNeeds((config) => groupProperties(groupWorld(config)), needsOfGroups),
   }),

@@ -546,6 +546,7 @@
     group.staticSubscription: ignored
     group.partitionsWhileAway: missed
     group.replacedSync: awaited
+    group.unwrittenSuccessor: fenced
     group.storedAssignors: chosen
     group.heldPartitions: awaited
     group.unsubscribedTopics: revoked
@@ -555,6 +556,7 @@
     group.upgradeTarget: stored
     group.removedClaimant: admitted
     group.rebalanceAtDowngrade: ifTargetIsOld
+    group.unrevokedAtDowngrade: ignored
     group.downgradeEpochs: forgotten
     group.downgradeRecord: stable
     group.heartbeatAfterDowngrade: fatal

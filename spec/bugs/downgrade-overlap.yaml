@@ -5,8 +5,8 @@ says: >-
   A downgrade to the classic protocol gives away a partition that a member still owns.
 choice: {}
 mended:
-  group.rebalanceAtDowngrade: always
-rules: [groups.rebalance-at-downgrade]
+  group.unrevokedAtDowngrade: rebalances
+rules: [groups.unrevoked-at-downgrade]
 model: consumer-groups
 config:
   group: { downgradeEpochs: kept }
@@ -18,7 +18,7 @@ length: 4
 affected: from 4.0.0
 fixed: not yet
 fix: >-
-  No release has one. In the model, every downgrade rebalances.
+  No release has one. In the model, a downgrade rebalances if another member still has to revoke.
 story:
   - >-
     A static member of KIP-848 waits for a partition that a classic member has not revoked yet.

@@ -6,7 +6,6 @@ says: >-
 choice: {}
 mended:
   group.rebalanceAtDowngrade: always
-onlyStalls: true
 rules: [groups.rebalance-at-downgrade]
 model: consumer-groups
 config:

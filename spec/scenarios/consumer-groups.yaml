@@ -5,7 +5,7 @@ about: Consumers of both protocols that come and go, static and dynamic, with ev
 config:
   consumers: { a: { offsetReset: earliest }, b: { offsetReset: earliest }, c: { offsetReset: earliest, starts: later } }
   # How often each may happen in one run. A run draws a few kinds, those with a larger budget more often.
-  budgets: { consumerStarts: 6, consumerCloses: 4, records: 3 }
+  budgets: { consumerStarts: 6, consumerCloses: 6, records: 4, disconnects: 3 }
 otherBudgets: 2
 # The search draws one line of each list, the earlier ones more often.
 vary:
@@ -18,8 +18,8 @@ vary:
     - { consumers.a.assignors: [sticky], consumers.b.assignors: [sticky], consumers.c.assignors: [sticky] }
     - { consumers.c.assignors: [cooperative-sticky] }
   members:
-    - {}
     - { consumers.b.starts: later }
+    - {}
     - { consumers.a.instanceId: s }
     - { consumers.a.instanceId: s, consumers.c.instanceId: s }
     - { consumers.a.starts: later, consumers.b.starts: later }
@@ -29,15 +29,18 @@ vary:
   topics:
     - {}
     - { kafka.topics: { orders: { partitions: 2 }, payments: { partitions: 1 } } }
-  # Some promises hold only in runs without a fault.
+  # Some promises hold only in runs without a fault. Runs without records are shorter.
   faults:
+    - { budgets.records: 0, budgets.consumerCrashes: 0, budgets.consumerPauses: 0, budgets.slowPolls: 0, budgets.lateRequests: 0, budgets.coordinatorChanges: 0, budgets.delayedAssignments: 0 }
+    - { budgets.records: 0, budgets.consumerCrashes: 0, budgets.slowPolls: 0, budgets.earlyHeartbeats: 0, budgets.delayedAssignments: 0 }
     - {}
     - { budgets.consumerCrashes: 0, budgets.consumerPauses: 0, budgets.slowPolls: 0, budgets.lateRequests: 0, budgets.coordinatorChanges: 0 }
   timing:
-    - { prompt: [log, answers] }
+    - { prompt: [log, requests, answers, polls] }
+    - { prompt: [log, callbacks] }
     - {}
 # Defects that the release has. `quorate bugs two-owners` explains one.
 knownDefects: all
 run:
-  runs: 2000
+  runs: 2400
   seed: 1

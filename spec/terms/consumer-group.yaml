@@ -12,3 +12,4 @@ config:
 events:
   - { action: AppendRecord, choice: { partition: orders-0 } }
   - { action: CrashConsumer, choice: { consumer: a } }
+  - { action: ExpireMember, choice: { consumer: a, timer: session, broker: 0 } }

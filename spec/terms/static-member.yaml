@@ -10,5 +10,5 @@ config:
   prompt: [log, requests]
   budgets: { records: 0 }
 events:
-  - { action: CloseConsumer, choice: { consumer: b }, until: StartConsumer }
+  - { action: CloseConsumer, choice: { consumer: b } }
   - { action: StartConsumer, choice: { consumer: b } }

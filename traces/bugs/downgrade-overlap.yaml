@@ -1,7 +1,7 @@
 # downgrade-overlap: A downgrade to the classic protocol gives away a partition that a member still owns.
 # 1. A static member of KIP-848 waits for a partition that a classic member has not revoked yet.
 # 2. It restarts as a classic member. The target becomes the assignment, so it gets the partition at once.
-# Fixed: No release has one. In the model, every downgrade rebalances.
+# Fixed: No release has one. In the model, a downgrade rebalances if another member still has to revoke.
 #
 # Broken: downgrade-overlap: A downgrade to the classic protocol gives away a partition that a member still owns.
 # by 4 steps.

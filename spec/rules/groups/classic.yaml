@@ -109,6 +109,13 @@
   source: { document: Apache Kafka 4.4.0, section: GroupMetadataManager.replay }
   status: modelled
 
+- id: groups.unwritten-successor
+  says: >-
+    A static member that returns during a rebalance gets its new id before any record has that id.
+  source: { document: Apache Kafka 4.4.0, section: GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin }
+  choice: group.unwrittenSuccessor
+  status: modelled
+
 - id: groups.stored-assignors
   says: >-
     The record of a classic group has each member's metadata for the chosen assignor only.

@@ -90,6 +90,13 @@
     - { is: never, from: 4.0.0, until: 4.2.0, see: KAFKA-19546 }
   status: modelled
 
+- id: groups.unrevoked-at-downgrade
+  says: >-
+    A downgrade does not ask whether the other members have given up what is outside their targets.
+  source: { document: Apache Kafka 4.4.0, section: GroupMetadataManager.classicGroupJoinToConsumerGroup }
+  choice: group.unrevokedAtDowngrade
+  status: modelled
+
 - id: groups.downgrade-epochs
   says: >-
     After a downgrade, the group epoch is everybody's generation, and the target is the assignment.

@@ -71,6 +71,7 @@ export function groupCoordinatorActions(world: GroupWorld): readonly Action<Grou
         "groups.rebalance-at-downgrade",
         "groups.partitions-while-away",
         "groups.replaced-sync",
+        "groups.unrevoked-at-downgrade",
         "groups.downgrade-epochs",
         "groups.downgrade-record",
         "groups.heartbeat-after-downgrade",
@@ -125,7 +126,7 @@ export function groupCoordinatorActions(world: GroupWorld): readonly Action<Grou
     }),
     action<Grouped, At>("LoadGroups", {
       kind: "protocol",
-      cites: ["groups.load", "groups.stored-assignors"],
+      cites: ["groups.load", "groups.stored-assignors", "groups.unwritten-successor"],
       choices: brokers,
       guard: (state, { broker }) => state.groupCoordinators[broker] === null && log.leaderEpoch(state, broker) !== null,
       effect(draft, { broker }) {

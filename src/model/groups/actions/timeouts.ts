@@ -61,7 +61,8 @@ const dueTimer = (state: GroupView, { broker, timer, consumer }: Due): Timeout |
 export function timeoutActions(world: GroupWorld): readonly Action<Grouped>[] {
   const timeout = (name: string, timers: readonly Omit<Due, "broker">[]) =>
     action<Grouped, Due>(name, {
-      kind: "protocol",
+      // These timers are long, so random runs must let other events come first.
+      kind: name === "EndInitialDelay" ? "protocol" : "healing",
       cites: ["groups.timeouts"],
       choices: world.log.brokers.flatMap((broker) => timers.map((one) => ({ ...one, broker }))),
       guard: (state, due) => isServing(world, state, due.broker) && dueTimer(state, due) !== undefined,

@@ -36,6 +36,10 @@ export const coordinatorBehaviour = z.strictObject({
     { awaited: "current", forgotten: "unreleased" },
     "Whether a stable classic group still waits for the SyncGroup of a static member that was replaced.",
   ),
+  unwrittenSuccessor: choice(
+    { fenced: "current", rejoins: "unreleased" },
+    "What a static member gets from a new coordinator whose log has another id for it: FENCED_INSTANCE_ID, or UNKNOWN_MEMBER_ID.",
+  ),
   storedAssignors: choice(
     { chosen: "current", all: "unreleased" },
     "Which assignors of a member the record of a classic group keeps.",
@@ -71,6 +75,10 @@ export const coordinatorBehaviour = z.strictObject({
   rebalanceAtDowngrade: choice(
     { ifTargetIsOld: "current", never: "older", always: "unreleased" },
     "Whether a group rebalances when a classic static member replaces its last member of KIP-848.",
+  ),
+  unrevokedAtDowngrade: choice(
+    { ignored: "current", rebalances: "unreleased" },
+    "Whether that replacement rebalances if another member still holds a partition outside its target.",
   ),
   downgradeEpochs: choice(
     { forgotten: "current", kept: "unreleased" },

@@ -13,6 +13,8 @@ export interface Identity {
   memberId: string
   /** `group.instance.id`. Null in a dynamic member. */
   instanceId: string | null
+  /** Only with `unwrittenSuccessor: rejoins`: its id as a record of a classic group had it. A later one may have been lost. */
+  storedId?: string
 }
 
 export interface ClassicMember extends Identity {
@@ -93,10 +95,11 @@ export const emptyConsumerGroup = (): ConsumerGroup => ({
 })
 
 export const newClassicMember = (
-  { memberId, instanceId }: Identity,
+  { memberId, instanceId, storedId }: Identity,
   protocols: readonly Protocol[],
   assignment = "",
 ): ClassicMember => ({
+  ...(storedId && { storedId }),
   memberId,
   instanceId,
   protocols,
@@ -105,7 +108,8 @@ export const newClassicMember = (
   awaitingSync: null,
 })
 
-export const newConsumerMember = ({ memberId, instanceId }: Identity): ConsumerMember => ({
+export const newConsumerMember = ({ memberId, instanceId, storedId }: Identity): ConsumerMember => ({
+  ...(storedId && { storedId }),
   memberId,
   instanceId,
   epoch: 0,
@@ -133,7 +137,8 @@ export function validateMember<M extends Identity>(
   const member =
     from.instanceId === null ? members.find(({ memberId }) => memberId === from.memberId) : staticMember(members, from)
   if (member === undefined) return "UNKNOWN_MEMBER_ID"
-  return member.memberId === from.memberId ? member : "FENCED_INSTANCE_ID"
+  if (member.memberId === from.memberId) return member
+  return member.storedId === member.memberId ? "UNKNOWN_MEMBER_ID" : "FENCED_INSTANCE_ID"
 }
 
 export const isSupported = (members: readonly Pick<ConsumerMember, "protocols">[], { name }: Protocol): boolean =>

@@ -27,9 +27,12 @@ export function joinConsumerGroup(op: Operation, group: ConsumerGroup, request: 
   member.protocols = protocols
   updateSubscription(op, group, member, topics)
   if (hasOnlyClassicMembers(group)) {
-    const rebalances = { ifTargetIsOld: group.assignmentEpoch < group.groupEpoch, never: false, always: true }[
-      op.rules.rebalanceAtDowngrade
-    ]
+    const byRule = { ifTargetIsOld: group.assignmentEpoch < group.groupEpoch, never: false, always: true }
+    const mustRevoke = (one: ConsumerMember): boolean =>
+      one !== member && partitionsIn({ ...one.assigned, ...one.revoking }).some((held) => !one.target.includes(held))
+    const rebalances =
+      byRule[op.rules.rebalanceAtDowngrade] ||
+      (op.rules.unrevokedAtDowngrade === "rebalances" && group.members.some(mustRevoke))
     if (!rebalances) reconcile(op, group, member, owned)
     downgrade(op, { ...group, groupEpoch }, rebalances)
   } else {

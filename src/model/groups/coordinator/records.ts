@@ -42,6 +42,7 @@ export function asWritten(
   const members = group.members.map((one) => ({
     ...one,
     ...newClassicMember(one, one.protocols.filter(isKept), assignmentOf(one)),
+    ...(one.instanceId !== null && rules.unwrittenSuccessor === "rejoins" && { storedId: one.memberId }),
   }))
   return { ...group, state: members.length === 0 ? "Empty" : "Stable", members, pendingMembers: [], pendingSync: [] }
 }

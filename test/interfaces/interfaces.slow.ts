@@ -13,7 +13,7 @@ const { types, flags, json }: Record<"types" | "flags" | "json", Tree> = JSON.pa
 const run: Run = (argv) => quorate(packageRoot, argv, {}, toyDemonstration, systems).out
 
 /** These were gone in the last release already. docs/guides/upgrading.md says what replaces them. */
-const replaced = /\.outstanding\.producer\.(partition|value|offset)$|\.history\.unstopped$/
+const replaced = /\.outstanding\.producer\.(partition|value|offset)$|\.history\.(unstopped|unseenIsrs)$/
 
 test("the library has each export and each field of a release", () => {
   const control = { ...types, Report: { ...types.Report, neverReleased: {} } }
@@ -28,5 +28,6 @@ test.each(Object.entries(flags))("%s takes each flag of a release", (command, kn
 
 test.each(Object.entries(json))("%s prints each JSON field of a release", (command, fields) => {
   const printed = pathsIn(jsonOf(run, command))
-  expect(pathsIn(fields).filter((path) => !printed.includes(path))).toEqual([])
+  // An item of a list is no field. The list may be empty.
+  expect(pathsIn(fields).filter((path) => !path.endsWith("[]") && !printed.includes(path))).toEqual([])
 })

@@ -103,10 +103,10 @@ test("a single broker has its row, and the advice is about brokers and copies", 
   expect(out).toContain("Smallest change that survives more: 3 brokers and 3 copies")
 })
 
-test("with hundreds of topics the table stays on top, and only --all lists every topic", () => {
+test("with hundreds of topics the verdict stays on top, and only --all lists every topic", () => {
   const topics = Array.from({ length: 300 }, (_, at) => described(`t${at}`, "", `${at % 9}`)).join("")
   const lines = survive(topics).out.split("\n")
-  expect(lines[2]).toMatch(/^What fails/)
+  expect(lines[2]).toMatch(/^✗ Does not survive any broker/)
   expect(lines.length).toBeLessThan(60)
   expect(lines).toContain("  and 292 more; --all lists them")
   expect(survive(topics, "--all").out).toMatch(/^ {2}t299 +writes and reads stop if broker 2 fails/m)

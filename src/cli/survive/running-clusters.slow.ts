@@ -30,7 +30,9 @@ describe("the real cluster", () => {
     const topics = described("orders", minimum, "101,102,103/102,101", "103,104,105")
     const gate = (id: number) => survive(topics, "--require", `broker ${id}`)
     expect([101, 102, 103, 104].map((id) => gate(id).code)).toEqual([1, 1, 0, 0])
-    expect(gate(102).out).toMatch(/orders-0\)\n +1 +broker 102 fails +leader 101, ISR 101: acks=all writes stop/)
+    expect(gate(102).out).toMatch(
+      /How it fails with broker 102:\n +1 +broker 102 fails +leader 101, ISR 101: acks=all writes stop/,
+    )
   })
 
   test.runIf(isThorough)("a combined node that is down leaves no vote to spare", () => {
@@ -57,9 +59,9 @@ describe("the real cluster", () => {
     expect([gate("1,2,3"), gate("1,2,3/1,2")]).toEqual([2, 1])
   })
 
-  test("a tick names the guesses that it rests on", () => {
+  test("a guess leaves the verdict undecided, which says what to supply", () => {
     const { out } = survive(described("orders", minimum, "1,2,3"), "--racks", "3", "--require", "a rack")
-    expect(out).toMatch(/✓ Survives a rack.* This assumes 3 ZooKeeper servers; brokers in the racks in turn/)
+    expect(out).toMatch(/\? Cannot tell whether it survives a rack: the input does not show the quorum. Add a zoo.cfg/)
   })
 
   test("a topic with more copies than the model has leaves a requirement undecided", () => {

@@ -34,8 +34,10 @@ describe("the profiles of this package", () => {
   })
 
   test("differ from the default, except the newest ones", () => {
-    // The models `kraft` and `transactions` each have the newest Kafka.
-    const same = profiles.filter(({ choices }) => Object.keys(choices).length === 0)
+    // The models `kraft` and `transactions` each have the newest Kafka. Many releases have no older rule of groups.
+    const same = profiles.filter(
+      ({ system, choices }) => system !== "consumer-groups" && Object.keys(choices).length === 0,
+    )
     expect(same.map(({ name }) => name).sort()).toEqual(["kafka-4.4", "kafka-4.4", "zookeeper-3.9.4"])
   })
 })

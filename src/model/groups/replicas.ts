@@ -91,8 +91,10 @@ export function replicatedStorage(world: GroupWorld): Storage {
     actions: actions.filter(isKept).map(resigning),
     story: {
       happenings: (before, after, step) =>
-        actions.some(({ name }) => name === step.action) && !step.action.includes("Fetch")
-          ? (story?.happenings(before, after, step, {}) ?? [])
+        actions.some(({ name }) => name === step.action)
+          ? (story?.happenings(before, after, step, {}) ?? []).map((one) =>
+              step.action.includes("Fetch") ? { ...one, isMinor: true } : one,
+            )
           : [],
     },
   }

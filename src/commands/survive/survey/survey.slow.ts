@@ -130,10 +130,11 @@ describe("a gap is named", () => {
     expect(await notesOf((await cluster(handlers, plan)).url)).toMatch(says)
   })
 
-  test("and leaves a requirement undecided, unless an option fills it", async () => {
+  test("and leaves a requirement undecided, also if an option fills a part of it", async () => {
     const words = ["survive", (await cluster({ DescribeConfigs: denied })).url, "--events=1", "--require=broker 3"]
     expect((await quorateLive(root, words)).code).toBe(2)
-    expect((await quorateLive(root, [...words, "--min-isr=2"])).code).toBe(0)
+    const { code, out } = await quorateLive(root, [...words, "--min-isr=2"])
+    expect([code, out]).toEqual([2, expect.stringContaining("Cannot tell whether it survives broker 3")])
   })
 })
 

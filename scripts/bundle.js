@@ -16,6 +16,7 @@ const entries = [
   "src/cli/bin.ts",
   "src/cli/worker.ts",
   "src/cli/test-worker.ts",
+  "src/cli/serve-worker.ts",
   "src/cli/search-thread.ts",
 ]
 

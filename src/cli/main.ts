@@ -30,6 +30,8 @@ import { vectors, vectorsHelp } from "./reference/vectors.ts"
 import { replay } from "./replay/command.ts"
 import { replayHelp } from "./replay/help.ts"
 import { runCommand } from "./run-command.ts"
+import { serve } from "./serve/command.ts"
+import { serveHelp } from "./serve/help.ts"
 import { survive } from "./survive/command.ts"
 import { surviveHelp } from "./survive/help.ts"
 import { test } from "./test/command.ts"
@@ -46,6 +48,7 @@ export const commands: ReadonlyMap<string, Command> = new Map([
   ["merge", { run: merge, help: mergeHelp }],
   ["replay", { run: replay, help: replayHelp }],
   ["test", { run: test, help: testHelp }],
+  ["serve", { run: serve, help: serveHelp }],
   ["judge", { run: judge, help: judgeHelp }],
   ["vectors", { run: vectors, help: vectorsHelp }],
   ["quorum", { run: quorum, help: quorumHelp }],

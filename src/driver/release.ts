@@ -14,7 +14,7 @@ export interface Profiles {
   readonly zookeeper?: string
 }
 
-type SystemName = "cluster" | "kraft" | "zookeeper"
+type SystemName = "cluster" | "kraft" | "zookeeper" | "consumer-groups"
 
 export function systemCalled(name: SystemName): System {
   const system = systems.find((one) => one.name === name)

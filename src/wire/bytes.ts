@@ -1,68 +1,38 @@
 import { Garbled } from "./garbled.ts"
 
-/** How numbers lie in Kafka's and ZooKeeper's messages. Numbers above 2^53 lose digits, and no offset or zxid is so large. */
-const numbers = {
-  int8: {
-    size: 1,
-    write: (bytes: Buffer, value: number) => bytes.writeInt8(value),
-    read: (b: Buffer, at: number) => b.readInt8(at),
-  },
-  int16: {
-    size: 2,
-    write: (b: Buffer, value: number) => b.writeInt16BE(value),
-    read: (b: Buffer, at: number) => b.readInt16BE(at),
-  },
-  uint16: {
-    size: 2,
-    write: (b: Buffer, value: number) => b.writeUInt16BE(value),
-    read: (b: Buffer, at: number) => b.readUInt16BE(at),
-  },
-  int32: {
-    size: 4,
-    write: (b: Buffer, value: number) => b.writeInt32BE(value),
-    read: (b: Buffer, at: number) => b.readInt32BE(at),
-  },
-  uint32: {
-    size: 4,
-    write: (b: Buffer, value: number) => b.writeUInt32BE(value),
-    read: (b: Buffer, at: number) => b.readUInt32BE(at),
-  },
-  int64: {
-    size: 8,
-    write: (b: Buffer, value: number) => b.writeBigInt64BE(BigInt(value)),
-    read: (b: Buffer, at: number) => Number(b.readBigInt64BE(at)),
-  },
-  float64: {
-    size: 8,
-    write: (b: Buffer, value: number) => b.writeDoubleBE(value),
-    read: (b: Buffer, at: number) => b.readDoubleBE(at),
-  },
-} as const
+/** The bytes of each number in Kafka's and ZooKeeper's messages. Numbers above 2^53 lose digits, and no offset or zxid is so large. */
+const sizes = { int8: 1, int16: 2, uint16: 2, int32: 4, uint32: 4, int64: 8, float64: 8 } as const
 
-export type NumberType = keyof typeof numbers
+export type NumberType = keyof typeof sizes
 
 export class ByteWriter {
-  readonly #parts: Buffer[] = []
+  #bytes = Buffer.allocUnsafe(256)
+  #length = 0
 
   number(type: NumberType, value: number): this {
-    const bytes = Buffer.alloc(numbers[type].size)
-    numbers[type].write(bytes, value)
-    return this.bytes(bytes)
+    const at = this.#advance(sizes[type])
+    if (type === "int64") {
+      // The largest long is read as 2^63.
+      const high = Math.min(Math.floor(value / 2 ** 32), 2 ** 31 - 1)
+      this.#bytes.writeUInt32BE(Math.min(value - high * 2 ** 32, 2 ** 32 - 1), this.#bytes.writeInt32BE(high, at))
+    } else if (type === "float64") this.#bytes.writeDoubleBE(value, at)
+    else if (type === "uint16" || type === "uint32") this.#bytes.writeUIntBE(value, at, this.#length - at)
+    else this.#bytes.writeIntBE(value, at, this.#length - at)
+    return this
   }
 
   /** All 64 bits of an `int64`. */
   bigint(value: bigint): this {
-    const bytes = Buffer.alloc(8)
-    bytes.writeBigInt64BE(value)
-    return this.bytes(bytes)
+    const at = this.#advance(8)
+    this.#bytes.writeBigInt64BE(value, at)
+    return this
   }
 
   /** A number of seven bits a byte, for which small numbers are short. */
   varint(value: number): this {
-    const bytes: number[] = []
-    let rest = value
-    for (; rest > 127; rest = Math.floor(rest / 128)) bytes.push((rest % 128) + 128)
-    return this.bytes(Buffer.from([...bytes, rest]))
+    const at = this.#advance(1)
+    this.#bytes[at] = value > 127 ? (value % 128) + 128 : value
+    return value > 127 ? this.varint(Math.floor(value / 128)) : this
   }
 
   /** The same for numbers that may be negative. */
@@ -71,12 +41,21 @@ export class ByteWriter {
   }
 
   bytes(bytes: Buffer): this {
-    this.#parts.push(bytes)
+    const at = this.#advance(bytes.length)
+    this.#bytes.set(bytes, at)
     return this
   }
 
   done(): Buffer {
-    return Buffer.concat(this.#parts)
+    return this.#bytes.subarray(0, this.#length)
+  }
+
+  /** Makes room, and returns the position before. */
+  #advance(count: number): number {
+    if (this.#length + count > this.#bytes.length)
+      this.#bytes = Buffer.concat([this.done()], 2 * this.#bytes.length + count)
+    this.#length += count
+    return this.#length - count
   }
 }
 
@@ -97,8 +76,11 @@ export class ByteReader {
   }
 
   number(type: NumberType): number {
-    const { size, read } = numbers[type]
-    return read(this.#bytes, this.#advance(size))
+    const size = sizes[type]
+    const at = this.skip(size)
+    if (type === "int64") return this.#bytes.readInt32BE(at) * 2 ** 32 + this.#bytes.readUInt32BE(at + 4)
+    if (type === "float64") return this.#bytes.readDoubleBE(at)
+    return type === "uint16" || type === "uint32" ? this.#bytes.readUIntBE(at, size) : this.#bytes.readIntBE(at, size)
   }
 
   bigint(): bigint {
@@ -107,14 +89,14 @@ export class ByteReader {
 
   /** Snappy and LZ4 put the lowest byte of a number first. */
   littleEndian(size: number): number {
-    return this.#bytes.readUIntLE(this.#advance(size), size)
+    return this.#bytes.readUIntLE(this.skip(size), size)
   }
 
   varint(): number {
     let value = 0
-    for (let index = 0; index < varintBytesMax; index += 1) {
-      const byte = this.number("int8") & 255
-      value += (byte & 127) * 128 ** index
+    for (let index = 0, scale = 1; index < varintBytesMax; index += 1, scale *= 128) {
+      const byte = this.#bytes[this.skip(1)] as number
+      value += (byte & 127) * scale
       if (byte < 128) return value
     }
     throw new Garbled(`a varint has more than ${varintBytesMax} bytes`)
@@ -126,7 +108,7 @@ export class ByteReader {
   }
 
   bytes(count: number): Buffer {
-    return this.#bytes.subarray(this.#advance(count), this.position)
+    return this.#bytes.subarray(this.skip(count), this.position)
   }
 
   /** Reads the next `count` bytes, all of which `read` must use. */
@@ -135,7 +117,7 @@ export class ByteReader {
   }
 
   /** Returns the position before. */
-  #advance(count: number): number {
+  skip(count: number): number {
     if (count < 0) throw new Garbled(`a length is ${count}`)
     if (count > this.left) throw new Garbled(`expected ${bytesText(count)}, found ${this.left}`)
     this.position += count

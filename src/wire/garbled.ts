@@ -1,4 +1,4 @@
-/** Bytes from a server are not what the protocol allows. The message says where, and what is wrong. */
+/** Bytes from the other side are not what the protocol allows. The message says where, and what is wrong. */
 export class Garbled extends Error {}
 
 /** Reads a part of a message, and puts its name before the message of a `Garbled`. */
@@ -45,6 +45,8 @@ export class Room {
   list<Entry>(count: number, read: () => Entry): Entry[] {
     if (count < 0) throw new Garbled(`a count is ${count}`)
     this.takeEntries(count)
-    return Array.from({ length: count }, read)
+    const entries: Entry[] = []
+    while (entries.length < count) entries.push(read())
+    return entries
   }
 }

@@ -5,22 +5,25 @@ import type { Address } from "./dial.ts"
 export interface Listener {
   readonly address: Address
   /** Closes the port and all its connections. */
-  close(): void
+  close(): Promise<void>
 }
 
-/** Accepts connections on a free port of the loopback interface. A connection that breaks only ends itself. */
-export async function listen(serve: (socket: Socket) => void): Promise<Listener> {
+/** Accepts connections, by default on a free port of the loopback interface. A connection that breaks only ends itself. */
+export async function listen(
+  serve: (socket: Socket) => void,
+  { host = "127.0.0.1", port = 0 }: Partial<Address> = {},
+): Promise<Listener> {
   const sockets = new Set<Socket>()
   const server = createServer({ noDelay: true }, (socket) => {
     sockets.add(socket)
     serve(socket.on("error", () => {}).on("close", () => sockets.delete(socket)))
   })
-  await once(server.listen(0, "127.0.0.1"), "listening")
+  await once(server.listen(port, host), "listening")
   return {
-    address: { host: "127.0.0.1", port: (server.address() as AddressInfo).port },
-    close() {
-      server.close()
-      for (const socket of sockets) socket.destroy()
+    address: { host, port: (server.address() as AddressInfo).port },
+    async close() {
+      const closed = [...sockets].map((socket) => new Promise((resolve) => socket.destroy().once("close", resolve)))
+      await Promise.all([...closed, new Promise((resolve) => server.close(resolve))])
     },
   }
 }

@@ -81,24 +81,39 @@ function brokenBy(error: NodeJS.ErrnoException): Trouble {
   return new Trouble("closedByServer", "the server closed the connection")
 }
 
-/** Joins chunks only when a length or a message is complete, so the time is linear. */
-export async function* messagesOf(socket: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
-  let chunks: Buffer[] = []
-  let size = 0
-  let needed = 4
-  for await (const chunk of socket) {
-    chunks.push(chunk)
-    size += chunk.length
-    if (size < needed) continue
-    let bytes = Buffer.concat(chunks)
-    for (needed = endOfMessage(bytes); bytes.length >= needed; needed = endOfMessage(bytes)) {
-      yield bytes.subarray(4, needed)
-      bytes = bytes.subarray(needed)
-    }
-    chunks = [bytes]
-    size = bytes.length
+/** Cuts a stream into messages. It joins chunks only when a length or a message is complete, so the time is linear. */
+export class Frames {
+  #chunks: Buffer[] = []
+  #needed = 4
+  /** The bytes that no message has taken yet. */
+  size = 0
+
+  add(chunk: Buffer): void {
+    this.#chunks.push(chunk)
+    this.size += chunk.length
   }
-  if (size > 0) throw new Trouble("closedByServer", "the server closed the connection in the middle of a message")
+
+  /** The next message, if it is complete. Throws `Trouble`. */
+  next(): Buffer | undefined {
+    if (this.size < this.#needed) return undefined
+    const bytes = (this.#chunks.length === 1 && this.#chunks[0]) || Buffer.concat(this.#chunks)
+    const end = endOfMessage(bytes)
+    const taken = end <= bytes.length ? end : 0
+    this.size -= taken
+    this.#chunks = this.size === 0 ? [] : [bytes.subarray(taken)]
+    this.#needed = taken > 0 ? 4 : end
+    return taken > 0 ? bytes.subarray(4, end) : undefined
+  }
+}
+
+export async function* messagesOf(socket: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  const frames = new Frames()
+  for await (const chunk of socket) {
+    frames.add(chunk)
+    for (let message = frames.next(); message !== undefined; message = frames.next()) yield message
+  }
+  if (frames.size > 0)
+    throw new Trouble("closedByServer", "the server closed the connection in the middle of a message")
 }
 
 /** How many bytes the first message needs, as far as it is known yet. */

@@ -23,6 +23,11 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
     "model/broker model/network model/transactions model/kraft",
     "Consumer groups, on one log or on replicas",
   ],
+  [
+    "model/open",
+    "model/broker model/network model/transactions model/kraft model/groups",
+    "A KRaft cluster whose clients are outside the model",
+  ],
   ["model/published", "model/broker model/network model/quorum model/zookeeper", "Published TLA+ specifications"],
   [
     "oracle",
@@ -40,6 +45,11 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["wire", "support node node-forge zstddec", "The protocols, the listener and the recording client"],
   ["servers", "wire support node", "Downloads real releases, and starts them"],
   [
+    "serve",
+    "driver model wire support node zod re2js",
+    "Gives the model sockets, bytes and a clock. It imports no oracle",
+  ],
+  [
     "commands",
     "engine support node yaml zod fast-check",
     "What each command decides. None prints, and none imports another",
@@ -54,10 +64,10 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["page", "commands/test engine formats oracle properties preact preact-render-to-string zod", "The page of `--html`"],
   [
     "cli",
-    "commands engine formats model oracle page properties servers support wire node yaml",
+    "commands engine formats model oracle page properties serve servers support wire node yaml",
     "Parses, prints and exits",
   ],
   ["library-configs", "engine formats model properties", "The models as the library offers them"],
-  ["index", "commands engine formats library-configs model oracle properties support", "The library"],
+  ["index", "commands engine formats library-configs model oracle properties serve support", "The library"],
   ["examples", "quorate vitest", "They import only what a user can"],
 ]

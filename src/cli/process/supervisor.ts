@@ -1,5 +1,6 @@
 import { workersMax } from "../../commands/check/threads/jobs.ts"
 import { exitInterrupted, stopExitCodes } from "../exit.ts"
+import { forwardInput } from "./console-input.ts"
 import { endInTime } from "./deadline.ts"
 import { heapMegabytes } from "./machine-memory.ts"
 import type { WorkerInput, WorkerMessage } from "./messages.ts"
@@ -38,10 +39,12 @@ export function supervise(argv: readonly string[], output: Output): void {
   }
   const noteFailure = ({ message }: Error): void =>
     output.err(`note: a thread has failed, and the others make its runs: ${message}`)
-  const worker = startThread(isJudge || argv[0] === "test" ? `${argv[0]}-worker` : "worker", {
+  const worker = startThread(["judge", "test", "serve"].includes(argv[0] ?? "") ? `${argv[0]}-worker` : "worker", {
     workerData: input,
     resourceLimits,
+    stdin: argv[0] === "serve",
   })
+  forwardInput(worker)
   worker.on("message", (message: WorkerMessage) => {
     if ("line" in message) output[message.kind](message.line)
     else if (message.kind === "search") searchThreads.start(message.job, message.threads)

@@ -44,7 +44,7 @@ export const partitionsAtMost = (config: TopicConfig): number => Math.max(config
 const partitionsMax = 64
 
 /** As Kafka has them (`Topic.java`). */
-const topicName = /^(?!\.{1,2}$)[a-zA-Z0-9._-]{1,249}$/
+export const topicName = /^(?!\.{1,2}$)[a-zA-Z0-9._-]{1,249}$/
 
 /** The topics that can exist, by name. */
 export const topicsConfig = z
@@ -100,4 +100,4 @@ function mistakesBetween(topics: Topics): readonly Mistake[] {
   })
 }
 
-const metricName = (topic: string): string => topic.replaceAll(".", "_")
+export const metricName = (topic: string): string => topic.replaceAll(".", "_")

@@ -137,7 +137,7 @@ function controllersOf({ kraft }: Pick<KraftClusterConfig, "kraft">): readonly V
 }
 
 /** All processes have just been started. The topics exist, and nobody leads their partitions yet. */
-function coldStart(
+export function coldStart(
   { budgets, kraft, sites }: KraftClusterConfig,
   kafka: Kafka,
   voters: readonly VoterId[],

@@ -8,7 +8,7 @@ import { receiveOffsetAnswer } from "./group/answers.ts"
 import { receiveAnswer } from "./producer/answers.ts"
 import { type Answer, success } from "./requests.ts"
 import type { CallName, Transactional } from "./state.ts"
-import { isLateCall, type Transactions } from "./transactions.ts"
+import { isLateCall, isOutsideCall, type Transactions } from "./transactions.ts"
 
 /** Ends a call, and gives its sender the answer. Nobody waits for the answer to a late request. */
 export function answer(transactions: Transactions, draft: Draft<Transactional>, name: CallName, given: Answer): void {
@@ -21,7 +21,8 @@ export function answer(transactions: Transactions, draft: Draft<Transactional>, 
   }
   draft.calls[name] = null
   if (isLateCall(name) && request.kind === "WriteTxnMarkers") receiveOldMarkerAnswer(transactions, draft, request)
-  if (isLateCall(name)) return
+  if (isOutsideCall(name)) draft.outbox?.push({ ...given, call: name, atLeader: call.atLeader })
+  if (isLateCall(name) || isOutsideCall(name)) return
   receiveOffsetAnswer(transactions, draft, call, given)
   if (request.kind === "WriteTxnMarkers") receiveMarkerAnswer(draft, request, given)
   else if (request.kind !== "OffsetCommit") receiveAnswer(transactions, draft, request, given)

@@ -21,7 +21,9 @@ export interface Logs {
   /** Whether that leader has enough replicas in sync for acks=all. */
   takesWrites(state: View, broker: BrokerId, partition: PartitionName): boolean
   /** Appends a batch at that leader, and returns its first offset. */
-  append(draft: Draft<Transactional>, broker: BrokerId, partition: PartitionName, ...batch: Content[]): number
+  append(draft: Draft<Transactional>, broker: BrokerId, partition: PartitionName, batch: readonly Content[]): number
+  /** Whether the state is plain data and no draft, so that a log can be read without a copy. */
+  readonly isPlain?: true
   /** Whether a broker that once led the partition may have no replica of it now. Only older rules depend on that. */
   mayHaveMoved?(state: View, partition: PartitionName): boolean
   /** Whether two brokers can exchange a request and its answer. */

@@ -20,6 +20,8 @@ export interface AddPartitionsToTxn extends FromProducer {
   readonly kind: "AddPartitionsToTxn"
   readonly identity: Identity
   readonly partition: PartitionName
+  /** The other partitions of the request. */
+  readonly more?: readonly PartitionName[]
 }
 
 export interface EndTxn extends FromProducer {
@@ -71,6 +73,7 @@ export type TransactionError =
   | "UNKNOWN_SERVER_ERROR"
   | "UNKNOWN_TOPIC_OR_PARTITION"
   | "UNKNOWN_MEMBER_ID"
+  | "FENCED_INSTANCE_ID"
   | "ILLEGAL_GENERATION"
   | "COORDINATOR_NOT_AVAILABLE"
 

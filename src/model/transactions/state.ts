@@ -99,6 +99,8 @@ export interface Transactional {
   readonly issued: { readonly transactions: number; readonly producerIds: number }
   /** By partition, a read that will look at the high watermark again. Only with `highWatermarkReads: twice`. */
   readonly slowReads: Readonly<Record<PartitionName, { readonly broker: BrokerId; readonly leaderEpoch: number }>>
+  /** The answers for producers outside the model, until they are collected. Only an open cluster has them. */
+  readonly outbox?: readonly (Answer & { readonly call: CallName; readonly atLeader: AtLeader | null })[]
   readonly history: TransactionHistory
 }
 

@@ -2,9 +2,9 @@ import type { BrokerId, PartitionName } from "../broker/ids.ts"
 import type { Budgets } from "../budgets.ts"
 import { upTo } from "../up-to.ts"
 import type { Rules } from "./config.ts"
-import { offsetsLog, type Protocol, type TransactionalId } from "./entries.ts"
+import { type MemberOffset, offsetsLog, type Protocol, type TransactionalId } from "./entries.ts"
 import type { Logs } from "./logs.ts"
-import type { ProducerNumber } from "./requests.ts"
+import type { ProducerNumber, TransactionError } from "./requests.ts"
 import type { CallName } from "./state.ts"
 
 /** The transactions of a cluster, as their actions and promises use them. */
@@ -23,6 +23,8 @@ export interface Transactions {
   readonly partitions: readonly PartitionName[]
   /** The names of all requests that can be under way, by their senders. */
   readonly calls: Readonly<Record<"producers" | "markers" | "late", readonly CallName[]>>
+  /** The check of a whole group coordinator, where one takes the place of the group with one input partition. */
+  readonly checkOffsets?: (broker: BrokerId, committed: MemberOffset) => TransactionError | null
 }
 
 /** More late requests than these are never under way together. */
@@ -31,6 +33,10 @@ const lateMax = 4
 export const producerCall = (producer: ProducerNumber): CallName => `producer${producer}`
 export const markerCall = (coordinator: BrokerId, id: TransactionalId, partition: PartitionName): CallName =>
   `marker${coordinator}/${id}/${partition}`
+export const outsideCall = (number: number): CallName => `outside${number}`
+
+export const isOutsideCall = (name: CallName): boolean => name.startsWith("outside")
+
 export const isLateCall = (name: CallName): boolean => name.startsWith("late")
 
 export function transactionsFrom(

@@ -10,14 +10,31 @@ export interface Encoding {
 
 export type Struct = { readonly [name: string]: unknown }
 
-/** The fields that a version always has, in their order. */
-function untagged(fields: Fields, { version }: Encoding): readonly (readonly [string, Field<unknown>])[] {
-  return Object.entries(fields).filter(([, field]) => field.isIn(version) && field.tag === undefined)
+/** The fields of a struct in one version. */
+interface Layout {
+  /** Those that it always has, in their order. */
+  readonly untagged: readonly (readonly [string, Field<unknown>])[]
+  readonly tagged: Layout["untagged"]
+  readonly fallbacks: Struct
 }
 
-function tagged(fields: Fields, { version }: Encoding): readonly (readonly [string, Field<unknown>])[] {
-  return Object.entries(fields).filter(([, field]) => field.isIn(version) && field.tag !== undefined)
+const layouts = new WeakMap<Fields, Layout[]>()
+
+function layoutOf(fields: Fields, { version }: Encoding): Layout {
+  const known = layouts.get(fields) ?? []
+  if (known[version] !== undefined) return known[version]
+  const present = Object.entries(fields).filter(([, field]) => field.isIn(version))
+  known[version] = {
+    untagged: present.filter(([, { tag }]) => tag === undefined),
+    tagged: present.filter(([, { tag }]) => tag !== undefined),
+    fallbacks: Object.fromEntries(Object.entries(fields).map(([name, { fallback }]) => [name, fallback])),
+  }
+  layouts.set(fields, known)
+  return known[version]
 }
+
+/** A header ends with tagged fields, of which we know none. */
+export const headerTags: Fields = {}
 
 /** A length of -1 means null. A flexible version adds 1 to each length. */
 function writeLength(to: ByteWriter, { type }: Field<unknown>, length: number, { isFlexible }: Encoding): void {
@@ -62,10 +79,11 @@ function write(to: ByteWriter, field: Field<unknown>, value: unknown, encoding: 
 
 /** Writes the fields that a version has. A field that is not given gets its fallback. */
 export function writeStruct(to: ByteWriter, fields: Fields, struct: Struct, encoding: Encoding): void {
-  for (const [name, field] of untagged(fields, encoding))
+  const { untagged, tagged } = layoutOf(fields, encoding)
+  for (const [name, field] of untagged)
     write(to, field, struct[name] === undefined ? field.fallback : struct[name], encoding)
   if (!encoding.isFlexible) return
-  const given = tagged(fields, encoding).filter(([name, { fallback }]) => (struct[name] ?? fallback) !== fallback)
+  const given = tagged.filter(([name, { fallback }]) => (struct[name] ?? fallback) !== fallback)
   to.varint(given.length)
   for (const [name, field] of given) {
     const part = new ByteWriter()
@@ -116,26 +134,18 @@ function readSized(from: ByteReader, field: Field<unknown>, reading: Reading): u
 
 /** Reads a struct. A field that the version lacks gets its fallback, and an unknown tag is skipped. */
 export function readStruct(from: ByteReader, fields: Fields, reading: Reading): Struct {
-  const struct: { [name: string]: unknown } = {}
-  for (const [name, field] of Object.entries(fields)) {
-    const isThere = field.isIn(reading.version) && field.tag === undefined
-    struct[name] = isThere ? within(name, () => read(from, field, reading)) : field.fallback
-  }
-  return reading.isFlexible
-    ? Object.assign(
-        struct,
-        within("tagged fields", () => readTags(from, fields, reading)),
-      )
-    : struct
+  const { untagged, tagged, fallbacks } = layoutOf(fields, reading)
+  const struct = { ...fallbacks }
+  for (const [name, field] of untagged) struct[name] = within(name, () => read(from, field, reading))
+  if (reading.isFlexible) within("tagged fields", () => readTags(from, tagged, reading, struct))
+  return struct
 }
 
-function readTags(from: ByteReader, fields: Fields, reading: Reading): Struct {
-  const struct: { [name: string]: unknown } = {}
+function readTags(from: ByteReader, tagged: Layout["tagged"], reading: Reading, struct: Record<string, unknown>): void {
   reading.room.list(from.varint(), () => {
     const tag = from.varint()
     const bytes = from.bytes(from.varint())
-    for (const [name, field] of tagged(fields, reading))
+    for (const [name, field] of tagged)
       if (field.tag === tag) struct[name] = within(name, () => readAll(bytes, (part) => read(part, field, reading)))
   })
-  return struct
 }

@@ -11,7 +11,7 @@ import { offsetApis } from "./apis/offsets.ts"
 import { rightsApis } from "./apis/rights.ts"
 import { topicApis } from "./apis/topics.ts"
 import { transactionApis } from "./apis/transactions.ts"
-import { type Encoding, type Reading, readStruct, type Struct, writeStruct } from "./codec.ts"
+import { type Encoding, headerTags, type Reading, readStruct, type Struct, writeStruct } from "./codec.ts"
 import { type StructOf, struct } from "./fields.ts"
 
 export const apis = {
@@ -74,7 +74,7 @@ export function writeRequest<A extends Api>(api: A, version: number, id: number,
     .number("int32", id)
     .number("int16", clientId.length)
     .bytes(Buffer.from(clientId))
-  if (encoding.isFlexible) writeStruct(to, {}, {}, encoding) // tags of the header
+  if (encoding.isFlexible) writeStruct(to, headerTags, {}, encoding)
   writeStruct(to, apis[api].request, request as Struct, encoding)
   return to.done()
 }
@@ -82,9 +82,10 @@ export function writeRequest<A extends Api>(api: A, version: number, id: number,
 /** Enough for the metadata of some 250,000 partitions. */
 const megabytesMax = 256
 
-export const readingOf = (api: Api, version: number): Reading => ({
-  ...encodingOf(api, version),
-  room: new Room(megabytesMax),
+export const readingOf = (api: Api, version: number, megabytes = megabytesMax): Reading => ({
+  version,
+  isFlexible: version >= apis[api].flexibleSince,
+  room: new Room(megabytes),
 })
 
 /**
@@ -100,7 +101,7 @@ export function readAnswer<A extends Api>(
   const reading = readingOf(api, version)
   const read = (from: ByteReader): Struct => {
     // The header of this answer has no tags, so that each client can read it.
-    if (api !== "ApiVersions") within("header", () => readStruct(from, {}, reading))
+    if (api !== "ApiVersions") within("header", () => readStruct(from, headerTags, reading))
     const answer = readStruct(from, apis[api].answer, reading)
     onSurplus?.(from.bytes(from.left).length)
     return answer

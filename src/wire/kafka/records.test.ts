@@ -4,8 +4,8 @@ import { expect, test } from "vitest"
 import { damaged, readsOrIsGarbled } from "../../../test/damage.ts"
 import { runs } from "../../../test/thorough.ts"
 import { type Batch, compressions, newBatch } from "./records/batch.ts"
+import { crc32c } from "./records/crc32c.ts"
 import { framed } from "./records/frame.ts"
-import { crc32c } from "./records/record-batch.ts"
 import { readBatches, readRecords, withoutAborted, writeBatches } from "./records.ts"
 
 const contents = fc.option(fc.uint8Array().map((bytes) => Buffer.from(bytes)))

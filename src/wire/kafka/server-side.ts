@@ -1,5 +1,6 @@
-import { ByteReader, ByteWriter, readAll } from "../bytes.ts"
-import { readStruct, type Struct, writeStruct } from "./codec.ts"
+import { ByteReader, ByteWriter } from "../bytes.ts"
+import { Garbled } from "../garbled.ts"
+import { headerTags, readStruct, type Struct, writeStruct } from "./codec.ts"
 import { type Api, apis, encodingOf, readingOf } from "./messages.ts"
 
 export interface Received {
@@ -9,26 +10,36 @@ export interface Received {
   readonly request: Struct
 }
 
-/** Reads what `writeRequest` writes. */
-export function readRequest(message: Buffer): Received {
+const apisByKey = new Map(Object.entries(apis).map(([api, { key }]) => [key as number, api as Api]))
+
+/** Enough for a request about some 30,000 partitions. */
+const megabytesMax = 4
+
+/** Reads what `writeRequest` writes. Like Kafka, it ignores bytes after the last field. Throws only `Garbled`. */
+export function readRequest(message: Buffer): Received & { readonly clientId: string } {
   const from = new ByteReader(message)
   const [key, version, id] = [from.number("int16"), from.number("int16"), from.number("int32")]
-  const api = (Object.keys(apis) as Api[]).find((name) => apis[name].key === key)
-  if (api === undefined) throw new Error(`No API has the key ${key}.`)
-  from.bytes(from.number("int16")) // client id
-  const reading = readingOf(api, version)
-  readStruct(from, {}, reading) // tags of the header
-  const request = readAll(from.bytes(from.left), (body) => readStruct(body, apis[api].request, reading))
-  return { api, version, id, request }
+  const api = apisByKey.get(key)
+  if (api === undefined) throw new Garbled(`no known API has the key ${key}`)
+  const clientId = from.bytes(Math.max(from.number("int16"), 0)).toString()
+  if (version < 0 || version > apis[api].versions[1]) {
+    // A client learns the versions from the refusal of this request.
+    if (api === "ApiVersions") return { api, version, id, clientId, request: {} }
+    throw new Garbled(`${api} has no known version ${version}`)
+  }
+  const reading = readingOf(api, version, megabytesMax)
+  readStruct(from, headerTags, reading)
+  return { api, version, id, clientId, request: readStruct(from, apis[api].request, reading) }
 }
 
 /** Writes the length, the id, and what `readAnswer` reads. */
 export function writeAnswer({ api, version, id }: Omit<Received, "request">, answer: Struct): Buffer {
   const isHandshake = api === "ApiVersions"
   const encoding = encodingOf(api, isHandshake && answer.errorCode ? 0 : version)
-  const to = new ByteWriter().number("int32", id)
-  if (!isHandshake) writeStruct(to, {}, {}, encoding) // tags of the header
+  const to = new ByteWriter().number("int32", 0).number("int32", id)
+  if (!isHandshake) writeStruct(to, headerTags, {}, encoding)
   writeStruct(to, apis[api].answer, answer, encoding)
   const message = to.done()
-  return new ByteWriter().number("int32", message.length).bytes(message).done()
+  message.writeInt32BE(message.length - 4)
+  return message
 }

@@ -14,7 +14,7 @@ import { append, logEnd } from "./log.ts"
 
 /**
  * Appends a producer's batch at the leader, unless an idempotent producer has sent it before. With acks=all the ISR must
- * be large enough, and the request then waits for the high watermark. Returns the error if the leader refuses the record
+ * be large enough, and the request then waits for the high watermark. Returns its first offset, or the error if the leader refuses it
  * (Partition.appendRecordsToLeader).
  */
 export function appendAsLeader(
@@ -23,7 +23,7 @@ export function appendAsLeader(
   broker: BrokerId,
   client: ProcessName,
   { partition, value, more = [], acks, stamp }: Extract<ClientMessage, { kind: "Produce" }>,
-): ProduceError | null {
+): ProduceError | number {
   const replica = draft.replicas[replicaName(broker, partition)]
   if (!replica?.leadership) return "NOT_LEADER"
   if (hasTooFewInSync(kafka, draft, broker, partition, acks, replica.leadership.isr.length))
@@ -48,7 +48,7 @@ export function appendAsLeader(
   if (acks === "1" && kafka.behaviour.remembersAcks1 === true)
     rememberAcknowledged(draft, partition, { topicId: replica.topicId, offset, value })
   advance(kafka, draft, broker, partition)
-  return null
+  return offset
 }
 
 /** Appends what transactions write at the leader, and returns its offset. Their own layer waits for the high watermark. */

@@ -1,4 +1,5 @@
 import type { Draft } from "immer"
+import { original } from "../../../engine/draft/index.ts"
 import type { Behaviour } from "../config.ts"
 import { truncationPoint } from "../decisions/leader-epochs.ts"
 import type { EpochEnd, FetchError, FetchMessage } from "../messages.ts"
@@ -49,7 +50,9 @@ function applyRecord(
   { entry, more = [], highWatermark, logStart }: Fetched,
 ): boolean {
   if (entry !== null && refusesSequence(behaviour, replica, entry)) return fail(replica)
-  if (entry !== null) for (const one of [entry, ...more]) append(replica, one)
+  if (entry !== null) append(replica, entry)
+  // The rest of a batch has the same epoch. An entry never changes, so replicas can share it.
+  for (const one of more) replica.log.push(original(one))
   setHighWatermark(behaviour, replica, highWatermark)
   if (logStart > replica.highWatermark) return fail(replica)
   startLogAt(behaviour, replica, logStart)

@@ -55,7 +55,9 @@ export function truncate(behaviour: Pick<Behaviour, "emptyEpochs">, replica: Dra
 export function startLogAt(behaviour: Behaviour, replica: Draft<Replica>, offset: number): void {
   if (offset <= replica.logStart) return
   if (!forgetsProducers(behaviour)) rememberProducers(replica, offset)
-  replica.log.fill(null, replica.logStart, offset)
+  // Entries of transactions stand for the producers' snapshot and the index of aborts, which outlast the records.
+  for (let at = replica.logStart; at < offset; at += 1)
+    if (replica.log[at]?.content === undefined) replica.log[at] = null
   replica.logStart = offset
   replica.epochs = epochsFrom(replica.epochs, offset)
 }

@@ -87,7 +87,7 @@ export interface Leadership {
 /** A broker's replica of a partition. The log, its start and its epochs survive a crash. */
 export interface Replica {
   readonly topicId: number
-  /** The records by offset. Entries below the log start are null. */
+  /** The records by offset. Entries below the log start are null, except those of transactions. */
   readonly log: readonly (Entry | null)[]
   /** The offset of the first record that is kept. */
   readonly logStart: number

@@ -120,7 +120,8 @@ export function groupCoordinatorActions(world: GroupWorld): readonly Action<Grou
         const coordinator = draft.groupCoordinators[broker] as Draft<GroupCoordinator>
         const [first, ...rest] = current(coordinator.waiting)
         coordinator.waiting = rest
-        for (const record of first?.records ?? []) if ("group" in record) noteCommitted(draft, record.group)
+        for (const record of first?.records ?? [])
+          if ("group" in record && record.group) noteCommitted(draft, record.group)
         carryOut(world, draft, broker, first?.deferred ?? [])
       },
     }),

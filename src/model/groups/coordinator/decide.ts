@@ -1,5 +1,6 @@
 import { sameData } from "../../../engine/data.ts"
 import { consumerGroupHeartbeat } from "./consumer-heartbeat.ts"
+import { deleteGroup, deleteOffsets } from "./deletion.ts"
 import type { Group, Offsets } from "./group.ts"
 import { joinClassicGroup } from "./join-group.ts"
 import { heartbeatToConsumerGroup, joinConsumerGroup, syncConsumerGroup } from "./mixed-group.ts"
@@ -58,6 +59,10 @@ function handle(op: Operation, input: GroupInput, offsets: Offsets): Reply {
       return commitOffsets(op, input)
     case "OffsetFetch":
       return fetchOffsets(group, offsets, input)
+    case "DeleteGroups":
+      return deleteGroup(op, offsets)
+    case "OffsetDelete":
+      return deleteOffsets(op, input.partitions)
     case "Timeout":
       expire(op, input)
       return null

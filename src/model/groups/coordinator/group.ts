@@ -153,3 +153,13 @@ export function selectProtocol(members: readonly ClassicMember[]): string | null
 
 export const metadataOf = ({ protocols }: ClassicMember, protocolName: string | null): string =>
   (protocols.find(({ name }) => name === protocolName) ?? protocols[0])?.metadata ?? ""
+
+/** The state that an administrator sees (ConsumerGroup.maybeUpdateGroupState). */
+export function groupState(group: Group): ClassicGroup["state"] | "Assigning" | "Reconciling" {
+  if (group.type === "classic") return group.state
+  if (group.members.length === 0) return "Empty"
+  if (group.groupEpoch > group.assignmentEpoch) return "Assigning"
+  return group.members.every(({ state, epoch }) => state === "STABLE" && epoch === group.assignmentEpoch)
+    ? "Stable"
+    : "Reconciling"
+}

@@ -5,7 +5,10 @@ import type { GroupError, OffsetCommit, OffsetFetch } from "./requests.ts"
 
 /** The later commit wins, whatever its offset. One without a member needs an empty group (OffsetMetadataManager.commitOffset). */
 export function commitOffsets(op: Operation, request: OffsetCommit): Reply {
-  const isUnchecked = (request.generation < 0 && !op.group?.members.length) || op.rules.commitCheck === "none"
+  const isAnonymous =
+    request.isTransactional && request.generation < 0 && !request.memberId && request.instanceId === null
+  const isUnchecked =
+    isAnonymous || (request.generation < 0 && !op.group?.members.length) || op.rules.commitCheck === "none"
   const error = isUnchecked ? "NONE" : validateCommit(op, request)
   if (error === "NONE") op.records.push({ groupId: op.groupId, offsets: request.offsets })
   return error
@@ -19,7 +22,7 @@ function validateCommit({ group, rules }: Operation, request: OffsetCommit): Gro
     const member = validateMember(group.members, request)
     if (typeof member === "string") return member
     if (generation !== (member.epoch ?? group.generation)) return "ILLEGAL_GENERATION"
-    return group.state === "CompletingRebalance" ? "REBALANCE_IN_PROGRESS" : "NONE"
+    return group.state === "CompletingRebalance" && !request.isTransactional ? "REBALANCE_IN_PROGRESS" : "NONE"
   }
   const member = group.members.find(({ memberId }) => memberId === request.memberId)
   if (member === undefined) return "UNKNOWN_MEMBER_ID"

@@ -23,6 +23,8 @@ export interface GroupContext {
   readonly newMemberId: string
   /** False within `group.consumer.assignment.interval.ms` of the last target assignment. */
   readonly mayAssign: boolean
+  /** What the members of KIP-848 prefer (`group.remote.assignor`). Default: uniform. */
+  readonly assignor?: "uniform" | "range"
 }
 
 /** A decision while it is made. `group` is a copy, so the rules change it in place, as Kafka's do. */

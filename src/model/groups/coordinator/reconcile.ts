@@ -1,7 +1,7 @@
 import { sameData } from "../../../engine/data.ts"
 import type { PartitionName, TopicName } from "../../broker/ids.ts"
 import { topicOf } from "../../broker/names.ts"
-import { assignSticky, subscribedAmong } from "../assignors.ts"
+import { assignRanges, assignSticky, subscribedAmong } from "../assignors.ts"
 import {
   type ConsumerGroup,
   type ConsumerMember,
@@ -28,9 +28,9 @@ export function updateSubscription(
   if (!sameData(before, [member.topics, group.partitions])) group.groupEpoch += 1
 }
 
-export function updateTarget({ mayAssign }: Operation, group: ConsumerGroup): void {
+export function updateTarget({ mayAssign, assignor }: Operation, group: ConsumerGroup): void {
   if (group.assignmentEpoch >= group.groupEpoch || !mayAssign) return
-  const shares = assignSticky(
+  const shares = (assignor === "range" ? assignRanges : assignSticky)(
     group.partitions,
     group.members.map(({ topics, target }) => ({ topics, owned: target })),
   )

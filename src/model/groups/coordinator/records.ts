@@ -9,7 +9,10 @@ import {
 } from "./group.ts"
 
 /** A batch of `__consumer_offsets`. Kafka splits a group of KIP-848 into several records, which it appends as one. */
-export type GroupRecord = { readonly groupId: string } & ({ readonly group: Group } | { readonly offsets: Offsets })
+export type GroupRecord = { readonly groupId: string } & (
+  | { readonly group: Group | null }
+  | { readonly offsets: Offsets }
+)
 
 export interface GroupEntry {
   readonly group: Group | null

@@ -40,6 +40,8 @@ export interface OffsetCommit extends Identity {
   /** Or the member epoch. */
   readonly generation: number
   readonly offsets: Offsets
+  /** Whether it is TxnOffsetCommit. */
+  readonly isTransactional?: true
 }
 
 export interface OffsetFetch {
@@ -71,7 +73,12 @@ export type Stored =
   | ({ readonly kind: "AssignmentStored" } & Pick<SyncGroup, "generation" | "assignments">)
   | { readonly kind: "ReplacementStored"; readonly memberId: string }
 
-export type GroupInput = GroupRequest | Timeout | Stored
+/** What an administrator deletes. */
+export type Deletion =
+  | { readonly kind: "DeleteGroups" }
+  | { readonly kind: "OffsetDelete"; readonly partitions: readonly PartitionName[] }
+
+export type GroupInput = GroupRequest | Deletion | Timeout | Stored
 
 export type GroupError =
   | "NONE"
@@ -87,6 +94,8 @@ export type GroupError =
   | "FENCED_MEMBER_EPOCH"
   | "STALE_MEMBER_EPOCH"
   | "GROUP_ID_NOT_FOUND"
+  | "NON_EMPTY_GROUP"
+  | "COORDINATOR_NOT_AVAILABLE"
   | "UNKNOWN_SERVER_ERROR"
 
 /** The fields of all responses. Each has those of its API. */
@@ -101,7 +110,7 @@ export interface GroupResponse {
   readonly skipAssignment?: boolean
   /** Of SyncGroup. */
   readonly assignment?: string
-  /** Of ConsumerGroupHeartbeat. */
+  /** The assignment of ConsumerGroupHeartbeat, or what OffsetDelete has deleted. */
   readonly partitions?: readonly PartitionName[]
   readonly offsets?: Offsets
 }

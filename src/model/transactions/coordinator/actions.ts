@@ -34,7 +34,7 @@ export const coordinatorActions = (transactions: Transactions): readonly Action<
     "HandleAddPartitions",
     "AddPartitionsToTxn",
     ["transactions.add-partitions"],
-    (context, request) => addPartition(context, request.identity, request.partition, "KIP-98"),
+    (context, request) => addPartition(context, request.identity, request.partition, "KIP-98", request.more),
   ),
   handling(
     transactions,

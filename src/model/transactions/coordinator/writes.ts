@@ -56,7 +56,7 @@ export function carryOut(
   }
   noteTransition(draft, transactions.rules, id, coordinator.ids[id]?.state, write)
   const state = write && asStored(transactions, write)
-  const offset = transactions.logs.append(draft, broker, transactionLog, { kind: "state", id, state })
+  const offset = transactions.logs.append(draft, broker, transactionLog, [{ kind: "state", id, state }])
   const pending: PendingWrite = { next: write, offset, call, answer }
   coordinator.ids[id] = { ...current(coordinator.ids[id]), pending } as Draft<KnownId>
   const newestId = write?.nextId ?? write?.producerId ?? 0

@@ -21,14 +21,16 @@ export const isMemberError = (error: TransactionError | null): boolean =>
 
 /** The group coordinator's refusal of an offset that it would otherwise append. */
 export function refusalOfGroup(
-  { logs, rules }: Transactions,
+  { logs, rules, checkOffsets }: Transactions,
   state: View,
   broker: BrokerId,
   request: Request,
 ): { readonly error: TransactionError } | null {
   const committed = offsetIn(request)
   if (committed === null) return null
-  const error = memberError(current(logs.leader(state, broker, offsetsLog)?.entries ?? []), committed)
+  const error = checkOffsets
+    ? checkOffsets(broker, committed)
+    : memberError(current(logs.leader(state, broker, offsetsLog)?.entries ?? []), committed)
   if (error === null) return null
   return request.kind === "Produce" && rules.txnOffsetCommit === "anonymous" ? null : { error }
 }

@@ -48,7 +48,7 @@ export function groupCoordinatorActions(transactions: Transactions): readonly Ac
           answer(transactions, draft, call, refusal)
           return
         }
-        const offset = logs.append(draft, broker, offsetsLog, request.committed)
+        const offset = logs.append(draft, broker, offsetsLog, [request.committed])
         awaitCommit(transactions, draft, { call, broker }, offsetsLog, offset)
       },
     }),

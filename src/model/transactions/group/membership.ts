@@ -41,7 +41,7 @@ export function membershipActions(transactions: Transactions): readonly Action<T
   }
   const assign = (draft: Draft<Transactional>, { member, broker }: Contact): void => {
     const generation = (writable(draft, broker)?.generation ?? 0) + 1
-    logs.append(draft, broker, offsetsLog, { kind: "assignment", generation, owner: member })
+    logs.append(draft, broker, offsetsLog, [{ kind: "assignment", generation, owner: member }])
   }
   /** The assignment that a coordinator can hand out. Null while a newer one is not committed. */
   const announced = (state: View, broker: BrokerId): Assignment | null => {

@@ -20,7 +20,7 @@ export const oneLog: Logs = {
   takesWrites: () => true,
   mayHaveMoved: (state: Visible<OneLogCluster>, partition) => (state.logs[partition]?.leaderEpoch ?? 0) > 0,
   connects: () => true,
-  append(draft: Draft<OneLogCluster>, _broker, partition, ...batch) {
+  append(draft: Draft<OneLogCluster>, _broker, partition, batch) {
     const log = draft.logs[partition]
     const entries = batch.map((content, at) => ({
       epoch: log?.leaderEpoch,

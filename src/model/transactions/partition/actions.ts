@@ -18,16 +18,15 @@ type ToLeader = Produce | WriteTxnMarkers
 const contentOf = (request: ToLeader): Written | Marker =>
   request.kind === "Produce" ? request.written : request.marker
 
-const knownTo = (
+function knownTo(
   { logs }: Transactions,
   state: View,
   broker: BrokerId,
   request: ToLeader,
-): ProducerState<Marker> | null =>
-  producerState(
-    { log: current(logs.leader(state, broker, request.partition)?.entries ?? []) },
-    contentOf(request).producerId,
-  )
+): ProducerState<Marker> | null {
+  const entries = logs.leader(state, broker, request.partition)?.entries ?? []
+  return producerState({ log: logs.isPlain ? entries : current(entries) }, contentOf(request).producerId)
+}
 
 /** What the leader of a partition does with the records and markers of transactions. */
 export function partitionActions(transactions: Transactions): readonly Action<Transactional>[] {
@@ -119,7 +118,9 @@ function appendChecked(
   const { logs } = transactions
   const more = (request.kind === "Produce" && request.more) || []
   const offset =
-    check === "append" ? logs.append(draft, broker, request.partition, contentOf(request), ...more) : check.duplicateOf
+    check === "append"
+      ? logs.append(draft, broker, request.partition, [contentOf(request), ...more])
+      : check.duplicateOf
   awaitCommit(transactions, draft, { call, broker }, request.partition, offset + more.length)
   if (check === "append") removeGuards(transactions, draft, broker, request)
 }

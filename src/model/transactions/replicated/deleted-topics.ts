@@ -15,9 +15,12 @@ interface One {
 }
 
 /** What becomes of markers and records for a partition that no longer exists, or seems so. */
-export function deletedTopicActions(transactions: Transactions, kafka: Kafka): readonly Action<Replicated>[] {
+export function deletedTopicActions(
+  transactions: Transactions,
+  kafka: Kafka,
+  isOriginal = originalTopics(kafka),
+): readonly Action<Replicated>[] {
   const { rules, budgets } = transactions
-  const isOriginal = originalTopics(kafka)
   const { markers, producers } = transactions.calls
   const isDeleted = (state: Visible<Replicated>, partition: PartitionName): boolean =>
     state.budgets.topicsDeleted !== budgets.topicsDeleted &&

@@ -37,8 +37,11 @@ const numberOf = (content: Content): number =>
   isWritten(content) && content.kind === "record" ? -content.transaction : 0
 
 /** The logs of transactions are the replicas of ordinary partitions. */
-export function replicaLogs<S extends DataPlane>(kafka: Kafka, metadataOf: (state: S) => StoredMetadata): Logs {
-  const isOriginal = originalTopics(kafka)
+export function replicaLogs<S extends DataPlane>(
+  kafka: Kafka,
+  metadataOf: (state: S) => StoredMetadata,
+  isOriginal = originalTopics(kafka),
+): Logs {
   const assigned = new Map(
     initialTopics(kafka).flatMap(({ topic, assignment }) =>
       assignment.map((replicas, index) => [partitionName(topic, index), replicas]),
@@ -70,7 +73,7 @@ export function replicaLogs<S extends DataPlane>(kafka: Kafka, metadataOf: (stat
           state.replicas[replicaName(broker, partition)] === null &&
           assigned.get(partition)?.includes(broker),
       ),
-    append: (draft: Draft<Replicated>, broker, partition, ...batch) =>
+    append: (draft: Draft<Replicated>, broker, partition, batch) =>
       appendContent(
         kafka,
         draft,

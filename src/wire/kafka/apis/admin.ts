@@ -3,6 +3,16 @@ import { error, text, timeoutMs } from "./common.ts"
 
 /** Requests that change settings, leaders and the quorum. */
 export const adminApis = {
+  AlterConfigs: {
+    key: 33,
+    versions: [0, 2],
+    flexibleSince: 2,
+    request: {
+      resources: structs({ resourceType: int8, resourceName: string, configs: structs({ name: string, value: text }) }),
+      validateOnly: bool,
+    },
+    answer: { throttleTimeMs: int32, responses: structs({ ...error, resourceType: int8, resourceName: string }) },
+  },
   IncrementalAlterConfigs: {
     key: 44,
     versions: [0, 1],

@@ -65,4 +65,15 @@ export const offsetApis = {
       }).since(8),
     },
   },
+  OffsetDelete: {
+    key: 47,
+    versions: [0, 0],
+    flexibleSince: Number.POSITIVE_INFINITY,
+    request: { groupId: string, topics: structs({ name: string, partitions: structs({ partitionIndex: int32 }) }) },
+    answer: {
+      errorCode: int16,
+      throttleTimeMs: int32,
+      topics: structs({ name: string, partitions: structs({ partitionIndex: int32, errorCode: int16 }) }),
+    },
+  },
 } as const satisfies Definitions

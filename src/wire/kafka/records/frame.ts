@@ -3,7 +3,7 @@ import { Garbled } from "../../garbled.ts"
 import type { Batch } from "./batch.ts"
 import { codeOf } from "./compression.ts"
 
-const appendTime = 8
+export const appendTime = 8
 
 /** The bits of the attributes that all formats share. */
 export function attributesOf({ compression, timestampType }: Batch): number {

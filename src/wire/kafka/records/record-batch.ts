@@ -2,18 +2,8 @@ import { ByteReader, ByteWriter, readAll } from "../../bytes.ts"
 import { type Room, within } from "../../garbled.ts"
 import type { Batch, WireRecord } from "./batch.ts"
 import { compress, decompress } from "./compression.ts"
+import { crc32c } from "./crc32c.ts"
 import { attributesOf, bytesOrNull, checked, framed, timestampTypeIn } from "./frame.ts"
-
-const crcTable = Uint32Array.from({ length: 256 }, (_, byte) => {
-  let sum = byte
-  for (let bit = 0; bit < 8; bit += 1) sum = sum & 1 ? (sum >>> 1) ^ 0x82f63b78 : sum >>> 1
-  return sum
-})
-
-/** Node's zlib has only the other CRC-32. */
-export function crc32c(bytes: Buffer): number {
-  return ~bytes.reduce((sum, byte) => Number(crcTable[(sum ^ byte) & 255]) ^ (sum >>> 8), -1) >>> 0
-}
 
 /** Bits in the attributes of a batch. */
 const transactional = 16
@@ -27,7 +17,7 @@ function keyOf({ kind }: Batch, { key }: WireRecord): Buffer | null {
   return kind === "abort" || kind === "commit" ? Buffer.of(0, 0, 0, markerTypes.indexOf(kind)) : key
 }
 
-function kindOf(attributes: number, key: Buffer | null | undefined): Batch["kind"] {
+export function kindOf(attributes: number, key: Buffer | null | undefined): Batch["kind"] {
   if ((attributes & control) === 0) return attributes & transactional ? "transactional" : "plain"
   return (key && key.length >= 4 && markerTypes[key.readInt16BE(2)]) || "control"
 }

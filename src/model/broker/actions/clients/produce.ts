@@ -60,7 +60,8 @@ const handleProduce = (kafka: Kafka): Action<DataPlane> =>
       "kafka.isr-write-lock",
     ],
     (draft, { broker, client }, request) => {
-      const error = appendAsLeader(kafka, draft, broker, clientProcess(client), request)
+      const result = appendAsLeader(kafka, draft, broker, clientProcess(client), request)
+      const error = typeof result === "number" ? null : result
       const { partition, value, acks } = request
       const waitsForReplicas = acks === "all" && error === null
       return acks === "0" || waitsForReplicas || request.isAbandoned

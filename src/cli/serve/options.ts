@@ -1,0 +1,49 @@
+import type { ClusterOptions, TopicOptions } from "../../serve/options.ts"
+import { groupedBy } from "../../support/collections.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { type parse, wholeNumber } from "../input/arguments.ts"
+
+/** The options that describe a served cluster. */
+export const clusterFlags = {
+  port: { type: "string" },
+  brokers: { type: "string" },
+  topic: { type: "string", multiple: true },
+  kafka: { type: "string" },
+  set: { type: "string", multiple: true },
+} as const
+
+function topicIn(text: string): readonly [string, TopicOptions] {
+  const [, name, partitions, replicas] = /^([^:]+)(?::(\d+)(?::(\d+))?)?$/.exec(text.trim()) ?? []
+  if (name === undefined)
+    throw new QuorateError("USAGE", `--topic: expected NAME or NAME:PARTITIONS, such as orders:6, found ${text}`)
+  return [
+    name,
+    { partitions: wholeNumber("topic", partitions, 1), replicationFactor: wholeNumber("topic", replicas, 1) },
+  ]
+}
+
+function settingIn(text: string): readonly [string, string] {
+  const [, key, value = ""] = /^([^=]+)=(.*)$/s.exec(text) ?? []
+  if (key === undefined)
+    throw new QuorateError("USAGE", `--set: expected KEY=VALUE, such as num.partitions=3, found ${text}`)
+  return [key.trim(), value.trim()]
+}
+
+export function clusterOptionsIn({
+  port,
+  brokers,
+  topic = [],
+  kafka,
+  set = [],
+}: ReturnType<typeof parse<typeof clusterFlags>>["values"]): ClusterOptions {
+  const topics = topic.flatMap((text) => text.split(",")).map(topicIn)
+  for (const [name, same] of groupedBy(topics, ([one]) => one))
+    if (same.length > 1) throw new QuorateError("USAGE", `--topic: expected each topic once, found ${name} twice`)
+  return {
+    port: wholeNumber("port", port, 0, 65535),
+    brokers: wholeNumber("brokers", brokers, 1, 7),
+    topics: Object.fromEntries(topics),
+    kafka,
+    set: Object.fromEntries(set.map(settingIn)),
+  }
+}

@@ -1,0 +1,78 @@
+import { ruleChoices } from "../../formats/spec/choices.ts"
+import { override } from "../../formats/spec/overrides.ts"
+import type { GroupsConfig } from "../../model/groups/config.ts"
+import { consumerBehaviour } from "../../model/groups/consumer/behaviour.ts"
+import type { KraftClusterConfig } from "../../model/kraft/config.ts"
+import { quorumBehaviour } from "../../model/kraft/quorum/behaviour.ts"
+import { type OpenRules, openRules } from "../../model/open/cluster.ts"
+import { words } from "../../model/schedule.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { suggestion } from "../../support/nearest.ts"
+import { profileOf, systemCalled } from "../release.ts"
+
+const keysOf = (part: string, names: string): readonly string[] => words(names).map((name) => `${part}.${name}`)
+
+/** Choices of the model's own clients, of its voters, and of steps that an open cluster does not take. */
+const withoutEffect = new Set([
+  ...Object.keys(consumerBehaviour).map((name) => `group.${name}`),
+  ...keysOf("group", "grain lateJoin lateHeartbeat"),
+  ...keysOf(
+    "kraft",
+    `grain ${Object.keys(quorumBehaviour).join(" ")} snapshotLoad failedDirectory failoverSessions fencedFollower`,
+  ),
+  ...keysOf("kafka", "producer consumer consumerReplica consumerValidation offsetReset metadataEpoch metadataRecovery"),
+  ...keysOf(
+    "kafka",
+    "epochBump unavailableLeader unknownFollower preferredFollowers retention segmentFlush epochRecovery",
+  ),
+  ...keysOf("transactions", "isolationLevel application offsetReset afterAbort autoCommit offsetFetch waitingCommits"),
+  ...keysOf("transactions", "refusedRecord epochAfterFailure epochAfterTransaction oldEpochError unknownIdError"),
+  ...keysOf("transactions", "highWatermarkReads failedStateWrite oldMarkerAnswer markerWithoutReplica"),
+])
+
+const settingsInstead = new Map([
+  ["kafka.autoCreateTopics", "auto.create.topics.enable"],
+  ["kafka.uncleanElection", "unclean.leader.election.enable"],
+])
+
+/** The rules of a release with some changes, and its version. `otherKeys` serve only to suggest a name. */
+export function openRulesOf(
+  release: string | undefined,
+  set: ReadonlyMap<string, string>,
+  otherKeys: readonly string[],
+): { readonly rules: OpenRules; readonly version?: string } {
+  const idsOf = (name: "kraft" | "consumer-groups"): readonly string[] =>
+    ruleChoices(systemCalled(name)).map(({ id }) => id)
+  const valid = [...idsOf("kraft"), ...idsOf("consumer-groups")].filter(
+    (id) => !withoutEffect.has(id) && !settingsInstead.has(id),
+  )
+  for (const key of set.keys()) {
+    if (settingsInstead.has(key)) throw new QuorateError("USAGE", `${key}: set ${settingsInstead.get(key)} instead`)
+    if (withoutEffect.has(key))
+      throw new QuorateError(
+        "USAGE",
+        `${key} is about a part of the model that a served cluster does not run. Leave it out`,
+      )
+    if (!valid.includes(key))
+      throw new QuorateError(
+        "USAGE",
+        `expected a setting of the brokers or a rule, found ${key}${suggestion(key, [...otherKeys, ...valid])}`,
+      )
+  }
+  const configOf = (name: "kraft" | "consumer-groups", start: object) => {
+    const found = release === undefined ? undefined : profileOf(name, release)
+    if (typeof found === "string") throw new QuorateError("USAGE", `kafka: ${found}`)
+    const former = Object.entries(found?.profile.choices ?? {}).map(([id, { is }]) => [id, is] as const)
+    const own = idsOf(name)
+    const changes = [...former, ...set]
+      .filter(([id]) => own.includes(id) && !withoutEffect.has(id))
+      .map(([id, value]) => ({ text: `${id}=${value}`, path: id.split("."), value }))
+    return {
+      config: override(systemCalled(name), systemCalled(name).config.parse(start), changes),
+      version: found?.profile.version,
+    }
+  }
+  const { config, version } = configOf("kraft", { transactions: {} })
+  const { group } = configOf("consumer-groups", {}).config as GroupsConfig
+  return { rules: openRules(config as KraftClusterConfig, group), ...(version && { version }) }
+}

@@ -1,0 +1,157 @@
+import type { Draft } from "immer"
+import type { Action } from "../../engine/model.ts"
+import { invariant } from "../../support/errors.ts"
+import type { Kafka } from "../broker/config.ts"
+import type { PartitionName, ReplicaName, TopicName } from "../broker/ids.ts"
+import { noKafkaHistory } from "../broker/initial.ts"
+import { clientProcess, replicaName, topicOf } from "../broker/names.ts"
+import { appendContent } from "../broker/replica/append.ts"
+import type { TopicConfig } from "../broker/topics-config.ts"
+import type { CoordinatorRules } from "../groups/coordinator/behaviour.ts"
+import { kraftActions } from "../kraft/actions/index.ts"
+import type { KraftClusterConfig } from "../kraft/config.ts"
+import { type Kraft, kraftFrom } from "../kraft/kraft.ts"
+import { metadataInLog } from "../kraft/metadata-in-log.ts"
+import { coldStart } from "../kraft/model.ts"
+import type { KraftCluster } from "../kraft/state.ts"
+import { words } from "../schedule.ts"
+import type { Rules } from "../transactions/config.ts"
+import { coordinatorActions } from "../transactions/coordinator/actions.ts"
+import type { Content } from "../transactions/entries.ts"
+import { noTransactionHistory } from "../transactions/history.ts"
+import type { Logs } from "../transactions/logs.ts"
+import { partitionActions } from "../transactions/partition/actions.ts"
+import { deletedTopicActions } from "../transactions/replicated/deleted-topics.ts"
+import { replicaLogs } from "../transactions/replicated/logs.ts"
+import type { Transactional } from "../transactions/state.ts"
+import { isOutsideCall, type Transactions, transactionsFrom } from "../transactions/transactions.ts"
+
+/*
+ * An open cluster has the state and the actions of the model `kraft` with transactions. But its clients are outside the model, so
+ * nobody knows its topics, producers and requests in advance. Their lists follow the state, and whoever drives it names the choices.
+ */
+
+export interface OpenRules {
+  readonly cluster: KraftClusterConfig
+  readonly transactions: Rules
+  readonly group: CoordinatorRules
+}
+
+export function openRules(cluster: KraftClusterConfig, group: CoordinatorRules): OpenRules {
+  invariant(cluster.transactions, "an open cluster without transactions")
+  return { cluster, transactions: cluster.transactions, group }
+}
+
+export type OpenState = KraftCluster & Transactional
+
+export interface OpenCluster {
+  readonly kraft: Kraft
+  readonly transactions: Transactions
+  readonly actions: ReadonlyMap<string, Action<OpenState>>
+  /** Plain data, which the effects change in place. A draft would copy a whole log for each batch. */
+  readonly state: Draft<OpenState>
+  /** Makes room for a partition before the controller creates it. */
+  admit(partition: PartitionName): void
+  /** Forgets a deleted partition, once no broker has a replica of it. */
+  release(partition: PartitionName): void
+}
+
+interface Hooks extends Required<Pick<Transactions, "checkOffsets">> {
+  /** Hears of each batch that transactions append, and gives its entries their value. */
+  appending(partition: PartitionName, first: Content): number
+}
+
+/** All plain producers share this client's channels. */
+export const outsideClient = clientProcess(1)
+
+const unlimited = words("brokerCrashes controlledShutdowns lostDisks sessionExpiries slowFollowers transactionTimeouts")
+
+export const emptyHistory = (): Draft<OpenState["history"]> =>
+  JSON.parse(JSON.stringify({ ...noKafkaHistory, ...noTransactionHistory }))
+
+/** Brokers that have just been started, without any topic. */
+export function openCluster(rules: OpenRules, brokers: number, hooks: Hooks): OpenCluster {
+  const config = { ...rules.cluster, kafka: { ...rules.cluster.kafka, brokers, topics: {} }, transactions: undefined }
+  const fixed = kraftFrom(config)
+  const partitions: PartitionName[] = []
+  const topicConfigs: Record<TopicName, TopicConfig> = {}
+  const kafka = { ...fixed.kafka, partitions, topicConfigs }
+  const kraft = { ...fixed, kafka }
+  const state: Draft<OpenState> = {
+    // No object may stand in two places.
+    ...JSON.parse(JSON.stringify(coldStart(config, kafka, []))),
+    ...{ producers: {}, members: {}, coordinators: {}, calls: {}, slowReads: {}, outbox: [] },
+    issued: { transactions: 0, producerIds: 0 },
+    budgets: Object.fromEntries(unlimited.map((name) => [name, Number.POSITIVE_INFINITY])),
+    history: emptyHistory(),
+  }
+  const transactions = openTransactions(kafka, rules.transactions, state, hooks)
+  const actions = [
+    ...kraftActions(kraft, {}, []),
+    ...coordinatorActions(transactions),
+    ...partitionActions(transactions),
+    ...deletedTopicActions(transactions, kafka, exists),
+  ] as Action<OpenState>[]
+  const replicasOf = (partition: PartitionName): readonly ReplicaName[] =>
+    kafka.brokers.map((broker) => replicaName(broker, partition))
+  return {
+    kraft,
+    transactions,
+    state,
+    actions: new Map(actions.map((one) => [one.name, one])),
+    admit(partition) {
+      if (replicaName(1, partition) in state.replicas) return
+      partitions.push(partition)
+      // Brokers take the real values from the metadata.
+      topicConfigs[topicOf(partition)] = { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, exists: false }
+      for (const name of replicasOf(partition)) state.replicas[name] = null
+    },
+    release(partition) {
+      if (!replicasOf(partition).every((name) => state.replicas[name] === null)) return
+      partitions.splice(partitions.indexOf(partition), 1)
+      for (const name of replicasOf(partition)) delete state.replicas[name]
+    },
+  }
+}
+
+/** A transaction knows its partitions by name, so it also reaches a later topic of that name. */
+const exists = (_partition: PartitionName, found: unknown): boolean => found != null
+
+function openTransactions(
+  kafka: Kafka,
+  rules: Rules,
+  state: OpenState,
+  { checkOffsets, appending }: Hooks,
+): Transactions {
+  const logs: Logs = {
+    ...replicaLogs(kafka, metadataInLog, exists),
+    isPlain: true,
+    append(draft: Draft<OpenState>, broker, partition, batch) {
+      const value = appending(partition, batch[0] as Content)
+      return appendContent(
+        kafka,
+        draft,
+        { broker, partition },
+        batch.map((content) => ({ value, content: Object.freeze(content) })),
+      )
+    },
+  }
+  return {
+    ...transactionsFrom({ ...rules, producers: [] }, logs, [], {}),
+    checkOffsets,
+    get partitions() {
+      return Object.values(state.calls).flatMap((call) =>
+        call?.request.kind === "WriteTxnMarkers" ? call.request.partition : [],
+      )
+    },
+    calls: {
+      late: [],
+      get producers() {
+        return Object.keys(state.calls).filter(isOutsideCall)
+      },
+      get markers() {
+        return Object.keys(state.calls).filter((name) => !isOutsideCall(name))
+      },
+    },
+  }
+}

@@ -1,0 +1,69 @@
+import type { Kafka } from "../broker/config.ts"
+import type { Leadership, Replica } from "../broker/replica/state.ts"
+import { type Entries, isWritten } from "../transactions/entries.ts"
+
+export interface AbortedTransaction {
+  readonly producerId: number
+  readonly firstOffset: number
+  readonly markerOffset: number
+  /** The last stable offset after its marker. No later abort concerns a record below it. */
+  readonly stableAfter: number
+}
+
+/** What `stable-offset.ts` reads from a whole log, kept up to date as the high watermark rises (TransactionIndex). */
+export class TransactionIndex {
+  /** The first offset of each producer's open transaction, the oldest first. */
+  readonly #open = new Map<number, number>()
+  readonly #aborted: AbortedTransaction[] = []
+  #end = 0
+
+  /** The entries below an earlier high watermark must be the same as they were. */
+  advance(entries: Entries, highWatermark: number): this {
+    while (this.#end < highWatermark) {
+      const offset = this.#end
+      const content = entries[offset]?.content
+      this.#end += 1
+      if (isWritten(content) && !this.#open.has(content.producerId)) this.#open.set(content.producerId, offset)
+      if (content?.kind !== "marker") continue
+      const { producerId, result } = content
+      const firstOffset = this.#open.get(producerId)
+      this.#open.delete(producerId)
+      if (result === "abort" && firstOffset !== undefined)
+        this.#aborted.push({ producerId, firstOffset, markerOffset: offset, stableAfter: this.lastStableOffset })
+    }
+    return this
+  }
+
+  get lastStableOffset(): number {
+    return this.#open.values().next().value ?? this.#end
+  }
+
+  /** Those that overlap the offsets from `start` to below `end` (TransactionIndex.collectAbortedTxns). */
+  abortedBetween(start: number, end: number): readonly AbortedTransaction[] {
+    const found: AbortedTransaction[] = []
+    const first = this.#aborted.findLastIndex(({ markerOffset }) => markerOffset < start) + 1
+    for (const one of this.#aborted.slice(first)) {
+      if (one.firstOffset < end) found.push(one)
+      if (one.stableAfter >= end) break
+    }
+    return found
+  }
+}
+
+const indexes = new WeakMap<Leadership, TransactionIndex>()
+
+/** A leader never truncates, so an index lasts as long as its leadership. */
+export function transactionIndexOf({ leadership, log, highWatermark }: Replica): TransactionIndex {
+  const index = (leadership && indexes.get(leadership)) ?? new TransactionIndex()
+  if (leadership) indexes.set(leadership, index)
+  return index.advance(log as Entries, highWatermark)
+}
+
+export const stableEndOf = (replica: Replica): number =>
+  Math.max(replica.logStart, transactionIndexOf(replica).lastStableOffset)
+
+/** The brokers as a consumer with `read_committed` sees them. Its own client drops the aborted records. */
+export const readingCommitted = (kafka: Kafka): Kafka => ({
+  ...kafka,
+  transactions: { internalTopics: {}, fetchEnd: stableEndOf, isDropped: () => false },
+})

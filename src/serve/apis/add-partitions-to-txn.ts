@@ -1,0 +1,25 @@
+import { code, findPartition, serves } from "../api.ts"
+import { askTransaction, senderOf } from "../coordinators.ts"
+import { isInternal } from "../topics.ts"
+
+export const serveAddPartitionsToTxn = serves("AddPartitionsToTxn", [0, 3], async (request, at) => {
+  const found = request.topics.map((topic) =>
+    topic.partitions.map((index) =>
+      isInternal(topic.name) ? "TOPIC_AUTHORIZATION_FAILED" : findPartition(at, topic, index),
+    ),
+  )
+  const [partition, ...more] = found.flat().flatMap((one) => (typeof one === "string" ? [] : one.partition))
+  const { error } =
+    partition === undefined || more.length + 1 < found.flat().length
+      ? ({ error: "OPERATION_NOT_ATTEMPTED" } as const)
+      : await askTransaction(at, { kind: "AddPartitionsToTxn", ...senderOf(request), partition, more })
+  return {
+    resultsByTopic: request.topics.map(({ name, partitions }, row) => ({
+      name,
+      resultsByPartition: partitions.map((partitionIndex, column) => {
+        const one = found[row]?.[column]
+        return { partitionIndex, partitionErrorCode: code(typeof one === "string" ? one : error) }
+      }),
+    })),
+  }
+})

@@ -1,0 +1,25 @@
+import { withMorePartitions } from "../../model/kraft/controller/topics.ts"
+import { forwarded, serves } from "../api.ts"
+import { overPartitionLimit, topicsAt } from "../topics.ts"
+
+export const serveCreatePartitions = serves("CreatePartitions", [0, 3], ({ topics, validateOnly }, at) => ({
+  results: topics.map(({ name, count, assignments }) => ({
+    name,
+    ...forwarded(at, () => {
+      const { driver } = at.server
+      const before = topicsAt(at.server).byName.get(name)?.partitions.length
+      if (before === undefined) return "UNKNOWN_TOPIC_OR_PARTITION"
+      if (count <= before) return ["INVALID_PARTITIONS", `the topic has ${before} partitions already`]
+      if (assignments !== null && assignments.length !== count - before) return "INVALID_REPLICA_ASSIGNMENT"
+      const refused = overPartitionLimit(at.server, count - before)
+      if (refused !== null) return refused
+      const decision = withMorePartitions(
+        driver.open.kraft,
+        driver.metadata,
+        name,
+        assignments?.map(({ brokerIds }) => brokerIds) ?? count - before,
+      )
+      return validateOnly && typeof decision !== "string" ? null : driver.administer(decision)
+    }),
+  })),
+}))

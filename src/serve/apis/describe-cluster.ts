@@ -1,0 +1,16 @@
+import { errorFields, liveBrokers, serves } from "../api.ts"
+
+export const serveDescribeCluster = serves("DescribeCluster", [0, 2], ({ endpointType, includeFencedBrokers }, at) => {
+  if (endpointType !== 1) return errorFields(["MISMATCHED_ENDPOINT_TYPE", "this is the port of a broker"])
+  const live = liveBrokers(at).map(({ nodeId }) => nodeId)
+  const all = [...at.server.addresses].map(([brokerId, address]) => ({
+    brokerId,
+    ...address,
+    isFenced: !live.includes(brokerId),
+  }))
+  return {
+    clusterId: at.server.clusterId,
+    controllerId: live[0] ?? -1,
+    brokers: all.filter(({ isFenced }) => includeFencedBrokers || !isFenced),
+  }
+})

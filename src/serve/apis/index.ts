@@ -1,0 +1,97 @@
+import { firstProtocol } from "../../wire/kafka/apis/transactions.ts"
+import type { Api } from "../../wire/kafka/messages.ts"
+import type { ServedApi } from "../api.ts"
+import type { ServerPlan } from "../server.ts"
+import { serveAddOffsetsToTxn } from "./add-offsets-to-txn.ts"
+import { serveAddPartitionsToTxn } from "./add-partitions-to-txn.ts"
+import { serveAlterConfigs } from "./alter-configs.ts"
+import { serveAlterPartitionReassignments } from "./alter-partition-reassignments.ts"
+import { serveApiVersions } from "./api-versions.ts"
+import { serveConsumerGroupDescribe } from "./consumer-group-describe.ts"
+import { serveConsumerGroupHeartbeat } from "./consumer-group-heartbeat.ts"
+import { serveCreatePartitions } from "./create-partitions.ts"
+import { serveCreateTopics } from "./create-topics.ts"
+import { serveDeleteGroups } from "./delete-groups.ts"
+import { serveDeleteRecords } from "./delete-records.ts"
+import { serveDeleteTopics } from "./delete-topics.ts"
+import { serveDescribeCluster } from "./describe-cluster.ts"
+import { serveDescribeConfigs } from "./describe-configs.ts"
+import { serveDescribeGroups } from "./describe-groups.ts"
+import { serveDescribeTopicPartitions } from "./describe-topic-partitions.ts"
+import { serveDescribeTransactions } from "./describe-transactions.ts"
+import { serveElectLeaders } from "./elect-leaders.ts"
+import { serveEndTxn } from "./end-txn.ts"
+import { serveFetch } from "./fetch.ts"
+import { serveFindCoordinator } from "./find-coordinator.ts"
+import { serveHeartbeat } from "./heartbeat.ts"
+import { serveIncrementalAlterConfigs } from "./incremental-alter-configs.ts"
+import { serveInitProducerId } from "./init-producer-id.ts"
+import { serveJoinGroup } from "./join-group.ts"
+import { serveLeaveGroup } from "./leave-group.ts"
+import { serveListGroups } from "./list-groups.ts"
+import { serveListOffsets } from "./list-offsets.ts"
+import { serveListPartitionReassignments } from "./list-partition-reassignments.ts"
+import { serveMetadata } from "./metadata.ts"
+import { serveOffsetCommit } from "./offset-commit.ts"
+import { serveOffsetDelete } from "./offset-delete.ts"
+import { serveOffsetFetch } from "./offset-fetch.ts"
+import { serveOffsetForLeaderEpoch } from "./offset-for-leader-epoch.ts"
+import { serveProduce } from "./produce.ts"
+import { serveSyncGroup } from "./sync-group.ts"
+import { serveTxnOffsetCommit } from "./txn-offset-commit.ts"
+
+const all = [
+  serveAddOffsetsToTxn,
+  serveAddPartitionsToTxn,
+  serveAlterConfigs,
+  serveAlterPartitionReassignments,
+  serveConsumerGroupDescribe,
+  serveConsumerGroupHeartbeat,
+  serveCreatePartitions,
+  serveCreateTopics,
+  serveDeleteGroups,
+  serveDeleteRecords,
+  serveDeleteTopics,
+  serveDescribeCluster,
+  serveDescribeConfigs,
+  serveDescribeGroups,
+  serveDescribeTopicPartitions,
+  serveDescribeTransactions,
+  serveElectLeaders,
+  serveEndTxn,
+  serveFetch,
+  serveFindCoordinator,
+  serveHeartbeat,
+  serveIncrementalAlterConfigs,
+  serveInitProducerId,
+  serveJoinGroup,
+  serveLeaveGroup,
+  serveListGroups,
+  serveListOffsets,
+  serveListPartitionReassignments,
+  serveMetadata,
+  serveOffsetCommit,
+  serveOffsetDelete,
+  serveOffsetFetch,
+  serveOffsetForLeaderEpoch,
+  serveProduce,
+  serveSyncGroup,
+  serveTxnOffsetCommit,
+]
+
+/** The APIs of a cluster. KIP-848 and the versions of KIP-890 came with Kafka 4.0. */
+export function offeredApis({ rules, version }: Pick<ServerPlan, "rules" | "version">): ReadonlyMap<Api, ServedApi> {
+  const offered = new Map<Api, ServedApi>()
+  for (const served of all) {
+    const {
+      api,
+      versions: [first, last],
+    } = served
+    if (version?.startsWith("3.") && api.startsWith("ConsumerGroup")) continue
+    offered.set(api, {
+      ...served,
+      versions: [first, (rules.transactions.version === "KIP-98" && firstProtocol[api]) || last],
+    })
+  }
+  return offered.set("ApiVersions", serveApiVersions(offered))
+}

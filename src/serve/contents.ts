@@ -1,0 +1,167 @@
+import type { BrokerId, PartitionName } from "../model/broker/ids.ts"
+import { isServing, isUp } from "../model/broker/liveness.ts"
+import { topicOf } from "../model/broker/names.ts"
+import type { Replica } from "../model/broker/replica/state.ts"
+import { type ClassicMember, type ConsumerMember, type Group, groupState } from "../model/groups/coordinator/group.ts"
+import { stableEndOf, transactionIndexOf } from "../model/open/transaction-index.ts"
+import { offsetsLog, transactionLog } from "../model/transactions/entries.ts"
+import { QuorateError } from "../support/errors.ts"
+import { suggestion } from "../support/nearest.ts"
+import { readBatches, withoutAborted } from "../wire/kafka/records.ts"
+import { consumerCodec } from "./consumer-codec.ts"
+import { commitsIn } from "./coordinators.ts"
+import { memberKey, type Server } from "./server.ts"
+import { isInternal, type Topic, topicsAt } from "./topics.ts"
+
+/** A record as a consumer would get it. */
+export interface StoredRecord {
+  readonly partition: number
+  readonly offset: number
+  readonly timestamp: number
+  readonly key: string | null
+  readonly value: string | null
+  readonly headers: readonly (readonly [key: string, value: string | null])[]
+}
+
+export interface RecordOptions {
+  /** Default: `read_committed`. */
+  readonly isolation?: "read_committed" | "read_uncommitted"
+  /** How keys and values become text. Default: `utf8`. */
+  readonly encoding?: "utf8" | "base64"
+}
+
+export interface PartitionStatus {
+  readonly leader: number | null
+  readonly leaderEpoch: number
+  readonly replicas: readonly number[]
+  readonly isr: readonly number[]
+}
+
+export interface GroupStatus {
+  readonly protocol: "classic" | "consumer"
+  readonly state: string
+  /** With KIP-848, the group epoch. */
+  readonly generation: number
+  readonly members: readonly {
+    readonly memberId: string
+    readonly clientId: string
+    readonly partitions: readonly string[]
+  }[]
+}
+
+/** The cluster as its controller and its group coordinator see it. Partitions have names such as `orders-0`. */
+export interface ClusterStatus {
+  readonly brokers: Readonly<Record<number, "up" | "starting" | "fenced" | "down">>
+  readonly coordinators: Readonly<Record<"groups" | "transactions", number | null>>
+  readonly partitions: Readonly<Record<string, PartitionStatus>>
+  readonly groups: Readonly<Record<string, GroupStatus>>
+}
+
+function topicNamed(server: Server, name: string): Topic {
+  const { byName } = topicsAt(server)
+  const topic = byName.get(name)
+  if (topic !== undefined && !isInternal(name)) return topic
+  throw new QuorateError(
+    "USAGE",
+    `expected a topic, found ${name}${suggestion(
+      `${name}`,
+      [...byName.keys()].filter((one) => !isInternal(one)),
+    )}`,
+  )
+}
+
+export function partitionNamed(server: Server, topic: string, index: number): PartitionName {
+  const { partitions } = topicNamed(server, topic)
+  if (partitions[index] !== undefined) return partitions[index]
+  throw new QuorateError("USAGE", `${topic}: expected a partition from 0 to ${partitions.length - 1}, found ${index}`)
+}
+
+/** Without a leader, nobody knows yet which records will stay. */
+export function runningLeader({ driver }: Server, partition: PartitionName): BrokerId {
+  const leader = driver.metadata.partitions[partition]?.leader
+  if (leader && driver.replica(leader, partition)?.leadership) return leader
+  throw new QuorateError("USAGE", `${partition} has no running leader. Restart its brokers, or elect one`)
+}
+
+export function storedRecords(
+  server: Server,
+  topic: string,
+  { isolation = "read_committed", encoding = "utf8" }: RecordOptions = {},
+): StoredRecord[] {
+  if (!["read_committed", "read_uncommitted"].includes(isolation))
+    throw new QuorateError("USAGE", `isolation: expected read_committed or read_uncommitted, found ${isolation}`)
+  if (!["utf8", "base64"].includes(encoding))
+    throw new QuorateError("USAGE", `encoding: expected utf8 or base64, found ${encoding}`)
+  const text = (bytes: Buffer | null): string | null => bytes?.toString(encoding) ?? null
+  return topicNamed(server, topic).partitions.flatMap((name, partition) => {
+    const replica = server.driver.replica(runningLeader(server, name), name) as Replica
+    const end = isolation === "read_committed" ? stableEndOf(replica) : replica.highWatermark
+    const aborted =
+      isolation === "read_committed" ? transactionIndexOf(replica).abortedBetween(replica.logStart, end) : []
+    const batches = [...server.store.batchesOf(replica, end)].flatMap(({ bytes }) => readBatches(bytes))
+    return withoutAborted(
+      batches,
+      aborted.map((one) => ({ ...one, producerId: BigInt(one.producerId) })),
+    )
+      .flatMap(({ records }) => records.filter(({ offset }) => offset >= replica.logStart))
+      .map(({ offset, timestamp, key, value, headers }) => ({
+        partition,
+        offset,
+        timestamp,
+        key: text(key),
+        value: text(value),
+        headers: headers.map(([header, bytes]) => [header, text(bytes)] as const),
+      }))
+  })
+}
+
+export function committedOffsets(server: Server, group: string): Record<string, number> {
+  const offsets = server.driver.shards.get(runningLeader(server, offsetsLog))?.groups.get(group)?.offsets
+  return Object.fromEntries([...commitsIn(server, offsets)].map(([partition, { offset }]) => [partition, offset]))
+}
+
+/** The assignment of a classic member can be anything. */
+function assignedTo(member: ClassicMember | ConsumerMember): readonly string[] {
+  try {
+    return "assigned" in member ? Object.keys(member.assigned) : consumerCodec.partitionsOf(member.assignment)
+  } catch {
+    return []
+  }
+}
+
+const groupStatus = (server: Server, groupId: string, group: Group): GroupStatus => ({
+  protocol: group.type,
+  state: groupState(group),
+  generation: group.type === "classic" ? group.generation : group.groupEpoch,
+  members: group.members.map((one) => ({
+    memberId: one.memberId,
+    clientId: server.members.get(memberKey(groupId, one.memberId))?.clientId ?? "",
+    partitions: assignedTo(one),
+  })),
+})
+
+export function clusterStatus(server: Server): ClusterStatus {
+  const { metadata, brokers, shards, open } = server.driver
+  const leaderOf = (partition: PartitionName): number | null => metadata.partitions[partition]?.leader ?? null
+  function statusOf(broker: BrokerId): ClusterStatus["brokers"][number] {
+    if (!isServing(open.state, broker)) return isUp(open.state, broker) ? "starting" : "down"
+    return metadata.brokers[broker]?.isFenced ? "fenced" : "up"
+  }
+  return {
+    brokers: Object.fromEntries(brokers.map((broker) => [broker, statusOf(broker)])),
+    coordinators: { groups: leaderOf(offsetsLog), transactions: leaderOf(transactionLog) },
+    partitions: Object.fromEntries(
+      Object.entries(metadata.partitions)
+        .filter(([name]) => !isInternal(topicOf(name)))
+        .map(([name, { leader, leaderEpoch, replicas, isr }]) => [
+          name,
+          { leader, leaderEpoch, replicas: [...replicas], isr: [...isr] },
+        ]),
+    ),
+    groups: Object.fromEntries(
+      [...(shards.get(leaderOf(offsetsLog) ?? 0)?.groups ?? [])].flatMap(([id, { group }]) =>
+        group ? [[id, groupStatus(server, id, group)]] : [],
+      ),
+    ),
+  }
+}

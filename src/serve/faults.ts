@@ -1,0 +1,156 @@
+import { attempt } from "../driver/open/steps.ts"
+import type { BrokerId, PartitionName } from "../model/broker/ids.ts"
+import { isServing, isUp } from "../model/broker/liveness.ts"
+import { brokerProcess } from "../model/broker/names.ts"
+import type { PartitionRegistration } from "../model/kraft/controller/partition.ts"
+import { withReplicas } from "../model/kraft/controller/reassign.ts"
+import { withElection } from "../model/kraft/controller/requested-election.ts"
+import { controllerProcess } from "../model/kraft/names.ts"
+import { linkName } from "../model/network/state.ts"
+import { outsideClient } from "../model/open/cluster.ts"
+import { offsetsLog, transactionLog } from "../model/transactions/entries.ts"
+import { QuorateError } from "../support/errors.ts"
+import { partitionNamed } from "./contents.ts"
+import type { Ports } from "./ports.ts"
+import { memberKey, modelId, type Server } from "./server.ts"
+import { fireTimers, type Timer } from "./timers.ts"
+
+/** One end of a link: a broker by its id, the controller, or all clients. */
+export type LinkEnd = number | "controller" | "clients"
+
+/** Each returns when the cluster has come to rest, and throws if the fault is not possible now. */
+export interface Faults {
+  /** Kills the process of a broker. Its disk stays. */
+  crash(broker: number): void
+  /** Stops a broker in an orderly way, after it has handed its partitions over. */
+  shutDown(broker: number): void
+  /** Starts a broker again. One that still runs is shut down first. */
+  restart(broker: number): void
+  /** Starts a broker again with an empty disk. One that still runs crashes first. */
+  loseDisk(broker: number): void
+  /** Makes another member of the ISR the first replica and the leader. */
+  moveLeader(topic: string, partition: number, to?: number): void
+  moveCoordinator(of: "groups" | "transactions", to?: number): void
+  /** Gives a partition without a leader to a replica outside the ISR. */
+  electUnclean(topic: string, partition: number): void
+  /** A broker copies nothing more from any leader. */
+  holdBack(broker: number): void
+  release(broker: number): void
+  /** Cuts a link in both directions. */
+  cut(broker: number, from: LinkEnd): void
+  /** Heals all links, and releases all followers. */
+  heal(): void
+  /** The controller fences a broker. One that runs returns with its next heartbeat. */
+  expireBroker(broker: number): void
+  /** Ends the session of a member, by its member id or client id. Default: of all members. */
+  expireMember(group: string, member?: string): void
+  /** The coordinator aborts an open transaction, as after its time-out. */
+  expireTransaction(transactionalId: string): void
+}
+
+function demand(condition: unknown, otherwise: string): asserts condition {
+  if (!condition) throw new QuorateError("USAGE", otherwise)
+}
+
+export function faultsOf(server: Server, ports: Ports): Faults {
+  const { driver } = server
+  const { state, kraft } = driver.open
+  const known = (broker: number): BrokerId => {
+    demand(driver.brokers.includes(broker), `expected a broker from 1 to ${driver.brokers.length}, found ${broker}`)
+    return broker
+  }
+  function settle(): void {
+    driver.settle()
+    ports.dropUnreachable()
+  }
+  function happen(action: string, broker: number, otherwise: string): void {
+    demand(driver.happen(action, { broker: known(broker) }), `broker ${broker} ${otherwise}`)
+    settle()
+  }
+  function stir(): void {
+    driver.disturb()
+    settle()
+  }
+  function move(partition: PartitionName, wanted: number | undefined): void {
+    const { leader, isr, replicas } = driver.metadata.partitions[partition] as PartitionRegistration
+    const others = isr.filter((one) => one !== leader)
+    const to = wanted ?? others.find((one) => one > Number(leader)) ?? others[0]
+    if (to === leader) return
+    demand(
+      to !== undefined && others.includes(to),
+      `${partition} can move only to another member of its ISR, which is ${isr.join(", ") || "empty"}`,
+    )
+    driver.administer(
+      withReplicas(kraft.rules, driver.metadata, partition, [to, ...replicas.filter((one) => one !== to)]),
+    )
+    elect(partition, "preferred")
+  }
+  function elect(partition: PartitionName, election: "preferred" | "unclean"): void {
+    const error = driver.administer(withElection(kraft.rules, driver.metadata, partition, election))
+    settle()
+    demand(error === null, `the controller refuses an election for ${partition}: ${error}`)
+  }
+  function expire(isDue: (timer: Timer) => boolean, otherwise: string): void {
+    demand(fireTimers(server, isDue) > 0, otherwise)
+    settle()
+  }
+  const faults: Faults = {
+    crash: (broker) => happen("CrashBroker", broker, "is down already"),
+    shutDown(broker) {
+      attempt(driver.open, "CheckpointHighWatermarks", { broker: known(broker) })
+      happen(isServing(state, broker) ? "ShutDownBroker" : "CrashBroker", broker, "is down already")
+      // It waits until all others know, or are fenced.
+      if (isUp(state, broker) && fireTimers(server, ({ kind }) => kind === "broker") > 0) settle()
+    },
+    restart(broker) {
+      if (isUp(state, known(broker))) faults.shutDown(broker)
+      happen("RestartBroker", broker, "is still stopping")
+    },
+    loseDisk(broker) {
+      if (isUp(state, known(broker))) faults.crash(broker)
+      server.store.noteGarbage()
+      // A broker without records has nothing to lose.
+      if (driver.happen("RestartBrokerWithoutDisk", { broker })) settle()
+      else faults.restart(broker)
+    },
+    moveLeader: (topic, partition, to) => move(partitionNamed(server, topic, partition), to),
+    moveCoordinator(of, to) {
+      demand(of === "groups" || of === "transactions", `expected groups or transactions, found ${of}`)
+      move(of === "groups" ? offsetsLog : transactionLog, to)
+    },
+    electUnclean: (topic, partition) => elect(partitionNamed(server, topic, partition), "unclean"),
+    holdBack: (broker) => void driver.replication.heldBack.add(known(broker)),
+    release(broker) {
+      demand(driver.replication.heldBack.delete(known(broker)), `broker ${broker} is not held back`)
+      stir()
+    },
+    cut(broker, from) {
+      const own = brokerProcess(known(broker))
+      const other =
+        from === "controller" ? controllerProcess : from === "clients" ? outsideClient : brokerProcess(known(from))
+      demand(own !== other, "a link has two different ends")
+      for (const link of [linkName(own, other), linkName(other, own)]) state.links[link] = false
+      stir()
+    },
+    heal() {
+      for (const link in state.links) state.links[link] = true
+      driver.replication.heldBack.clear()
+      stir()
+    },
+    expireBroker(broker) {
+      if (driver.happen("ExpireLostSession", { broker: known(broker) })) settle()
+      else happen("ExpireSession", broker, "has no session")
+    },
+    expireMember(group, member) {
+      const isMeant = (id = ""): boolean =>
+        [undefined, id, server.members.get(memberKey(group, id))?.clientId].includes(member)
+      expire(
+        ({ kind, id, memberIds }) => kind === "session" && id === group && isMeant(memberIds?.[0]),
+        `the group ${group} has no session${member === undefined ? "" : ` of ${member}`} that could expire`,
+      )
+    },
+    expireTransaction: (wanted) =>
+      expire(({ kind, id }) => kind === "transaction" && id === modelId(wanted), `${wanted} has no open transaction`),
+  }
+  return faults
+}

@@ -1,0 +1,98 @@
+import { randomUUID } from "node:crypto"
+import { OpenDriver } from "../driver/open/open-driver.ts"
+import type { BrokerId, PartitionName } from "../model/broker/ids.ts"
+import type { OpenRules } from "../model/open/cluster.ts"
+import type { TransactionalId } from "../model/transactions/entries.ts"
+import type { Address } from "../wire/dial.ts"
+import { Clock } from "./clock.ts"
+import { consumerCodec } from "./consumer-codec.ts"
+import { type BrokerSetting, type BrokerSettings, type OwnSettings, settingOf } from "./settings.ts"
+import { Store } from "./store.ts"
+
+/** What a member has said about itself, and no decision needs. */
+export interface MemberNotes {
+  readonly clientId: string
+  readonly clientHost: string
+  readonly sessionMs: number
+  readonly rebalanceMs: number
+  readonly assignor?: string | undefined
+  /** With KIP-848, the two parts of its subscription. */
+  readonly names?: readonly string[]
+  readonly regex?: string
+}
+
+export interface ServerPlan {
+  readonly rules: OpenRules
+  /** The release, unless it is the newest. */
+  readonly version?: string
+  readonly brokers: number
+  readonly settings: BrokerSettings
+  readonly memory: number
+  readonly log: (line: string) => void
+}
+
+/** A running model, and all that its brokers need beside it to answer on the wire. */
+export class Server {
+  readonly plan: ServerPlan
+  readonly driver: OpenDriver
+  readonly store: Store
+  /** Our own errors, and those of a user's function at a request. */
+  readonly errors: unknown[] = []
+  readonly clock = new Clock((error) => this.fail(error))
+  /** The id of the cluster. Those of its topics begin with the same digits. */
+  readonly uuid: string = randomUUID()
+  readonly addresses = new Map<BrokerId, Address>()
+  /** By the id of the topic. */
+  readonly ownSettings = new Map<number, OwnSettings>()
+  /** By `memberKey`. */
+  readonly members = new Map<string, MemberNotes>()
+  readonly transactionTimeouts = new Map<TransactionalId, number>()
+  /** When each timer that runs was first seen. Deleting an entry restarts its timer. */
+  readonly timerStarts = new Map<string, number>()
+  /** Fetches that wait for a change of some partitions. */
+  readonly longPolls = new Map<() => void, ReadonlySet<PartitionName>>()
+  readonly #said = new Set<string>()
+
+  constructor(plan: ServerPlan) {
+    this.plan = plan
+    this.store = new Store(plan.memory, () => this.driver.open.state)
+    this.driver = new OpenDriver(plan.rules, plan.brokers, {
+      codec: consumerCodec,
+      fencesAtOnce: this.number("broker.session.timeout.ms") === 0,
+      numberOf: (marker) => this.store.addMarker(marker),
+      changed: (partition) => {
+        for (const [wake, partitions] of this.longPolls) if (partition === null || partitions.has(partition)) wake()
+      },
+    })
+    this.driver.settle()
+  }
+
+  get clusterId(): string {
+    return Buffer.from(this.uuid.replaceAll("-", ""), "hex").toString("base64url")
+  }
+
+  number(setting: BrokerSetting): number {
+    return Number(this.plan.settings[setting])
+  }
+
+  topicSetting(topicId: number, name: string): string {
+    return settingOf(this.plan.settings, this.ownSettings.get(topicId), name)
+  }
+
+  /** Clients try again and again, so each such line is said only once. */
+  warn(line: string): void {
+    if (this.#said.has(line) || this.#said.size >= 100) return
+    this.#said.add(line)
+    this.plan.log(line)
+  }
+
+  fail(error: unknown): void {
+    if (this.errors.length === 0) this.errors.push(error)
+    this.warn(`error: ${error instanceof Error ? error.message : error}`)
+  }
+}
+
+export const memberKey = (groupId: string, memberId: string): string => JSON.stringify([groupId, memberId])
+
+/** The model keeps transactional ids as the keys of an object, where a name such as `constructor` is taken. */
+export const modelId = (transactionalId: string): TransactionalId => `#${transactionalId}`

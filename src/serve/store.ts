@@ -1,0 +1,114 @@
+import type { Replica } from "../model/broker/replica/state.ts"
+import type { OpenState } from "../model/open/cluster.ts"
+import type { Marker } from "../model/transactions/entries.ts"
+import { invariant } from "../support/errors.ts"
+import { ByteWriter } from "../wire/bytes.ts"
+import { newBatch } from "../wire/kafka/records/batch.ts"
+import { placeBatch } from "../wire/kafka/records/produced.ts"
+import { writeBatches } from "../wire/kafka/records.ts"
+
+export interface StoredBatch {
+  readonly bytes: Buffer
+  readonly count: number
+  readonly maxTimestamp: number
+  /** The memory that it takes, with its entries in the model. */
+  readonly size: number
+}
+
+export interface Commit {
+  readonly topicId: number
+  readonly offset: number
+  readonly leaderEpoch: number
+  readonly metadata: string
+}
+
+/** About what the objects of a batch, and those of each record, take on three brokers. */
+const overhead = { batch: 600, record: 160 }
+
+/** The logs of the model hold numbers. This holds what they stand for. */
+export class Store {
+  readonly commits: Commit[] = []
+  readonly limit: number
+  readonly #batches = new Map<number, StoredBatch>()
+  readonly #state: () => OpenState
+  #number = 0
+  #used = 0
+  #usedByCoordinators = 0
+  #mayHaveGarbage = false
+
+  constructor(limit: number, state: () => OpenState) {
+    this.limit = limit
+    this.#state = state
+  }
+
+  hasRoom(bytes: Buffer, count: number): boolean {
+    const fits = (): boolean => this.#used + sizeOf(bytes, count) <= this.limit
+    if (!fits() && this.#mayHaveGarbage) this.#collect()
+    return fits()
+  }
+
+  /** Groups and transactions have the same limit again, so that consumers can still read a full cluster. */
+  takeForCoordinators(bytes: number): boolean {
+    if (this.#usedByCoordinators + bytes > this.limit) return false
+    this.#usedByCoordinators += bytes
+    return true
+  }
+
+  /** Returns the number of the batch. */
+  add(bytes: Buffer, count: number, maxTimestamp: number): number {
+    const size = sizeOf(bytes, count)
+    this.#number += 1
+    this.#used += size
+    this.#batches.set(this.#number, { bytes, count, maxTimestamp, size })
+    this.noteGarbage()
+    return this.#number
+  }
+
+  addMarker({ producerId, producerEpoch, result, coordinatorEpoch }: Marker): number {
+    const record = {
+      timestamp: Date.now(),
+      value: new ByteWriter().number("int16", 0).number("int32", coordinatorEpoch).done(),
+    }
+    const producer = { id: BigInt(producerId), epoch: producerEpoch, sequence: -1 }
+    return this.add(writeBatches([newBatch([record], { kind: result, producer })]), 1, record.timestamp)
+  }
+
+  /** The batch that holds an offset of a log. */
+  batchAt({ log }: Replica, offset: number): StoredBatch & { readonly first: number; readonly epoch: number } {
+    const entry = log[offset]
+    const batch = entry && this.#batches.get(entry.value)
+    invariant(entry && batch, "a log names a batch that is not stored")
+    const [first, { epoch }, { count, maxTimestamp, size }] = [offset - (entry.offsetDelta ?? 0), entry, batch]
+    return { bytes: placeBatch(batch.bytes, first, epoch), count, maxTimestamp, size, first, epoch }
+  }
+
+  /** The batches from the start of a log up to an offset. */
+  *batchesOf(replica: Replica, end: number): Iterable<ReturnType<Store["batchAt"]>> {
+    for (let offset = replica.logStart; offset < end; ) {
+      const batch = this.batchAt(replica, offset)
+      offset = batch.first + batch.count
+      yield batch
+    }
+  }
+
+  /** Says that some batches may have been refused or deleted. */
+  noteGarbage(): void {
+    this.#mayHaveGarbage = true
+  }
+
+  /** Drops the batches that no log and no message names. */
+  #collect(): void {
+    const { replicas, calls, fetchChannels } = this.#state()
+    const named = new Set<number | undefined>()
+    for (const replica of Object.values(replicas))
+      for (const entry of replica?.log.slice(replica.logStart) ?? []) named.add(entry?.value)
+    for (const call of Object.values(calls)) if (call?.request.kind === "Produce") named.add(call.request.written.value)
+    for (const one of Object.values(fetchChannels).flat())
+      if ("result" in one && "entry" in one.result) named.add(one.result.entry?.value)
+    for (const [number, { size }] of this.#batches)
+      if (!named.has(number) && this.#batches.delete(number)) this.#used -= size
+    this.#mayHaveGarbage = false
+  }
+}
+
+const sizeOf = (bytes: Buffer, count: number): number => bytes.length + overhead.batch + count * overhead.record

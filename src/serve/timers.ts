@@ -1,0 +1,126 @@
+import { attempt } from "../driver/open/steps.ts"
+import type { BrokerId } from "../model/broker/ids.ts"
+import { timersOf } from "../model/groups/coordinator/removal.ts"
+import type { Timeout } from "../model/groups/coordinator/requests.ts"
+import type { GroupShard } from "../model/open/group-shard.ts"
+import type { TransactionalId } from "../model/transactions/entries.ts"
+import { cached } from "../support/collections.ts"
+import { type MemberNotes, memberKey, type Server } from "./server.ts"
+
+/** A time-out that runs. The model says which do, and what follows. */
+export interface Timer {
+  readonly kind: "broker" | "follower" | "election" | "transaction" | Timeout["timer"]
+  readonly key: string
+  readonly ms: number
+  /** The group or the transactional id. */
+  readonly id?: string
+  readonly memberIds?: readonly string[]
+  fire(): void
+}
+
+const tickMs = 50
+/** `replica.high.watermark.checkpoint.interval.ms`. */
+const checkpointMs = 5000
+
+export const sessionTimer = ({ driver }: Server, broker: BrokerId, groupId: string, memberId: string): string =>
+  `session ${driver.shards.get(broker)?.leaderEpoch} ${memberKey(groupId, memberId)}`
+
+export const transactionTimer = (id: TransactionalId): string => `transaction ${id}`
+
+function* groupTimers(server: Server, broker: BrokerId, shard: GroupShard): Iterable<Timer> {
+  for (const [id, { group }] of shard.groups)
+    for (const timeout of timersOf(group)) {
+      const { timer: kind, memberIds } = timeout
+      const [memberId = ""] = memberIds
+      const notesOf = (member: string): MemberNotes | undefined => server.members.get(memberKey(id, member))
+      const timer = { kind, id, memberIds, fire: () => shard.execute(id, timeout) }
+      const key = (...parts: unknown[]): string => JSON.stringify([kind, shard.leaderEpoch, id, ...parts])
+      if (kind === "session" || kind === "pendingId")
+        yield { ...timer, key: sessionTimer(server, broker, id, memberId), ms: notesOf(memberId)?.sessionMs ?? 0 }
+      else if (group?.type === "consumer")
+        yield {
+          ...timer,
+          key: key(memberId, group.members.find((one) => one.memberId === memberId)?.epoch),
+          ms: notesOf(memberId)?.rebalanceMs ?? 0,
+        }
+      else if (group) {
+        const longest = Math.max(0, ...group.members.map((one) => notesOf(one.memberId)?.rebalanceMs ?? 0))
+        yield {
+          ...timer,
+          key: key(group.generation),
+          ms: kind === "initialDelay" ? Math.min(longest, server.number("group.initial.rebalance.delay.ms")) : longest,
+        }
+      }
+    }
+}
+
+export function* runningTimers(server: Server): Iterable<Timer> {
+  const { driver } = server
+  const { state, actions } = driver.open
+  for (const broker of driver.brokers) {
+    if (actions.get("ExpireLostSession")?.guard(state, { broker }))
+      yield {
+        kind: "broker",
+        key: `broker ${broker}`,
+        ms: server.number("broker.session.timeout.ms"),
+        fire: () => driver.happen("ExpireLostSession", { broker }),
+      }
+    for (const [id, known] of Object.entries(state.coordinators[broker]?.ids ?? {}))
+      if (known.state.status === "Ongoing")
+        yield {
+          kind: "transaction",
+          id,
+          key: transactionTimer(id),
+          ms: server.transactionTimeouts.get(id) ?? 0,
+          fire: () => driver.transactions.timeOut({ broker, id }),
+        }
+  }
+  for (const pair of [...driver.replication.lagging.values()].flat())
+    yield {
+      kind: "follower",
+      key: JSON.stringify(pair),
+      ms: server.number("replica.lag.time.max.ms"),
+      fire: () => driver.happen("ShrinkIsr", pair) || driver.happen("ShrinkIsrOfSlowFollower", pair),
+    }
+  for (const partition of driver.open.kraft.kafka.partitions)
+    if (driver.metadata.partitions[partition]?.leader === null)
+      yield { kind: "election", key: partition, ms: 0, fire: () => driver.happen("ElectPeriodically", { partition }) }
+  for (const [broker, shard] of driver.shards) yield* groupTimers(server, broker, shard)
+}
+
+/** Fires the chosen timers, and returns their number. Each may end others of its group, so those are chosen again. */
+export function fireTimers(server: Server, isDue: (timer: Timer) => boolean): number {
+  const fired = new Set<string>()
+  for (let before = -1; before < fired.size; ) {
+    before = fired.size
+    const changed = new Set<string>()
+    for (const timer of [...runningTimers(server)].filter((one) => isDue(one) && !fired.has(one.key))) {
+      if (timer.memberIds && changed.has(`${timer.id}`)) continue
+      if (timer.memberIds) changed.add(`${timer.id}`)
+      fired.add(timer.key)
+      server.timerStarts.delete(timer.key)
+      timer.fire()
+    }
+  }
+  return fired.size
+}
+
+/**
+ * Keeps the time for all time-outs. It counts ticks, so a process that stands still, as in a debugger, does not expire the sessions of
+ * its own clients.
+ */
+export function startTimers(server: Server, now = 0): void {
+  const { clock, timerStarts, driver } = server
+  clock.after(tickMs, () => {
+    startTimers(server, now + tickMs)
+    const running = new Set<string>()
+    const isDue = ({ key, ms }: Timer): boolean => {
+      running.add(key)
+      return now - cached(timerStarts, key, () => now) >= ms
+    }
+    if (fireTimers(server, isDue) > 0) driver.settle()
+    for (const key of timerStarts.keys()) if (!running.has(key)) timerStarts.delete(key)
+    if (now % checkpointMs === 0)
+      for (const broker of driver.brokers) attempt(driver.open, "CheckpointHighWatermarks", { broker })
+  })
+}

@@ -1,0 +1,71 @@
+import { QuorateError } from "../support/errors.ts"
+import { suggestion } from "../support/nearest.ts"
+import type { Struct } from "../wire/kafka/codec.ts"
+import type { Arrived } from "./api.ts"
+import type { Ports } from "./ports.ts"
+
+/** How far a request has come. `appended`: the broker has handled it, and no follower has copied it. `done`: its answer is ready. */
+export type Moment = "received" | "appended" | "done"
+
+export const moments: readonly Moment[] = ["received", "appended", "done"]
+
+/** The request at which a fault comes. */
+export interface Trigger {
+  /** Kafka's name of the request, such as `Produce`. */
+  readonly api: string
+  /** 2 is the second such request from now on. Default: 1. */
+  readonly count?: number
+  /** Default: `done`. */
+  readonly moment?: Moment
+}
+
+/** A request at one of its moments. */
+export interface CaughtRequest {
+  readonly api: string
+  readonly broker: number
+  readonly clientId: string
+  /** Closes its connection. At `received` that loses the request, and later its answer. */
+  lose(): void
+  /** Delays it at `received`, and later its answer. A delayed request is handled even if its client has given up. */
+  delay(ms: number): void
+}
+
+/** The same with its contents. */
+export interface Exchange extends CaughtRequest {
+  readonly at: Arrived
+  readonly request: Struct
+  answer?: Struct
+}
+
+/** Sees each moment of each request, and at `sent` the answers that have left. */
+export type Watcher = (exchange: Exchange, moment: Moment | "sent") => void
+
+/** Lets `act` run once, at a request. */
+export function armTrigger(
+  { watchers, offered }: Ports,
+  { api, count = 1, moment = "done" }: Trigger,
+  act: (request: CaughtRequest) => void,
+): { readonly hasFired: boolean } {
+  const wanted = [...offered.keys()].find((name) => name.toLowerCase() === `${api}`.toLowerCase())
+  if (wanted === undefined)
+    throw new QuorateError(
+      "USAGE",
+      `expected the name of a request, found ${api}${suggestion(`${api}`, offered.keys())}`,
+    )
+  if (!Number.isInteger(count) || count < 1)
+    throw new QuorateError("USAGE", `expected a count of 1 or more, found ${count}`)
+  if (!moments.includes(moment))
+    throw new QuorateError("USAGE", `expected one of ${moments.join(", ")}, found ${moment}`)
+  const armed = { hasFired: false }
+  let seen = 0
+  const watcher: Watcher = (exchange, now) => {
+    if (exchange.api !== wanted || now !== moment) return
+    seen += 1
+    if (seen < count) return
+    watchers.delete(watcher)
+    armed.hasFired = true
+    act(exchange)
+  }
+  watchers.add(watcher)
+  return armed
+}

@@ -24,6 +24,10 @@ const withoutUnused = {
 /** The text that describes a setting or a choice. The page never shows it. */
 const description = /(\.describe\(|\bchoice\(\s*\{[^}]*\},)\s*"(?:[^"\\]|\\.)*"(?=,?\s*\))/g
 
+/** Nor does it show the text of a budget, the rules that an action cites, or Kafka's names for settings. */
+const aboutNumber = /(\b(?:most|count|optionalBudget)\((?:\s*\d+,)*)\s*"(?:[^"\\]|\\.)*"(?=,?\s*\))/g
+const unusedList = /\b(cites|knownSettings): (?:\[[^[\]]*\]|\w+(?:\("\w+"\))?)(?=,\n)/g
+
 /** Makes the schemas smaller. esbuild keeps all of zod for `import { z }`, and only the parts in use for `import * as z`. */
 const smallSchemas = {
   name: "small-schemas",
@@ -31,6 +35,8 @@ const smallSchemas = {
     onLoad({ filter: /\.ts$/ }, ({ path }) => ({
       contents: readFileSync(path, "utf8")
         .replace('import { z } from "zod"', 'import * as z from "zod"')
+        .replace(aboutNumber, '$1""')
+        .replace(unusedList, "$1: []")
         .replace(description, '$1""'),
       loader: "ts",
     }))

@@ -7,6 +7,7 @@ import { judgeTable } from "./judge/judge-table.ts"
 import { type Measured, type Prepared, prepareOthers, prepareSimulations } from "./others.ts"
 import { type OurCase, type OurRun, ours, runOurs } from "./ours.ts"
 import { machine, report } from "./report.ts"
+import { serveTable } from "./serve/table.ts"
 import { surviveTable } from "./survive.ts"
 import { type Row, table, withRowsOf } from "./table.ts"
 
@@ -56,6 +57,7 @@ try {
     report("measured", text, values.write, (old) => (values.only === undefined ? text : withRowsOf(old, text)))
   if (isWanted("survive"))
     report("survive", [...surviveTable(dist, directory, rounds), "", machine].join("\n"), values.write)
+  if (isWanted("serve")) report("serve", [...(await serveTable(dist, rounds)), "", machine].join("\n"), values.write)
   if (isWanted("judging"))
     report("judging", [...judgeTable(dist, directory, rounds), "", machine].join("\n"), values.write)
 } finally {

@@ -69,5 +69,5 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ],
   ["library-configs", "engine formats model properties", "The models as the library offers them"],
   ["index", "commands engine formats library-configs model oracle properties serve support", "The library"],
-  ["examples", "quorate vitest", "They import only what a user can"],
+  ["examples", "quorate vitest kafkajs", "They import only what a user can"],
 ]

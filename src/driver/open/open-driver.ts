@@ -188,6 +188,9 @@ export class OpenDriver {
   }
 
   #settleControl(): void {
+    // Also a refused change of an ISR lets its leader go on.
+    for (const { partition } of Object.values(this.open.state.controllerChannels).flat())
+      this.#unsettled.set(partition, true)
     const actions = controlActions.filter((name) => name !== "ExpireLostSession" || this.#outside.fencesAtOnce)
     untilIdle(() => {
       let hasMoved = false

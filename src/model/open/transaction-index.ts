@@ -1,5 +1,5 @@
 import type { Kafka } from "../broker/config.ts"
-import type { Leadership, Replica } from "../broker/replica/state.ts"
+import type { Replica } from "../broker/replica/state.ts"
 import { type Entries, isWritten } from "../transactions/entries.ts"
 
 export interface AbortedTransaction {
@@ -16,9 +16,15 @@ export class TransactionIndex {
   readonly #open = new Map<number, number>()
   readonly #aborted: AbortedTransaction[] = []
   #end = 0
+  #last: unknown
 
-  /** The entries below an earlier high watermark must be the same as they were. */
+  /** It begins again if the log was truncated below what it has read. */
   advance(entries: Entries, highWatermark: number): this {
+    if (highWatermark < this.#end || entries[this.#end - 1] !== this.#last) {
+      this.#open.clear()
+      this.#aborted.length = 0
+      this.#end = 0
+    }
     while (this.#end < highWatermark) {
       const offset = this.#end
       const content = entries[offset]?.content
@@ -31,6 +37,7 @@ export class TransactionIndex {
       if (result === "abort" && firstOffset !== undefined)
         this.#aborted.push({ producerId, firstOffset, markerOffset: offset, stableAfter: this.lastStableOffset })
     }
+    this.#last = entries[this.#end - 1]
     return this
   }
 
@@ -50,13 +57,12 @@ export class TransactionIndex {
   }
 }
 
-const indexes = new WeakMap<Leadership, TransactionIndex>()
+const indexes = new WeakMap<Replica, TransactionIndex>()
 
-/** A leader never truncates, so an index lasts as long as its leadership. */
-export function transactionIndexOf({ leadership, log, highWatermark }: Replica): TransactionIndex {
-  const index = (leadership && indexes.get(leadership)) ?? new TransactionIndex()
-  if (leadership) indexes.set(leadership, index)
-  return index.advance(log as Entries, highWatermark)
+export function transactionIndexOf(replica: Replica): TransactionIndex {
+  const index = indexes.get(replica) ?? new TransactionIndex()
+  indexes.set(replica, index)
+  return index.advance(replica.log as Entries, replica.highWatermark)
 }
 
 export const stableEndOf = (replica: Replica): number =>

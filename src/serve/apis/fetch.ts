@@ -67,7 +67,7 @@ interface Reading {
 type PartitionAnswer = Sparse<Answers["Fetch"]["responses"][number]["partitions"][number]>
 
 function readPartition(
-  { server, broker }: Arrived,
+  { server, broker, version }: Arrived,
   read: Reading,
   found: FoundPartition | Unknown,
   asked: RequestOf<"Fetch">["topics"][number]["partitions"][number],
@@ -88,6 +88,7 @@ function readPartition(
   const fetch = {
     partition,
     offset: asked.fetchOffset,
+    takesFollower: version >= 11,
     leaderEpoch: epochOrNull(asked.currentLeaderEpoch) ?? replica.leaderEpoch,
   }
   const [batches, room] = [[] as Buffer[], Math.min(read.room, read.bytes + asked.partitionMaxBytes)]

@@ -7,7 +7,10 @@ import { logEnd } from "./log.ts"
 import { requestError } from "./serve-follower.ts"
 
 type Brokers = Pick<DataPlane, "replicas" | "metadata">
-type Fetch = Pick<Extract<ClientMessage, { kind: "ConsumerFetch" }>, "partition" | "offset" | "leaderEpoch">
+type Fetch = Pick<Extract<ClientMessage, { kind: "ConsumerFetch" }>, "partition" | "offset" | "leaderEpoch"> & {
+  /** From version 11 of Fetch on, a follower answers although no leader has named it (FetchParams.fetchOnlyLeader). */
+  readonly takesFollower?: boolean
+}
 type LatestOffset = Extract<ClientMessage, { kind: "ListOffsetsResponse" }>["result"]
 
 /**
@@ -17,7 +20,7 @@ type LatestOffset = Extract<ClientMessage, { kind: "ListOffsetsResponse" }>["res
  */
 export function readRecord(kafka: Kafka, state: Brokers, broker: BrokerId, fetch: Fetch): ConsumerResult {
   const replica = state.replicas[replicaName(broker, fetch.partition)] ?? null
-  const error = consumerError(kafka, replica, fetch.leaderEpoch)
+  const error = consumerError(kafka, replica, fetch)
   if (error !== null || replica === null) return { error: error ?? "NOT_LEADER" }
   const preferred =
     kafka.behaviour.consumerReplica === "follower" ? preferredReplica(kafka, state, broker, replica, fetch) : null
@@ -36,9 +39,14 @@ const fetchEnd = ({ transactions }: Partial<Pick<Kafka, "transactions">>, replic
   transactions?.fetchEnd(replica) ?? replica.highWatermark
 
 /** The error with which a broker refuses a consumer. A follower refuses unless consumers may read from followers. */
-function consumerError(kafka: Kafka, replica: Replica | null, leaderEpoch: number): FetchError | null {
+function consumerError(
+  kafka: Kafka,
+  replica: Replica | null,
+  { leaderEpoch, takesFollower }: Fetch,
+): FetchError | null {
   const error = requestError(replica, leaderEpoch)
-  const canRead = replica !== null && !replica.isOffline && kafka.behaviour.consumerReplica === "follower"
+  const canRead =
+    replica !== null && !replica.isOffline && (takesFollower ?? kafka.behaviour.consumerReplica === "follower")
   return error === "NOT_LEADER" && canRead ? null : error
 }
 

@@ -1,0 +1,56 @@
+import { execFileSync } from "node:child_process"
+import { copyFileSync, existsSync, mkdirSync, writeFileSync } from "node:fs"
+import { basename, extname, join } from "node:path"
+import { cacheFolder } from "../../src/servers/jars.ts"
+
+/** A release of a client library, by its name in npm, PyPI, Go's modules or Maven Central. */
+export interface Library {
+  readonly name: string
+  readonly version: string
+}
+
+const pomOf = ({ name, version }: Library): string => `<project>
+  <modelVersion>4.0.0</modelVersion><groupId>quorate</groupId><artifactId>client</artifactId><version>1</version>
+  <dependencies>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>${name}</artifactId><version>${version}</version></dependency>
+  </dependencies>
+</project>`
+
+/** Installs a library once, and returns the command that runs a program with it. The suffix of the program says its language. */
+export function commandWith(library: Library, source: string): readonly [string, ...string[]] {
+  const { name, version } = library
+  const home = join(cacheFolder(), "clients", `${name.replaceAll(/\W/g, "-")}-${version}`)
+  const copy = join(home, `app-${basename(source)}`)
+  const run = (program: string, ...args: readonly string[]): unknown =>
+    execFileSync(program, args, { cwd: home, stdio: "pipe" })
+  function once(install: () => void): void {
+    if (existsSync(join(home, "installed"))) return
+    install()
+    writeFileSync(join(home, "installed"), "")
+  }
+  mkdirSync(home, { recursive: true })
+  copyFileSync(source, copy)
+  switch (extname(source)) {
+    case ".mjs":
+      once(() =>
+        run("npm", "install", "--prefix", home, "--ignore-scripts", "--no-audit", "--no-fund", `${name}@${version}`),
+      )
+      return [process.execPath, copy]
+    case ".py":
+      once(() => {
+        run("python3", "-m", "venv", home)
+        run(join(home, "bin/pip"), "install", "--only-binary=:all:", `${name}==${version}`)
+      })
+      return [join(home, "bin/python"), "-u", copy]
+    case ".go":
+      once(() => writeFileSync(join(home, "go.mod"), `module client\n\ngo 1.22\n\nrequire ${name} ${version}\n`))
+      run("go", "build", "-mod=mod", "-buildvcs=false", "-o", `${copy}.bin`, copy)
+      return [`${copy}.bin`]
+    default:
+      once(() => {
+        writeFileSync(join(home, "pom.xml"), pomOf(library))
+        run("mvn", "-q", "-B", "--strict-checksums", "dependency:copy-dependencies", `-DoutputDirectory=${home}`)
+      })
+      return ["java", "-XX:TieredStopAtLevel=1", "-cp", join(home, "*"), copy]
+  }
+}

@@ -1,0 +1,10 @@
+import type { Library } from "./install.ts"
+
+/** The releases that the tests use. `@platformatic/kafka` 2 needs Node 22. */
+export const libraries = {
+  kafkajs: { name: "kafkajs", version: "2.2.4" },
+  platformatic: { name: "@platformatic/kafka", version: "1.35.0" },
+  librdkafka: { name: "confluent-kafka", version: "2.16.0" },
+  java: { name: "kafka-clients", version: "4.4.0" },
+  franz: { name: "github.com/twmb/franz-go", version: "v1.22.4" },
+} as const satisfies Record<string, Library>

@@ -1,0 +1,44 @@
+import { spawn, spawnSync } from "node:child_process"
+import { once } from "node:events"
+import { dirname, join } from "node:path"
+import { text } from "node:stream/consumers"
+import { expect, test } from "vitest"
+import { bundledCommand } from "../../../scripts/bundled-command.ts"
+import { exitCodeOf } from "../../../test/processes.ts"
+
+const serve = (...args: string[]) => spawn(process.execPath, [bundledCommand(), "serve", "--port", "0", ...args])
+
+test("a person types a fault, and sees what changes", async () => {
+  const child = serve("--topic", "orders:2")
+  const ends = Promise.all([text(child.stdout), text(child.stderr), once(child, "close")])
+  child.stdin.write("crash 2\r\n\u001b[2J\nquit\n")
+  const [out, err, [code]] = await ends
+  expect([code, out]).toEqual([0, expect.stringMatching(/^kafka:\/\/127.0.0.1:\d+\n$/)])
+  expect(err).toMatch(
+    /for tests.*broker 2: down.*coordinator of groups: broker 3.*orders-1: leader 3, ISR 3,1.*expected a fault/s,
+  )
+  expect(err).not.toContain("\u001b")
+})
+
+test("it runs without input until a signal comes", async () => {
+  const child = serve("--json", "--http", "0")
+  child.stdin.end()
+  const { httpUrl } = JSON.parse(`${await once(child.stdout, "data")}`)
+  expect(await (await fetch(`${httpUrl}/status`)).json()).toMatchObject({ brokers: { 3: "up" } })
+  child.kill("SIGTERM")
+  const [code, signal] = await once(child, "close")
+  expect(exitCodeOf(code, signal)).toBe(143)
+})
+
+test("stopped clusters leave no handle open", () => {
+  const program = `
+    const { startCluster } = await import(process.argv[1])
+    const clusters = await Promise.all(Array.from({ length: 20 }, () => startCluster({ http: 0 })))
+    for (const { brokers } of clusters) await events.once(net.connect(brokers[0].split(":")[1], "127.0.0.1").on("error", () => {}), "connect")
+    await Promise.all(clusters.map((one) => one.stop()))`
+  const args = ["--input-type=module", "-e", program, join(dirname(bundledCommand()), "../index.js")]
+  expect(spawnSync(process.execPath, args, { timeout: 300_000, encoding: "utf8" })).toMatchObject({
+    status: 0,
+    stderr: "",
+  })
+})

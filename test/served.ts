@@ -1,0 +1,58 @@
+import { once } from "node:events"
+import { connect } from "node:net"
+import { onTestFinished } from "vitest"
+import type { ClusterOptions } from "../src/serve/options.ts"
+import { startServer } from "../src/serve/start.ts"
+import { errorName } from "../src/wire/kafka/errors.ts"
+import { type Api, namedVersions, type Requests, readAnswer, writeRequest } from "../src/wire/kafka/messages.ts"
+import { type Sequence, writeBatch } from "../src/wire/kafka/records.ts"
+import { messagesOf } from "../src/wire/message-socket.ts"
+
+/** A served cluster that ends with its test, and single requests to it. Broker 1 leads `orders-0`, 2 has the groups, and 3 the transactions. */
+export async function served(options: ClusterOptions = {}) {
+  const lines: string[] = []
+  const started = await startServer({ topics: { orders: 1 }, log: (line) => lines.push(line), ...options })
+  const { cluster, server, ports } = started
+  onTestFinished(cluster.stop)
+  const dial = (broker = 1) => connect(server.addresses.get(broker) ?? { port: 0 }).on("error", () => {})
+  /** Undefined if the connection closes. */
+  async function exchange(broker: number, message: Buffer) {
+    const socket = dial(broker)
+    socket.write(Buffer.concat([Buffer.from(message.length.toString(16).padStart(8, "0"), "hex"), message]))
+    const answer = await messagesOf(socket)
+      .next()
+      .catch(() => undefined)
+    if (!socket.closed) await once(socket.destroy(), "close")
+    return answer?.value as Buffer | undefined
+  }
+  async function call<A extends Api>(
+    broker: number,
+    api: A,
+    request: Requests[A],
+    version = Math.min(namedVersions[api] ?? 99, ports.offered.get(api)?.versions[1] ?? 0),
+  ) {
+    const answer = await exchange(broker, writeRequest(api, version, 1, request))
+    return answer && readAnswer(api, version, answer.subarray(4))
+  }
+  /** The offset, the error, or `closed`. */
+  async function write(
+    value: string,
+    {
+      broker = 1,
+      acks = -1,
+      timeoutMs = 600_000,
+      producer = undefined as Sequence | undefined,
+      transactionalId = null as string | null,
+    } = {},
+  ) {
+    const topicData = [
+      { name: "orders", partitionData: [{ records: writeBatch([value], producer, transactionalId !== null) }] },
+    ]
+    const answer = (await call(broker, "Produce", { acks, timeoutMs, transactionalId, topicData }))?.responses[0]
+      ?.partitionResponses[0]
+    if (answer === undefined) return "closed"
+    return answer.errorCode === 0 ? answer.baseOffset : errorName(answer.errorCode)
+  }
+  const values = () => cluster.records("orders").map(({ value }) => value)
+  return { ...started, lines, dial, exchange, call, write, values }
+}

@@ -13,6 +13,7 @@ const outdir = resolve(root, folder)
 /** Entries keep their paths, and the code that they share goes to `chunks`. */
 const entries = [
   "src/index.ts",
+  "src/serve/index.ts",
   "src/cli/bin.ts",
   "src/cli/worker.ts",
   "src/cli/test-worker.ts",

@@ -80,7 +80,8 @@ describe.each([
     writeFileSync(join(app, "package.json"), '{ "private": true, "type": "module" }')
     run(app, "npm", "install", "--no-audit", "--no-fund", "--prefer-offline", source())
     // The user's own tools, which nothing of the package may need.
-    symlinkSync(join(packageRoot, "node_modules/vitest"), join(app, "node_modules/vitest"))
+    for (const tool of ["node_modules/vitest", "node_modules/kafkajs"])
+      symlinkSync(join(packageRoot, tool), join(app, tool))
   })
 
   test("it has what it needs, nothing else, and is small", () => {
@@ -182,14 +183,15 @@ describe.each([
       expect(run(app, process.execPath, `out/snippet${index + 1}.js`)).toBe(prints)
   })
 
-  test("tests of a model of one's own run in vitest", () => {
+  test("tests of a model of one's own, and one with a served cluster, run in vitest", () => {
+    cpSync(join(installed, "examples/served-cluster/failover.test.ts"), join(app, "failover.test.ts"))
     const vitest = join(packageRoot, "node_modules/vitest/vitest.mjs")
     const { status, stdout } = spawnSync(process.execPath, [vitest, "run", "--reporter=json"], {
       cwd: app,
       encoding: "utf8",
       env: { ...process.env, VITEST: undefined },
     })
-    expect([status, JSON.parse(stdout)]).toEqual([0, expect.objectContaining({ numPassedTests: 5, success: true })])
+    expect([status, JSON.parse(stdout)]).toEqual([0, expect.objectContaining({ numPassedTests: 6, success: true })])
   })
 })
 

@@ -1,10 +1,10 @@
 import { upTo } from "../model/up-to.ts"
 import { QuorateError } from "../support/errors.ts"
 import { suggestion } from "../support/nearest.ts"
-import type { Faults } from "./faults.ts"
 import type { ServedCluster } from "./library.ts"
 import type { ServerPlan } from "./server.ts"
-import { type CaughtRequest, type Moment, moments } from "./triggers.ts"
+import { moments } from "./triggers.ts"
+import type { CaughtRequest, Faults, Moment } from "./types.ts"
 
 /** The faults as text, for the console and the HTTP interface. */
 

@@ -12,50 +12,7 @@ import { consumerCodec } from "./consumer-codec.ts"
 import { commitsIn } from "./coordinators.ts"
 import { memberKey, type Server } from "./server.ts"
 import { isInternal, type Topic, topicsAt } from "./topics.ts"
-
-/** A record as a consumer would get it. */
-export interface StoredRecord {
-  readonly partition: number
-  readonly offset: number
-  readonly timestamp: number
-  readonly key: string | null
-  readonly value: string | null
-  readonly headers: readonly (readonly [key: string, value: string | null])[]
-}
-
-export interface RecordOptions {
-  /** Default: `read_committed`. */
-  readonly isolation?: "read_committed" | "read_uncommitted"
-  /** How keys and values become text. Default: `utf8`. */
-  readonly encoding?: "utf8" | "base64"
-}
-
-export interface PartitionStatus {
-  readonly leader: number | null
-  readonly leaderEpoch: number
-  readonly replicas: readonly number[]
-  readonly isr: readonly number[]
-}
-
-export interface GroupStatus {
-  readonly protocol: "classic" | "consumer"
-  readonly state: string
-  /** With KIP-848, the group epoch. */
-  readonly generation: number
-  readonly members: readonly {
-    readonly memberId: string
-    readonly clientId: string
-    readonly partitions: readonly string[]
-  }[]
-}
-
-/** The cluster as its controller and its group coordinator see it. Partitions have names such as `orders-0`. */
-export interface ClusterStatus {
-  readonly brokers: Readonly<Record<number, "up" | "starting" | "fenced" | "down">>
-  readonly coordinators: Readonly<Record<"groups" | "transactions", number | null>>
-  readonly partitions: Readonly<Record<string, PartitionStatus>>
-  readonly groups: Readonly<Record<string, GroupStatus>>
-}
+import type { ClusterStatus, GroupStatus, RecordOptions, StoredRecord } from "./types.ts"
 
 function topicNamed(server: Server, name: string): Topic {
   const { byName } = topicsAt(server)

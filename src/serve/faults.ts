@@ -14,39 +14,7 @@ import { partitionNamed } from "./contents.ts"
 import type { Ports } from "./ports.ts"
 import { memberKey, modelId, type Server } from "./server.ts"
 import { fireTimers, type Timer } from "./timers.ts"
-
-/** One end of a link: a broker by its id, the controller, or all clients. */
-export type LinkEnd = number | "controller" | "clients"
-
-/** Each returns when the cluster has come to rest, and throws if the fault is not possible now. */
-export interface Faults {
-  /** Kills the process of a broker. Its disk stays. */
-  crash(broker: number): void
-  /** Stops a broker in an orderly way, after it has handed its partitions over. */
-  shutDown(broker: number): void
-  /** Starts a broker again. One that still runs is shut down first. */
-  restart(broker: number): void
-  /** Starts a broker again with an empty disk. One that still runs crashes first. */
-  loseDisk(broker: number): void
-  /** Makes another member of the ISR the first replica and the leader. */
-  moveLeader(topic: string, partition: number, to?: number): void
-  moveCoordinator(of: "groups" | "transactions", to?: number): void
-  /** Gives a partition without a leader to a replica outside the ISR. */
-  electUnclean(topic: string, partition: number): void
-  /** A broker copies nothing more from any leader. */
-  holdBack(broker: number): void
-  release(broker: number): void
-  /** Cuts a link in both directions. */
-  cut(broker: number, from: LinkEnd): void
-  /** Heals all links, and releases all followers. */
-  heal(): void
-  /** The controller fences a broker. One that runs returns with its next heartbeat. */
-  expireBroker(broker: number): void
-  /** Ends the session of a member, by its member id or client id. Default: of all members. */
-  expireMember(group: string, member?: string): void
-  /** The coordinator aborts an open transaction, as after its time-out. */
-  expireTransaction(transactionalId: string): void
-}
+import type { Faults } from "./types.ts"
 
 function demand(condition: unknown, otherwise: string): asserts condition {
   if (!condition) throw new QuorateError("USAGE", otherwise)

@@ -1,7 +1,12 @@
-import type { ClusterStatus, RecordOptions, StoredRecord } from "./contents.ts"
-import type { Faults } from "./faults.ts"
-import type { ClusterOptions } from "./options.ts"
-import type { CaughtRequest, Trigger } from "./triggers.ts"
+import type {
+  CaughtRequest,
+  ClusterOptions,
+  ClusterStatus,
+  Faults,
+  RecordOptions,
+  StoredRecord,
+  Trigger,
+} from "./types.ts"
 
 /** A Kafka cluster for tests, in this process and in memory. */
 export interface ServedCluster extends Faults {

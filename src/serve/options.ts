@@ -2,36 +2,7 @@ import { z } from "zod"
 import { QuorateError } from "../support/errors.ts"
 import { check } from "../support/validate.ts"
 import { type BrokerSettings, brokerSettings } from "./settings.ts"
-
-export interface TopicOptions {
-  readonly partitions?: number | undefined
-  readonly replicationFactor?: number | undefined
-  /** Kafka's settings of a topic, such as `min.insync.replicas`. */
-  readonly settings?: Readonly<Record<string, string | number | boolean>> | undefined
-}
-
-export interface ClusterOptions {
-  /** From 1 to 7. Default: 3. */
-  readonly brokers?: number | undefined
-  /** The port of broker 1. The others follow it. Default: 0, which takes free ports. */
-  readonly port?: number | undefined
-  /** The address to listen on. Default: 127.0.0.1. */
-  readonly host?: string | undefined
-  /** The host that clients are told to connect to. Default: `host`. */
-  readonly advertise?: string | undefined
-  /** The topics at the start, each with its number of partitions or with more options. */
-  readonly topics?: Readonly<Record<string, number | TopicOptions>> | undefined
-  /** The release whose rules apply, such as "3.9". Default: the newest. */
-  readonly kafka?: string | undefined
-  /** Settings of the brokers, such as `num.partitions`, and rules of the model, such as `kafka.truncation`. */
-  readonly set?: Readonly<Record<string, string | number | boolean>> | undefined
-  /** The port of the HTTP interface. 0 takes a free one. Default: there is none. */
-  readonly http?: number | undefined
-  /** The bytes that records may take. Default: 512 MiB. */
-  readonly memory?: number | undefined
-  /** Hears of faults that fire, of limits, and of connections that the cluster closes. */
-  readonly log?: ((line: string) => void) | undefined
-}
+import type { ClusterOptions } from "./types.ts"
 
 const values = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]))
 const [port, count, name] = [z.int().min(0).max(65535), z.int().min(1), z.string().min(1)]

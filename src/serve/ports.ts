@@ -16,7 +16,8 @@ import { Trouble } from "../wire/trouble.ts"
 import type { Arrived, ServedApi } from "./api.ts"
 import { offeredApis } from "./apis/index.ts"
 import type { Server } from "./server.ts"
-import type { Exchange, Moment, Watcher } from "./triggers.ts"
+import type { Exchange, Watcher } from "./triggers.ts"
+import type { Moment } from "./types.ts"
 
 /** The bytes of all requests that have arrived in part, or wait for their turn. */
 const bufferedMax = 256 * 2 ** 20
@@ -120,7 +121,10 @@ export class Ports {
     if (socket.isPaused()) socket.resume()
   }
 
-  async #exchange({ socket, broker, clientHost }: Line, received: ReturnType<typeof readRequest>): Promise<void> {
+  async #exchange(
+    { socket, broker, clientHost, frames }: Line,
+    received: ReturnType<typeof readRequest>,
+  ): Promise<void> {
     const { api, version, clientId, request } = received
     const served = this.offered.get(api)
     if (
@@ -140,12 +144,12 @@ export class Ports {
       lose: () => socket.destroy(),
       delay: (ms) => delays.push(ms),
     }
-    const process = server.driver.open.state.brokers[broker]
+    const life = server.driver.open.state.brokers[broker]
     this.#announce(exchange, "received")
     if (socket.destroyed && delays.length === 0) return
     for (const ms of delays.splice(0)) await server.clock.sleep(ms)
     // A delayed request does not outlive the process of its broker.
-    if (process !== server.driver.open.state.brokers[broker]) return
+    if (life !== server.driver.open.state.brokers[broker]) return
     const outcome = served.handle(request as never, at)
     if (this.watchers.size > 0) {
       // A leader appends the first write of a transaction only after it has asked the coordinator.
@@ -159,6 +163,11 @@ export class Ports {
     if (!socket.destroyed) this.#announce(exchange, "done")
     for (const ms of delays) await server.clock.sleep(ms)
     if (!socket.writable || typeof answer === "string") return
+    // Answers that are ready together leave in one write. A fault at a later request must not take the earlier ones back.
+    if (frames.size > 0 && this.watchers.size === 0) {
+      socket.cork()
+      process.nextTick(() => socket.uncork())
+    }
     socket.write(writeAnswer(received, answer))
     this.#announce(exchange, "sent")
   }

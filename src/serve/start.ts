@@ -9,12 +9,13 @@ import { runFaultCommand } from "./commands.ts"
 import { clusterStatus, committedOffsets, partitionNamed, runningLeader, storedRecords } from "./contents.ts"
 import { faultsOf } from "./faults.ts"
 import type { ServedCluster } from "./library.ts"
-import { type ClusterOptions, checkClusterOptions, settingsFrom, type TopicOptions } from "./options.ts"
+import { checkClusterOptions, settingsFrom } from "./options.ts"
 import { Ports } from "./ports.ts"
 import { Server, type ServerPlan } from "./server.ts"
 import { startTimers } from "./timers.ts"
 import { addInternalTopics, addTopic } from "./topics.ts"
 import { armTrigger } from "./triggers.ts"
+import type { ClusterOptions, TopicOptions } from "./types.ts"
 
 /** A cluster, with the parts that only Quorate itself uses. */
 export interface Started {

@@ -3,34 +3,11 @@ import { suggestion } from "../support/nearest.ts"
 import type { Struct } from "../wire/kafka/codec.ts"
 import type { Arrived } from "./api.ts"
 import type { Ports } from "./ports.ts"
-
-/** How far a request has come. `appended`: the broker has handled it, and no follower has copied it. `done`: its answer is ready. */
-export type Moment = "received" | "appended" | "done"
+import type { CaughtRequest, Moment, Trigger } from "./types.ts"
 
 export const moments: readonly Moment[] = ["received", "appended", "done"]
 
-/** The request at which a fault comes. */
-export interface Trigger {
-  /** Kafka's name of the request, such as `Produce`. */
-  readonly api: string
-  /** 2 is the second such request from now on. Default: 1. */
-  readonly count?: number
-  /** Default: `done`. */
-  readonly moment?: Moment
-}
-
-/** A request at one of its moments. */
-export interface CaughtRequest {
-  readonly api: string
-  readonly broker: number
-  readonly clientId: string
-  /** Closes its connection. At `received` that loses the request, and later its answer. */
-  lose(): void
-  /** Delays it at `received`, and later its answer. A delayed request is handled even if its client has given up. */
-  delay(ms: number): void
-}
-
-/** The same with its contents. */
+/** A caught request with its contents. */
 export interface Exchange extends CaughtRequest {
   readonly at: Arrived
   readonly request: Struct

@@ -40,7 +40,7 @@ function ourStarts(dist: string): readonly [first: number, further: number] {
   })
   const hex = request.length.toString(16).padStart(8, "0") + request.toString("hex")
   return JSON.parse(
-    `${execFileSync(process.execPath, [join(import.meta.dirname, "starts.js"), join(dist, "src/index.js"), hex])}`,
+    `${execFileSync(process.execPath, [join(import.meta.dirname, "starts.js"), join(dist, "src/serve/index.js"), hex])}`,
   )
 }
 

@@ -1,4 +1,4 @@
-import type { ClusterStatus, GroupStatus } from "../../serve/contents.ts"
+import type { ClusterStatus, GroupStatus } from "../../serve/types.ts"
 import { list } from "../../support/nearest.ts"
 import { printable } from "../../support/printable.ts"
 

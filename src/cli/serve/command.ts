@@ -1,7 +1,7 @@
 import { createInterface } from "node:readline"
 import { setTimeout as sleep } from "node:timers/promises"
 import { type ServedCluster, startCluster } from "../../serve/library.ts"
-import type { ClusterOptions } from "../../serve/options.ts"
+import type { ClusterOptions } from "../../serve/types.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { printable } from "../../support/printable.ts"
 import { counted } from "../../support/text.ts"

@@ -1,4 +1,4 @@
-import type { ClusterOptions, TopicOptions } from "../../serve/options.ts"
+import type { ClusterOptions, TopicOptions } from "../../serve/types.ts"
 import { groupedBy } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { type parse, wholeNumber } from "../input/arguments.ts"

@@ -36,11 +36,12 @@ export function appendAsLeader(
   if (isDuplicate && refusesDuplicates(kafka.behaviour)) return "OUT_OF_ORDER_SEQUENCE_NUMBER"
   const offset = isDuplicate ? check.duplicateOf : logEnd(replica)
   if (!isDuplicate) {
-    for (const [offsetDelta, value] of values.entries()) {
-      const producer = stamp && { producer: { ...stamp, sequence: stamp.sequence + offsetDelta } }
-      append(replica, { epoch: replica.leaderEpoch, value, offsetDelta, ...producer })
-      recordOrigin(draft, replica, value)
-    }
+    const epoch = replica.leaderEpoch
+    values.forEach((value, offsetDelta) => {
+      const producer = stamp && { id: stamp.id, epoch: stamp.epoch, sequence: stamp.sequence + offsetDelta }
+      append(replica, producer ? { epoch, value, offsetDelta, producer } : { epoch, value, offsetDelta })
+    })
+    for (const one of new Set(values)) recordOrigin(draft, replica, one)
     recordRewrite(draft, broker, partition, replica)
   }
   // The high watermark passes a batch in one step, so its first record stands for all.

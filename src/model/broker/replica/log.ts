@@ -23,11 +23,14 @@ export function epochEnd(
 
 /** Appends a record. If its epoch is new to the log, the start of that epoch is recorded too. */
 export function append(replica: Draft<Replica>, entry: Entry): void {
-  replica.epochs = epochsWith(replica.epochs, entry.epoch, logEnd(replica))
   const { epoch, value, producer, content, offsetDelta } = entry
-  const place = offsetDelta ? { epoch, value, offsetDelta } : { epoch, value }
-  if (content !== undefined) replica.log.push({ ...place, content: current(content) })
-  else replica.log.push(producer === undefined ? place : { ...place, producer: { ...producer } })
+  // Copies by spread would each get a shape of their own in V8, which makes long logs slow to read.
+  const copy: Draft<Entry> = offsetDelta ? { epoch, value, offsetDelta } : { epoch, value }
+  if (content !== undefined) copy.content = current(content)
+  else if (producer !== undefined)
+    copy.producer = { id: producer.id, epoch: producer.epoch, sequence: producer.sequence }
+  if (!offsetDelta) replica.epochs = epochsWith(replica.epochs, epoch, logEnd(replica))
+  replica.log.push(copy)
 }
 
 /**

@@ -45,7 +45,9 @@ export function answerFetch(
   const fetched = { entry: replica.log[fetch.offset] ?? null, highWatermark, logStart }
   let end = fetch.offset + 1
   while (replica.log[end]?.offsetDelta) end += 1
-  return end === fetch.offset + 1 ? fetched : { ...fetched, more: replica.log.slice(fetch.offset + 1, end) as Entry[] }
+  return end === fetch.offset + 1
+    ? fetched
+    : Object.assign(fetched, { more: replica.log.slice(fetch.offset + 1, end) as Entry[] })
 }
 
 /**
@@ -62,7 +64,7 @@ export function updateFollower(
   const replica = draft.replicas[replicaName(leader, fetch.partition)]
   if (!replica?.leadership) return
   replica.leadership.followers[follower] = fetch.offset
-  if (fetch.brokerEpoch !== undefined)
+  if (fetch.brokerEpoch !== undefined && fetch.brokerEpoch !== replica.leadership.followerEpochs?.[follower])
     replica.leadership.followerEpochs = { ...replica.leadership.followerEpochs, [follower]: fetch.brokerEpoch }
   if (mayJoinIsr(kafka, draft, replica, { follower, leader, partition: fetch.partition })) {
     kafka.storedIsr.change(kafka, draft, leader, fetch.partition, [...replica.leadership.isr, follower])

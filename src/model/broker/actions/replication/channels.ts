@@ -56,7 +56,7 @@ export function respond(
   { topicId }: Pick<FetchMessage, "topicId">,
   response: FetchMessage,
 ): void {
-  const named = topicId === undefined ? response : { ...response, topicId }
+  const named = topicId === undefined ? response : Object.assign({}, response, { topicId })
   send(draft.fetchChannels, brokerProcess(leader), brokerProcess(follower), named as Draft<FetchMessage>)
 }
 

@@ -7,6 +7,9 @@
 
 export { copyOf as replicaOf, storedMetadata as committedMetadata } from "../properties/kafka/stored-partitions.ts"
 export { zooKeeperProperties } from "../properties/zookeeper/index.ts"
+export { assertApplication, runFaultPlan, testApplication } from "./commands/chaos/library.ts"
+export { faultPlans } from "./commands/chaos/plans.ts"
+export type * from "./commands/chaos/types.ts"
 export { assertScenario, search } from "./commands/check/library.ts"
 export type { Counterexample, MetDefect, SearchReport } from "./commands/check/mixed/report.ts"
 export type { SearchOptions } from "./commands/check/mixed/search.ts"

@@ -12,9 +12,9 @@ import { messagesOf } from "../src/wire/message-socket.ts"
 export async function served(options: ClusterOptions = {}) {
   const lines: string[] = []
   const started = await startServer({ topics: { orders: 1 }, log: (line) => lines.push(line), ...options })
-  const { cluster, server, ports } = started
+  const { cluster, ports } = started
   onTestFinished(cluster.stop)
-  const dial = (broker = 1) => connect(server.addresses.get(broker) ?? { port: 0 }).on("error", () => {})
+  const dial = (broker = 1) => connect(ports.addresses.get(broker) ?? { port: 0 }).on("error", () => {})
   /** Undefined if the connection closes. */
   async function exchange(broker: number, message: Buffer) {
     const socket = dial(broker)

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process"
-import { copyFileSync, existsSync, mkdirSync, writeFileSync } from "node:fs"
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { basename, extname, join } from "node:path"
 import { cacheFolder } from "../../src/servers/jars.ts"
 
@@ -29,7 +29,11 @@ export function commandWith(library: Library, source: string): readonly [string,
     writeFileSync(join(home, "installed"), "")
   }
   mkdirSync(home, { recursive: true })
-  copyFileSync(source, copy)
+  // Sarama has had two paths.
+  const text = readFileSync(source, "utf8").replace("github.com/IBM/sarama", name)
+  // Another run may be using the copy.
+  const isNew = !existsSync(copy) || readFileSync(copy, "utf8") !== text
+  if (isNew) writeFileSync(copy, text)
   switch (extname(source)) {
     case ".mjs":
       once(() =>
@@ -51,6 +55,14 @@ export function commandWith(library: Library, source: string): readonly [string,
         writeFileSync(join(home, "pom.xml"), pomOf(library))
         run("mvn", "-q", "-B", "--strict-checksums", "dependency:copy-dependencies", `-DoutputDirectory=${home}`)
       })
-      return ["java", "-XX:TieredStopAtLevel=1", "-cp", join(home, "*"), copy]
+      run("java", "-m", "jdk.compiler/com.sun.tools.javac.Main", "-cp", join(home, `${name}-${version}.jar`), copy)
+      return [
+        "java",
+        "-XX:TieredStopAtLevel=1",
+        "-XX:+UseSerialGC",
+        "-cp",
+        `${home}:${join(home, "*")}`,
+        basename(source, ".java"),
+      ]
   }
 }

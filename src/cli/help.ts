@@ -7,6 +7,7 @@ export const mainHelp = `quorate: a model checker for Kafka and ZooKeeper
   quorate replay TRACE…        run the steps of a trace again: does it still break its promise?
   quorate survive [FILE…]      which failures stop your cluster, and which lose a record?
   quorate serve                a Kafka cluster for your tests, with faults on demand. It needs neither Java nor Docker
+  quorate chaos -- COMMAND…    run your producer or consumer under random faults, and shrink a failure
   quorate test URL             does a live server answer as Kafka or ZooKeeper does? Shows the shortest failing requests
   quorate judge HISTORY…       could a correct cluster have given the answers that your clients recorded?
   quorate vectors              requests with all their right answers, to test another implementation

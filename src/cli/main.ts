@@ -5,6 +5,8 @@ import { packageRoot } from "../support/package-root.ts"
 import { version } from "../support/version.ts"
 import { bugs } from "./bugs/command.ts"
 import { bugsHelp } from "./bugs/help.ts"
+import { chaos } from "./chaos/command.ts"
+import { chaosHelp } from "./chaos/help.ts"
 import { check } from "./check/command.ts"
 import { checkHelp } from "./check/help.ts"
 import type { Context, Demonstration } from "./context.ts"
@@ -49,6 +51,7 @@ export const commands: ReadonlyMap<string, Command> = new Map([
   ["replay", { run: replay, help: replayHelp }],
   ["test", { run: test, help: testHelp }],
   ["serve", { run: serve, help: serveHelp }],
+  ["chaos", { run: chaos, help: chaosHelp }],
   ["judge", { run: judge, help: judgeHelp }],
   ["vectors", { run: vectors, help: vectorsHelp }],
   ["quorum", { run: quorum, help: quorumHelp }],

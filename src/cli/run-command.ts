@@ -75,7 +75,8 @@ function mistakeOrBug(error: unknown, argv: readonly string[], name: string | un
 /** What to do after a mistake; nothing more where the message names a command. */
 function nextStep({ code, message }: QuorateError, command: string | undefined, program: string): readonly string[] {
   if (message.includes(`\n  ${program} `)) return []
-  if (["merge", "survive", "judge", "test", "serve"].includes(command ?? "")) return [`See ${program} help ${command}`]
+  if (["merge", "survive", "judge", "test", "serve", "chaos"].includes(command ?? ""))
+    return [`See ${program} help ${command}`]
   switch (code) {
     case "USAGE":
       return [`See ${program} help${command === undefined ? "" : ` ${command}`}`]

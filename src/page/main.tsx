@@ -1,5 +1,6 @@
 import { hydrate } from "preact"
 import { renderToString } from "preact-render-to-string"
+import { ChaosView } from "./chaos-page.tsx"
 import { HistoryView } from "./history-page.tsx"
 import type { PageData } from "./page-data.ts"
 import style from "./style.css"
@@ -8,6 +9,7 @@ import { TestView } from "./test-page.tsx"
 import { TraceView } from "./trace-page.tsx"
 
 function view(page: PageData) {
+  if (page.kind === "chaos") return <ChaosView page={page} />
   if (page.kind === "test") return <TestView page={page} />
   if (page.kind === "survive") return <SurviveView page={page} />
   return page.kind === "trace" ? <TraceView page={page} /> : <HistoryView page={page} />

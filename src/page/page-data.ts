@@ -128,4 +128,11 @@ export interface StoryStep extends DrawnStep {
   readonly happened: readonly string[]
 }
 
-export type PageData = TracePage | HistoryPage | SurvivePage | TestPage
+/** The page of an application under faults. */
+export interface ChaosPage extends Pick<TracePage, "title" | "says" | "verdict" | "isBroken" | "notes" | "source"> {
+  readonly kind: "chaos"
+  readonly story: readonly string[]
+  readonly remarks: readonly string[]
+}
+
+export type PageData = ChaosPage | TracePage | HistoryPage | SurvivePage | TestPage

@@ -14,6 +14,7 @@ import { type Refused, type Topic, topicsAt } from "./topics.ts"
 /** Where and how a request has arrived. */
 export interface Arrived {
   readonly server: Server
+  readonly addresses: ReadonlyMap<BrokerId, Address>
   readonly broker: BrokerId
   readonly version: number
   readonly clientId: string
@@ -103,7 +104,11 @@ export function forwarded(
 }
 
 /** The brokers that this one takes for alive. */
-export const liveBrokers = ({ server, broker }: Arrived): readonly (Address & { readonly nodeId: BrokerId })[] =>
-  [...server.addresses]
+export const liveBrokers = ({
+  server,
+  broker,
+  addresses,
+}: Arrived): readonly (Address & { readonly nodeId: BrokerId })[] =>
+  [...addresses]
     .filter(([id]) => server.driver.open.state.metadata[broker]?.brokers.includes(id))
     .map(([nodeId, address]) => ({ nodeId, ...address }))

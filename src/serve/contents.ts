@@ -44,6 +44,7 @@ export function storedRecords(
   server: Server,
   topic: string,
   { isolation = "read_committed", encoding = "utf8" }: RecordOptions = {},
+  starts: readonly number[] = [],
 ): StoredRecord[] {
   if (!["read_committed", "read_uncommitted"].includes(isolation))
     throw new QuorateError("USAGE", `isolation: expected read_committed or read_uncommitted, found ${isolation}`)
@@ -55,7 +56,9 @@ export function storedRecords(
     const end = isolation === "read_committed" ? stableEndOf(replica) : replica.highWatermark
     const aborted =
       isolation === "read_committed" ? transactionIndexOf(replica).abortedBetween(replica.logStart, end) : []
-    const batches = [...server.store.batchesOf(replica, end)].flatMap(({ bytes }) => readBatches(bytes))
+    const batches = [...server.store.batchesOf(replica, end, starts[partition])].flatMap(({ bytes }) =>
+      readBatches(bytes),
+    )
     return withoutAborted(
       batches,
       aborted.map((one) => ({ ...one, producerId: BigInt(one.producerId) })),

@@ -11,7 +11,6 @@ import { outsideClient } from "../model/open/cluster.ts"
 import { offsetsLog, transactionLog } from "../model/transactions/entries.ts"
 import { QuorateError } from "../support/errors.ts"
 import { partitionNamed } from "./contents.ts"
-import type { Ports } from "./ports.ts"
 import { memberKey, modelId, type Server } from "./server.ts"
 import { fireTimers, type Timer } from "./timers.ts"
 import type { Faults } from "./types.ts"
@@ -20,7 +19,7 @@ function demand(condition: unknown, otherwise: string): asserts condition {
   if (!condition) throw new QuorateError("USAGE", otherwise)
 }
 
-export function faultsOf(server: Server, ports: Ports): Faults {
+export function faultsOf(server: Server): Faults {
   const { driver } = server
   const { state, kraft } = driver.open
   const known = (broker: number): BrokerId => {
@@ -29,7 +28,7 @@ export function faultsOf(server: Server, ports: Ports): Faults {
   }
   function settle(): void {
     driver.settle()
-    ports.dropUnreachable()
+    for (const ports of server.ports) ports.dropUnreachable()
   }
   function happen(action: string, broker: number, otherwise: string): void {
     demand(driver.happen(action, { broker: known(broker) }), `broker ${broker} ${otherwise}`)

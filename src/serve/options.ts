@@ -8,7 +8,7 @@ const values = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()
 const [port, count, name] = [z.int().min(0).max(65535), z.int().min(1), z.string().min(1)]
 const topic = z.strictObject({ partitions: count, replicationFactor: count, settings: values }).partial()
 
-const schema = z
+export const clusterSchema = z
   .strictObject({
     brokers: count.max(7),
     port,
@@ -23,7 +23,7 @@ const schema = z
   })
   .partial()
 
-export function checkClusterOptions(options: ClusterOptions): void {
+export function checkOptions(schema: z.ZodType, options: unknown): void {
   const checked = check(schema, options)
   if (!checked.ok)
     throw new QuorateError("USAGE", checked.mistakes.map(({ path, says }) => `${path.join(".")}: ${says}`).join("\n"))

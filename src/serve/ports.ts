@@ -36,6 +36,8 @@ interface Line {
 /** The ports of the brokers, and their connections. */
 export class Ports {
   readonly offered: ReadonlyMap<Api, ServedApi>
+  /** What clients of these ports are told to connect to. */
+  readonly addresses = new Map<BrokerId, Address>()
   readonly watchers = new Set<Watcher>()
   readonly #server: Server
   readonly #listeners: Listener[] = []
@@ -45,13 +47,14 @@ export class Ports {
   constructor(server: Server) {
     this.#server = server
     this.offered = offeredApis(server.plan)
+    server.ports.add(this)
   }
 
   /** A broker that is down keeps its port, so that nothing else can take it. It resets each connection at once. */
-  async open(broker: BrokerId, address: Address): Promise<Address> {
+  async open(broker: BrokerId, address: Partial<Address> = {}, advertise?: string): Promise<void> {
     const listener = await listen((socket) => this.#accept(broker, socket), address)
     this.#listeners.push(listener)
-    return listener.address
+    this.addresses.set(broker, { port: listener.address.port, host: advertise ?? listener.address.host })
   }
 
   /** Ends the connections to brokers that have stopped, or that clients cannot reach. */
@@ -133,8 +136,16 @@ export class Ports {
     )
       throw new Garbled(`${api} is not served in version ${version}`)
     const server = this.#server
-    const at: Arrived = { server, broker, version, clientId, clientHost, isOpen: () => !socket.destroyed }
-    const delays: number[] = []
+    const at: Arrived = {
+      server,
+      addresses: this.addresses,
+      broker,
+      version,
+      clientId,
+      clientHost,
+      isOpen: () => !socket.destroyed,
+    }
+    const delays: Promise<unknown>[] = []
     const exchange: Exchange = {
       api,
       broker,
@@ -142,12 +153,13 @@ export class Ports {
       at,
       request,
       lose: () => socket.destroy(),
-      delay: (ms) => delays.push(ms),
+      delay: (ms) => delays.push(server.clock.sleep(ms)),
+      hold: (until) => delays.push(until),
     }
     const life = server.driver.open.state.brokers[broker]
     this.#announce(exchange, "received")
     if (socket.destroyed && delays.length === 0) return
-    for (const ms of delays.splice(0)) await server.clock.sleep(ms)
+    for (const delay of delays.splice(0)) await delay
     // A delayed request does not outlive the process of its broker.
     if (life !== server.driver.open.state.brokers[broker]) return
     const outcome = served.handle(request as never, at)
@@ -161,7 +173,7 @@ export class Ports {
     if (typeof answer !== "string") exchange.answer = answer
     if (answer === "close") socket.destroy()
     if (!socket.destroyed) this.#announce(exchange, "done")
-    for (const ms of delays) await server.clock.sleep(ms)
+    for (const delay of delays) await delay
     if (!socket.writable || typeof answer === "string") return
     // Answers that are ready together leave in one write. A fault at a later request must not take the earlier ones back.
     if (frames.size > 0 && this.watchers.size === 0) {

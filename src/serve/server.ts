@@ -1,9 +1,8 @@
 import { randomUUID } from "node:crypto"
 import { OpenDriver } from "../driver/open/open-driver.ts"
-import type { BrokerId, PartitionName } from "../model/broker/ids.ts"
+import type { PartitionName } from "../model/broker/ids.ts"
 import type { OpenRules } from "../model/open/cluster.ts"
 import type { TransactionalId } from "../model/transactions/entries.ts"
-import type { Address } from "../wire/dial.ts"
 import { Clock } from "./clock.ts"
 import { consumerCodec } from "./consumer-codec.ts"
 import { type BrokerSetting, type BrokerSettings, type OwnSettings, settingOf } from "./settings.ts"
@@ -41,7 +40,8 @@ export class Server {
   readonly clock = new Clock((error) => this.fail(error))
   /** The id of the cluster. Those of its topics begin with the same digits. */
   readonly uuid: string = randomUUID()
-  readonly addresses = new Map<BrokerId, Address>()
+  /** A cluster can have several sets of ports, to tell its clients apart. */
+  readonly ports = new Set<{ dropUnreachable(): void }>()
   /** By the id of the topic. */
   readonly ownSettings = new Map<number, OwnSettings>()
   /** By `memberKey`. */
@@ -51,6 +51,8 @@ export class Server {
   readonly timerStarts = new Map<string, number>()
   /** Fetches that wait for a change of some partitions. */
   readonly longPolls = new Map<() => void, ReadonlySet<PartitionName>>()
+  /** Lets each fetch wait only a moment, so that consumers can close quickly. */
+  endsLongPolls = false
   readonly #said = new Set<string>()
 
   constructor(plan: ServerPlan) {

@@ -9,7 +9,7 @@ import { runFaultCommand } from "./commands.ts"
 import { clusterStatus, committedOffsets, partitionNamed, runningLeader, storedRecords } from "./contents.ts"
 import { faultsOf } from "./faults.ts"
 import type { ServedCluster } from "./library.ts"
-import { checkClusterOptions, settingsFrom } from "./options.ts"
+import { checkOptions, clusterSchema, settingsFrom } from "./options.ts"
 import { Ports } from "./ports.ts"
 import { Server, type ServerPlan } from "./server.ts"
 import { startTimers } from "./timers.ts"
@@ -27,7 +27,7 @@ export interface Started {
 const newestRules = openRules(kraftClusterConfig.parse({ transactions: {} }), coordinatorBehaviour.parse({}))
 
 async function planOf(options: ClusterOptions): Promise<ServerPlan> {
-  checkClusterOptions(options)
+  checkOptions(clusterSchema, options)
   const { brokers = 3, kafka, memory = 512 * 2 ** 20, log = () => {} } = options
   const { settings, rest } = settingsFrom(options)
   // Profiles need all models and the rule book, which take longer to load than a cluster takes to start.
@@ -86,15 +86,14 @@ export async function startServer(options: ClusterOptions): Promise<Started> {
   }
   try {
     for (const broker of server.driver.brokers) {
-      const address = await listening({ host, port: port && port + broker - 1 }, (wanted) => ports.open(broker, wanted))
-      server.addresses.set(broker, { ...address, host: advertise })
+      await listening({ host, port: port && port + broker - 1 }, (wanted) => ports.open(broker, wanted, advertise))
     }
-    const brokers = [...server.addresses.values()].map(addressText)
+    const brokers = [...ports.addresses.values()].map(addressText)
     const cluster: Omit<ServedCluster, "httpUrl"> = {
       brokers,
       bootstrapServers: brokers.join(),
       url: `kafka://${brokers.join()}`,
-      ...faultsOf(server, ports),
+      ...faultsOf(server),
       at: (trigger, act) => armTrigger(ports, trigger, act),
       run: (command) => runFaultCommand(cluster, command, server.plan),
       status: () => clusterStatus(server),

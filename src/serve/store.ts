@@ -82,9 +82,9 @@ export class Store {
     return { bytes: placeBatch(batch.bytes, first, epoch), count, maxTimestamp, size, first, epoch }
   }
 
-  /** The batches from the start of a log up to an offset. */
-  *batchesOf(replica: Replica, end: number): Iterable<ReturnType<Store["batchAt"]>> {
-    for (let offset = replica.logStart; offset < end; ) {
+  /** The batches of a log between two offsets. */
+  *batchesOf(replica: Replica, end: number, start = 0): Iterable<ReturnType<Store["batchAt"]>> {
+    for (let offset = Math.max(start, replica.logStart); offset < end; ) {
       const batch = this.batchAt(replica, offset)
       offset = batch.first + batch.count
       yield batch

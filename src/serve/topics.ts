@@ -12,7 +12,7 @@ import type { ErrorName } from "../wire/kafka/errors.ts"
 import type { Server } from "./server.ts"
 import { isTrue, mistakeInSettings, type OwnSettings, settingOf } from "./settings.ts"
 
-export const partitionsMax = 2000
+const partitionsMax = 2000
 
 export const isInternal = (topic: string): boolean => topic === topicOf(offsetsLog) || topic === topicOf(transactionLog)
 

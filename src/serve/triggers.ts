@@ -12,6 +12,8 @@ export interface Exchange extends CaughtRequest {
   readonly at: Arrived
   readonly request: Struct
   answer?: Struct
+  /** Like `delay`, until something has happened. */
+  hold(until: Promise<unknown>): void
 }
 
 /** Sees each moment of each request, and at `sent` the answers that have left. */

@@ -27,7 +27,7 @@ export function pageText(data: PageData): string {
   const { code, style, draw } = known
   const json = JSON.stringify(data).replaceAll("<", "\\u003c")
   // The page of a test is only read, so it needs neither the code nor the models in it.
-  const isStatic = data.kind === "test"
+  const isStatic = data.kind === "test" || data.kind === "chaos"
   const scripts = `<script type="application/json" id="data">${json}</script>\n<script>${code}</script>\n`
   const policy = `default-src 'none'; script-src ${isStatic ? "'none'" : hashOf(code)}; style-src ${hashOf(style)}; base-uri 'none'; form-action 'none'`
   return `<!doctype html>

@@ -11,7 +11,7 @@ const grace = 1500
 
 /** To cut these short would leave topics or servers behind, or lose a search. */
 const mustFinish = (argv: readonly string[]): boolean =>
-  argv[0] === "test" || argv.some((word) => /^--(real$|checkpoint)/.test(word))
+  argv[0] === "test" || argv[0] === "chaos" || argv.some((word) => /^--(real$|checkpoint)/.test(word))
 
 /** After a signal: ends a command that does not end by itself in time. */
 export async function endInTime(

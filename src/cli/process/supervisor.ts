@@ -19,7 +19,7 @@ export function supervise(argv: readonly string[], output: Output): void {
   const interrupted = new SharedArrayBuffer(4)
   const input: WorkerInput = { argv, interrupted, ...terminal() }
   const resourceLimits = { maxOldGenerationSizeMb: heapMegabytes() }
-  const searchThreads = newSearchThreads(workersIn(argv) - 1)
+  const searchThreads = newSearchThreads(argv[0] === "chaos" ? 0 : workersIn(argv) - 1)
   const isJudge = argv[0] === "judge"
   // Node opens standard input so that reads do not block. Then a pipe that gives nothing cannot keep a command from stopping.
   if (isJudge && argv.includes("-")) process.stdin.pause()
@@ -42,6 +42,8 @@ export function supervise(argv: readonly string[], output: Output): void {
   const worker = startThread(["judge", "test", "serve"].includes(argv[0] ?? "") ? `${argv[0]}-worker` : "worker", {
     workerData: input,
     resourceLimits,
+    // An application inherits the environment, which must be the user's own.
+    ...(argv[0] === "chaos" && { env: process.env }),
     stdin: argv[0] === "serve",
   })
   forwardInput(worker)

@@ -8,7 +8,7 @@ import { packageRoot } from "../../support/package-root.ts"
  */
 export function startThread(name: string, options: WorkerOptions): Worker {
   // Libraries load their production form, which is faster.
-  const env = { NODE_ENV: "production", ...process.env }
+  const env = options.env ?? { NODE_ENV: "production", ...process.env }
   if (import.meta.url.endsWith("/thread.js"))
     return new Worker(new URL(`../${name}.js`, import.meta.url), { ...options, env })
   if (!import.meta.url.endsWith(".ts"))

@@ -2,14 +2,7 @@ import type { Divergence, FeatureResult, RuleResult, TestReport } from "../../co
 import { divergenceLines } from "../../commands/test/words/divergence-lines.ts"
 import { plainLook } from "../../commands/test/words/look.ts"
 import { failsTest, findingText, remarks, shownFeatures, type Tested } from "../../commands/test/words/sentences.ts"
-
-interface Case {
-  readonly name: string
-  readonly checks: number
-  /** Absent if the case passed. */
-  readonly outcome?: { readonly tag: "failure" | "error" | "skipped"; readonly message: string } | undefined
-  readonly details: readonly string[]
-}
+import { type Case, junitXml } from "../print/junit.ts"
 
 /** A suite for each feature, and a case for each rule. Only what fails the test fails here. */
 export function junitText(tested: Tested): string {
@@ -21,19 +14,7 @@ export function junitText(tested: Tested): string {
     })),
     ...unfinished(tested),
   ]
-  const all = {
-    name: `quorate test ${report.url}`,
-    ...countsOf(suites.flatMap(({ cases }) => cases)),
-    time: report.seconds.toFixed(3),
-  }
-  const body = suites.flatMap(({ name, cases }) =>
-    element(
-      "testsuite",
-      { name, ...countsOf(cases) },
-      cases.flatMap((one) => caseLines(one, name)),
-    ),
-  )
-  return ['<?xml version="1.0" encoding="UTF-8"?>', ...element("testsuites", all, body), ""].join("\n")
+  return junitXml(`quorate test ${report.url}`, report.seconds, suites)
 }
 
 function caseOf(rule: RuleResult, feature: FeatureResult, { divergences, system }: TestReport): Case {
@@ -56,32 +37,3 @@ function unfinished(tested: Tested): readonly { readonly name: string; readonly 
   const outcome = { tag: "error", message: findingText(report) } as const
   return [{ name: report.system, cases: [{ name: report.verdict, checks: 0, outcome, details: remarks(tested) }] }]
 }
-
-function countsOf(cases: readonly Case[]): Attributes {
-  const count = (tag: string): number => cases.filter(({ outcome }) => outcome?.tag === tag).length
-  return { tests: cases.length, failures: count("failure"), errors: count("error"), skipped: count("skipped") }
-}
-
-function caseLines({ name, checks, outcome, details }: Case, classname: string): readonly string[] {
-  const tag = outcome?.tag ?? "system-out"
-  const attributes = outcome === undefined ? {} : { message: outcome.message }
-  const inner = `<${opening(tag, attributes)}>${escaped(details.join("\n"))}</${tag}>`
-  const isPlain = outcome === undefined && details.length === 0
-  return element("testcase", { classname, name, assertions: checks }, isPlain ? [] : [inner])
-}
-
-type Attributes = Readonly<Record<string, string | number>>
-
-const element = (tag: string, attributes: Attributes, inner: readonly string[]): readonly string[] =>
-  inner.length === 0
-    ? [`<${opening(tag, attributes)}/>`]
-    : [`<${opening(tag, attributes)}>`, ...inner.map((line) => `  ${line}`), `</${tag}>`]
-
-const opening = (tag: string, attributes: Attributes): string =>
-  [tag, ...Object.entries(attributes).map(([name, value]) => `${name}="${escaped(String(value))}"`)].join(" ")
-
-/** XML has no way to write most control characters, half a surrogate pair, U+FFFE or U+FFFF. */
-const escaped = (text: string): string =>
-  text
-    .replaceAll(/[^\P{Cc}\n]|[\p{Cs}\ufffe\uffff]/gu, "\ufffd")
-    .replaceAll(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`)

@@ -3,7 +3,7 @@ import { errorFields, liveBrokers, serves } from "../api.ts"
 export const serveDescribeCluster = serves("DescribeCluster", [0, 2], ({ endpointType, includeFencedBrokers }, at) => {
   if (endpointType !== 1) return errorFields(["MISMATCHED_ENDPOINT_TYPE", "this is the port of a broker"])
   const live = liveBrokers(at).map(({ nodeId }) => nodeId)
-  const all = [...at.server.addresses].map(([brokerId, address]) => ({
+  const all = [...at.addresses].map(([brokerId, address]) => ({
     brokerId,
     ...address,
     isFenced: !live.includes(brokerId),

@@ -21,7 +21,7 @@ import { isInternal } from "../topics.ts"
 export const serveFetch = serves("Fetch", [4, 18], async (request, at) => {
   if (request.sessionEpoch > 0) return { errorCode: code("FETCH_SESSION_ID_NOT_FOUND") }
   const { clock, longPolls } = at.server
-  const deadline = performance.now() + request.maxWaitMs
+  const start = performance.now()
   for (;;) {
     const read: Reading = {
       kafka: seenWith(at, request.isolationLevel),
@@ -36,7 +36,7 @@ export const serveFetch = serves("Fetch", [4, 18], async (request, at) => {
         readPartition(at, read, findPartition(at, { name: topic, topicId }, asked.partition), asked),
       ),
     }))
-    const left = deadline - performance.now()
+    const left = start + (at.server.endsLongPolls ? 20 : request.maxWaitMs) - performance.now()
     const hasError = responses.some(({ partitions }) => partitions.some(({ errorCode }) => errorCode))
     if (read.bytes >= request.minBytes || hasError || left <= 0 || read.partitions.size === 0 || !at.isOpen())
       return { responses }

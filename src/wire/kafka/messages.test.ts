@@ -52,7 +52,13 @@ describe.each(Object.keys(apis) as Api[])("each version of %s", (api) => {
   test("is read as it was written", () => {
     for (const version of versions) {
       const roundTrip = fc.property(structsOf(apis[api].request, version), answers(version), (request, answer) => {
-        expect(readRequest(writeRequest(api, version, 7, request))).toEqual({ api, version, id: 7, request })
+        expect(readRequest(writeRequest(api, version, 7, request))).toEqual({
+          api,
+          version,
+          id: 7,
+          clientId: "quorate",
+          request,
+        })
         expect(readAnswer(api, version, bodyOf(api, version, answer))).toEqual(answer)
       })
       fc.assert(roundTrip, { seed: version, numRuns: runs(16) })

@@ -3,14 +3,15 @@ import { dirname, resolve } from "node:path"
 import { QuorateError } from "../../support/errors.ts"
 import { reason } from "../../support/file.ts"
 import type { Io } from "../io.ts"
-import { pageFile } from "../print/page-file.ts"
-import type { Values } from "./arguments.ts"
+import { pageFile } from "./page-file.ts"
 
-const inputs = ["known", "replay", "command-config"] as const
+const inputs = ["known", "replay", "command-config", "records"] as const
 const outputs = ["save", "junit", "html", "record"] as const
 
 /** Refuses a file that cannot be written, or that another option names too, before the test takes its time. */
-export function checkOutputFiles(values: Values): void {
+export function checkOutputFiles(
+  values: Partial<Record<(typeof inputs)[number], string | string[]> & Record<(typeof outputs)[number], string>>,
+): void {
   const named = new Map<string, string>()
   for (const option of inputs) for (const file of [values[option] ?? []].flat()) named.set(placeOf(file), option)
   for (const option of outputs) {

@@ -1,0 +1,72 @@
+import { parseArgs } from "node:util"
+import { type ClientBug, clientBugs, commandOf, shows } from "../../conformance/chaos/client-bugs.ts"
+import { mistakes, testMistake } from "../../conformance/chaos/mistakes.ts"
+import { runFaultPlan, testApplication } from "../../src/commands/chaos/library.ts"
+import type { ChaosReport, FaultPlan } from "../../src/commands/chaos/types.ts"
+import { chaosLines } from "../../src/commands/chaos/words.ts"
+
+/* `npm run bench:chaos -- mistakes | cured | clients [NAME…]` prints rows for BENCHMARKS.md on stdout, and each report on stderr. */
+const {
+  values,
+  positionals: [part, ...names],
+} = parseArgs({
+  allowPositionals: true,
+  options: { seed: { type: "string", default: "1" }, runs: { type: "string", default: "40" } },
+})
+const seed = Number(values.seed)
+
+function told(name: string, report: ChaosReport): ChaosReport {
+  console.error([`# ${name}`, ...chaosLines(report)].join("\n"))
+  return report
+}
+
+const faultsIn = (plan: FaultPlan): string => plan.map(({ kind }) => kind).join(", ") || "none"
+
+async function mistakeRow(name: string): Promise<readonly unknown[]> {
+  const { failure, seconds } = told(name, await testMistake(name, false, { seed, budget: 60 }))
+  return [
+    mistakes[name]?.[0],
+    ...(failure
+      ? [failure.promise, Math.round(failure.foundAfter), Math.round(seconds), faultsIn(failure.plan)]
+      : ["not found", "", "", ""]),
+  ]
+}
+
+async function curedRow(name: string): Promise<readonly unknown[]> {
+  const verdicts: string[] = []
+  while (verdicts.length < 5)
+    verdicts.push(
+      told(name, await testMistake(name, true, { seed: seed + verdicts.length, runs: Number(values.runs) })).verdict,
+    )
+  return [name, ...verdicts]
+}
+
+/** A release has other bugs too. After one of those, the search goes on with the next seed. */
+async function clientRow(name: string): Promise<readonly unknown[]> {
+  const bug = clientBugs[name] as ClientBug
+  const [faulty = [], fixed = []] = bug.versions.map((version) => commandOf(bug, version))
+  for (let spent = 0, next = seed; spent < 300; next += 1) {
+    const report = told(name, await testApplication(faulty, { ...bug.options, seed: next, budget: 300 - spent }))
+    const { failure } = report
+    if (failure && shows(bug, report)) {
+      const controls = await Promise.all([1, 2, 3, 4].map(() => runFaultPlan(fixed, failure.plan, bug.options)))
+      if (!controls.some((run) => shows(bug, run)))
+        return [
+          name,
+          bug.versions.join(" → "),
+          Math.round(spent + failure.foundAfter),
+          faultsIn(failure.plan),
+          `${failure.repeats} of ${failure.reruns}`,
+        ]
+      console.error("The fixed release fails in that way too.")
+    }
+    spent += report.seconds
+  }
+  return [name, bug.versions.join(" → "), "not found", "", ""]
+}
+
+const rowOf = { mistakes: mistakeRow, cured: curedRow, clients: clientRow }[`${part}`]
+const known = Object.keys(part === "clients" ? clientBugs : mistakes)
+if (rowOf === undefined || !names.every((name) => known.includes(name)))
+  throw new Error(`Name mistakes, cured or clients, and then any of ${known.join(", ")}.`)
+for (const name of names.length > 0 ? names : known) console.log(`| ${(await rowOf(name)).join(" | ")} |`)

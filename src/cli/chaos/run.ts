@@ -1,0 +1,121 @@
+import { createHash } from "node:crypto"
+import { faultNames, promiseNames } from "../../commands/chaos/catalogue.ts"
+import { testApplication } from "../../commands/chaos/library.ts"
+import { readInputs, readSaved, savedText } from "../../commands/chaos/options.ts"
+import type { ChaosOptions, ChaosReport } from "../../commands/chaos/types.ts"
+import { chaosLines, chaosWords } from "../../commands/chaos/words.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { exitCodes, exitInterrupted, exitUnwritable } from "../exit.ts"
+import { duration, oneOf, seedNumber, wholeNumber } from "../input/arguments.ts"
+import type { Io } from "../io.ts"
+import { commandLine } from "../print/command-line.ts"
+import { type Case, junitXml } from "../print/junit.ts"
+import { checkOutputFiles, writeOutput } from "../print/output-files.ts"
+import { writePages } from "../print/page-file.ts"
+import { progressLine } from "../print/progress.ts"
+import { clusterOptionsIn } from "../serve/options.ts"
+import type { ChaosValues } from "./command.ts"
+
+const namesIn = (given: readonly string[] | undefined): readonly string[] | undefined =>
+  given?.flatMap((names) => names.split(",").map((name) => name.trim()))
+
+function optionsIn(values: ChaosValues): ChaosOptions {
+  const [input, second] = namesIn(values.input) ?? []
+  if (second !== undefined)
+    throw new QuorateError("USAGE", `--input: expected one topic. Create ${second} with --topic`)
+  const { topics, set, ...cluster } = clusterOptionsIn(values)
+  const given: ChaosOptions = {
+    ...cluster,
+    topics: values.topic && topics,
+    set: values.set && set,
+    input,
+    output: namesIn(values.output),
+    records: values.records === undefined ? undefined : readInputs(values.records),
+    promises: namesIn(values.promise)?.flatMap((name) => oneOf("promise", name, promiseNames) ?? []),
+    faults: namesIn(values.fault)?.flatMap((name) => oneOf("fault", name, ["default", ...faultNames]) ?? []),
+    runs: wholeNumber("runs", values.runs, 1),
+    seed: seedNumber(values.seed),
+    parallel: wholeNumber("parallel", values.parallel, 1, 64),
+    ...Object.fromEntries(
+      (["budget", "slow", "outage", "patience"] as const).map((name) => [name, duration(name, values[name])]),
+    ),
+  }
+  if (values.replay !== undefined && values.fault)
+    throw new QuorateError("USAGE", "--fault: expected it without --replay, whose file has the faults")
+  return {
+    ...(values.replay !== undefined && readSaved(values.replay)),
+    ...Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined)),
+  }
+}
+
+/** A case for each promise. */
+function junitOf(report: ChaosReport, title: string): string {
+  const { failure, verdict, doubts, seconds } = report
+  const cases = Object.entries(report.checks).map(([name, checks]): Case => {
+    if (failure?.promise === name)
+      return { name, checks, outcome: { tag: "failure", message: failure.says }, details: chaosLines(report) }
+    if (verdict === "undecided")
+      return { name, checks, outcome: { tag: "error", message: "undecided" }, details: doubts }
+    const message = failure ? "the runs ended at another failure" : "nothing to check"
+    return { name, checks, outcome: failure || checks === 0 ? { tag: "skipped", message } : undefined, details: [] }
+  })
+  return junitXml(title, seconds, [{ name: "chaos", cases }])
+}
+
+async function withProgress(command: readonly string[], options: ChaosOptions, io: Io): Promise<ChaosReport> {
+  const progress = progressLine(io, io.now(), (line: string, seconds) => `… ${Math.round(seconds)} s: ${line}`)
+  let latest = ""
+  const timer = setInterval(() => progress.show(latest), 500)
+  try {
+    return await testApplication(command, {
+      ...options,
+      shouldStop: io.isInterrupted,
+      onProgress(line) {
+        latest = line
+      },
+    })
+  } finally {
+    clearInterval(timer)
+    progress.end()
+  }
+}
+
+export async function runChaos(command: readonly string[], values: ChaosValues, io: Io): Promise<number> {
+  checkOutputFiles(values)
+  const options = optionsIn(values)
+  const report = await withProgress(command, options, io)
+  const { failure, verdict } = report
+  const source = commandLine("quorate chaos --", ...command)
+  const text =
+    failure && (values.replay === undefined || values.save !== undefined) ? savedText(options, failure) : undefined
+  const saved =
+    text &&
+    (values.save ?? `chaos-${failure?.promise}-${createHash("sha256").update(text).digest("hex").slice(0, 6)}.json`)
+  const isSaved = !!saved && writeOutput(saved, `${text}`, io)
+  const isWritten =
+    (values.junit === undefined || writeOutput(values.junit, junitOf(report, source), io)) && isSaved === !!saved
+  io.out(
+    values.json === true
+      ? JSON.stringify({ ...report, ...(isSaved && { saved }) }, null, 2)
+      : chaosLines(report, io.width).join("\n"),
+  )
+  const shared = (["port", "parallel"] as const).flatMap((name) => (values[name] ? [`--${name}`, values[name]] : []))
+  if (isSaved && values.json !== true)
+    io.out(`Run again: ${commandLine(io.program, "chaos", "--replay", saved, ...shared, "--", ...command)}`)
+  writePages(
+    values.html,
+    [
+      {
+        kind: "chaos",
+        title: `${verdict} · Quorate`,
+        source,
+        isBroken: verdict === "violated",
+        notes: [],
+        ...chaosWords(report),
+      },
+    ],
+    io,
+  )
+  if (io.isInterrupted()) return exitInterrupted
+  return exitCodes[verdict] || (isWritten ? 0 : exitUnwritable)
+}

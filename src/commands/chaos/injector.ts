@@ -1,0 +1,152 @@
+import type { RequestOf } from "../../serve/api.ts"
+import { topicsAt } from "../../serve/topics.ts"
+import type { Exchange } from "../../serve/triggers.ts"
+import type { Moment } from "../../serve/types.ts"
+import { faultKinds } from "./catalogue.ts"
+import { effects } from "./effects.ts"
+import type { Instance } from "./instances/fleet.ts"
+import { isOfRecord } from "./plans.ts"
+import type { Run } from "./run.ts"
+import { nameOf } from "./traffic.ts"
+import type { FaultKind, FaultPlan, PlannedFault } from "./types.ts"
+
+/** Longer than the usual intervals of heartbeats and automatic commits. */
+const triggerSeconds = 6
+
+/** These strike once the broker has handled the request. All others strike before. */
+const afterHandling: readonly FaultKind[] = ["lose-answer", "delay-answer", "kill"]
+
+/** Carries out the faults of a plan, one after the other. A fault can still go on when the next one comes. */
+export class Injector {
+  readonly fired: PlannedFault[] = []
+  /** Orderly stops and joins before anything had failed. */
+  cleanFaults = 0
+  /** How often the application has begun to work on each record. */
+  readonly attempts = new Map<string, number>()
+  readonly #run: Run
+  readonly #left: PlannedFault[]
+  readonly #victims = new Map<string, FaultKind>()
+  #seen = 0
+  #waited = 0
+  #active = 0
+  #restore: (() => void) | undefined
+
+  constructor(run: Run, plan: FaultPlan) {
+    this.#run = run
+    this.#left = [...plan]
+  }
+
+  get isCalm(): boolean {
+    return this.#left.length === 0 && this.#active === 0
+  }
+
+  /** A fault whose request does not come strikes without it, if it can. */
+  tick(seconds: number): void {
+    const { traffic, fleet } = this.#run
+    if (traffic.apis.size > 0) this.#waited += seconds
+    if (this.#waited > triggerSeconds || (fleet.living.length + fleet.coming === 0 && this.#active === 0))
+      this.#strike()
+  }
+
+  /** A request has come, or a record is finished. */
+  reach(at: string, instance?: Instance, exchange?: Exchange): void {
+    const [next] = this.#left
+    if (next?.at === at && !isOfRecord(next.kind) && this.#isDue(next)) this.#strike(instance, exchange)
+  }
+
+  see(instance: Instance, exchange: Exchange, moment: Moment | "sent"): void {
+    this.#restore?.()
+    const [next] = this.#left
+    if (next === undefined || moment !== (afterHandling.includes(next.kind) ? "done" : "received")) return
+    if (exchange.api === "Produce" && this.attempts.size === 0 && isOfRecord(next.kind))
+      this.#atWrite(next, instance, exchange)
+    else this.reach(exchange.api, instance, exchange)
+  }
+
+  /** The application works on a record. A slow one is slow each time. */
+  async work({ name }: Instance, id: string): Promise<void> {
+    const { setup, server, ledger, isOver } = this.#run
+    if (isOver) return
+    const [next] = this.#left
+    this.attempts.set(id, (this.attempts.get(id) ?? 0) + 1)
+    if (next && isOfRecord(next.kind) && !this.#victims.has(id) && this.#isDue(next)) {
+      this.#victims.set(id, next.kind)
+      this.#fire(this.#take(), undefined, () => next.kind === "slow" && server.clock.sleep(1000 * setup.slow))
+    }
+    const kind = this.#victims.get(id)
+    if (kind === undefined) return
+    this.#run.tell(`the work of ${name} on ${id} ${kind === "slow" ? `takes ${setup.slow} s` : "fails"}`)
+    if (kind === "slow") return server.clock.sleep(1000 * setup.slow)
+    if (kind === "fail") this.#victims.delete(id)
+    else ledger.item(id).isPoison = true
+    throw new Error(`Quorate lets ${id} fail`)
+  }
+
+  /** In an application that never calls `work`, a record is slow or fails where it is written. */
+  #atWrite(next: PlannedFault, { name }: Instance, exchange: Exchange): void {
+    const { server, setup } = this.#run
+    const topic = topicsAt(server).byName.get(
+      nameOf(exchange.at, (exchange.request as RequestOf<"Produce">).topicData[0] ?? { name: "" }),
+    )
+    if (topic === undefined || next.kind === "poison" || !this.#isDue(next)) return
+    if (next.kind === "slow") {
+      const delay = server.clock.sleep(1000 * setup.slow)
+      exchange.hold(delay)
+      this.#fire(this.#take(), `a write of ${name} to ${topic.name} takes ${setup.slow} s`, () => delay)
+      return
+    }
+    // For this one request, as if an administrator had lowered the limit by mistake.
+    const own = server.ownSettings.get(topic.id) ?? new Map()
+    server.ownSettings.set(topic.id, new Map([...own, ["max.message.bytes", "0"]]))
+    this.#restore = () => {
+      server.ownSettings.set(topic.id, own)
+      this.#restore = undefined
+    }
+    this.#fire(
+      this.#take(),
+      `a write of ${name} to ${topic.name} fails, with an error that no client retries`,
+      () => {},
+    )
+  }
+
+  #isDue({ count }: PlannedFault): boolean {
+    this.#seen += 1
+    return this.#seen >= count && !this.#run.isOver
+  }
+
+  #take(): PlannedFault | undefined {
+    this.#seen = 0
+    this.#waited = 0
+    return this.#left.shift()
+  }
+
+  #strike(sender?: Instance, exchange?: Exchange): void {
+    const run = this.#run
+    const fault = this.#take()
+    if (fault === undefined) return
+    const instance = [sender, ...run.fleet.living].find((one) => one?.status === "running" && one.running)
+    const effect = effects[fault.kind]?.({
+      run,
+      instance,
+      exchange,
+      broker: exchange?.broker ?? 1 + (fault.count % run.server.plan.brokers),
+    })
+    if (effect)
+      this.#fire(fault, exchange ? `${sender?.name} sends ${exchange.api}: ${effect[0]}` : effect[0], effect[1])
+  }
+
+  #fire(fault: PlannedFault | undefined, says: string | undefined, act: () => unknown): void {
+    const run = this.#run
+    if (fault === undefined) return
+    this.fired.push(fault)
+    run.isClean &&= faultKinds[fault.kind].family === "clean"
+    if (run.isClean) this.cleanFaults += 1
+    if (says !== undefined) run.tell(says)
+    this.#active += 1
+    void new Promise((resolve) => resolve(act()))
+      .catch((error) => run.server.fail(error))
+      .finally(() => {
+        this.#active -= 1
+      })
+  }
+}

@@ -1,0 +1,23 @@
+import type { ApplicationContext } from "../types.ts"
+
+/** What an instance tells its run. */
+export interface Host extends Omit<ApplicationContext, "crash"> {
+  print(line: string): void
+  /** It has ended, with an error or without. */
+  ended(error: string | undefined): void
+  /** It cannot be tested at all. */
+  refuse(message: string): void
+  /** Holds its requests back, until the returned function is called. */
+  silence(): () => void
+}
+
+/** One instance, in a process or in a function. */
+export interface Running {
+  /** Asks it to stop. */
+  stop(): void
+  kill(): void
+  /** Returns the function that lets it go on. */
+  pause(): () => void
+  /** Frees what is left of it, after the verdict. */
+  dispose(): Promise<void>
+}

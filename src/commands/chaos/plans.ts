@@ -1,0 +1,81 @@
+import fc from "fast-check"
+import { faultKinds, usualFaults } from "./catalogue.ts"
+import type { ChaosOptions, FaultKind, FaultPlan, PlannedFault } from "./types.ts"
+
+/** Requests that an application makes again and again. It makes the others when it starts, or after a fault. */
+const steady = ["Produce", "Fetch", "OffsetCommit", "TxnOffsetCommit", "EndTxn"]
+
+const ofConsumerAndProducer = ["Metadata", "JoinGroup", "SyncGroup", "OffsetFetch", "Fetch", "Produce", "OffsetCommit"]
+const signs = { group: ["JoinGroup", "ConsumerGroupHeartbeat"], transactions: ["EndTxn"] }
+
+export const isOfRequest = (kind: FaultKind): boolean => /-(request|answer)$/.test(kind)
+export const isOfRecord = (kind: FaultKind): boolean => kind === "slow" || kind === "fail" || kind === "poison"
+
+export const kindsIn = (faults: ChaosOptions["faults"] = ["default"]): readonly FaultKind[] => [
+  ...new Set(faults.flatMap((kind) => (kind === "default" ? usualFaults : kind))),
+]
+
+function faultAmong(kinds: readonly FaultKind[], requests: readonly string[]): fc.Arbitrary<PlannedFault> {
+  const point = (weight: number, names: readonly string[], max: number) =>
+    names.length === 0
+      ? []
+      : [{ weight, arbitrary: fc.record({ at: fc.constantFrom(...names), count: fc.integer({ min: 1, max }) }) }]
+  const atRecord = point(4, ["record"], 8)
+  const atRequest = [
+    ...point(
+      4,
+      requests.filter((api) => steady.includes(api)),
+      4,
+    ),
+    ...point(
+      2,
+      requests.filter((api) => !steady.includes(api)),
+      1,
+    ),
+  ]
+  return fc.oneof(
+    ...kinds.map((kind) => ({
+      weight: faultKinds[kind].weight,
+      arbitrary: fc
+        .oneof(...(isOfRequest(kind) ? [] : atRecord), ...(isOfRecord(kind) ? [] : atRequest))
+        .map((when) => ({ kind, ...when })),
+    })),
+  )
+}
+
+/** Plans of up to four faults, at the named requests. Most keep to one family, because a restart often hides what another fault did. */
+export function faultPlans({
+  faults,
+  requests = ofConsumerAndProducer,
+}: Pick<ChaosOptions, "faults"> & { readonly requests?: readonly string[] } = {}): fc.Arbitrary<FaultPlan> {
+  const kinds = kindsIn(faults).filter((kind) => {
+    const about = faultKinds[kind]
+    return !("needs" in about) || signs[about.needs].some((api) => requests.includes(api))
+  })
+  if (kinds.length === 0) return fc.constant([])
+  const inFamily = (...families: string[]): readonly FaultKind[] =>
+    kinds.filter((kind) => families.includes(faultKinds[kind].family))
+  const some = (among: readonly FaultKind[], maxLength: number): fc.Arbitrary<FaultPlan> =>
+    fc.array(faultAmong(among.length > 0 ? among : kinds, requests), { minLength: 1, maxLength })
+  const after = (first: readonly FaultKind[], rest: fc.Arbitrary<FaultPlan>): fc.Arbitrary<FaultPlan> =>
+    fc
+      .tuple(
+        some(
+          first.filter((kind) => kinds.includes(kind)),
+          1,
+        ),
+        rest,
+      )
+      .map((parts) => parts.flat())
+  const own = some(inFamily("application", "clean", "on request"), 2)
+  const ofCluster = some(inFamily("cluster"), 3)
+  return fc.oneof(
+    some(inFamily("clean"), 2),
+    own,
+    { arbitrary: ofCluster, weight: 2 },
+    some(kinds, 4),
+    // A slow record keeps work unfinished while the next fault comes, and a restart makes the first requests again.
+    after(["slow"], own),
+    after(["kill", "stop"], ofCluster),
+  )
+}

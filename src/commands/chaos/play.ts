@@ -1,0 +1,103 @@
+import { startServer } from "../../serve/start.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { printable } from "../../support/printable.ts"
+import { listed } from "../../support/text.ts"
+import { feed } from "./feed.ts"
+import type { Setup } from "./options.ts"
+import { judgeRun } from "./promises.ts"
+import { Run } from "./run.ts"
+import { storyOf } from "./story.ts"
+import type { FaultPlan, FaultRun } from "./types.ts"
+import { type Ending, watch } from "./watch.ts"
+
+export interface Played extends FaultRun, Pick<Ending, "longestGap"> {
+  readonly requests: readonly string[]
+  /** Whether a slow application could look the same. */
+  readonly restsOnTime: boolean
+  readonly seconds: number
+}
+
+/** Applications may shorten their own timers, which makes runs quicker. */
+const quickSettings = { "group.min.session.timeout.ms": 100, "replica.lag.time.max.ms": 500 }
+
+/** Why an application that has finished no record without any fault cannot be tested. */
+function obstacleIn({ setup: { input, output }, traffic, fleet, ledger }: Run, hasEnded: boolean): string | undefined {
+  const { read, written } = traffic.topics
+  if (fleet.crashes[0] !== undefined) return `the application did no work: ${fleet.crashes[0]}`
+  if (traffic.apis.size === 0)
+    return `the application ${hasEnded ? "ended before it" : "never"} connected. It finds the brokers in KAFKA_BOOTSTRAP_SERVERS, or on a fixed port`
+  if (input === undefined)
+    return 'the application reported no acknowledgement. After each, print {"quorate":"acknowledged","id":"KEY"} or call acknowledged'
+  if (hasEnded) return "the application ended before it had processed an input"
+  if (!read.has(input))
+    return `the application never read ${input}${read.size > 0 ? `. It reads ${listed([...read])}` : ""}`
+  const [stray] = ledger.appearances()
+  if (stray) return `no output matches an input: ${stray.says}. Keep the key of the input, or put its id into the value`
+  if (written.size > 0 && !output.some((topic) => written.has(topic)))
+    return `the application writes to ${listed([...written])}. Name that as the output`
+  return ledger.inputs.some((item) => traffic.isPassed(item))
+    ? 'the application commits inputs, but shows no work. Name its output, or let it report each input as "processed"'
+    : undefined
+}
+
+async function playOn(run: Run, hasFaults: boolean): Promise<Omit<Played, "seconds">> {
+  const { setup, fleet, ledger, traffic, injector, server } = run
+  await fleet.start()
+  if (setup.input !== undefined)
+    feed(run).then(
+      () => Object.assign(run, { isFed: !run.isOver }),
+      (error) => server.fail(error),
+    )
+  const { stuck, isByTime, doubt, longestGap } = await watch(run, hasFaults)
+  const [hasEnded, output] = [fleet.living.length === 0, [...fleet.output]]
+  run.isOver = true
+  // An orderly stop gives the application a last chance to write what it holds.
+  await fleet.close(!stuck && (setup.input === undefined || ledger.missing.length > 0))
+  await run.until(() => Object.values(server.driver.metadata.partitions).every(({ leader }) => leader), 5)
+  run.cluster.heal()
+  traffic.fire(({ kind }) => kind === "transaction")
+  const common = { fired: injector.fired, longestGap, requests: [...traffic.apis], restsOnTime: false }
+  if (setup.shouldStop?.()) return { ...common, checks: {}, verdict: "undecided", reason: "the run was stopped" }
+  const obstacle = !hasFaults && ledger.progress === 0 && obstacleIn(run, hasEnded)
+  if (obstacle)
+    throw new QuorateError(
+      "USAGE",
+      [obstacle, output.length > 0 ? "Its last output:" : "It printed nothing.", ...output.map((line) => `  ${line}`)]
+        .map(printable)
+        .join("\n"),
+    )
+  const { checks, breach } = judgeRun(run, stuck)
+  if (breach === undefined)
+    return { ...common, checks, ...(doubt ? { verdict: "undecided", reason: doubt } : { verdict: "passed" }) }
+  const { promise, says } = breach
+  return {
+    ...common,
+    checks,
+    verdict: "violated",
+    restsOnTime: isByTime === true && promise.includes("catch"),
+    failure: { promise, says, ...storyOf(run, breach), output },
+  }
+}
+
+/** Runs one plan on a new cluster. Nothing of it is left afterwards. */
+export async function play(setup: Setup, plan: FaultPlan): Promise<Played> {
+  const { brokers, port, kafka, input, output } = setup
+  const topics = { ...Object.fromEntries([input ?? [], output].flat().map((topic) => [topic, 3])), ...setup.topics }
+  const start = performance.now()
+  const run = new Run(
+    setup,
+    await startServer({ brokers, port, kafka, topics, set: { ...quickSettings, ...setup.set } }),
+    plan,
+  )
+  try {
+    return { ...(await playOn(run, plan.length > 0)), seconds: (performance.now() - start) / 1000 }
+  } finally {
+    run.isOver = true
+    await run.fleet.close(false)
+    // A consumer in a function stops only after its fetch or its join has ended.
+    run.server.endsLongPolls = true
+    for (const wake of run.server.longPolls.keys()) wake()
+    void run.until(() => run.traffic.fire(({ kind }) => kind === "join" || kind === "sync") < 0)
+    await run.fleet.dispose().finally(run.cluster.stop)
+  }
+}

@@ -1,0 +1,62 @@
+import { printable } from "../../support/printable.ts"
+import { counted, grouped, wrapped } from "../../support/text.ts"
+import { applicationPromises } from "./catalogue.ts"
+import type { ChaosReport } from "./types.ts"
+
+/** A report in sentences, for the terminal, a page or an error. */
+export interface ChaosWords {
+  readonly verdict: string
+  readonly says: string
+  readonly story: readonly string[]
+  readonly remarks: readonly string[]
+}
+
+function tally(title: string, counts: Readonly<Record<string, number>>, never: string): readonly string[] {
+  const some = Object.entries(counts).flatMap(([name, count]) => (count > 0 ? `${name} ${grouped(count)}` : []))
+  const none = Object.keys(counts).filter((name) => counts[name] === 0)
+  return [
+    ...(some.length > 0 ? [`${title}: ${some.join(", ")}`] : []),
+    ...(none.length > 0 ? [`${never}: ${none.join(", ")}`] : []),
+  ]
+}
+
+export function chaosWords({ verdict, failure, doubts, checks, fired, runs, seed, seconds }: ChaosReport): ChaosWords {
+  const effort = `${counted(runs, "run")} with seed ${seed}, ${Math.round(seconds)} s`
+  if (failure === undefined)
+    return {
+      verdict: `${verdict === "passed" ? "✓" : "?"} ${verdict}`,
+      says: doubts[0] ?? "no run broke a promise. This is no proof",
+      story: [],
+      remarks: [
+        effort,
+        ...doubts.slice(1).map((doubt) => `Also: ${doubt}`),
+        ...tally("Checks", checks, "Nothing to check for"),
+        ...tally("Faults that fired", fired, "Never fired"),
+      ],
+    }
+  const { promise, story, cure, plan, shrunkFrom, repeats, reruns, output } = failure
+  return {
+    verdict: "✗ violated",
+    says: `${promise}. ${applicationPromises[promise].says}`,
+    story,
+    remarks: [
+      ...(cure ? [`The usual cure: ${cure}`] : []),
+      `Faults: ${plan.map(({ kind }) => kind).join(", ") || "none"}${shrunkFrom > plan.length ? `, shrunk from ${shrunkFrom}` : ""}. It repeated in ${repeats} of ${reruns} more runs. ${effort}.`,
+      ...(output.length > 0 && /catch|crash/.test(promise)
+        ? ["The last output of the application:", ...output.map((line) => `| ${line}`)]
+        : []),
+    ],
+  }
+}
+
+export function chaosLines(report: ChaosReport, width = 120): readonly string[] {
+  const { verdict, says, story, remarks } = chaosWords(report)
+  const steps = story.flatMap((line, index) =>
+    wrapped(printable(line), width, `${`${index + 1}`.padStart(4)}  `, "      "),
+  )
+  return [
+    ...wrapped(printable(`${verdict}: ${says}`), width, "", "  "),
+    ...(steps.length > 0 ? ["", ...steps, ""] : []),
+    ...remarks.flatMap((line) => wrapped(printable(line), width, "  ", "    ")),
+  ]
+}

@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { brotliCompressSync } from "node:zlib"
-import { build } from "esbuild"
+import { build, transformSync } from "esbuild"
 import { oneLanguage } from "./one-language.js"
 
 const pathOf = (path) => fileURLToPath(new URL(`../${path}`, import.meta.url))
@@ -26,7 +26,7 @@ const description = /(\.describe\(|\bchoice\(\s*\{[^}]*\},)\s*"(?:[^"\\]|\\.)*"(
 
 /** Nor does it show the text of a budget, the rules that an action cites, or Kafka's names for settings. */
 const aboutNumber = /(\b(?:most|count|optionalBudget)\((?:\s*\d+,)*)\s*"(?:[^"\\]|\\.)*"(?=,?\s*\))/g
-const unusedList = /\b(cites|knownSettings): (?:\[[^[\]]*\]|\w+(?:\("\w+"\))?)(?=,\n)/g
+const unusedList = /\b(cites|knownSettings|newerFeatures): (?:\[[^[\]]*\]|\w+(?:\("\w+"\))?),(?=\n)/g
 
 /** Makes the schemas smaller. esbuild keeps all of zod for `import { z }`, and only the parts in use for `import * as z`. */
 const smallSchemas = {
@@ -36,9 +36,20 @@ const smallSchemas = {
       contents: readFileSync(path, "utf8")
         .replace('import { z } from "zod"', 'import * as z from "zod"')
         .replace(aboutNumber, '$1""')
-        .replace(unusedList, "$1: []")
+        .replace(unusedList, "")
         .replace(description, '$1""'),
       loader: "ts",
+    }))
+  },
+}
+
+/** A page has its style twice: in its head, and in its code. */
+const smallStyle = {
+  name: "small-style",
+  setup({ onLoad }) {
+    onLoad({ filter: /\.css$/ }, ({ path }) => ({
+      contents: transformSync(readFileSync(path), { loader: "css", minify: true }).code,
+      loader: "text",
     }))
   },
 }
@@ -52,10 +63,9 @@ const { outputFiles } = await build({
   minify: true,
   target: "es2022",
   tsconfig: pathOf("src/page/tsconfig.json"),
-  loader: { ".css": "text" },
   define: { "process.env.NODE_ENV": '"production"' },
   banner: { js: `/* quorate ${version} (Apache-2.0), with preact, zod, immer and fast-check (MIT) */` },
-  plugins: [oneLanguage, withoutUnused, smallSchemas],
+  plugins: [oneLanguage, withoutUnused, smallSchemas, smallStyle],
   logLevel: "warning",
 })
 if (isPrinted) process.stdout.write(outputFiles[0].text)

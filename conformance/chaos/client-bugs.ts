@@ -94,7 +94,7 @@ export const clientBugs: Readonly<Record<string, ClientBug>> = {
     ["v1.46.2", "v1.46.3"],
     "sarama.go idempotent",
     writes("never-crashes"),
-    /^never-crashes.*sequence/s,
+    /^never-crashes(?!.*(TOO_LARGE|lost|closes|crashes|reached|stops in)).*NOT_(LEADER|ENOUGH).*sequence/s,
   ),
   "sarama-2182": bug(
     "github.com/Shopify/sarama",

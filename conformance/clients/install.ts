@@ -9,6 +9,9 @@ export interface Library {
   readonly version: string
 }
 
+/** What a release imports, and does not declare. */
+const undeclared: Readonly<Record<string, readonly string[]>> = { "@platformatic/kafka@1.27.0": ["avsc@5"] }
+
 const pomOf = ({ name, version }: Library): string => `<project>
   <modelVersion>4.0.0</modelVersion><groupId>quorate</groupId><artifactId>client</artifactId><version>1</version>
   <dependencies>
@@ -37,7 +40,17 @@ export function commandWith(library: Library, source: string): readonly [string,
   switch (extname(source)) {
     case ".mjs":
       once(() =>
-        run("npm", "install", "--prefix", home, "--ignore-scripts", "--no-audit", "--no-fund", `${name}@${version}`),
+        run(
+          "npm",
+          "install",
+          "--prefix",
+          home,
+          "--ignore-scripts",
+          "--no-audit",
+          "--no-fund",
+          `${name}@${version}`,
+          ...(undeclared[`${name}@${version}`] ?? []),
+        ),
       )
       return [process.execPath, copy]
     case ".py":

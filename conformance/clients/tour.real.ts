@@ -55,12 +55,14 @@ test.concurrent.for(tours)(
     }
     const faults = [
       cluster.at({ api: "Produce", count: 3, moment: "appended" }, failOver),
-      // @platformatic/kafka never looks for a new transaction coordinator.
+      // @platformatic/kafka 1.35 never looks for a new coordinator, so they move only while it uses none.
       cluster.at({ api: "EndTxn", count: client === "platformatic" ? 3 : 1 }, () =>
         cluster.moveCoordinator("transactions"),
       ),
+      cluster.at({ api: client === "platformatic" ? "EndTxn" : "OffsetFetch" }, () =>
+        cluster.moveCoordinator("groups"),
+      ),
       cluster.at({ api: "Fetch" }, failOver),
-      cluster.at({ api: "OffsetFetch" }, () => cluster.moveCoordinator("groups")),
     ]
     const child = spawn(program, [...args, protocol], {
       env: { ...process.env, KAFKA_BOOTSTRAP_SERVERS: cluster.bootstrapServers },

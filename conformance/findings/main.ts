@@ -8,6 +8,7 @@ import { earlyAnswer } from "./early-answer.ts"
 import type { Finding } from "./finding.ts"
 import { groupFinding } from "./groups/group-stage.ts"
 import { groupScripts } from "./groups/scripts.ts"
+import { kafkajsLostRecord } from "./kafkajs-lost-record.ts"
 import { lastEpochRetry } from "./last-epoch-retry.ts"
 import { lateCommit, lateMarker } from "./late-requests.ts"
 import { findingOf } from "./lock-out.ts"
@@ -43,6 +44,7 @@ const findings: Readonly<Record<string, Finding>> = {
   "unlisted-partition": unlistedPartition,
   "skipped-marker": skippedMarker,
   "offline-partition": offlinePartition,
+  "kafkajs-lost-record": kafkajsLostRecord,
   ...Object.fromEntries(Object.entries(groupScripts).map(([name, script]) => [name, groupFinding(script)])),
 }
 

@@ -48,8 +48,10 @@ async function clientRow(name: string): Promise<readonly unknown[]> {
   for (let spent = 0, next = seed; spent < 300; next += 1) {
     const report = told(name, await testApplication(faulty, { ...bug.options, seed: next, budget: 300 - spent }))
     const { failure } = report
-    if (failure && shows(bug, report)) {
-      const controls = await Promise.all([1, 2, 3, 4].map(() => runFaultPlan(fixed, failure.plan, bug.options)))
+    if (failure?.repeats && shows(bug, report)) {
+      const controls = await Promise.all(
+        Array.from({ length: 8 }, () => runFaultPlan(fixed, failure.plan, bug.options)),
+      )
       if (!controls.some((run) => shows(bug, run)))
         return [
           name,

@@ -54,7 +54,7 @@ function* groupTimers(server: Server, broker: BrokerId, shard: GroupShard): Iter
     }
 }
 
-function* runningTimers(server: Server): Iterable<Timer> {
+export function* runningTimers(server: Server): Iterable<Timer> {
   const { driver } = server
   const { state, actions } = driver.open
   for (const broker of driver.brokers) {

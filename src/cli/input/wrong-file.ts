@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs"
 import { findScenario } from "../../formats/spec/find-scenario.ts"
 import { QuorateError } from "../../support/errors.ts"
+import { partAt } from "../../support/validate.ts"
 import { readDocument } from "../../support/yaml/document.ts"
 import { commandLine } from "../print/command-line.ts"
 
@@ -48,4 +49,13 @@ function isScenarioName(given: string, root: string): boolean {
   } catch {
     return false
   }
+}
+
+/** Refuses a failure that `chaos` has saved, because that needs its application. */
+export function refuseChaosFile(file: string, program: string): void {
+  if (!file.endsWith(".json") || partAt(readDocument(file, "BAD_TRACE").data, ["format"]) !== "quorate-chaos/1") return
+  throw new QuorateError(
+    "BAD_TRACE",
+    `${file}: this is the failure of an application. To run it again:\n  ${commandLine(program, "chaos", "--replay", file, "--", "COMMAND")}`,
+  )
 }

@@ -8,7 +8,7 @@ import type { Context } from "../context.ts"
 import { type Exit, worst } from "../exit.ts"
 import { parse } from "../input/arguments.ts"
 import { setOptions } from "../input/set-options.ts"
-import { refuseScenario } from "../input/wrong-file.ts"
+import { refuseChaosFile, refuseScenario } from "../input/wrong-file.ts"
 import { paintFor } from "../io.ts"
 import { pageFile, writePages } from "../print/page-file.ts"
 import { type DrawnTrace, pictureOptions, printedForm, printTraces, tracePage } from "../print/picture-options.ts"
@@ -62,6 +62,7 @@ export function replay(args: readonly string[], context: Context): Exit {
 function traceDocument(given: string, { io, root }: Context): SpecDocument {
   const { path, shownAs } = findTrace(given, root)
   refuseScenario(path, root, io.program)
+  refuseChaosFile(path, io.program)
   return { ...readDocument(path, "BAD_TRACE"), file: shownAs }
 }
 

@@ -34,10 +34,11 @@ const restarting =
     instance && [`${instance.name} ${says}`, () => run.fleet[how](instance).then(() => startOne(run, 200))]
 
 /** Kafka is built to survive one failure at a time, and only with a replica to spare. */
-function canSpareBroker({ server: { driver } }: Run): boolean {
+function canSpareBroker({ server: { driver }, injector }: Run): boolean {
+  if (injector.isUnderWay("unclean-election")) return false
   const { partitions, topics } = driver.metadata
   return (
-    driver.replication.heldBack.size === 0 &&
+    driver.replication.heldBack.size + driver.replication.unheard.size === 0 &&
     Object.entries(partitions).every(
       ([name, { isr }]) => isr.length > (topics[name.replace(/-\d+$/, "")]?.minInsyncReplicas ?? 0),
     )
@@ -115,7 +116,10 @@ export const effects: Readonly<Partial<Record<FaultKind, Effect>>> = {
       () => ["move groups", "move transactions"].map((line) => run.cluster.run(line)),
     ],
   "crash-broker": onBroker("crashes before its last writes are copied, and returns", async (run, broker) => {
-    await holding(run, run.server.driver.brokers, 250, () => run.cluster.crash(broker))
+    // Other leaders go on, so that a commit can still cover a write that is about to be lost.
+    run.server.driver.replication.unheard.add(broker)
+    await holding(run, [], 250, () => run.cluster.crash(broker))
+    run.server.driver.replication.unheard.delete(broker)
     await sleep(run, downMs)
     run.cluster.restart(broker)
   }),

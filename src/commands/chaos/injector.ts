@@ -21,8 +21,9 @@ export class Injector {
   readonly fired: PlannedFault[] = []
   /** Orderly stops and joins before anything had failed. */
   cleanFaults = 0
-  /** How often the application has begun to work on each record. */
-  readonly attempts = new Map<string, number>()
+  /** How often the application has begun to work on a slow record. */
+  slowAttempts = 0
+  callsWork = false
   readonly #run: Run
   readonly #left: PlannedFault[]
   readonly #victims = new Map<string, FaultKind>()
@@ -38,6 +39,10 @@ export class Injector {
 
   get isCalm(): boolean {
     return this.#left.length === 0 && this.#active === 0
+  }
+
+  isUnderWay(kind: FaultKind): boolean {
+    return this.#active > 0 && this.fired.some((one) => one.kind === kind)
   }
 
   /** A fault whose request does not come strikes without it, if it can. */
@@ -58,25 +63,25 @@ export class Injector {
     this.#restore?.()
     const [next] = this.#left
     if (next === undefined || moment !== (afterHandling.includes(next.kind) ? "done" : "received")) return
-    if (exchange.api === "Produce" && this.attempts.size === 0 && isOfRecord(next.kind))
-      this.#atWrite(next, instance, exchange)
+    if (exchange.api === "Produce" && !this.callsWork && isOfRecord(next.kind)) this.#atWrite(next, instance, exchange)
     else this.reach(exchange.api, instance, exchange)
   }
 
   /** The application works on a record. A slow one is slow each time. */
   async work({ name }: Instance, id: string): Promise<void> {
-    const { setup, server, ledger, isOver } = this.#run
+    const { setup, ledger, isOver } = this.#run
     if (isOver) return
     const [next] = this.#left
-    this.attempts.set(id, (this.attempts.get(id) ?? 0) + 1)
+    this.callsWork = true
     if (next && isOfRecord(next.kind) && !this.#victims.has(id) && this.#isDue(next)) {
       this.#victims.set(id, next.kind)
-      this.#fire(this.#take(), undefined, () => next.kind === "slow" && server.clock.sleep(1000 * setup.slow))
+      this.#fire(this.#take(), undefined, () => next.kind === "slow" && this.#slowness())
     }
     const kind = this.#victims.get(id)
     if (kind === undefined) return
     this.#run.tell(`the work of ${name} on ${id} ${kind === "slow" ? `takes ${setup.slow} s` : "fails"}`)
-    if (kind === "slow") return server.clock.sleep(1000 * setup.slow)
+    this.slowAttempts += Number(kind === "slow")
+    if (kind === "slow") return this.#slowness()
     if (kind === "fail") this.#victims.delete(id)
     else ledger.item(id).isPoison = true
     throw new Error(`Quorate lets ${id} fail`)
@@ -90,7 +95,7 @@ export class Injector {
     )
     if (topic === undefined || next.kind === "poison" || !this.#isDue(next)) return
     if (next.kind === "slow") {
-      const delay = server.clock.sleep(1000 * setup.slow)
+      const delay = this.#slowness()
       exchange.hold(delay)
       this.#fire(this.#take(), `a write of ${name} to ${topic.name} takes ${setup.slow} s`, () => delay)
       return
@@ -107,6 +112,13 @@ export class Injector {
       `a write of ${name} to ${topic.name} fails, with an error that no client retries`,
       () => {},
     )
+  }
+
+  /** If a kill comes next, a slow record waits for it. Automatic commits are rarer than the usual slow record is long. */
+  async #slowness(): Promise<void> {
+    const [next] = this.#left
+    await this.#run.server.clock.sleep(1000 * this.#run.setup.slow)
+    if (next?.kind === "kill") await this.#run.until(() => this.#left[0] !== next, triggerSeconds)
   }
 
   #isDue({ count }: PlannedFault): boolean {

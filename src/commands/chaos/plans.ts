@@ -8,7 +8,7 @@ const steady = ["Produce", "Fetch", "OffsetCommit", "TxnOffsetCommit", "EndTxn"]
 const ofConsumerAndProducer = ["Metadata", "JoinGroup", "SyncGroup", "OffsetFetch", "Fetch", "Produce", "OffsetCommit"]
 const signs = { group: ["JoinGroup", "ConsumerGroupHeartbeat"], transactions: ["EndTxn"] }
 
-export const isOfRequest = (kind: FaultKind): boolean => /-(request|answer)$/.test(kind)
+const isOfRequest = (kind: FaultKind): boolean => /-(request|answer)$/.test(kind)
 export const isOfRecord = (kind: FaultKind): boolean => kind === "slow" || kind === "fail" || kind === "poison"
 
 export const kindsIn = (faults: ChaosOptions["faults"] = ["default"]): readonly FaultKind[] => [
@@ -69,6 +69,21 @@ export function faultPlans({
       .map((parts) => parts.flat())
   const own = some(inFamily("application", "clean", "on request"), 2)
   const ofCluster = some(inFamily("cluster"), 3)
+  // A commit says that work is done. A kill right after it shows whether that is so.
+  const commits = requests.filter((api) => api === "OffsetCommit" || api === "EndTxn")
+  const killAtCommit =
+    kinds.includes("kill") && commits.length > 0
+      ? fc.tuple(
+          fc.record(
+            {
+              kind: fc.constant("kill" as const),
+              at: fc.constantFrom(...commits),
+              count: fc.integer({ min: 1, max: 3 }),
+            },
+            { noNullPrototype: true },
+          ),
+        )
+      : own
   return fc.oneof(
     some(inFamily("clean"), 2),
     own,
@@ -76,6 +91,8 @@ export function faultPlans({
     some(kinds, 4),
     // A slow record keeps work unfinished while the next fault comes, and a restart makes the first requests again.
     after(["slow"], own),
+    after(["slow"], killAtCommit),
+    after(["fail", "poison"], some(kinds, 1)),
     after(["kill", "stop"], ofCluster),
   )
 }

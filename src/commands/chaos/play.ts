@@ -12,6 +12,7 @@ import { type Ending, watch } from "./watch.ts"
 
 export interface Played extends FaultRun, Pick<Ending, "longestGap"> {
   readonly requests: readonly string[]
+  readonly callsWork: boolean
   /** Whether a slow application could look the same. */
   readonly restsOnTime: boolean
   readonly seconds: number
@@ -42,6 +43,8 @@ function obstacleIn({ setup: { input, output }, traffic, fleet, ledger }: Run, h
 
 async function playOn(run: Run, hasFaults: boolean): Promise<Omit<Played, "seconds">> {
   const { setup, fleet, ledger, traffic, injector, server } = run
+  // A consumer of kafkajs 2.2.4 that stops while this list changes loops for ever. In a function, that would freeze the test runner.
+  server.listsAllBrokers = typeof setup.application === "function"
   await fleet.start()
   if (setup.input !== undefined)
     feed(run).then(
@@ -56,7 +59,13 @@ async function playOn(run: Run, hasFaults: boolean): Promise<Omit<Played, "secon
   await run.until(() => Object.values(server.driver.metadata.partitions).every(({ leader }) => leader), 5)
   run.cluster.heal()
   traffic.fire(({ kind }) => kind === "transaction")
-  const common = { fired: injector.fired, longestGap, requests: [...traffic.apis], restsOnTime: false }
+  const common = {
+    fired: injector.fired,
+    longestGap,
+    requests: [...traffic.apis],
+    callsWork: injector.callsWork,
+    restsOnTime: false,
+  }
   if (setup.shouldStop?.()) return { ...common, checks: {}, verdict: "undecided", reason: "the run was stopped" }
   const obstacle = !hasFaults && ledger.progress === 0 && obstacleIn(run, hasEnded)
   if (obstacle)

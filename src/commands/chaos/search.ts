@@ -2,7 +2,7 @@ import fc from "fast-check"
 import { counted } from "../../support/text.ts"
 import { applicationPromises } from "./catalogue.ts"
 import type { Setup } from "./options.ts"
-import { faultPlans, kindsIn } from "./plans.ts"
+import { faultPlans, isOfRecord, kindsIn } from "./plans.ts"
 import { type Played, play } from "./play.ts"
 import type { ChaosReport, FaultPlan } from "./types.ts"
 
@@ -90,7 +90,7 @@ async function confirmed(
 
 function* drawn(
   { plan, faults, seed = 1, budget, runs }: Setup,
-  seen: readonly string[],
+  { requests: seen, callsWork }: Played,
   seconds: () => number,
 ): Iterator<FaultPlan> {
   // The first run is too short to show the requests that timers send.
@@ -101,7 +101,12 @@ function* drawn(
       ...(seen.includes("OffsetFetch") && !seen.includes("TxnOffsetCommit") ? ["OffsetCommit"] : []),
     ]),
   ]
-  const plans = fc.noBias(faultPlans({ faults, requests: requests.filter((api) => api !== "ApiVersions").sort() }))
+  const possible = kindsIn(faults).filter(
+    (kind) => !isOfRecord(kind) || callsWork || (kind !== "poison" && seen.includes("Produce")),
+  )
+  const plans = fc.noBias(
+    faultPlans({ faults: possible, requests: requests.filter((api) => api !== "ApiVersions").sort() }),
+  )
   const numRuns = runs ?? (plan ? 2 * reruns : budget ? Number.POSITIVE_INFINITY : 40)
   for (let number = 0; number < numRuns && seconds() < (budget ?? Number.POSITIVE_INFINITY); number += 1)
     yield* plan ? [plan] : fc.sample(plans, { seed, path: `${number}`, numRuns: 1 })
@@ -114,7 +119,7 @@ export async function searchFaults(given: Setup): Promise<ChaosReport> {
   given.onProgress?.("a first run without faults")
   const first = await play(given, [])
   const setup = { ...given, patience: Math.max(given.patience, 10 * first.longestGap) }
-  const [all, doubts, plans] = [[first], new Set<string>(), drawn(setup, first.requests, seconds)]
+  const [all, doubts, plans] = [[first], new Set<string>(), drawn(setup, first, seconds)]
   const suspects: (readonly [Played, FaultPlan, number])[] = first.failure ? [[first, [], seconds()]] : []
   let failure: ChaosReport["failure"]
   while (failure === undefined && first.verdict !== "undecided") {

@@ -28,19 +28,22 @@ interface Signs {
   readonly hadRefusedCommit: boolean
   /** The record was processed, and then its own offset was committed. */
   readonly isOneShort: boolean
+  /** The application has crashed, which acts like a kill. */
+  readonly hasCrashed: boolean
   readonly hasInput: boolean
 }
 
-function cureOfLoss({ promise, had, startedAtLatest, hadRefusedCommit }: Signs): string | undefined {
+function cureOfLoss({ promise, had, startedAtLatest, hadRefusedCommit, hasCrashed }: Signs): string | undefined {
   if (had("unclean-election"))
     return "An unclean election loses records, whatever the application does. Keep unclean.leader.election.enable=false."
   if (startedAtLatest)
     return "Set auto.offset.reset=earliest. With latest, a consumer that finds no committed offset skips what has arrived meanwhile."
-  if (had("fail"))
+  if (had("fail") && !hasCrashed)
     return "A record that failed does not come again by itself. Retry it, seek back to it, or write it to a topic of failures, before any later commit."
-  if (had("kill") && promise === "at-least-once")
+  if ((had("kill") || hasCrashed) && promise === "at-least-once")
     return "Commit an offset only when all records before it are done, and their outputs are acknowledged. Automatic commits and parallel work can run ahead of that."
-  if (had("stop")) return "Before the process ends, finish its work and flush the producer. Commit only after that."
+  if (had("stop", "second-instance"))
+    return "Before the process ends, finish its work and flush the producer. Commit only after that."
   if (had("outage", "hold-followers", "crash-broker"))
     return "Use acks=all, and look at the result of each send. A flush also returns when the sends have failed."
   return hadRefusedCommit ? "Do not drop records when a commit is refused." : undefined
@@ -58,18 +61,18 @@ function cureOf(signs: Signs): string | undefined {
   if (isOneShort) return "Commit the offset of the next record to read: the record's own offset plus 1."
   if (promise === "clean-rebalance")
     return "Commit what is done before a partition is revoked, and before the consumer closes."
-  if (promise === "only-what-was-sent") return undefined
+  if (promise === "only-what-was-sent" || promise === "never-crashes") return undefined
   if (had("poison")) return "Limit the attempts for a record, and then write it to a topic of failures."
   if (had("slow") && !had("expire-member", "pause", "second-instance"))
     return "Make max.poll.interval.ms, or the session of kafkajs, longer than the slowest batch. Or poll fewer records."
-  return hadRefusedCommit
-    ? "A commit can be refused in any rebalance. Catch the error, forget what you kept for those partitions, and poll again."
+  return hadRefusedCommit || had("second-instance")
+    ? "In any rebalance, a commit can be refused, and a partition can leave and return. Forget what you kept for it, and poll again."
     : undefined
 }
 
 /** The faults, and what happened to the record that shows the failure. */
 export function storyOf(
-  { events, injector, setup }: Run,
+  { events, injector, setup, fleet }: Run,
   { promise, item, says }: Breach,
 ): Pick<ApplicationFailure, "story" | "cure"> {
   const { partition, offset = -1 } = item?.place ?? {}
@@ -95,10 +98,15 @@ export function storyOf(
     startedAtLatest: own.some(({ range }) => range?.kind === "latest"),
     hadRefusedCommit: own.some(({ refused }) => refused === "OffsetCommit"),
     isOneShort: done >= 0 && own.slice(done).some(({ range }) => range?.kind === "commit" && range.to === offset),
+    hasCrashed: fleet.crashes.length > 0,
     hasInput: setup.input !== undefined,
   })
   return {
-    story: [...(partition ? [`${item?.id} is the input at offset ${offset} of ${partition}`] : []), ...lines, says],
+    story: [
+      ...(partition ? [`${item?.id} is the input at offset ${offset} of ${partition}`] : []),
+      ...lines.filter((line) => line !== says),
+      says,
+    ],
     ...(cure && { cure }),
   }
 }

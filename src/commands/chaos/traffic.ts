@@ -1,6 +1,6 @@
 import { type AnswerOf, type Arrived, findTopic, type RequestOf, type TopicReference } from "../../serve/api.ts"
 import { modelId } from "../../serve/server.ts"
-import { fireTimers, type Timer } from "../../serve/timers.ts"
+import { fireTimers, runningTimers, type Timer } from "../../serve/timers.ts"
 import type { Exchange } from "../../serve/triggers.ts"
 import { groupedBy } from "../../support/collections.ts"
 import { isMap } from "../../support/text.ts"
@@ -101,12 +101,13 @@ export class Traffic {
 
   /** The same for all time-outs that wait for somebody who has been silent so long. Returns their number. */
   expireSilent(seconds: number): number {
-    return this.fire(
-      ({ kind, id, memberIds = [id] }) =>
-        kind === "join" ||
-        kind === "sync" ||
-        (id !== undefined && (this.#owners.get(memberIds[0])?.heard ?? 0) < performance.now() - 1000 * seconds),
+    const isSilent = (id: string | undefined): boolean =>
+      id !== undefined && (this.#owners.get(id)?.heard ?? 0) < performance.now() - 1000 * seconds
+    // Timers that begin because of these get their full time.
+    const due = [...runningTimers(this.#run.server)].filter(
+      ({ kind, id, memberIds = [id] }) => kind === "join" || memberIds.some(isSilent),
     )
+    return this.fire(({ key }) => due.some((one) => one.key === key))
   }
 
   fire(isDue: (timer: Timer) => boolean): number {

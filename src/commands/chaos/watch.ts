@@ -34,7 +34,7 @@ function isCaughtUp(run: Run, idle: number, sinceCalm: number): boolean {
 export async function watch(run: Run, hasFaults: boolean): Promise<Ending> {
   const { setup, ledger, fleet, injector, traffic, server } = run
   const { patience } = setup
-  let last = { progress: 0, crashes: 0 }
+  let last = { progress: 0, crashes: 0, attempts: 0 }
   let [idle, longestGap, atCalm, hastened] = [0, 0, 0, 0]
   while (!setup.shouldStop?.() && server.errors.length === 0) {
     await server.clock.sleep(1000 * tickSeconds)
@@ -47,7 +47,7 @@ export async function watch(run: Run, hasFaults: boolean): Promise<Ending> {
     idle += tickSeconds
     if (ledger.progress > last.progress && last.progress > 0) longestGap = Math.max(longestGap, idle)
     if (ledger.progress > last.progress || !isCalm)
-      [idle, last] = [0, { progress: ledger.progress, crashes: fleet.crashes.length }]
+      [idle, last] = [0, { progress: ledger.progress, crashes: fleet.crashes.length, attempts: injector.slowAttempts }]
     const isUntestable = !hasFaults && ledger.progress === 0
     if (fleet.crashes.length > 0 && (isUntestable || setup.promises.includes("never-crashes"))) return { longestGap }
     if (!isCalm) atCalm = ledger.progress
@@ -55,6 +55,11 @@ export async function watch(run: Run, hasFaults: boolean): Promise<Ending> {
     else if (fleet.living.length + fleet.coming === 0) return { longestGap, stuck: "the application has ended" }
     else if (fleet.crashes.length - last.crashes >= crashesMax)
       return { longestGap, stuck: `the application has crashed ${crashesMax} times in a row` }
+    else if (
+      injector.slowAttempts - last.attempts > 3 * injector.fired.filter(({ kind }) => kind === "slow").length &&
+      idle > patience / 3
+    )
+      return { longestGap, stuck: "the application works on the same record again and again", isByTime: true }
     else if (idle > patience / 6 && !traffic.hasInnerTopics && ledger.missing.some((item) => traffic.isPassed(item)))
       return { longestGap }
     else if (idle > patience + (injector.fired.some(({ kind }) => kind === "slow") ? setup.slow : 0)) {

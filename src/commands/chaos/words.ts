@@ -43,7 +43,13 @@ export function chaosWords({ verdict, failure, doubts, checks, fired, runs, seed
       ...(cure ? [`The usual cure: ${cure}`] : []),
       `Faults: ${plan.map(({ kind }) => kind).join(", ") || "none"}${shrunkFrom > plan.length ? `, shrunk from ${shrunkFrom}` : ""}. It repeated in ${repeats} of ${reruns} more runs. ${effort}.`,
       ...(output.length > 0 && /catch|crash/.test(promise)
-        ? ["The last output of the application:", ...output.map((line) => `| ${line}`)]
+        ? [
+            "The last output of the application:",
+            ...output
+              .filter((line) => !/^\s*(at |$)/.test(line))
+              .slice(-8)
+              .map((line) => `| ${line}`),
+          ]
         : []),
     ],
   }

@@ -12,6 +12,8 @@ const handlerOf = memoizeOne((kind: string) => `Handle${kind}`)
 export class Replication {
   /** Followers whose fetches do not arrive. */
   readonly heldBack = new Set<BrokerId>()
+  /** Leaders at which no fetch arrives. */
+  readonly unheard = new Set<BrokerId>()
   /** The members of each ISR that are behind a leader, and cannot catch up now. */
   readonly lagging = new Map<PartitionName, readonly ReplicaPair[]>()
   readonly #open: OpenCluster
@@ -58,7 +60,12 @@ export class Replication {
         if (message?.partition !== partition) continue
         const pair =
           "result" in message ? { follower: to, leader: from, partition } : { follower: from, leader: to, partition }
-        if (!this.heldBack.has(pair.follower) && attempt(this.#open, handlerOf(message.kind), pair)) hasMoved = true
+        if (
+          !this.heldBack.has(pair.follower) &&
+          !this.unheard.has(pair.leader) &&
+          attempt(this.#open, handlerOf(message.kind), pair)
+        )
+          hasMoved = true
       }
     }
     return hasMoved

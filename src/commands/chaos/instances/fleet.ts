@@ -20,7 +20,11 @@ export interface Instance {
 /** As long as Docker waits before it kills. */
 const stopSeconds = 10
 const restartMs = 500
-const linesKept = 12
+const linesKept = 30
+
+/** A client that a function has failed to close keeps dialling its ports. It must not reach a later run. */
+const formerPorts: number[] = []
+const formerPortsKept = 2000
 
 /** The instances of the application in one run. Like a supervisor, it starts another one when one ends with an error. */
 export class Fleet {
@@ -36,6 +40,7 @@ export class Fleet {
 
   constructor(run: Run) {
     this.#run = run
+    if (!run.setup.port) void run.started.ports.close()
     // On a fixed port, nothing tells the instances apart.
     run.started.ports.watchers.add((exchange, moment) =>
       run.see(this.living.at(-1) ?? (this.all[0] as Instance), exchange, moment),
@@ -107,6 +112,9 @@ export class Fleet {
     this.#ports.push(ports)
     ports.watchers.add((exchange, moment) => this.#run.see(instance, exchange, moment))
     for (const broker of this.#run.server.driver.brokers) await ports.open(broker)
+    const numbers = [...ports.addresses.values()].map(({ port }) => port)
+    if (numbers.some((port) => formerPorts.includes(port))) return ports.close().then(() => this.#portsOf(instance))
+    formerPorts.splice(0, formerPorts.push(...numbers) - formerPortsKept)
     return ports
   }
 

@@ -1,0 +1,119 @@
+import { spawn } from "node:child_process"
+import { once } from "node:events"
+import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs"
+import { tmpdir } from "node:os"
+import { join } from "node:path"
+import { text } from "node:stream/consumers"
+import { afterAll, test } from "vitest"
+import { bundledCommand } from "../../scripts/bundled-command.ts"
+import { runFaultPlan } from "../../src/index.ts"
+import { packageRoot } from "../../src/support/package-root.ts"
+import { listen } from "../../src/wire/listen.ts"
+import { commandWith } from "../clients/install.ts"
+import { libraries } from "../clients/libraries.ts"
+import { kafkajsLostRecord } from "../findings/kafkajs-lost-record.ts"
+import { type ClientBug, clientBugs, commandOf, shows } from "./client-bugs.ts"
+import { mistakes, testMistake } from "./mistakes.ts"
+
+const cwd = mkdtempSync(join(tmpdir(), "quorate-chaos-"))
+afterAll(() => rmSync(cwd, { recursive: true }))
+
+const start = (...args: string[]) => spawn(process.execPath, [bundledCommand(), "chaos", ...args], { cwd })
+
+async function chaos(flags: string, ...command: string[]) {
+  const child = start(...flags.split(" "), "--", ...command)
+  const [out, err, [code]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")])
+  return { out, err, code }
+}
+
+const examples = {
+  Node: ["--output=invoices", process.execPath, join(packageRoot, "examples/chaos/invoices.mjs")],
+  Python: ["--seed=1", ...commandWith(libraries.librdkafka, join(packageRoot, "examples/chaos/shipping.py"))],
+}
+
+test.concurrent.for(Object.entries(examples))(
+  "the example for %s fails, and its cure passes the saved faults",
+  async ([name, [flag, ...command]], { expect }) => {
+    const found = await chaos(
+      `--input=orders ${flag} --fault=fail,kill --parallel=4 --json --junit=${name}.xml --html=${name}.html`,
+      ...command,
+      "<b>",
+    )
+    const { failure, saved } = JSON.parse(found.out)
+    expect([found.code, failure.promise]).toEqual([1, "at-least-once"])
+    expect(readFileSync(join(cwd, `${name}.xml`), "utf8")).toContain('failures="1"')
+    expect(readFileSync(join(cwd, `${name}.html`), "utf8")).toContain(failure.says)
+    expect(readFileSync(join(cwd, `${name}.html`), "utf8")).not.toContain("<b>")
+    expect(await chaos(`--replay=${saved} --runs=2`, ...command, "cured")).toMatchObject({
+      code: 0,
+      out: expect.stringContaining("Faults that fired"),
+    })
+  },
+)
+
+test.concurrent.for([
+  [["no-such-program"], /cannot start no-such-program/],
+  [["echo", "$(touch made)\u001b[2J"], /ended before it connected.*\$\(touch made\)\\u001b/s],
+  [["sleep", "60"], /never connected.*It printed nothing/s],
+  [["false"], /exit code 1/],
+] as const)("%j cannot be tested", async ([command, says], { expect }) => {
+  expect(await chaos("--input=orders --patience=3s", ...command)).toMatchObject({
+    code: 64,
+    err: expect.stringMatching(says),
+  })
+  expect(existsSync(join(cwd, "made"))).toBe(false)
+})
+
+test.concurrent.for(["SIGINT", "SIGKILL"] as const)(
+  "no process outlives a command that ends by %s",
+  async (signal, { expect }) => {
+    let isGone = false
+    const witness = await listen((socket) => {
+      socket.resume().on("close", () => (isGone = true))
+      child.kill(signal)
+    })
+    const grandchild = `process.on("SIGTERM", () => {}); net.connect(${witness.address.port}, "127.0.0.1")`
+    const child = start("--input=orders", "--", "sh", "-c", '"$0" -e "$1" & wait', process.execPath, grandchild)
+    await expect.poll(() => isGone, { timeout: 120_000 }).toBe(true)
+    await witness.close()
+  },
+)
+
+test.concurrent.for(["own-offset", "latest"])(
+  "the mistake %s is found, and its cure is not blamed",
+  async (name, { expect }) => {
+    const { failure } = await testMistake(name, false, { parallel: 4, faults: ["kill", "stop"] })
+    expect(failure?.promise).toBe(mistakes[name]?.[1])
+    expect((await testMistake(name, true, { plan: failure?.plan, runs: 2 })).failure).toBeUndefined()
+  },
+)
+
+test.concurrent("transactions give exactly one output through kills and time-outs", async ({ expect }) => {
+  const command = commandOf({ library: "confluent-kafka", program: "exactly-once.py" }, libraries.librdkafka.version)
+  const plan = [
+    { kind: "expire-transaction", at: "EndTxn", count: 2 },
+    { kind: "kill", at: "Produce", count: 3 },
+  ] as const
+  expect(
+    await runFaultPlan(command, plan, { input: "orders", output: "invoices", promises: ["exactly-once"] }),
+  ).toMatchObject({ verdict: "passed", fired: plan })
+})
+
+test("only the faulty release of a client shows its bug", async ({ expect }) => {
+  const bug = clientBugs["franz-go-1217"] as ClientBug
+  const runs = await Promise.all(
+    bug.versions
+      .map((version) => commandOf(bug, version))
+      .map((command) => runFaultPlan(command, [{ kind: "hold-followers", at: "Produce", count: 4 }], bug.options)),
+  )
+  expect(runs.map((run) => shows(bug, run))).toEqual([true, false])
+})
+
+test.concurrent.for([false, true])(
+  "kafkajs loses a record on real Kafka only if an answer is lost (control: %s)",
+  async (isControl, { expect }) => {
+    expect(await kafkajsLostRecord.reproduce({ release: "kafka-4.4.0", isControl, say() {} })).toMatchObject({
+      isBroken: !isControl,
+    })
+  },
+)

@@ -1,0 +1,131 @@
+import fc from "fast-check"
+import { Kafka, logLevel, Partitioners } from "kafkajs"
+import { test } from "vitest"
+import { usualFaults } from "../../src/commands/chaos/catalogue.ts"
+import {
+  type ApplicationContext,
+  assertApplication,
+  type ChaosOptions,
+  type FaultKind,
+  faultPlans,
+  runFaultPlan,
+  testApplication,
+} from "../../src/index.ts"
+
+const clientOf = ({ brokers }: ApplicationContext) => new Kafka({ brokers, logLevel: logLevel.NOTHING })
+const createPartitioner = Partitioners.DefaultPartitioner
+const topics = { input: "orders", output: "invoices" }
+const once = (kind: FaultKind, at = "Produce", count = 2) => [
+  { kind, at: /slow|fail|poison/.test(kind) ? "record" : at, count },
+]
+
+/** An application in this process, with one mistake or without. */
+const billing =
+  (mistake = "") =>
+  async (app: ApplicationContext) => {
+    const [producer, consumer] = [
+      clientOf(app).producer({ createPartitioner }),
+      clientOf(app).consumer({
+        groupId: "billing",
+        maxWaitTimeInMs: 200,
+        heartbeatInterval: 300,
+        retry: { restartOnFailure: async () => false },
+      }),
+    ]
+    async function handle(key: Buffer | null, value: Buffer | null) {
+      if (mistake !== "has no hook") await app.work(JSON.parse(`${value}`).id)
+      await producer.send({
+        topic: "invoices",
+
+        messages: [{ key, value }, ...(mistake === "invents" ? [{ value: "x" }] : [])],
+      })
+      app.acknowledged(JSON.parse(`${value}`).id)
+    }
+    consumer.on(consumer.events.CRASH, ({ payload }) => app.crash(payload.error))
+    await producer.connect()
+    await consumer.subscribe({ topic: "orders", fromBeginning: true })
+    await consumer.run({
+      autoCommit: mistake !== "never commits",
+      async eachMessage({ message: { key, value } }) {
+        const handled = handle(key, value)
+        if (mistake === "does not wait") handled.catch(app.crash)
+        else if (mistake === "crashes") await handled.catch(app.crash)
+        else if (mistake === "pauses for good")
+          await handled.catch((error) => Promise.reject([consumer.pause([{ topic: "orders" }]), error][1]))
+        else await (mistake === "" ? handled : handled.catch(() => {}))
+      },
+    })
+    return () => consumer.disconnect().then(producer.disconnect)
+  }
+
+test.concurrent.for([
+  ["at-least-once", "skips errors", once("fail")],
+  ["at-least-once", "has no hook", once("fail")],
+  ["only-what-was-sent", "invents", []],
+  ["catches-up", "pauses for good", once("fail")],
+  ["order", "does not wait", once("slow")],
+  ["clean-rebalance", "never commits", once("stop")],
+  ["exactly-once", "has no transactions", once("lose-answer")],
+  ["commits-catch-up", "never commits", []],
+  ["never-crashes", "crashes", once("fail")],
+] as const)("%s is broken by an application that %j", async ([promise, mistake, plan], { expect }) => {
+  expect(await runFaultPlan(billing(mistake), plan, { ...topics, promises: [promise], patience: 15 })).toMatchObject({
+    failure: { promise },
+  })
+})
+
+test.concurrent.for([
+  [1, "crash-broker", 1],
+  [-1, "unclean-election", 2],
+] as const)("acks=%i loses a record in the fault %s", async ([acks, kind, count], { expect }) => {
+  async function writer(app: ApplicationContext) {
+    const producer = clientOf(app).producer({ createPartitioner })
+    await producer.connect()
+    for (const value of "abcdef")
+      await producer
+        .send({ topic: "orders", acks, messages: [{ partition: 0, value }] })
+        .then(() => app.acknowledged(value))
+    await producer.disconnect()
+  }
+  const plan = once(kind, acks === 1 ? "Produce" : "record", count)
+  expect(await testApplication(writer, { output: "orders", plan, parallel: 2 })).toMatchObject({
+    failure: { promise: "nothing-lost" },
+  })
+})
+
+test.concurrent.for(usualFaults.filter((kind) => kind !== "expire-transaction"))(
+  "a correct one survives %s",
+  async (kind, { expect }) => {
+    const options: ChaosOptions = { ...topics, promises: ["order", "commits-catch-up"], slow: 1, outage: 1 }
+    expect(await runFaultPlan(billing(), once(kind), options)).toMatchObject({ verdict: "passed", fired: once(kind) })
+  },
+)
+
+test.concurrent("the plans are an ordinary arbitrary", () =>
+  fc.assert(
+    fc.asyncProperty(
+      faultPlans({ faults: ["kill"], requests: ["Produce"] }),
+      async (plan) => (await runFaultPlan(billing(), plan, topics)).verdict === "passed",
+    ),
+    { seed: 1, numRuns: 2 },
+  ))
+
+test.concurrent("a slow application is undecided", async ({ expect }) => {
+  const slow = (app: ApplicationContext) =>
+    billing()({ ...app, work: () => new Promise((resolve) => setTimeout(resolve, 7000)) })
+  expect(await testApplication(slow, { ...topics, patience: 5 })).toMatchObject({ verdict: "undecided" })
+})
+
+test.concurrent("the record that kafkajs loses is found, and shrunk to one fault", async ({ expect }) => {
+  async function twoAtOnce(app: ApplicationContext) {
+    const producer = clientOf(app).producer({ idempotent: true, createPartitioner })
+    const send = (value: string) =>
+      producer.send({ topic: "orders", messages: [{ partition: 0, value }] }).then(() => app.acknowledged(value))
+    await producer.connect()
+    for (const round of [1, 2, 3]) await Promise.all([send(`a${round}`), send(`b${round}`)])
+    await producer.disconnect()
+  }
+  await expect(
+    assertApplication(twoAtOnce, { output: "orders", faults: ["lose-answer", "move-leaders"] }),
+  ).rejects.toThrow(/nothing-lost.*the answer is lost.*Faults: lose-answer(\.|, shrunk)/s)
+})

@@ -1,0 +1,63 @@
+import { Kafka, logLevel, Partitioners } from "kafkajs"
+import { waitFor } from "../../src/servers/waiting.ts"
+import { readRecords } from "../../src/wire/kafka/records.ts"
+import { Filter } from "../live/filter.ts"
+import { startHealthyKafka } from "../live/healthy-kafka.ts"
+import type { Finding, Outcome } from "./finding.ts"
+
+/** Sends a and b side by side, and returns what the log holds once both are acknowledged. */
+async function storedAfterTwoSends(port: number, topic: string, losesAnswer: boolean): Promise<string> {
+  let [appends, stored] = [0, ""]
+  const filter = await Filter.start(
+    { host: "127.0.0.1", port },
+    {
+      async Produce({ forward, ask }) {
+        const answer = await forward()
+        const { responses } = await ask("Fetch", { topics: [{ topic, partitions: [{ partitionMaxBytes: 10_000 }] }] })
+        stored = readRecords(responses[0]?.partitions[0]?.records ?? null)
+          .map(([, value]) => value)
+          .join(" ")
+        appends += 1
+        return losesAnswer && appends === 1 ? "close" : answer
+      },
+    },
+  )
+  const kafka = new Kafka({
+    brokers: [filter.url.replace("kafka://", "")],
+    logLevel: logLevel.NOTHING,
+    retry: { retries: 20 },
+  })
+  const [admin, producer] = [
+    kafka.admin(),
+    kafka.producer({ idempotent: true, maxInFlightRequests: 1, createPartitioner: Partitioners.DefaultPartitioner }),
+  ]
+  try {
+    await admin.createTopics({ topics: [{ topic, numPartitions: 1 }], waitForLeaders: false })
+    await waitFor(topic, () => admin.fetchTopicOffsets(topic).catch(() => undefined))
+    await producer.connect()
+    await Promise.all(["a", "b"].map((value) => producer.send({ topic, messages: [{ value }] })))
+    return stored
+  } finally {
+    await Promise.all([admin.disconnect(), producer.disconnect()]).finally(() => filter.close())
+  }
+}
+
+export const kafkajsLostRecord: Finding<Outcome> = {
+  says: "The idempotent producer of kafkajs sends two records, and one answer is lost. Does the log have both? It tries five times.",
+  control: "no answer is lost",
+  releases: ["kafka-4.4.0"],
+  async reproduce({ release, isControl }) {
+    const cluster = await startHealthyKafka(release, 1)
+    const logs: string[] = []
+    try {
+      while (logs.length < 5) logs.push(await storedAfterTwoSends(cluster.port(1), `orders${logs.length}`, !isControl))
+    } finally {
+      await cluster.close()
+    }
+    return {
+      isBroken: logs.some((log) => !log.includes("a") || !log.includes("b")),
+      result: logs.map((log) => `a and b were acknowledged. The log holds: ${log}`),
+      logs: [],
+    }
+  },
+}

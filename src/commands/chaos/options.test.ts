@@ -1,0 +1,55 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
+import { tmpdir } from "node:os"
+import { join } from "node:path"
+import fc from "fast-check"
+import { expect, onTestFinished, test } from "vitest"
+import { usualFaults } from "./catalogue.ts"
+import { readInputs, readSaved, savedText, setupOf } from "./options.ts"
+import { faultPlans } from "./plans.ts"
+
+function fileWith(text: string, encoding: BufferEncoding = "utf8") {
+  const folder = mkdtempSync(join(tmpdir(), "quorate-"))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  writeFileSync(join(folder, "given.json"), text, encoding)
+  return join(folder, "given.json")
+}
+
+test.each(["utf8", "utf16le"] as const)("inputs in %s are records or values", (encoding) => {
+  expect(readInputs(fileWith('\ufeff{"key":7,"value":{"a":"ö"}}\r\n\r\nplain\r\n{"total":3}', encoding))).toEqual([
+    { key: "7", value: '{"a":"ö"}' },
+    { key: "line-3", value: "plain" },
+    { key: "line-4", value: '{"total":3}' },
+  ])
+})
+
+test.each(['a\n{"key":', 'a\n[{"key":"a"}]', 'a\n{"key":"a","value":"b","header":{}}'])(
+  "the wrong line of %j is named",
+  (text) => {
+    expect(() => readInputs(fileWith(text))).toThrow("given.json:2:1")
+  },
+)
+
+test("a saved failure has the plan and what it depends on, and never a command", () => {
+  const plan = [{ kind: "kill", at: "Produce", count: 2 }] as const
+  const text = savedText({ input: "orders", slow: 5, port: 9092, seed: 3 }, { plan, story: ["a"] } as never)
+  expect(readSaved(fileWith(text))).toEqual({ input: "orders", slow: 5, plan })
+  expect(() => readSaved(fileWith(text.replace('"slow"', '"command"')))).toThrow("expected a known key")
+})
+
+test.each([
+  [{}, "expected the input topic"],
+  [{ input: "a", output: "a" }, "both"],
+  [{ input: "a", faults: ["kil"] }, "did you mean kill?"],
+  [{ input: "a", port: 9092, parallel: 2 }, "one run at a time"],
+  [{ input: "a", records: [1, 2].map(() => ({ key: "k", value: "" })) }, "k comes twice"],
+])("the options %j are refused", (options, says) => {
+  expect(() => setupOf(["node"], options as never)).toThrow(says)
+})
+
+test("plans have each usual fault that fits the application, and only its own requests", () => {
+  const faults = fc.sample(faultPlans({ requests: ["Produce", "Metadata"] }), { seed: 1, numRuns: 300 }).flat()
+  expect(new Set(faults.map(({ at }) => at))).toEqual(new Set(["record", "Produce", "Metadata"]))
+  expect(new Set(faults.map(({ kind }) => kind))).toEqual(
+    new Set(usualFaults.filter((kind) => !/^expire|^second/.test(kind))),
+  )
+})

@@ -53,8 +53,6 @@ export class Server {
   readonly longPolls = new Map<() => void, ReadonlySet<PartitionName>>()
   /** Lets each fetch wait only a moment, so that consumers can close quickly. */
   endsLongPolls = false
-  /** Keeps each broker in the list of Metadata, as Kafka does with one that has handed over and is not fenced yet. */
-  listsAllBrokers = false
   readonly #said = new Set<string>()
 
   constructor(plan: ServerPlan) {

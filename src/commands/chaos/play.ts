@@ -43,8 +43,6 @@ function obstacleIn({ setup: { input, output }, traffic, fleet, ledger }: Run, h
 
 async function playOn(run: Run, hasFaults: boolean): Promise<Omit<Played, "seconds">> {
   const { setup, fleet, ledger, traffic, injector, server } = run
-  // A consumer of kafkajs 2.2.4 that stops while this list changes loops for ever. In a function, that would freeze the test runner.
-  server.listsAllBrokers = typeof setup.application === "function"
   await fleet.start()
   if (setup.input !== undefined)
     feed(run).then(

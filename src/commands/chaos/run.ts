@@ -57,6 +57,8 @@ export class Run {
   }
 
   see(instance: Instance, exchange: Exchange, moment: Moment | "sent"): void {
+    if (moment === "received" && exchange.api === "Fetch") instance.steadyFetches += 1
+    if (exchange.api === "Metadata" || !exchange.at.isOpen()) instance.steadyFetches = 0
     if (moment === "appended" || moment === "done") this.traffic.see(instance, exchange)
     if (instance.holds.size === 0) this.injector.see(instance, exchange, moment)
     if (moment === "received" || moment === "done") instance.holds.forEach(exchange.hold)

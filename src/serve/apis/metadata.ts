@@ -12,9 +12,7 @@ export const serveMetadata = serves("Metadata", [0, 13], ({ topics, allowAutoTop
     ? topicsAt(server, broker).byName
     : new Map(topics.map((one) => [`${one.name} ${one.topicId}`, one]))
   return {
-    brokers: server.listsAllBrokers
-      ? [...at.addresses].map(([nodeId, address]) => ({ nodeId, ...address }))
-      : liveBrokers(at),
+    brokers: liveBrokers(at),
     clusterId: server.clusterId,
     // With KRaft, a broker names any live broker.
     controllerId: liveBrokers(at)[0]?.nodeId ?? -1,

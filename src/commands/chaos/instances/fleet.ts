@@ -14,11 +14,14 @@ export interface Instance {
   isAtWork: boolean
   /** Its requests and its work wait for these. */
   readonly holds: Set<Promise<void>>
+  /** Its fetches since it last looked for brokers. */
+  steadyFetches: number
   running?: Running
 }
 
 /** As long as Docker waits before it kills. */
 const stopSeconds = 10
+const steadyMs = 6000
 const restartMs = 500
 const linesKept = 30
 
@@ -61,6 +64,7 @@ export class Fleet {
         name: `instance ${this.all.length + 1}`,
         status: "running",
         isAtWork: false,
+        steadyFetches: 0,
         holds: new Set(),
       }
       this.all.push(instance)
@@ -133,6 +137,11 @@ export class Fleet {
       print: (line) => this.output.splice(0, this.output.push(line.slice(0, 300)) - linesKept),
       refuse: (message) => run.server.fail(new QuorateError("USAGE", message)),
       ended: (error) => this.#ended(instance, error),
+      async untilSteady() {
+        instance.steadyFetches = 0
+        for (let ms = 0; ms < steadyMs && instance.steadyFetches <= brokers.length; ms += 20)
+          await run.server.clock.sleep(20)
+      },
       silence() {
         let release = (): void => {}
         const hold = new Promise<void>((resolve) => {

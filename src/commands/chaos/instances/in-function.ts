@@ -39,8 +39,14 @@ export function startFunction(
       if (isConsumer) host.refuse("the function that starts a consumer must return a function that stops it")
       return end()
     }, crash)
+  // A consumer of kafkajs 2.2.4 that stops while its list of brokers changes loops for ever, which would freeze the test runner.
+  async function stopWith(own: unknown): Promise<void> {
+    if (typeof own !== "function") return
+    if (isConsumer) await host.untilSteady()
+    await own()
+  }
   function stop(): Promise<unknown> {
-    stopping ??= started.then((own) => own?.()).then(() => end(), crash)
+    stopping ??= started.then(stopWith).then(() => end(), crash)
     return stopping
   }
   return {

@@ -35,7 +35,7 @@ const restarting =
 
 /** Kafka is built to survive one failure at a time, and only with a replica to spare. */
 function canSpareBroker({ server: { driver }, injector }: Run): boolean {
-  if (injector.isUnderWay("unclean-election")) return false
+  if (injector.underWay.includes("unclean-election")) return false
   const { partitions, topics } = driver.metadata
   return (
     driver.replication.heldBack.size + driver.replication.unheard.size === 0 &&

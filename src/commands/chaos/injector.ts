@@ -18,6 +18,7 @@ const afterHandling: readonly FaultKind[] = ["lose-answer", "delay-answer", "kil
 
 /** Carries out the faults of a plan, one after the other. A fault can still go on when the next one comes. */
 export class Injector {
+  readonly underWay: FaultKind[] = []
   readonly fired: PlannedFault[] = []
   /** Orderly stops and joins before anything had failed. */
   cleanFaults = 0
@@ -29,7 +30,6 @@ export class Injector {
   readonly #victims = new Map<string, FaultKind>()
   #seen = 0
   #waited = 0
-  #active = 0
   #restore: (() => void) | undefined
 
   constructor(run: Run, plan: FaultPlan) {
@@ -38,18 +38,14 @@ export class Injector {
   }
 
   get isCalm(): boolean {
-    return this.#left.length === 0 && this.#active === 0
-  }
-
-  isUnderWay(kind: FaultKind): boolean {
-    return this.#active > 0 && this.fired.some((one) => one.kind === kind)
+    return this.#left.length === 0 && this.underWay.length === 0
   }
 
   /** A fault whose request does not come strikes without it, if it can. */
   tick(seconds: number): void {
     const { traffic, fleet } = this.#run
     if (traffic.apis.size > 0) this.#waited += seconds
-    if (this.#waited > triggerSeconds || (fleet.living.length + fleet.coming === 0 && this.#active === 0))
+    if (this.#waited > triggerSeconds || (fleet.living.length + fleet.coming === 0 && this.underWay.length === 0))
       this.#strike()
   }
 
@@ -154,11 +150,11 @@ export class Injector {
     run.isClean &&= faultKinds[fault.kind].family === "clean"
     if (run.isClean) this.cleanFaults += 1
     if (says !== undefined) run.tell(says)
-    this.#active += 1
+    this.underWay.push(fault.kind)
     void new Promise((resolve) => resolve(act()))
       .catch((error) => run.server.fail(error))
       .finally(() => {
-        this.#active -= 1
+        this.underWay.splice(this.underWay.indexOf(fault.kind), 1)
       })
   }
 }

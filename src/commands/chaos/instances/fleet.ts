@@ -1,6 +1,7 @@
 import { Ports } from "../../../serve/ports.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import { addressText } from "../../../wire/url.ts"
+import { faultKinds } from "../catalogue.ts"
 import type { Ledger } from "../ledger.ts"
 import type { Run } from "../run.ts"
 import { startFunction } from "./in-function.ts"
@@ -139,8 +140,14 @@ export class Fleet {
       ended: (error) => this.#ended(instance, error),
       async untilSteady() {
         instance.steadyFetches = 0
-        for (let ms = 0; ms < steadyMs && instance.steadyFetches <= brokers.length; ms += 20)
+        for (let ms = 0; ms < steadyMs && instance.steadyFetches <= brokers.length; ms += 20) {
+          const faults = run.injector.fired.length
           await run.server.clock.sleep(20)
+          const isDisturbed =
+            run.injector.fired.length > faults ||
+            run.injector.underWay.some((kind) => faultKinds[kind].family === "cluster")
+          if (isDisturbed || instance.holds.size > 0) [ms, instance.steadyFetches] = [0, 0]
+        }
       },
       silence() {
         let release = (): void => {}

@@ -20,7 +20,7 @@ test("every command has an example, which is printed as this installation is cal
 })
 
 test.each(examples)("quorate %s …: its options exist, and so does what it names", (...words) => {
-  expect(quorate(root, words.toSpliced(1, 0, "--help")).code).toBe(0)
+  expect(quorate(root, words.toSpliced([...words, "--"].indexOf("--"), 0, "--help")).code).toBe(0)
   const [command, given = ""] = words
   if (command === "check" && !given.startsWith("--")) expect(findScenario(given, packageRoot).path).toContain("spec/")
   if (command === "replay") expect(findTrace(given, packageRoot).path).toContain("traces/bugs/")

@@ -69,6 +69,8 @@ export function faultPlans({
       .map((parts) => parts.flat())
   const own = some(inFamily("application", "clean", "on request"), 2)
   const ofCluster = some(inFamily("cluster"), 3)
+  // A producer has no offsets that a restart could get wrong. Its mistakes are in its retries.
+  if (!requests.includes("Fetch")) return fc.oneof(own, { arbitrary: ofCluster, weight: 4 }, some(kinds, 4))
   // A commit says that work is done. A kill right after it shows whether that is so.
   const commits = requests.filter((api) => api === "OffsetCommit" || api === "EndTxn")
   const killAtCommit =

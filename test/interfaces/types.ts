@@ -48,7 +48,7 @@ function withExports<Result>(
       return all
     }
     const exported = checker.getExportsOfModule(library).map((alias) => {
-      const symbol = checker.getAliasedSymbol(alias)
+      const symbol = alias.flags & SymbolFlags.Alias ? checker.getAliasedSymbol(alias) : alias
       return [
         alias.name,
         symbol.flags & SymbolFlags.Type ? checker.getDeclaredTypeOfSymbol(symbol) : checker.getTypeOfSymbol(symbol),

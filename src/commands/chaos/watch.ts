@@ -61,7 +61,11 @@ export async function watch(run: Run, hasFaults: boolean): Promise<Ending> {
     )
       return { longestGap, stuck: "the application works on the same record again and again", isByTime: true }
     else if (idle > patience / 6 && !traffic.hasInnerTopics && ledger.missing.some((item) => traffic.isPassed(item)))
-      return { longestGap }
+      // If the input appears during the stop, it is not lost. But the run has not shown that the application catches up.
+      return {
+        longestGap,
+        doubt: "an input was processed long after its commit, which ended the run early. Raise the patience",
+      }
     else if (idle > patience + (injector.fired.some(({ kind }) => kind === "slow") ? setup.slow : 0)) {
       const says = `the application has made no progress for ${Math.round(patience)} s`
       // Without faults to blame, or without inputs that wait, it may just be slow.

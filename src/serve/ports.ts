@@ -36,7 +36,7 @@ interface Line {
 /** The ports of the brokers, and their connections. */
 export class Ports {
   readonly offered: ReadonlyMap<Api, ServedApi>
-  /** What clients of these ports are told to connect to. */
+  /** What clients of these ports connect to. */
   readonly addresses = new Map<BrokerId, Address>()
   readonly watchers = new Set<Watcher>()
   readonly #server: Server
@@ -181,10 +181,9 @@ export class Ports {
       process.nextTick(() => socket.uncork())
     }
     socket.write(writeAnswer(received, answer))
-    this.#announce(exchange, "sent")
   }
 
-  #announce(exchange: Exchange, moment: Moment | "sent"): void {
+  #announce(exchange: Exchange, moment: Moment): void {
     if (this.watchers.size === 0) return
     for (const watcher of [...this.watchers])
       try {

@@ -16,8 +16,8 @@ export interface Exchange extends CaughtRequest {
   hold(until: Promise<unknown>): void
 }
 
-/** Sees each moment of each request, and at `sent` the answers that have left. */
-export type Watcher = (exchange: Exchange, moment: Moment | "sent") => void
+/** Sees each moment of each request. */
+export type Watcher = (exchange: Exchange, moment: Moment) => void
 
 /** Lets `act` run once, at a request. */
 export function armTrigger(

@@ -115,7 +115,7 @@ export interface ClusterOptions {
   readonly port?: number | undefined
   /** The address to listen on. Default: 127.0.0.1. */
   readonly host?: string | undefined
-  /** The host that clients are told to connect to. Default: `host`. */
+  /** The host that clients connect to. Default: `host`. */
   readonly advertise?: string | undefined
   /** The topics at the start, each with its number of partitions or with more options. */
   readonly topics?: Readonly<Record<string, number | TopicOptions>> | undefined

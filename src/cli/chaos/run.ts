@@ -6,7 +6,7 @@ import type { ChaosOptions, ChaosReport } from "../../commands/chaos/types.ts"
 import { chaosLines, chaosWords } from "../../commands/chaos/words.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { exitCodes, exitInterrupted, exitUnwritable } from "../exit.ts"
-import { duration, oneOf, seedNumber, wholeNumber } from "../input/arguments.ts"
+import { duration, namesIn, oneOf, seedNumber, wholeNumber } from "../input/arguments.ts"
 import type { Io } from "../io.ts"
 import { commandLine } from "../print/command-line.ts"
 import { type Case, junitXml } from "../print/junit.ts"
@@ -15,9 +15,6 @@ import { writePages } from "../print/page-file.ts"
 import { progressLine } from "../print/progress.ts"
 import { clusterOptionsIn } from "../serve/options.ts"
 import type { ChaosValues } from "./command.ts"
-
-const namesIn = (given: readonly string[] | undefined): readonly string[] | undefined =>
-  given?.flatMap((names) => names.split(",").map((name) => name.trim()))
 
 function optionsIn(values: ChaosValues): ChaosOptions {
   const [input, second] = namesIn(values.input) ?? []

@@ -4,7 +4,7 @@ import type { Shard } from "../../engine/index.ts"
 import type { Override } from "../../formats/spec/overrides.ts"
 import { checkStrategies } from "../../formats/spec/scenario.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { duration, memorySize, oneOf, parse, seedNumber, wholeNumber } from "../input/arguments.ts"
+import { duration, memorySize, namesIn, oneOf, parse, seedNumber, wholeNumber } from "../input/arguments.ts"
 import { setOptions } from "../input/set-options.ts"
 import { pageFile } from "../print/page-file.ts"
 import { type PrintedForm, pictureOptions, printedForm } from "../print/picture-options.ts"
@@ -74,7 +74,7 @@ export function checkRequest(args: readonly string[]): CheckRequest | "help" {
   return {
     scenarios: positionals.length === 0 ? ["default"] : positionals,
     overrides: setOptions(values.set, args),
-    properties: values.property?.flatMap((names) => names.split(",").map((name) => name.trim())),
+    properties: namesIn(values.property),
     goal: values.goal,
     run: givenSettings({
       engine,

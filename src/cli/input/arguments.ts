@@ -114,3 +114,7 @@ function measure(
   if (number !== undefined && scale !== undefined && Number(number) > 0) return Number(number) * scale
   throw new QuorateError("USAGE", `--${option}: expected ${expected}, found ${text}`)
 }
+
+/** The values of an option that may be repeated, and may list several names with commas. */
+export const namesIn = (given: readonly string[] | undefined): readonly string[] | undefined =>
+  given?.flatMap((names) => names.split(",").map((name) => name.trim()))

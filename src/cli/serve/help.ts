@@ -24,7 +24,7 @@ Options
   --http PORT            take faults, and show records, over HTTP. 0 takes a free port (default: off)
   --memory SIZE          the limit for records (default 512m)
   --host ADDRESS         listen there (default 127.0.0.1). There is no login, so anyone who reaches it can use it
-  --advertise HOST       the host that clients are told to connect to (default: --host)
+  --advertise HOST       the host that clients connect to (default: --host)
   --json                 print the addresses as one line of JSON
 
 While it runs, type one of these

@@ -1,4 +1,4 @@
-import { parse } from "../input/arguments.ts"
+import { namesIn, parse } from "../input/arguments.ts"
 
 export const testArguments = (args: readonly string[]) =>
   parse("test", args, {
@@ -24,5 +24,4 @@ export const testArguments = (args: readonly string[]) =>
 
 export type Values = ReturnType<typeof testArguments>["values"]
 
-export const featuresIn = ({ feature }: Values): readonly string[] | undefined =>
-  feature?.flatMap((names) => names.split(",").map((name) => name.trim()))
+export const featuresIn = ({ feature }: Values): readonly string[] | undefined => namesIn(feature)

@@ -1,7 +1,7 @@
 /** The faults, each with its family, its weight there, and what it does. `needs` names requests, of which the application must make one. */
 export const faultKinds = {
   kill: { family: "application", weight: 5, says: "the application is killed, and started again" },
-  stop: { family: "clean", weight: 3, says: "it is asked to stop, and started again" },
+  stop: { family: "clean", weight: 3, says: "it gets a stop signal, and starts again" },
   "second-instance": {
     family: "clean",
     weight: 3,

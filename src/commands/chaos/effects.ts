@@ -22,10 +22,9 @@ const startSeconds = 15
 
 const sleep = ({ server }: Run, ms: number): Promise<void> => server.clock.sleep(ms)
 
-async function startOne(run: Run, delay: number): Promise<Instance | undefined> {
+async function startOne(run: Run, delay: number): Promise<void> {
   const next = await run.fleet.start(delay)
   await run.until(() => next?.status !== "running" || next.isAtWork, startSeconds)
-  return next
 }
 
 const restarting =
@@ -63,7 +62,7 @@ const partitionsOf = ({ cluster }: Run, isWanted: (status: PartitionStatus) => b
 /** The faults of single records are in `injector.ts`. */
 export const effects: Readonly<Partial<Record<FaultKind, Effect>>> = {
   kill: restarting("kill", "is killed"),
-  stop: restarting("stop", "is asked to stop"),
+  stop: restarting("stop", "gets a stop signal"),
   pause: ({ run, instance }) =>
     instance && [
       `${instance.name} stands still, and its sessions expire`,
@@ -84,7 +83,7 @@ export const effects: Readonly<Partial<Record<FaultKind, Effect>>> = {
         await sleep(run, downMs)
         const second = run.fleet.living[1]
         if (second?.status !== "running") return
-        run.tell(`${second.name} is asked to stop`)
+        run.tell(`${second.name} gets a stop signal`)
         await run.fleet.stop(second)
       },
     ],

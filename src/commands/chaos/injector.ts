@@ -55,7 +55,7 @@ export class Injector {
     if (next?.at === at && !isOfRecord(next.kind) && this.#isDue(next)) this.#strike(instance, exchange)
   }
 
-  see(instance: Instance, exchange: Exchange, moment: Moment | "sent"): void {
+  see(instance: Instance, exchange: Exchange, moment: Moment): void {
     this.#restore?.()
     const [next] = this.#left
     if (next === undefined || moment !== (afterHandling.includes(next.kind) ? "done" : "received")) return

@@ -15,7 +15,6 @@ export interface Played extends FaultRun, Pick<Ending, "longestGap"> {
   readonly callsWork: boolean
   /** Whether a slow application could look the same. */
   readonly restsOnTime: boolean
-  readonly seconds: number
 }
 
 /** Applications may shorten their own timers, which makes runs quicker. */
@@ -41,7 +40,7 @@ function obstacleIn({ setup: { input, output }, traffic, fleet, ledger }: Run, h
     : undefined
 }
 
-async function playOn(run: Run, hasFaults: boolean): Promise<Omit<Played, "seconds">> {
+async function playOn(run: Run, hasFaults: boolean): Promise<Played> {
   const { setup, fleet, ledger, traffic, injector, server } = run
   await fleet.start()
   if (setup.input !== undefined)
@@ -90,14 +89,13 @@ async function playOn(run: Run, hasFaults: boolean): Promise<Omit<Played, "secon
 export async function play(setup: Setup, plan: FaultPlan): Promise<Played> {
   const { brokers, port, kafka, input, output } = setup
   const topics = { ...Object.fromEntries([input ?? [], output].flat().map((topic) => [topic, 3])), ...setup.topics }
-  const start = performance.now()
   const run = new Run(
     setup,
     await startServer({ brokers, port, kafka, topics, set: { ...quickSettings, ...setup.set } }),
     plan,
   )
   try {
-    return { ...(await playOn(run, plan.length > 0)), seconds: (performance.now() - start) / 1000 }
+    return await playOn(run, plan.length > 0)
   } finally {
     run.isOver = true
     await run.fleet.close(false)

@@ -56,7 +56,7 @@ export class Run {
     return holds()
   }
 
-  see(instance: Instance, exchange: Exchange, moment: Moment | "sent"): void {
+  see(instance: Instance, exchange: Exchange, moment: Moment): void {
     if (moment === "received" && exchange.api === "Fetch") instance.steadyFetches += 1
     if (exchange.api === "Metadata" || !exchange.at.isOpen()) instance.steadyFetches = 0
     if (moment === "appended" || moment === "done") this.traffic.see(instance, exchange)

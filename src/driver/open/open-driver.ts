@@ -23,7 +23,7 @@ import { attempt, controlActions, roundsMax, untilIdle } from "./steps.ts"
 import { Tickets } from "./tickets.ts"
 import { TransactionCalls } from "./transaction-calls.ts"
 
-/** What an open cluster needs from whoever serves it. */
+/** What an open cluster needs from its server. */
 export interface Surroundings {
   readonly codec: ConsumerCodec
   /** Whether the controller fences a silent broker at once. Otherwise `ExpireLostSession` waits for a timer. */

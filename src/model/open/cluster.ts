@@ -28,7 +28,7 @@ import { isOutsideCall, type Transactions, transactionsFrom } from "../transacti
 
 /*
  * An open cluster has the state and the actions of the model `kraft` with transactions. But its clients are outside the model, so
- * nobody knows its topics, producers and requests in advance. Their lists follow the state, and whoever drives it names the choices.
+ * nobody knows its topics, producers and requests in advance. Their lists follow the state, and the driver names the choices.
  */
 
 export interface OpenRules {

@@ -1,4 +1,4 @@
-import { type Action, type ActionKind, budgetLeft, hasChoices } from "../model.ts"
+import { type Action, type ActionKind, budgetLeft, hasChoices, type Step } from "../model.ts"
 import { hashOf, type NamedAction, namedActions } from "./by-name.ts"
 import type { Chance } from "./chance.ts"
 import type { Walk } from "./walk.ts"
@@ -30,6 +30,8 @@ export interface Focus {
   readonly favoured?: readonly string[]
   /** The actions of a part that works by itself. In `races`, the rest of the protocol waits until the run heals. */
   readonly part?: readonly string[]
+  /** Steps that lead to a rare state. Runs of `events` begin with some of them, and put other events between them. */
+  readonly opening?: readonly Step[]
 }
 
 /** A budget beyond this says "as often as you like", and not "more often than the others". */

@@ -1,3 +1,4 @@
+import type { Step } from "../model.ts"
 import type { Chance } from "./chance.ts"
 import { Delays } from "./delays.ts"
 import { drawKinds, type EventKind, type Focus } from "./event-kinds.ts"
@@ -10,7 +11,7 @@ import type { Walk } from "./walk.ts"
  * it holds back some steps, and some events come in the middle of the protocol.
  */
 export const events = <S extends object>(walk: Walk<S>, start: Start<S>): Steps =>
-  new EventRun(new Moves(walk, start), start.focus).steps()
+  new EventRun(new Moves(walk, start), start.focus).steps(start.focus.opening)
 
 /** Something that can happen next. It returns its step, if it has one. */
 interface Option {
@@ -46,23 +47,21 @@ class EventRun<S extends object> {
     this.#delays = new Delays(cast.protocol, chance)
   }
 
-  *steps(): Steps {
+  *steps(opening: readonly Step[] | undefined): Steps {
     const chance = this.#chance
     const hurries = chance.pick([0, 0.15, 0.4])
     const load = chance.pick([0, 0, 0.3, 0.6])
+    if (opening !== undefined) yield* this.#follow(opening)
     // A start that is not at rest is like the time after an event.
     this.#delays.afterEvent()
     if (chance.happens(0.5)) yield* this.#settle()
-    for (let left = chance.pick([2, 3, 4, 6, 8, 10, 12, 16]); left > 0; left -= 1) {
+    for (let left = chance.pick(opening ? [1, 2, 3, 4, 6, 8] : [2, 3, 4, 6, 8, 10, 12, 16]); left > 0; left -= 1) {
       const request = this.#moves.load(load)
       if (request !== undefined) {
         yield request
         if (!chance.happens(hurries)) yield* this.#settle()
       }
-      const [option] = chance.shuffled(
-        this.#options().map((one, hash) => ({ ...one, hash })),
-        ({ weight }) => weight,
-      )
+      const option = this.#drawOption()
       const step = option?.happen()
       if (step !== undefined) yield step
       this.#delays.afterEvent()
@@ -85,6 +84,23 @@ class EventRun<S extends object> {
       if (this.#chance.happens(0.5)) yield* this.#settle()
     }
     yield* this.#settle()
+  }
+
+  /** Takes the given steps or their beginning, as far as they are possible. Now and then it omits one, or adds an event. */
+  *#follow(steps: readonly Step[]): Steps {
+    const chance = this.#chance
+    const departs = chance.pick([0, 1, 2]) / steps.length
+    for (const wanted of chance.happens(0.4) ? steps : steps.slice(0, chance.below(steps.length + 1))) {
+      const event = chance.happens(departs) ? this.#drawOption()?.happen() : undefined
+      if (event !== undefined) yield event
+      const step = chance.happens(departs / 2) ? undefined : this.#moves.stepLike(wanted)
+      if (step !== undefined) yield step
+    }
+  }
+
+  #drawOption(): Option | undefined {
+    const options = this.#options().map((one, hash) => ({ ...one, hash }))
+    return this.#chance.shuffled(options, ({ weight }) => weight)[0]
   }
 
   #options(): readonly Option[] {

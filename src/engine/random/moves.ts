@@ -1,5 +1,6 @@
+import { sameData } from "../data.ts"
 import type { JudgedEnding } from "../judge.ts"
-import type { Action } from "../model.ts"
+import type { Action, Step } from "../model.ts"
 import { isEnabled, take } from "../walk.ts"
 import { type Chance, chanceOf } from "./chance.ts"
 import { type Cast, castOf, type Focus } from "./event-kinds.ts"
@@ -56,6 +57,12 @@ export class Moves<S extends object> {
   stepOf(actions: readonly number[]): number {
     const action = this.chance.pick(actions.filter((one) => this.many(one) > 0))
     return this.walk.one(action, this.chance.below(this.many(action)))
+  }
+
+  /** This step if it is possible, or else another one of its action. */
+  stepLike({ action, choice }: Step): number | undefined {
+    const steps = [...this.walk.all(({ name }) => name === action)]
+    return steps.find((step) => sameData(this.walk.stepOf(step).choice, choice)) ?? steps[0]
   }
 
   /** Of a few drawn steps, one that gets in the way of another, as the cut of a link does that a message is on. */

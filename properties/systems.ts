@@ -35,6 +35,7 @@ import { kip966Properties } from "./published/kip-966/index.ts"
 import { kraftProperties } from "./published/kraft/index.ts"
 import { publishedTxnProperties } from "./published/transactions/index.ts"
 import { zabProperties } from "./published/zab/index.ts"
+import { clusterFitting, ensembleFitting, groupsFitting, transactionsFitting } from "./trace-fitting.ts"
 import { transactionProperties } from "./transactions/index.ts"
 import { transactionsOnReplicas } from "./transactions/on-replicas.ts"
 import { zooKeeperPropertiesOf } from "./zookeeper/index.ts"
@@ -65,6 +66,7 @@ export const systems: readonly System[] = [
     notes: notesOnTiming,
     watched: withAcks1,
     promptGroups: ["checkpoints", "zookeeper", "clients", "control", "fetches"],
+    storedTraces: clusterFitting,
     sweep: (config) =>
       sweepOf(config, [
         ["zookeeper", "control"],
@@ -102,6 +104,7 @@ export const systems: readonly System[] = [
     notes: notesOnTiming,
     watched: withAcks1,
     promptGroups: ["checkpoints", "clients", "elections", "control", "fetches"],
+    storedTraces: clusterFitting,
     sweep: (config) =>
       sweepOf(config, [
         ["control", "elections"],
@@ -125,6 +128,7 @@ export const systems: readonly System[] = [
     knownSettings: zooKeeperSettings("servers"),
     model: zooKeeper,
     revision: (config) => (config?.zookeeper.grain === "server" ? 3 : config?.zookeeper.grain === "zab" ? 1 : 0),
+    storedTraces: ensembleFitting,
     sweep: () => ({ work: { transactions: 1, writes: 1 } }),
     // Elections in one step leave room for several leaders in a row.
     quorum: (config) =>
@@ -147,6 +151,7 @@ export const systems: readonly System[] = [
     model: oneLogCluster,
     assumes: javaClients,
     promptGroups: ["partitions", "answers", "verification", "coordinator"],
+    storedTraces: transactionsFitting,
     sweep: oneLogSweep,
     ...byNeeds((config) => transactionProperties(oneLogTransactions(config)), needsOfTransactions),
   }),
@@ -164,6 +169,7 @@ export const systems: readonly System[] = [
     revision: () => 1,
     notes: notesOnClients,
     promptGroups: Object.keys(promptInGroups),
+    storedTraces: groupsFitting,
     sweep: ({ prompt }) => ({
       work: { consumerStarts: 2 },
       settings: [{ prompt: [...new Set([...prompt, "log", "requests", "answers", "polls"])] }],

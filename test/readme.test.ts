@@ -6,7 +6,7 @@ import { blockIn, counterexample, quickBlocks } from "../scripts/readme-blocks.t
 import { exitCodes } from "../src/cli/exit.ts"
 import { commands as byName } from "../src/cli/main.ts"
 import { bugSchema } from "../src/formats/spec/bugs.ts"
-import { checkStrategies } from "../src/formats/spec/scenario.ts"
+import { checkStrategies } from "../src/formats/spec/scenario-schema.ts"
 import { packageRoot } from "../src/support/package-root.ts"
 import { deadLinks, linksOf, quoted, tableRows } from "./markdown.ts"
 import { projectFiles } from "./project-files.ts"

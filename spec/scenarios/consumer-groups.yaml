@@ -39,6 +39,9 @@ vary:
     - { prompt: [log, requests, answers, polls] }
     - { prompt: [log, callbacks] }
     - {}
+# `check` replays the stored counterexamples too. For these settings, each may use its own value.
+tracesMaySet: [kafka.topics, consumers.*.protocol, consumers.*.assignors, consumers.*.instanceId, consumers.*.topics,
+  consumers.*.autoCommit, consumers.*.commitOnRevoke, consumers.*.starts]
 # Known bugs of the release. `quorate bugs two-owners` explains one.
 knownDefects: all
 run:

@@ -60,6 +60,10 @@ vary:
     # An administrator who allows unclean elections accepts the loss of records.
     - { kafka.altersUncleanElection: true, budgets.records: 0 }
 
+# `check` replays the stored counterexamples too. For these settings, each may use its own value.
+tracesMaySet: [kafka.brokers, kafka.topics, kafka.acks, kafka.clients, kafka.produceRequests, kafka.pipelining, start,
+  zookeeper.servers]
+
 # Known bugs of the release. `quorate bugs missed-epoch` explains one.
 knownDefects:
   - missed-epoch

@@ -43,6 +43,10 @@ vary:
     - { zookeeper.zxidsPerEpoch: 5 }
     - { zookeeper.snapCount: 100, zookeeper.commitLogCount: 100 }
 
+# `check` replays the stored counterexamples too. For these settings, each may use its own value.
+tracesMaySet: [servers, newServers, clients, attachedTo, sites, zookeeper.observers, zookeeper.groups, zookeeper.weights,
+  zookeeper.snapCount, zookeeper.commitLogCount, zookeeper.zxidsPerEpoch]
+
 # Known bugs of the release. `quorate bugs ZOOKEEPER-4882` explains one.
 knownDefects:
   - stale-acknowledgement

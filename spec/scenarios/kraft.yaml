@@ -76,6 +76,10 @@ vary:
     - { kafka.flushesEveryRecord: true }
     - { kafka.spareBrokers: 1 }
 
+# `check` replays the stored counterexamples too. For these settings, each may use its own value.
+tracesMaySet: [kafka.brokers, kafka.topics, kafka.acks, kafka.clients, kafka.produceRequests, kafka.pipelining, start,
+  kraft.controllers, kraft.spareControllers]
+
 # Known bugs of the release. `quorate bugs missed-epoch` explains one.
 knownDefects:
   - missed-epoch

@@ -36,6 +36,9 @@ vary:
     - { prompt: [answers, partitions, verification] }
     - { transactions.maxEpoch: 3 }
 
+# `check` replays the stored counterexamples too. For these settings, each may use its own value.
+tracesMaySet: [kafka.partitions, transactions.producers, transactions.recordsPerTransaction, transactions.maxEpoch]
+
 # Known bugs of the release. `quorate bugs torn-transaction` explains one.
 knownDefects:
   - unlisted-partition

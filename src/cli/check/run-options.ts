@@ -2,7 +2,7 @@ import { type CheckOptions, givenSettings } from "../../commands/check/options.t
 import { workersMax } from "../../commands/check/threads/jobs.ts"
 import type { Shard } from "../../engine/index.ts"
 import type { Override } from "../../formats/spec/overrides.ts"
-import { checkStrategies } from "../../formats/spec/scenario.ts"
+import { checkStrategies } from "../../formats/spec/scenario-schema.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { duration, memorySize, namesIn, oneOf, parse, seedNumber, wholeNumber } from "../input/arguments.ts"
 import { setOptions } from "../input/set-options.ts"

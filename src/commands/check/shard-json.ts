@@ -4,7 +4,8 @@ import { z } from "zod"
 import { dataText } from "../../engine/data.ts"
 import type { RunTally } from "../../engine/index.ts"
 import type { Override } from "../../formats/spec/overrides.ts"
-import { type Scenario, scenarioSchema } from "../../formats/spec/scenario.ts"
+import type { Scenario } from "../../formats/spec/scenario.ts"
+import { scenarioSchema } from "../../formats/spec/scenario-schema.ts"
 import { invariant } from "../../support/errors.ts"
 import type { Searched } from "./mixed/search.ts"
 import type { SearchTally } from "./mixed/tally.ts"
@@ -66,7 +67,7 @@ export function modelDigest(scenario: Scenario): string {
   const lists = [model.actions, properties, allProperties].map((list) => list.map(({ name }) => name))
   return digestOf([
     system.name,
-    JSON.parse(JSON.stringify([config, variations, knownDefects, allowedLosses])),
+    JSON.parse(JSON.stringify([config, variations, knownDefects, allowedLosses, scenario.tracesMaySet])),
     lists,
     endianness(),
   ])

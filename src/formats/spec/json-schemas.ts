@@ -2,7 +2,7 @@ import { z } from "zod"
 import { bugSchema, outOfScopeSchema } from "./bugs.ts"
 import { profileSchema } from "./profiles.ts"
 import { rulesSchema } from "./rules.ts"
-import { scenarioSchema } from "./scenario.ts"
+import { scenarioSchema } from "./scenario-schema.ts"
 import type { System } from "./system.ts"
 import { termSchema } from "./terms.ts"
 

@@ -1,5 +1,5 @@
-import { z } from "zod"
-import { type Model, type Property, propertiesNamed, seedRange, strategies } from "../../engine/index.ts"
+import type { z } from "zod"
+import { type Model, type Property, propertiesNamed } from "../../engine/index.ts"
 import { type ErrorCode, QuorateError } from "../../support/errors.ts"
 import { suggestion } from "../../support/nearest.ts"
 import { packageRoot } from "../../support/package-root.ts"
@@ -7,7 +7,7 @@ import { type Problem, refusal } from "../../support/problem.ts"
 import { type Shape, shapeOf } from "../../support/shape.ts"
 import { checkDocument, partAt } from "../../support/validate.ts"
 import { readDocument, type SpecDocument } from "../../support/yaml/document.ts"
-import { type AllowedLosses, allowedLossesSchema, checkAllowedLosses } from "./allowed-losses.ts"
+import { type AllowedLosses, checkAllowedLosses } from "./allowed-losses.ts"
 import { asMeant } from "./as-meant.ts"
 import { type Chosen, chosenIn } from "./chosen.ts"
 import { notesOnUnreleased, readConfiguration } from "./configuration.ts"
@@ -16,58 +16,12 @@ import { hintsFor } from "./known-settings.ts"
 import { notesOnNoEffect } from "./no-effect.ts"
 import { otherBudgets } from "./other-budgets.ts"
 import { type Override, override } from "./overrides.ts"
-import { reportSchema } from "./report.ts"
+import { type runSchema, scenarioSchema } from "./scenario-schema.ts"
 import { propertiesByName, type System } from "./system.ts"
-import { hasEffectElsewhere, readVariations, settingsOf, type Variations, varySchema } from "./variations.ts"
-
-/** `mixed` is the whole search of `check`. The others make runs of one model. */
-export const checkStrategies = ["mixed", ...strategies] as const
-
-/** How a scenario is run, unless the command line changes it. */
-const runSchema = z.strictObject({
-  engine: z.enum(["random", "exhaustive"]).optional().meta({ description: "Random runs, or every reachable state." }),
-  runs: z.int().min(1).optional().meta({ description: "Random: how many runs to make." }),
-  depth: z.int().min(1).optional().meta({ description: "Maximum states on a path, including the initial one." }),
-  // Version 0.1.0 read larger seeds too, and used their last 32 bits.
-  seed: z
-    .int()
-    .transform((seed) => seed | 0)
-    .optional()
-    .meta({
-      description: "Random: the same seed gives the same runs.",
-      minimum: seedRange.least,
-      maximum: seedRange.most,
-    }),
-  strategy: z.enum(checkStrategies).optional().meta({ description: "Random: how clusters and steps are picked." }),
-  maxStates: z.int().min(1).optional().meta({ description: "Exhaustive: maximum number of distinct states." }),
-})
+import { readTracesMaySet } from "./traces-may-set.ts"
+import { hasEffectElsewhere, readVariations, settingsOf, type Variations } from "./variations.ts"
 
 export type RunSettings = z.infer<typeof runSchema>
-
-/** The format of a scenario file. The system defines the keys under `config`. */
-export const scenarioSchema = z.strictObject({
-  model: z.string().min(1).meta({ description: "The system: a name that `quorate list` shows." }),
-  about: z.string().min(1).meta({ description: "What the scenario is for, in a sentence." }),
-  config: z.looseObject({}).optional().meta({ description: "What differs from the system's defaults." }),
-  otherBudgets: z.int().min(0).max(100).optional().meta({
-    description: "The budget of every fault and request that `config.budgets` does not name; 0 switches them off.",
-  }),
-  vary: varySchema.optional(),
-  knownDefects: z
-    .union([z.literal("all"), z.array(z.string().min(1))])
-    .optional()
-    .meta({
-      description:
-        "IDs of known bugs, or `all` in the latest release. A check reports any that it hits, and continues.",
-    }),
-  allowedLosses: allowedLossesSchema.optional(),
-  properties: z
-    .union([z.literal("all"), z.array(z.string())])
-    .optional()
-    .meta({ description: "The properties to check: `all` (the default), or their names." }),
-  report: reportSchema.optional().meta({ description: "A public report that the scenario reproduces." }),
-  run: runSchema.optional().meta({ description: "How to run it; options on the command line win." }),
-})
 
 /** A scenario ready to run: the configuration is complete, the model is built, the properties are chosen. */
 export interface Scenario {
@@ -85,6 +39,8 @@ export interface Scenario {
   /** The names under `properties`. Null for all. */
   readonly propertyNames: readonly string[] | null
   readonly variations: Variations
+  /** The settings for which a stored trace may use its own value. */
+  readonly tracesMaySet?: readonly string[]
   readonly knownDefects: readonly KnownDefect[]
   /** Listed known bugs that still fail a check, because the user set their rule or requested a strict check. */
   readonly unexcusedDefects?: readonly KnownDefect[]
@@ -159,6 +115,7 @@ export function scenarioOf(
       propertyNames === null ? guaranteedDespite(listed, system, config) : chosen(document, properties, propertyNames),
     allProperties: properties,
     ...{ propertyNames, variations, knownDefects, unexcusedDefects, allowedLosses },
+    tracesMaySet: readTracesMaySet(document, written.tracesMaySet ?? [], system, configuration),
     chosen: chosenIn(system, configuration, model, variations),
     run: written.run ?? {},
   }

@@ -41,6 +41,17 @@ export interface SweepSetup {
   readonly about?: string
 }
 
+/** Returns a value for a setting that is close to the `wanted` one, and permits no run that the `allowed` one rules out. */
+export type Narrowing = (allowed: never, wanted: never, config: never) => unknown
+
+/** How `check` fits the package's stored traces into a scenario. Keys are dotted paths. */
+export interface TraceFitting {
+  /** A trace is replayed only in a cluster that agrees with it in these settings. */
+  readonly sizes: readonly string[]
+  /** The settings that a trace may restrict. */
+  readonly narrowings: Readonly<Record<string, Narrowing>>
+}
+
 /** Defines a system that scenarios can name: its configuration schema, its model and its properties. */
 export interface SystemDefinition<Config, S extends object> {
   /** As in `model:` of a scenario: `cluster`, `zookeeper`. */
@@ -92,6 +103,8 @@ export interface SystemDefinition<Config, S extends object> {
   sweep?(config: Config): SweepSetup
   /** A second sweep, over quorum leader changes. `actions` restricts this sweep, and some random runs, to those actions. */
   quorum?(config: Config): (SweepSetup & { readonly actions?: readonly string[] }) | undefined
+  /** Only for the built-in systems. Without it, `check` replays no stored traces. */
+  readonly storedTraces?: TraceFitting
   /** The properties that apply to this configuration, and the goals that it does not rule out. */
   properties(config: Config): readonly Property<S>[]
   /** The remaining properties and goals. They are checked only if a scenario, a bug or an option names them. */

@@ -31,7 +31,8 @@ function traceOfBug(name: string, root: string): string | undefined {
   return bug && `bugs/${bug.id}.yaml`
 }
 
-function shippedTraces(root: string): readonly string[] {
+/** The trace files of the package, by their paths below `traces`. */
+export function shippedTraces(root: string): readonly string[] {
   if (!existsSync(join(root, folder))) return []
   const files = readdirSync(join(root, folder), { recursive: true, encoding: "utf8" })
   return files.map((file) => file.replaceAll("\\", "/")).filter((file) => file.endsWith(".yaml"))

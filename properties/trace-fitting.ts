@@ -1,0 +1,60 @@
+import { sameData } from "../src/engine/data.ts"
+import type { Narrowing, TraceFitting } from "../src/formats/spec/system.ts"
+
+const atMost: Narrowing = (allowed: number, wanted: number) => Math.min(allowed, wanted)
+const union: Narrowing = (allowed: string[], wanted: string[]) => [...new Set([...wanted, ...allowed])]
+
+const subset: Narrowing = (allowed: string[], wanted: string[]) =>
+  wanted.every((one) => allowed.includes(one)) ? wanted : allowed
+
+const prefix: Narrowing = (allowed: object[], wanted: object[]) =>
+  sameData(allowed.slice(0, wanted.length), wanted) ? wanted : allowed
+
+const sameNames: Narrowing = (allowed: object, wanted: object) =>
+  Object.fromEntries(Object.entries(allowed).filter(([name]) => Object.hasOwn(wanted, name)))
+
+/** For a setting in which one value includes the runs of the others. */
+const anyWithin =
+  (widest: string): Narrowing =>
+  (allowed: string, wanted: string) =>
+    allowed === widest ? wanted : allowed
+
+const ofTiming = { prompt: union, inFlight: anyWithin("either") }
+
+const ofZooKeeper = {
+  "zookeeper.snapshotTransfer": anyWithin("fuzzy"),
+  "zookeeper.newLeaderSteps": anyWithin("stepwise"),
+  "zookeeper.election": anyWithin("fast"),
+  "zookeeper.lateAnswers": anyWithin("kept"),
+}
+
+const ofTransactions = { "transactions.producers": prefix, "transactions.inputs": atMost }
+
+/** For Kafka in both modes. */
+export const clusterFitting: TraceFitting = {
+  sizes: ["kafka.brokers", "kafka.topics.orders.replicationFactor", "transactions.application"],
+  narrowings: {
+    ...{ ...ofTiming, ...ofZooKeeper, ...ofTransactions },
+    "kafka.clients": atMost,
+    "kafka.acks": subset,
+    "kafka.produceRequests": atMost,
+    // It only says what `prompt: [control]` includes.
+    diskReports: (allowed: string, wanted: string, { prompt }: { prompt: string[] }) =>
+      prompt.includes("control") ? allowed : wanted,
+  },
+}
+
+export const ensembleFitting: TraceFitting = {
+  sizes: ["servers", "zookeeper.grain"],
+  narrowings: { ...ofTiming, ...ofZooKeeper, clients: atMost },
+}
+
+export const transactionsFitting: TraceFitting = {
+  sizes: ["transactions.application"],
+  narrowings: { ...ofTiming, ...ofTransactions },
+}
+
+export const groupsFitting: TraceFitting = {
+  sizes: ["consumers.a.protocol", "consumers.a.client", "consumers.a.handler"],
+  narrowings: { ...ofTiming, consumers: sameNames },
+}

@@ -1,0 +1,41 @@
+import { readFileSync } from "node:fs"
+import { join } from "node:path"
+import type { Violation } from "../../engine/index.ts"
+import { cached } from "../../support/collections.ts"
+import { packageRoot } from "../../support/package-root.ts"
+import { checkDocument } from "../../support/validate.ts"
+import { parseText } from "../../support/yaml/document.ts"
+import { completed, valuesOf } from "./baseline.ts"
+import { shippedTraces } from "./find-trace.ts"
+import { newestBaseline, traceSchema } from "./trace.ts"
+
+/** A counterexample that comes with the package, without a model. */
+export interface StoredTrace extends Pick<Violation, "property" | "steps" | "healing" | "loop"> {
+  /** Its path below `traces`, without the extension: `bugs/KIP-101`. */
+  readonly name: string
+  /** The complete configuration. */
+  readonly config: unknown
+}
+
+const fileOf = (name: string): string => join(packageRoot, "traces", `${name}.yaml`)
+
+/** The names of the stored traces of a model, sorted. */
+export const storedTraceNames = (model: string): readonly string[] =>
+  shippedTraces(packageRoot)
+    .map((file) => file.replace(/\.yaml$/, ""))
+    .filter((name) => /^model: (\S+)/m.exec(readFileSync(fileOf(name), "latin1"))?.[1] === model)
+    .sort()
+
+/** The `changes` of a step. They are only for readers, and would take most of the time to parse. */
+const changes = /^ {4}changes:.*\r?\n(?: {6}.*\r?\n)*/gm
+
+const known = new Map<string, StoredTrace>()
+
+export const readStoredTrace = (name: string): StoredTrace => cached(known, name, () => parse(name))
+
+function parse(name: string): StoredTrace {
+  const file = fileOf(name)
+  const document = parseText(readFileSync(file, "utf8").replace(changes, ""), file, "BAD_TRACE")
+  const { model, config = {}, property, steps, healing = [], loop = [] } = checkDocument(document, traceSchema)
+  return { name, config: completed(config, valuesOf(newestBaseline, model, config)), property, steps, healing, loop }
+}

@@ -68,12 +68,16 @@ const namedMax = 3
 
 /** What the exhaustive searches of a check have covered, and which orders they have left out. */
 export function sweepLines(report: SearchReport | undefined, isInFull: boolean, io: Io): readonly string[] {
-  const { shortSearch, sweep, quorumSweep, clusters = 1 } = report ?? {}
+  const { shortSearch, sweep, quorumSweep, storedTraces, clusters = 1 } = report ?? {}
   return [
+    ...(storedTraces && isInFull ? [storedTracesText(storedTraces)] : []),
     ...(shortSearch && (isInFull || clusters === 1) ? [shortSearchText(shortSearch)] : []),
     ...[sweep, quorumSweep].flatMap((one) => (one ? [sweepText(one, isInFull)] : [])),
   ].flatMap((text) => wrapped(text, io.width, "", "  "))
 }
+
+const storedTracesText = ({ replayed, skipped }: NonNullable<SearchReport["storedTraces"]>): string =>
+  `Replayed: ${replayed} of ${counted(replayed + skipped.length, "stored trace")}.${skipped.length === 0 ? "" : " The others need a cluster, a fault or a property that this scenario does not have."}`
 
 const shortSearchText = ({ isComplete, steps, states }: NonNullable<SearchReport["shortSearch"]>): string =>
   `Searched: the scenario as it is written, ${isComplete ? "to the end" : `up to ${counted(steps, "step")} and without liveness properties`} (${counted(states, "state")}).`

@@ -66,6 +66,7 @@ export function checkJson(
     sweep: searched?.report.sweep ?? null,
     quorumSweep: searched?.report.quorumSweep ?? null,
     shortSearch: searched?.report.shortSearch ?? null,
+    storedTraces: searched?.report.storedTraces ?? null,
     unused: unused ?? null,
     knownDefects: met.map(({ id, says, settings, violation }, index) => ({
       ...{ id, says, settings },

@@ -89,7 +89,9 @@ function searchedText(checked: Checked): string {
   const { report, seconds } = checked
   const held = checkedProperties(checked).filter(({ verdict }) => isFine(verdict)).length
   const search = report.engine === "random" ? counted(report.runs, "random run") : "an exhaustive search"
-  return `Checked ${counted(held, "property", "properties")} in ${search}, ${counted(report.states.distinct, "state")}; ${seconds.toFixed(1)} s`
+  const { replayed = 0 } = checked.searched?.report.storedTraces ?? {}
+  const traces = replayed === 0 ? "" : `, ${counted(replayed, "trace")}`
+  return `Checked ${counted(held, "property", "properties")} in ${search}${traces}, ${counted(report.states.distinct, "state")}; ${seconds.toFixed(1)} s`
 }
 
 type WarningList = readonly [title: string, names: readonly string[]]

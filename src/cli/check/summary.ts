@@ -21,10 +21,12 @@ export const noteLines = ({ scenario }: Checked, io: Io): readonly string[] =>
 /** The verdict, the scenario and its settings. */
 export function headLines(checked: Checked, io: Io): readonly string[] {
   const { scenario, searched, changed = [] } = checked
+  const stored = searched?.report.storedTraces?.violated
   return [
     verdictLine(checked, io),
     ...wrapped(scenario.about, io.width, "  "),
     ...noteLines(checked, io),
+    ...(stored ? [`  Found with the stored trace ${stored}`] : []),
     ...(changed.length === 0
       ? []
       : wrapped(

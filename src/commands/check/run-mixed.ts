@@ -21,11 +21,10 @@ export function runMixed(scenario: Scenario, { host, settings, request, watch, s
   const crew = newJobCrew(host, request, plan)
   const searched = searchBy(plan, watch, {
     ...{ crew, shard, results: shards?.results },
-    onViolation(property, { runs }) {
+    onViolation(property, { runs, broken }) {
       watch.end()
-      host.err(
-        `… ${property} is ${goal === undefined ? "violated" : "reached"} after ${counted(runs, "run")}. Shrinking the trace`,
-      )
+      const how = broken?.trace === undefined ? `after ${counted(runs, "run")}` : `by the stored trace ${broken.trace}`
+      host.err(`… ${property} is ${goal === undefined ? "violated" : "reached"} ${how}. Shrinking the trace`)
     },
   })
   const { report, properties } = searched

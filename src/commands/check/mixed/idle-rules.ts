@@ -17,7 +17,7 @@ export function idleRules(
   shouldStop: () => boolean,
 ): readonly ChangedRule[] {
   const subjects = newSubjects(plan)
-  const tasksOf = newJobs(plan, subjects)
+  const tasksOf = newJobs({ ...plan, withoutTraces: "all" }, subjects)
   let idle = rules
 
   function compare(variation: Variation, observe: (model: Model<object>) => unknown): void {

@@ -8,10 +8,12 @@ import { propertiesByName, type System } from "../../../formats/spec/system.ts"
 export interface PlanData
   extends Pick<
     Scenario,
-    "config" | "propertyNames" | "variations" | "knownDefects" | "unexcusedDefects" | "allowedLosses"
+    "config" | "propertyNames" | "variations" | "knownDefects" | "unexcusedDefects" | "allowedLosses" | "tracesMaySet"
   > {
   /** A goal to look for, instead of a violated property. */
   readonly goal?: string | undefined
+  /** The stored traces that the search does not use. All if it is absent. */
+  readonly withoutTraces?: readonly string[] | "all"
   readonly seed: number
   /** The random runs to make before the search goes deeper, or ends. */
   readonly runs: number

@@ -39,6 +39,23 @@ export interface Unused {
   readonly budgets: readonly string[]
 }
 
+/** The use of the stored counterexamples. They are named as `replay` takes them: `bugs/KIP-101`. */
+export interface StoredTraces {
+  readonly replayed: number
+  /** Those that need a cluster, a fault or a property which the scenario does not have. */
+  readonly skipped: readonly string[]
+  /** The one that led to the violation. */
+  readonly violated: string | null
+}
+
+export function storedTracesIn({ traces = {}, broken }: SearchTally): StoredTraces | null {
+  const names = Object.keys(traces).sort()
+  const skipped = names.filter((name) => traces[name] === "skipped")
+  return names.length === 0
+    ? null
+    : { replayed: names.length - skipped.length, skipped, violated: broken?.trace ?? null }
+}
+
 /** The report of `search`. Its counts are sums over all clusters. */
 export interface SearchReport extends RandomReport {
   /** The number of distinct cluster configurations that the runs used. */
@@ -49,6 +66,8 @@ export interface SearchReport extends RandomReport {
   readonly quorumSweep?: SweepReport | null
   /** The exhaustive search of the scenario as it is written. It covered every run of up to `steps` steps. */
   readonly shortSearch?: Pick<SearchedCell, "states" | "steps" | "isComplete"> | null
+  /** Null where the search was too short for them, or the system has none. */
+  readonly storedTraces?: StoredTraces | null
   readonly knownDefects: readonly MetDefect[]
   /** Absent after a violation, and if the search was stopped. */
   readonly unused?: Unused

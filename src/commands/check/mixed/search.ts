@@ -6,7 +6,14 @@ import type { Judging } from "./blame.ts"
 import { Collected } from "./collect.ts"
 import { jobListOf } from "./job-list.ts"
 import type { Plan } from "./plan.ts"
-import { counterexampleOf, metDefectOf, propertiesIn, randomReportOf, type SearchReport } from "./report.ts"
+import {
+  counterexampleOf,
+  metDefectOf,
+  propertiesIn,
+  randomReportOf,
+  type SearchReport,
+  storedTracesIn,
+} from "./report.ts"
 import { resultsOf, type SearchCrew } from "./schedule.ts"
 import { shrinkFinding } from "./shrink-cluster.ts"
 import { newSubjects } from "./subjects.ts"
@@ -43,6 +50,8 @@ export interface Searched {
   readonly states: BigUint64Array | null
 }
 
+const usualRuns = 1_000
+
 export function planOf(scenario: Scenario, options: SearchOptions): Plan {
   const {
     system,
@@ -52,15 +61,18 @@ export function planOf(scenario: Scenario, options: SearchOptions): Plan {
     unexcusedDefects = [],
     allowedLosses,
     propertyNames,
+    tracesMaySet = [],
     run,
   } = scenario
-  const { runs = run.runs ?? 1_000, seed = run.seed ?? 1, depth = run.depth, isEndless = false } = options
+  const { runs = run.runs ?? usualRuns, seed = run.seed ?? 1, depth = run.depth, isEndless = false } = options
   checkOptions({ runs, seed, depth })
   const more = options.properties as readonly Property<object>[] | undefined
   const insistsOnGoals = options.runs === undefined && !isEndless
+  // A user who asks for fewer runs than usual wants a quick answer.
+  const withoutTraces = runs < (run.runs ?? usualRuns) ? "all" : []
   return {
     ...{ system, config, variations, knownDefects, unexcusedDefects, allowedLosses, propertyNames, more },
-    ...{ runs, seed, depth, isEndless, insistsOnGoals },
+    ...{ runs, seed, depth, isEndless, insistsOnGoals, tracesMaySet, withoutTraces },
   }
 }
 
@@ -99,6 +111,7 @@ export function searchBy(
     sweep: sweepOf("faults"),
     quorumSweep: sweepOf("quorum"),
     shortSearch: whole ? { states: whole.states, steps: whole.steps, isComplete: whole.isComplete } : null,
+    storedTraces: storedTracesIn(tally),
     knownDefects,
     ...(counterexample && { counterexample }),
   }

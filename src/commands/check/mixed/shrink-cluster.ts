@@ -6,6 +6,7 @@ import { finerSteps, withPromptMessages } from "./coarser.ts"
 import type { Plan } from "./plan.ts"
 import { byEvents } from "./shrink-long.ts"
 import { budgetsIn, clusterOf, type Finding, type Subject, type Subjects, type Variation } from "./subjects.ts"
+import type { NumberedFinding } from "./tally.ts"
 
 /** What shrinking may cost: runs in each smaller cluster, smaller clusters to try, rounds of `byEvents`, and states for the steps. */
 const limits = { runs: 24, clusters: 6, eventRounds: 2, states: 10_000 } as const
@@ -14,7 +15,14 @@ const limits = { runs: 24, clusters: 6, eventRounds: 2, states: 10_000 } as cons
  * Shrinks the cluster of a finding, and then its steps. Fewer faults and processes leave fewer states, so the steps then shrink
  * faster and further. The finding has all fixes, so that it cannot turn into a known bug on the way.
  */
-export function shrinkFinding(plan: Plan, judging: Judging, found: Finding): Finding {
+export function shrinkFinding(plan: Plan, judging: Judging, found: NumberedFinding): Finding {
+  const corrected = plan.knownDefects.map(({ id }) => id)
+  const fixed = found.trace === undefined ? found : movedTo(judging.subjects, found, { corrected })
+  // A stored trace is short already. Without all fixes, a shorter one could show a known bug instead.
+  return fixed === undefined ? withFewCorrections(judging.subjects, found) : shrinkWithAllFixes(plan, judging, fixed)
+}
+
+function shrinkWithAllFixes(plan: Plan, judging: Judging, found: Finding): Finding {
   const shrunk = shrinkClusterAndSteps(plan, judging, found)
   const unsafe = unsafeOnTheWay(judging.subjects, shrunk, found.variation.corrected)
   return unsafe === undefined ? shrunk : shrinkClusterAndSteps(plan, judging, unsafe)

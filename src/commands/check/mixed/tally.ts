@@ -22,6 +22,8 @@ export interface SearchTally {
   readonly clusters: Readonly<Record<string, number>>
   /** The cells of the sweep that were searched, by their numbers. */
   readonly cells: readonly SearchedCell[]
+  /** What was done with each stored trace. */
+  readonly traces?: Readonly<Record<string, "replayed" | "skipped">> | undefined
   /** The first finding of each known bug. */
   readonly met: Readonly<Record<string, NumberedFinding>>
   /** The first finding of no known bug. */
@@ -42,6 +44,8 @@ export interface SearchedCell {
 /** A finding with the number of its job. */
 export interface NumberedFinding extends Finding {
   readonly job: number
+  /** The stored trace whose replay led to it. */
+  readonly trace?: string
 }
 
 export const nothing: SearchTally = {
@@ -62,6 +66,7 @@ export function sum(a: SearchTally, b: SearchTally): SearchTally {
     homes: { ...b.homes, ...a.homes },
     clusters: joined(a.clusters, b.clusters, plus),
     cells: b.cells.length === 0 ? a.cells : [...a.cells, ...b.cells],
+    traces: b.traces === undefined ? a.traces : { ...a.traces, ...b.traces },
     met: joined(a.met, b.met, earlier),
     broken: a.broken === null || b.broken === null ? (a.broken ?? b.broken) : earlier(a.broken, b.broken),
   }

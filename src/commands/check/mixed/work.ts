@@ -1,8 +1,12 @@
 import { sample, type Violation } from "../../../engine/index.ts"
+import type { KnownDefect } from "../../../formats/spec/known-defects.ts"
 import { invariant } from "../../../support/errors.ts"
 import { blame, type Judging } from "./blame.ts"
-import { newJobs, type Runs, type Task } from "./jobs.ts"
+import type { FittedTrace } from "./corpus.ts"
+import { type Jobs, newJobs } from "./jobs.ts"
+import type { Runs } from "./parts.ts"
 import type { Plan } from "./plan.ts"
+import { allows, replayStored, suspectsFor } from "./replay-stored.ts"
 import { searchCell } from "./search-cell.ts"
 import type { Subject } from "./subjects.ts"
 import type { Cell } from "./sweep.ts"
@@ -26,14 +30,19 @@ interface Attempt {
   readonly tally: SearchTally
   readonly states?: BigUint64Array | undefined
   readonly violation?: Violation | undefined
+  /** The known bugs that may explain the violation. All if it is absent. */
+  readonly suspects?: readonly KnownDefect[] | undefined
 }
 
 /** Returns a function that does a job. When it hits a known bug, it fixes that one and continues. */
-export function newWorker(plan: Plan, judging: Judging): (order: JobOrder) => JobResult {
+export function newWorker(
+  plan: Plan,
+  judging: Judging,
+  tasksOf: Jobs = newJobs(plan, judging.subjects),
+): (order: JobOrder) => JobResult {
   const { subjects, shouldStop } = judging
-  const tasksOf = newJobs(plan, subjects)
 
-  function subjectOf(job: Task): Subject {
+  function subjectOf(job: Runs | Cell): Subject {
     const subject = subjects(job.variation, "runs" in job)
     invariant(subject, "a job has settings that fit together")
     return subject
@@ -55,28 +64,46 @@ export function newWorker(plan: Plan, judging: Judging): (order: JobOrder) => Jo
     return { tally: { ...nothing, cells: searched === undefined ? [] : [searched] }, violation }
   }
 
+  function replay({ trace, variation }: FittedTrace): Attempt {
+    if (shouldStop()) return { tally: nothing }
+    const subject = subjects(variation)
+    if (subject === undefined || !allows(subject, trace)) return skip(trace.name)
+    const violation = replayStored(subject, trace)
+    const homes = violation === undefined ? {} : { [violation.property]: variation }
+    const tally: SearchTally = { ...nothing, homes, traces: { [trace.name]: "replayed" } }
+    return { tally, violation, suspects: violation && suspectsFor(plan, trace, subject.config) }
+  }
+
+  const attempt = (task: Runs | Cell | FittedTrace, runsMade: number): Attempt =>
+    "trace" in task ? replay(task) : "runs" in task ? makeRuns(task, runsMade) : sweepCell(task)
+
   return ({ number, corrected }) => {
     let tally = nothing
     const states: BigUint64Array[] = []
-    const tasks = [...tasksOf(number, corrected)]
-    while (tasks[0] !== undefined) {
-      const variation = { ...tasks[0].variation, corrected: [...corrected, ...Object.keys(tally.met)] }
-      const task = { ...tasks[0], variation }
-      const attempt = "runs" in task ? makeRuns(task, tally.runs) : sweepCell(task)
-      tally = sum(tally, attempt.tally)
-      if (attempt.states !== undefined) states.push(attempt.states)
-      if (attempt.violation === undefined) {
-        tasks.shift()
-        continue
-      }
-      const { defect, ...finding } = blame(judging, { variation, violation: attempt.violation })
-      const found = { ...finding, job: number }
-      if (defect === undefined) return { number, tally: { ...tally, broken: found }, states }
-      tally = sum(tally, { ...nothing, met: { [defect]: found } })
+
+    function finish(task: Runs | Cell | FittedTrace): void {
+      const { variation } = task
+      const { violation, suspects: knownDefects = judging.knownDefects, ...made } = attempt(task, tally.runs)
+      tally = sum(tally, made.tally)
+      if (made.states !== undefined) states.push(made.states)
+      if (violation === undefined) return
+      const { defect, ...finding } = blame({ ...judging, knownDefects }, { variation, violation })
+      const found = { ...finding, job: number, ...("trace" in task && { trace: task.trace.name }) }
+      tally = sum(tally, { ...nothing, ...(defect === undefined ? { broken: found } : { met: { [defect]: found } }) })
+      if (defect !== undefined)
+        finish({ ...task, variation: { ...variation, corrected: [...variation.corrected, defect] } })
+    }
+
+    for (const task of tasksOf(number, corrected)) {
+      if ("skipped" in task) tally = sum(tally, skip(task.skipped).tally)
+      else finish(task)
+      if (tally.broken !== null) break
     }
     return { number, tally, states }
   }
 }
+
+const skip = (name: string): Attempt => ({ tally: { ...nothing, traces: { [name]: "skipped" } } })
 
 /** The hashes of a walk begin at 0 in every model. This keeps those of different clusters apart. */
 const saltOf = (drawn: readonly number[]): bigint =>

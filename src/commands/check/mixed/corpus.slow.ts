@@ -1,0 +1,106 @@
+import { join } from "node:path"
+import { describe, expect, test } from "vitest"
+import { systems } from "../../../../properties/systems.ts"
+import { readBugs } from "../../../formats/spec/bugs.ts"
+import { ruleChoices } from "../../../formats/spec/choices.ts"
+import { findScenario } from "../../../formats/spec/find-scenario.ts"
+import { override, overridesOf, parseOverride } from "../../../formats/spec/overrides.ts"
+import { readScenario } from "../../../formats/spec/scenario.ts"
+import { packageRoot } from "../../../support/package-root.ts"
+import { partAt } from "../../../support/validate.ts"
+import { search } from "../library.ts"
+import { newCorpus } from "./corpus.ts"
+import type { Plan } from "./plan.ts"
+import { hasReturned } from "./replay-stored.ts"
+import { planOf } from "./search.ts"
+import { newSubjects } from "./subjects.ts"
+import { newWorker } from "./work.ts"
+
+const scenario = (name: string, ...set: string[]) =>
+  readScenario(findScenario(name).path, systems, { overrides: set.map(parseOverride) })
+
+function replayed(plan: Plan, name: string, corpus = newCorpus(plan)) {
+  const judging = { subjects: newSubjects(plan), knownDefects: plan.knownDefects, shouldStop: () => false }
+  return newWorker(plan, judging, () => [corpus.fitted(name) ?? { skipped: name }])({ number: 0, corrected: [] }).tally
+}
+
+/** The general scenario rules out what these bugs need. */
+const notAllowed = {
+  "KAFKA-6835": "records together with a change of unclean.leader.election.enable",
+  "KAFKA-7335": "a property after ZooKeeper has lost its disk",
+}
+
+const bugs = readBugs(join(packageRoot, "spec/bugs"))
+
+describe.each(["default", "kraft", "ensemble", "transactions", "consumer-groups"])("%s", (name) => {
+  const plan = planOf(scenario(name), {})
+  const { system } = plan
+  const corpus = newCorpus(plan)
+
+  test("with the rules of the release, no bug has returned", () => {
+    const subjects = newSubjects(plan)
+    const returned = corpus.names().filter((one) => {
+      const fitted = one.startsWith("bugs/") ? corpus.fitted(one) : undefined
+      return fitted && hasReturned(system, fitted.trace, subjects(fitted.variation)?.config)
+    })
+    expect(returned).toEqual([])
+  })
+
+  const old = bugs.filter(({ model, choice }) => model === system.name && Object.keys(choice).length > 0)
+  test.each(old)("$id is found by its trace when its rules are back", ({ id, choice, config }) => {
+    const beside = ruleChoices(system).flatMap(({ id, path }) =>
+      partAt(config, path) === undefined ? [] : [[id, String(partAt(config, path))]],
+    )
+    const rules = { ...Object.fromEntries(beside), ...choice }
+    const knownDefects = plan.knownDefects.filter((one) =>
+      one.correction.every(({ path }) => !(path.join(".") in rules)),
+    )
+    const unexcusedDefects = plan.knownDefects.filter((one) => !knownDefects.includes(one))
+    const changed = {
+      ...plan,
+      knownDefects,
+      unexcusedDefects,
+      config: override(system, plan.config, overridesOf(rules)),
+    }
+    // An alternative of `vary` would undo this choice, unless it comes from --set.
+    const tally =
+      "kafka.producer" in choice
+        ? replayed(planOf(scenario(name, `kafka.producer=${choice["kafka.producer"]}`), {}), `bugs/${id}`)
+        : replayed(changed, `bugs/${id}`, corpus)
+    expect(tally.broken !== null).toBe(!(id in notAllowed))
+  })
+})
+
+describe("KAFKA-14617", () => {
+  const [trace, rule] = ["bugs/KAFKA-14617", "kraft.isrMemberEpochs=ignored"]
+
+  test("is reported by a default check, although the fix of a known bug removes it too", () => {
+    const { verdict, storedTraces } = search(scenario("kraft", rule))
+    expect([verdict, storedTraces?.violated]).toEqual(["violated", trace])
+  })
+
+  test.each(["budgets.lostDisks=0", "kafka.brokers=3"])("is skipped with %s", (limit) => {
+    const tally = replayed(planOf(scenario("kraft", rule, limit), {}), trace)
+    expect(tally).toMatchObject({ broken: null, traces: { [trace]: "skipped" } })
+  })
+
+  test("is skipped if its property is not checked", () => {
+    const plan = { ...planOf(scenario("kraft", rule), {}), propertyNames: ["one-leader-per-epoch"] }
+    expect(replayed(plan, trace).traces).toEqual({ [trace]: "skipped" })
+  })
+
+  test("fits an alternative of `vary` without `tracesMaySet`", () => {
+    expect(replayed({ ...planOf(scenario("kraft", rule), {}), tracesMaySet: [] }, trace).broken?.trace).toBe(trace)
+  })
+
+  test("can be left out of a blind search", () => {
+    const plan = planOf(scenario("kraft"), {})
+    const others = newCorpus({ ...plan, withoutTraces: [trace] }).names()
+    expect([...others, trace].sort()).toEqual(newCorpus(plan).names())
+  })
+})
+
+test("a trace never delays messages that the scenario delivers at once", () => {
+  const plan = planOf(scenario("kraft", "prompt=[control]"), {})
+  expect(newCorpus(plan).fitted("bugs/KAFKA-14617")?.variation.settings?.prompt).toContain("control")
+})

@@ -1,0 +1,102 @@
+import fc from "fast-check"
+import { xorshift128plus } from "pure-rand/generator/xorshift128plus"
+import { bitsOf, type Chance, chanceOf, type Focus, type Strategy } from "../../../engine/index.ts"
+import type { Corpus } from "./corpus.ts"
+import { alternativesAt, newSpecialBudgets } from "./draw-cluster.ts"
+import { fewerFaults } from "./few-faults.ts"
+import type { Plan } from "./plan.ts"
+import { budgetsIn, type Subjects, type Variation } from "./subjects.ts"
+import { type Cell, newSweep, type Sweep } from "./sweep.ts"
+
+/** A few random runs in one variation. */
+export interface Runs {
+  readonly variation: Variation
+  readonly strategy: Strategy
+  readonly runs: number
+  readonly depth: number
+  readonly seed: number
+  readonly focus?: Focus
+}
+
+/** The ways of searching that share the time of a check. */
+export const partNames = ["events", "races", "fromTraces", "own", "sweep", "quorumSweep"] as const
+
+export type PartName = (typeof partNames)[number]
+
+/** Returns a piece of work of one part, by its number. */
+export type Part = (number: number, runs: number, corrected: readonly string[]) => readonly (Runs | Cell)[]
+
+type Drawn = Pick<Runs, "variation" | "strategy" | "focus">
+type Draw = (number: number, chance: Chance, corrected: readonly string[]) => Drawn
+
+/** Draws after which a job takes the scenario's own cluster, because no alternatives fitted together. */
+const drawsMax = 20
+
+export function newParts(plan: Plan, subjects: Subjects, corpus: Corpus): Readonly<Record<PartName, Part>> {
+  const specialBudgets = newSpecialBudgets(plan, subjects)
+
+  const inSomeCluster =
+    (strategy: Strategy): Draw =>
+    (number, chance, corrected) => {
+      for (let draw = 0; draw < drawsMax; draw += 1) {
+        const variation = { drawn: alternativesAt(plan, draw === 0 ? number : chance.below(1_000_000)), corrected }
+        const subject = subjects(variation, true)
+        if (subject === undefined) continue
+        const part = strategy === "races" ? plan.system.quorum?.(subject.config)?.actions : undefined
+        if (part !== undefined && chance.happens(0.8)) return { variation, strategy, focus: { part } }
+        const mayNarrow = plan.propertyNames === null && plan.goal === undefined && strategy === "events"
+        const budgets = mayNarrow && chance.happens(0.35) ? fewerFaults(plan.system, subject, chance) : undefined
+        return {
+          variation: { ...variation, ...(budgets && { budgets }) },
+          strategy,
+          focus: { favoured: specialBudgets(subject) },
+        }
+      }
+      return { variation: { drawn: [], corrected }, strategy }
+    }
+
+  const fromTrace: Draw = (number, chance, corrected) => {
+    const names = corpus.names()
+    const fitted = names.length === 0 ? undefined : corpus.fitted(chance.pick(names))
+    if (fitted === undefined) return inSomeCluster("events")(number, chance, corrected)
+    const allowed = budgetsIn(plan.config)
+    const favoured = Object.keys(fitted.variation.budgets ?? {})
+    const more = Object.entries(allowed).filter(([name, times]) =>
+      chance.happens(favoured.includes(name) ? 0.7 : times / 16),
+    )
+    const variation = {
+      ...fitted.variation,
+      budgets: { ...fitted.variation.budgets, ...Object.fromEntries(more) },
+      corrected: plan.knownDefects.map(({ id }) => id),
+    }
+    return subjects(variation, true) === undefined
+      ? inSomeCluster("events")(number, chance, corrected)
+      : { variation, strategy: "events", focus: { favoured, opening: fitted.trace.steps } }
+  }
+
+  const runsOf =
+    (draw: Draw, depth = 400): Part =>
+    (number, runs, corrected) => {
+      const seed = bitsOf(bitsOf(plan.seed, 1), number)
+      const chance = chanceOf(new fc.Random(xorshift128plus(~seed)))
+      return [{ ...draw(number, chance, corrected), runs, depth: plan.depth ?? depth, seed }]
+    }
+
+  function cellsOf(of: "faults" | "quorum"): Part {
+    let sweep: Sweep | undefined
+    return (number, _, corrected) => {
+      sweep ??= newSweep(plan, subjects, of)
+      const cell = sweep.cellAt(number, corrected)
+      return cell && subjects(cell.variation) ? [cell] : []
+    }
+  }
+
+  return {
+    events: runsOf(inSomeCluster("events")),
+    races: runsOf(inSomeCluster("races")),
+    fromTraces: runsOf(fromTrace),
+    own: runsOf((_number, _chance, corrected) => ({ variation: { drawn: [], corrected }, strategy: "swarm" }), 150),
+    sweep: cellsOf("faults"),
+    quorumSweep: cellsOf("quorum"),
+  }
+}

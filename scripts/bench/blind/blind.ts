@@ -4,8 +4,9 @@ import { type Bug, readBugs } from "../../../src/formats/spec/bugs.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
 import { isForTuning, shuffled } from "../halves.ts"
 import { machine, report } from "../report.ts"
-import { generalScenarios, hasTransactions, transactionScenarios } from "./examine.ts"
+import { type Examined, generalScenarios, hasTransactions, transactionScenarios } from "./examine.ts"
 import { examineAll } from "./examine-all.ts"
+import { partsTable } from "./parts-table.ts"
 
 /**
  * Measures how many bugs of the catalogue `check` finds from their rule choices alone: `npm run bench:blind`. BENCHMARKS.md has
@@ -20,6 +21,7 @@ const { values, positionals: named } = parseArgs({
     tuning: { type: "boolean" },
     transactions: { type: "boolean", default: false },
     groups: { type: "boolean", default: false },
+    parts: { type: "boolean" },
     write: { type: "boolean" },
   },
 })
@@ -38,14 +40,18 @@ const sample =
         .filter((bug) => transactions || groups || isTuned(bug) === (values.tuning === true))
         .slice(0, Number(count))
 
-const results = await examineAll(sample, ({ id }) => [id, seed, seconds])
+const lines = values.parts
+  ? partsTable([
+      ...(await examineAll<Bug, Record<string, Examined>>(sample, ({ id }) => [id, seed, seconds, "parts"])).values(),
+    ])
+  : table(await examineAll(sample, ({ id }) => [id, seed, seconds]))
 report(
-  "blind",
-  [...table(), "", `Seed ${seed}. ${machine}`].join("\n"),
+  values.parts ? "parts" : "blind",
+  [...lines, "", `Seed ${seed}. ${machine}`].join("\n"),
   values.write === true && !transactions && !groups,
 )
 
-function table(): readonly string[] {
+function table(results: ReadonlyMap<Bug, Examined>): readonly string[] {
   const limits = [...[5, 30].filter((limit) => limit < Number(seconds)), Number(seconds)]
   const within = (some: readonly Bug[], limit: number): readonly Bug[] =>
     some.filter((bug) => (results.get(bug)?.seconds ?? Number.POSITIVE_INFINITY) <= limit)

@@ -8,24 +8,21 @@ import { onAllCores } from "../on-all-cores.ts"
 import type { Examined } from "./examine.ts"
 
 /** Builds Quorate, and runs `one.ts` with the words of each item. */
-export async function examineAll<T>(
+export async function examineAll<T, R = Examined>(
   items: readonly T[],
   wordsOf: (item: T) => readonly string[],
-): Promise<ReadonlyMap<T, Examined>> {
+): Promise<ReadonlyMap<T, R>> {
   const directory = mkdtempSync(join(tmpdir(), "quorate-bench-"))
   try {
     const script = join(buildOurs(directory), "scripts/bench/blind/one.js")
-    return new Map(await onAllCores(items, async (item) => [item, await examineOne(script, wordsOf(item))] as const))
+    return new Map(await onAllCores(items, async (item) => [item, await examineOne<R>(script, wordsOf(item))] as const))
   } finally {
     rmSync(directory, { recursive: true, force: true })
   }
 }
 
-async function examineOne(script: string, words: readonly string[]): Promise<Examined> {
-  const { stdout } = await promisify(execFile)(process.execPath, [script, ...words])
-  const result: Examined = JSON.parse(stdout)
-  const found = result.seconds === null ? "not found" : `${result.property} after ${result.seconds.toFixed(1)} s`
-  const others = result.others.length === 0 ? "" : `; also without the bug: ${[...new Set(result.others)].join(", ")}`
-  process.stderr.write(`${words[0]}: ${found}, ${result.runs} runs${others}\n`)
-  return result
+async function examineOne<R>(script: string, words: readonly string[]): Promise<R> {
+  const { stdout, stderr } = await promisify(execFile)(process.execPath, [script, ...words])
+  process.stderr.write(stderr)
+  return JSON.parse(stdout)
 }

@@ -1,18 +1,24 @@
 import { systems } from "../../../properties/systems.ts"
 import { movedTo, withoutNeedlessSteps } from "../../../src/commands/check/mixed/blame.ts"
 import { withPromptMessages } from "../../../src/commands/check/mixed/coarser.ts"
+import { newCorpus } from "../../../src/commands/check/mixed/corpus.ts"
 import { jobListOf } from "../../../src/commands/check/mixed/job-list.ts"
+import { runsInJob } from "../../../src/commands/check/mixed/jobs.ts"
+import { newParts, type PartName, partNames } from "../../../src/commands/check/mixed/parts.ts"
 import type { Plan } from "../../../src/commands/check/mixed/plan.ts"
 import { resultsOf } from "../../../src/commands/check/mixed/schedule.ts"
 import { planOf } from "../../../src/commands/check/mixed/search.ts"
 import { newSubjects } from "../../../src/commands/check/mixed/subjects.ts"
 import { type JobOrder, type JobResult, newWorker } from "../../../src/commands/check/mixed/work.ts"
+import { hashOf } from "../../../src/engine/index.ts"
 import type { Bug } from "../../../src/formats/spec/bugs.ts"
 import { ruleChoices } from "../../../src/formats/spec/choices.ts"
 import { scenarioFile } from "../../../src/formats/spec/find-scenario.ts"
 import { correctionOf } from "../../../src/formats/spec/known-defects.ts"
 import { type Override, override, overridesOf, parseOverride } from "../../../src/formats/spec/overrides.ts"
-import { readScenario, systemOf } from "../../../src/formats/spec/scenario.ts"
+import { readScenario, type Scenario, systemOf } from "../../../src/formats/spec/scenario.ts"
+import type { System } from "../../../src/formats/spec/system.ts"
+import { readStoredTrace, storedTraceNames } from "../../../src/formats/trace/stored.ts"
 import { partAt } from "../../../src/support/validate.ts"
 
 /** The general scenario of each model. */
@@ -48,15 +54,29 @@ export interface Examined {
 const cpuSeconds = (): number => (process.cpuUsage().user + process.cpuUsage().system) / 1e6
 
 /** The rule choices of a bug's entry, and nothing else of it: no size, budget, timing or property. */
-function rulesOf(bug: Bug): Readonly<Record<string, string>> {
+export function rulesOf(bug: Bug): Readonly<Record<string, string>> {
   const beside = ruleChoices(systemOf(bug.document, systems, bug.model))
     .filter(({ id, path }) => !ofClients.includes(id) && partAt(bug.config, path) !== undefined)
     .map(({ id, path }) => [id, String(partAt(bug.config, path))])
   return { ...Object.fromEntries(beside), ...bug.choice }
 }
 
-/** The search of `check --budget` for a bug of the catalogue. */
-export function examineBug(bug: Bug, seed: number, secondsMax: number): Examined {
+/** The stored traces in which a rule of a bug is wrong, and the bug's own. A blind search must not use them. */
+function tracesOfRules({ id, choice, mended }: Bug, system: System): readonly string[] {
+  const rules = ruleChoices(system).filter((rule) => rule.id in { ...choice, ...mended })
+  const hasRule = (config: unknown): boolean =>
+    rules.some(({ path, labels }) =>
+      ["older", "wrong", "setting"].includes(labels?.[String(partAt(config, path))] ?? ""),
+    )
+  // The trace of a property may show any current bug.
+  const mayShowIt = (name: string): boolean => mended !== undefined && !name.startsWith("bugs/")
+  return storedTraceNames(system.name).filter(
+    (name) => name.endsWith(`/${id}`) || mayShowIt(name) || hasRule(readStoredTrace(name).config),
+  )
+}
+
+/** The general scenario with the rules of a bug, in which that bug is no expected failure. */
+function scenarioWith(bug: Bug): Scenario {
   const file = scenarioFile((hasTransactions(bug) ? transactionScenarios : generalScenarios)[bug.model] ?? "").path
   const scenario = readScenario(file, systems, { overrides: overridesOf(rulesOf(bug)) })
   const listed = [...scenario.knownDefects, ...(scenario.unexcusedDefects ?? [])]
@@ -64,25 +84,53 @@ export function examineBug(bug: Bug, seed: number, secondsMax: number): Examined
     listed.filter(({ id }) => id !== bug.id),
     listed.filter(({ id }) => id === bug.id),
   ]
-  const plan = planOf({ ...scenario, knownDefects, unexcusedDefects }, { seed, isEndless: true })
+  return { ...scenario, knownDefects, unexcusedDefects }
+}
+
+function blindPlan(bug: Bug, seed: number): Plan {
+  const plan = planOf(scenarioWith(bug), { seed, isEndless: true })
+  return { ...plan, withoutTraces: tracesOfRules(bug, plan.system) }
+}
+
+/** The search of `check --budget` for a bug of the catalogue, without the traces of its rules. */
+export function examineBug(bug: Bug, seed: number, secondsMax: number): Examined {
+  const plan = blindPlan(bug, seed)
   return examine(plan, correctionOf(bug, plan.system, plan.config), secondsMax)
 }
 
-/** The search of `check SCENARIO --set RULE=VALUE`, with default options. */
+/** The same with each part of that search alone. The seconds are those of the part, whether it finds the bug or not. */
+export function examineParts(bug: Bug, seed: number, secondsMax: number): Readonly<Record<string, Examined>> {
+  const plan = blindPlan(bug, seed)
+  const correction = correctionOf(bug, plan.system, plan.config)
+  // The first part pays for the compiler, so each bug has an order of its own.
+  const order = partNames.toSorted((a, b) => hashOf(bug.id + a) - hashOf(bug.id + b))
+  return Object.fromEntries(
+    order.map((part) => {
+      const start = cpuSeconds()
+      const examined = examine(plan, correction, start + secondsMax, part)
+      return [part, { ...examined, seconds: (examined.seconds ?? cpuSeconds()) - start }]
+    }),
+  )
+}
+
+/** The search of `check SCENARIO --set RULE=VALUE`, with default options and without the stored traces. */
 export function examineChoice(name: string, set: string, seed: number): Examined {
   const wrong = parseOverride(set)
   const plan = planOf(readScenario(scenarioFile(name).path, systems, { overrides: [wrong] }), { seed })
   const value = ruleChoices(plan.system).find(({ id }) => id === wrong.path.join("."))?.values[0]
-  return examine(plan, [{ ...wrong, value }], Number.POSITIVE_INFINITY)
+  return examine({ ...plan, withoutTraces: "all" }, [{ ...wrong, value }], Number.POSITIVE_INFINITY)
 }
 
 /** Does the jobs of a plan on one thread, until some steps violate a property that they do not break with the correction. */
-function examine(plan: Plan, correction: readonly Override[], secondsMax: number): Examined {
+function examine(plan: Plan, correction: readonly Override[], secondsMax: number, part?: PartName): Examined {
   const { system, config, knownDefects } = plan
   const withoutBug = newSubjects({ ...plan, config: override(system, config, correction) })
   const shouldStop = (): boolean => cpuSeconds() >= secondsMax
   const judging = { subjects: newSubjects(plan), knownDefects, shouldStop }
-  const work = newWorker(plan, judging)
+  const only = part && newParts(plan, judging.subjects, newCorpus(plan))[part]
+  const work = newWorker(plan, judging, only && ((number, corrected) => only(number, runsInJob, corrected)))
+  // A system without a quorum has only empty jobs in that sweep.
+  const jobs = { ...jobListOf(plan), ...(only && { length: 2_000 }) }
   const others: string[] = []
   let [runs, seconds] = [0, 0]
 
@@ -99,7 +147,7 @@ function examine(plan: Plan, correction: readonly Override[], secondsMax: number
     return { ...result, tally: { ...result.tally, broken: null } }
   }
 
-  for (const { tally } of resultsOf(workBeyondOthers, jobListOf(plan), shouldStop)) {
+  for (const { tally } of resultsOf(workBeyondOthers, jobs, shouldStop)) {
     runs += tally.runs
     if (tally.broken !== null) return { seconds, property: tally.broken.violation.property, runs, others }
   }

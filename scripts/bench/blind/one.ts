@@ -1,21 +1,37 @@
 import { join } from "node:path"
 import { compileForRuns } from "../../../src/cli/process/compiler.ts"
-import { readEntryOf } from "../../../src/formats/spec/bugs.ts"
+import { type Bug, readEntryOf } from "../../../src/formats/spec/bugs.ts"
 import { invariant } from "../../../src/support/errors.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
-import { type Examined, examineBug, examineChoice } from "./examine.ts"
+import { type Examined, examineBug, examineChoice, examineParts } from "./examine.ts"
 
 /**
- * Searches for one mistake, in a process of its own so that its CPU time includes the start: `one.js BUG SEED SECONDS`, or
+ * Searches for one mistake, in a process of its own so that its CPU time includes the start: `one.js BUG SEED SECONDS [parts]`, or
  * `one.js RULE=VALUE SEED SCENARIO`.
  */
-const [id = "", seed, last = ""] = process.argv.slice(2)
+const [id = "", seed, last = "", mode] = process.argv.slice(2)
 
-function ofBug(): Examined {
+function bugOfId(): Bug {
   const bug = readEntryOf(id, join(packageRoot, "spec/bugs"))
   invariant(typeof bug !== "string" && "document" in bug, `${id} is a bug of the catalogue`)
-  return examineBug(bug, Number(seed), Number(last))
+  return bug
+}
+
+function tell(name: string, { property, seconds, runs, others }: Examined): void {
+  const found = property === null ? "not found" : `${property} after ${seconds?.toFixed(1)} s`
+  const more = others.length === 0 ? "" : `; also without the bug: ${[...new Set(others)].join(", ")}`
+  console.error(`${name}: ${found}, ${runs} runs${more}`)
 }
 
 compileForRuns()
-process.stdout.write(JSON.stringify(id.includes("=") ? examineChoice(last, id, Number(seed)) : ofBug()))
+if (mode === "parts") {
+  const results = examineParts(bugOfId(), Number(seed), Number(last))
+  for (const [part, result] of Object.entries(results)) tell(`${id}, ${part}`, result)
+  process.stdout.write(JSON.stringify(results))
+} else {
+  const result = id.includes("=")
+    ? examineChoice(last, id, Number(seed))
+    : examineBug(bugOfId(), Number(seed), Number(last))
+  tell(id, result)
+  process.stdout.write(JSON.stringify(result))
+}

@@ -40,9 +40,9 @@ const shouldStop = (): boolean => false
 const digestOf = (states: readonly (BigUint64Array | null)[]): bigint =>
   states.reduce((all, some) => some?.reduce((sum, hash) => sum ^ hash, all) ?? all, 0n)
 
-/** The jobs of `check NAME --seed SEED`. */
+/** The jobs of `check NAME --seed SEED`, without the stored traces. */
 export function trialsOfCheck(name: string, seed: number): Trials {
-  const plan = planOf(readScenario(scenarioFile(name).path, systems), { seed })
+  const plan = { ...planOf(readScenario(scenarioFile(name).path, systems), { seed }), withoutTraces: "all" } as const
   const { length, correctedIn } = jobListOf(plan)
   let subjects = newSubjects(plan)
   const work = newWorker(plan, { subjects: (...all) => subjects(...all), knownDefects: plan.knownDefects, shouldStop })

@@ -101,6 +101,7 @@
 - models: [cluster]
   later:
     kafka.shutdownRequest: { was: sent, now: sent }
+    kafka.leaderAfterLoss: { was: kept, now: kept }
     kafka.missedDeletion: { was: staysListed, now: staysListed }
     kafka.failedEvent: { was: dropped, now: dropped }
     kafka.deletionInReassignment: { was: waits, now: starts }

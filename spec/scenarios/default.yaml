@@ -78,6 +78,7 @@ knownDefects:
   - recreated-replica
   - dropped-event
   - hidden-records
+  - reused-epoch
   - rejected-expansion
   - unnoticed-truncation
   - KAFKA-7362

@@ -240,6 +240,23 @@
     leads to the same leader, with a smaller leader epoch.
   hides: none found
 
+- id: kafka.leader-after-loss
+  says: >-
+    A new controller keeps a registered leader in its leader epoch, even if that broker has restarted and lost records.
+  details: >-
+    Only a controller that knew the earlier registration notices a restart. Under `bounced`, a broker that starts with
+    an empty disk or after a power failure says so in all its later registrations. A new controller treats such a leader
+    as restarted.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: core/src/main/scala/kafka/controller/PartitionStateMachine.scala
+    lines: [85, 100]
+  choice: kafka.leaderAfterLoss
+  unnoticed:
+    bounced: This is the safer rule, and no release has it.
+  status: modelled
+
 - id: kafka.controller-event-loop
   says: >-
     The controller handles one event at a time from a single queue.

@@ -57,6 +57,7 @@ export function replaceProcess<S extends DataPlane>(
   for (const name of Object.keys(old.replicas)) plane.replicas[name] = null
   plane.checkpoints[broker] = {}
   processes.emptyDisk?.(draft, broker)
+  processes.noteLoss?.(draft, broker)
   healServerLinks(kafka, plane, broker)
   processes.start(draft, broker)
 }

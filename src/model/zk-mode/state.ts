@@ -10,6 +10,8 @@ import type { ControlMessage, StopReplica } from "./messages.ts"
 interface ZkBroker extends Broker {
   /** On disk: it has closed its logs cleanly. Only set while `budgets.interruptedLoads` has anything left. */
   readonly hasCleanShutdownFile?: true
+  /** On disk: it has once started with an empty disk, or after a power failure. Only set under `leaderAfterLoss: bounced`. */
+  readonly mayLackRecords?: true
   /**
    * Set after it resigned as controller, under the old behaviour by which a former controller ignores later changes.
    */

@@ -34,6 +34,10 @@ export const controllerBehaviour = {
     { removed: "current", kept: "older" },
     "What a new controller does with replicas whose broker died before its election. `removed`: they leave the ISR and lose leadership. `kept`: they stay, unless the partition gets another leader.",
   ),
+  leaderAfterLoss: choice(
+    { kept: "current", bounced: "unreleased" },
+    "What a new controller does with a leader that restarted before the election, with an empty disk or after a power failure. `kept`: it leads on in the same epoch. `bounced`: its registration reports the loss, and the controller treats it as restarted.",
+  ),
   repeatedCreation: choice(
     { refused: "current", recognised: "unreleased" },
     "What the controller does if the state of a new partition exists already, because the response to its first request was lost. `refused`: it sends the state to no broker, so the partition has no leader until another controller is elected. `recognised`: it reads the state and sends it to the replicas, as no release does.",

@@ -94,6 +94,7 @@ function takeOffice(
   controller.topics = storedTopics(kafka, found)
   const identified = lacksTopicIds(kafka.behaviour) ? [] : giveMissingIds(draft, controller)
   updateStates(controller, kafka.partitions, found)
+  bounceLeadersAfterLoss(controller, found)
   for (const topic of childrenIn(found, paths.deletions)) controller.deletions[topic] = null
   controller.reassignments = reassignmentsToResume(kafka, controller, draft.brokers[me]?.remembered)
   startRequested(kafka, draft, controller, found)
@@ -134,6 +135,20 @@ function sendFirstRequests(
   if (!controller.failsReplicaChanges) sendPartitionStates(draft, me, startedPartitions(controller))
   if (!isListFirst && neededTransitions(kafka, controller).length === 0)
     sendMetadata(kafka, draft, me, liveBrokers(controller))
+}
+
+/**
+ * A fix that no release has: a new controller cannot tell whether a leader has lost records in its current epoch. So it treats each
+ * leader that has ever reported a loss as restarted, which bumps the epoch before that broker gets any request.
+ */
+function bounceLeadersAfterLoss({ states, live, starting }: Draft<Controller>, found: ReadResults): void {
+  for (const { leader } of Object.values(states)) {
+    if (leader === null) continue
+    const registration = found.get(paths.brokerId(leader))
+    if (registration?.czxid === undefined || !Object.hasOwn(registration.data as object, "mayLackRecords")) continue
+    starting[leader] = registration.czxid
+    delete live[leader]
+  }
 }
 
 /** Before KAFKA-3143 a new controller left replicas alone whose brokers were dead at its election. */

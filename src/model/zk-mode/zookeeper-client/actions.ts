@@ -85,6 +85,7 @@ export function zooKeeperClientActions(kafka: ZkKafka, ensemble: Ensemble): Acti
       "kafka.controller-epoch",
       "kafka.controller-event-loop",
       "kafka.controller-failover",
+      "kafka.leader-after-loss",
       "kafka.pending-deletions",
       "kafka.reassignment",
       "kafka.reassignment-replacement",

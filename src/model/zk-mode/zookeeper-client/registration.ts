@@ -63,7 +63,8 @@ const isOfOtherCluster = (
  */
 function register(draft: Draft<ClusterState>, broker: BrokerId, mode: "new" | "replacing" = "new"): void {
   const path = paths.brokerId(broker)
-  const create = { op: "create", path, data: { broker }, ephemeral: true } as const
+  const data = draft.brokers[broker]?.mayLackRecords ? { broker, mayLackRecords: true } : { broker }
+  const create = { op: "create", path, data, ephemeral: true } as const
   const removal = mode === "new" ? [] : [{ op: "delete", path, version: -1 } as const]
   sendRequest(draft, broker, { kind: "register" }, [...removal, create])
 }

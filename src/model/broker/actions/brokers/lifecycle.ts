@@ -32,6 +32,8 @@ export interface Processes<S extends DataPlane> {
   hasFlushed?(state: Visible<S>, broker: BrokerId): boolean
   /** Removes what a broker keeps on its disk beside logs and checkpoints. */
   emptyDisk?(draft: Draft<S>, broker: BrokerId): void
+  /** Tells a broker that is about to start that it may have lost records. */
+  noteLoss?(draft: Draft<S>, broker: BrokerId): void
   /** The metadata of a state, to tell which lost records matter. */
   metadata(draft: Draft<S>): StoredMetadata
 }
@@ -78,6 +80,7 @@ export function lifecycleActions<S extends DataPlane>(kafka: Kafka, processes: P
           recoverWithoutTail(kafka.behaviour, replica)
           return replica
         })
+      processes.noteLoss?.(draft, broker)
       processes.start(draft, broker)
     },
   })
@@ -92,6 +95,7 @@ export function lifecycleActions<S extends DataPlane>(kafka: Kafka, processes: P
       loseData(kafka, draft, processes.metadata(draft), broker, () => null)
       draft.checkpoints[broker] = {}
       processes.emptyDisk?.(draft, broker)
+      processes.noteLoss?.(draft, broker)
       processes.start(draft, broker)
     },
   })

@@ -13,12 +13,17 @@ import type { ClusterState } from "../../state.ts"
 export const processesWithZooKeeper = (kafka: ZkKafka): Processes<ClusterState> => ({
   start: startBroker,
   stop: (draft, broker, status) => stopBroker(kafka, draft, broker, status),
+  noteLoss(draft, broker) {
+    if (reportsLoss(kafka)) markLoss(draft, broker)
+  },
   metadata: metadataInZooKeeper,
 })
 
 /** Starts a broker's process with what is on its disks. */
 export function startBroker(draft: Draft<ClusterState>, broker: BrokerId): void {
+  const mayLackRecords = draft.brokers[broker]?.mayLackRecords
   draft.brokers[broker] = freshBroker()
+  if (mayLackRecords) markLoss(draft, broker)
   startClient(draft, brokerProcess(broker))
 }
 
@@ -34,7 +39,9 @@ export function stopBroker(
   status: "crashed" | "removed",
 ): void {
   const process = brokerProcess(broker)
+  const mayLackRecords = draft.brokers[broker]?.mayLackRecords
   stopServing(kafka, draft, broker, status)
+  if (mayLackRecords) markLoss(draft, broker)
   draft.controllers[broker] = null
   stopClient(draft, process)
   drop(draft.controlChannels, process, process)
@@ -45,4 +52,12 @@ export function stopBroker(
     dropAnswers(draft, other, broker)
     drop(draft.controllerRequestChannels, brokerProcess(other), process)
   }
+}
+
+/** A fix that no release has: a broker that may have lost records says so in all its later registrations. */
+const reportsLoss = ({ behaviour }: ZkKafka): boolean => behaviour.leaderAfterLoss === "bounced"
+
+function markLoss({ brokers }: Draft<ClusterState>, id: BrokerId): void {
+  const broker = brokers[id]
+  if (broker) broker.mayLackRecords = true
 }

@@ -9,6 +9,7 @@
 - models: [cluster, kraft]
   later:
     kafka.firstBatch: { was: anyNumber, now: anyNumber }
+    kafka.producerSnapshot: { was: local, now: local }
     kafka.sequenceGap: { was: refused, now: refused }
     kafka.lowerMinIsr: { was: atOnce, now: atNextChange }
     kafka.highWatermarkOnRejection: { was: left, now: left }

@@ -81,6 +81,7 @@ knownDefects:
   - reused-epoch
   - rejected-expansion
   - unnoticed-truncation
+  - forgotten-batch
   - KAFKA-7362
   - KAFKA-14424
   - KAFKA-14808

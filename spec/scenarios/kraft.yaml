@@ -95,6 +95,7 @@ knownDefects:
   - hidden-records
   - rejected-expansion
   - unnoticed-truncation
+  - forgotten-batch
   - removed-controller
   - unflushed-commit
   - lingering-leader

@@ -265,6 +265,21 @@
     not sent if the leader could only reject it for too few in-sync replicas.
   hides: none found
 
+- id: kafka.producer-snapshot
+  says: >-
+    A follower that starts an empty log at the leader's log start offset has no producer state for the deleted records.
+  details: >-
+    Under `copied`, the leader sends that state along with its log start offset.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: core/src/main/scala/kafka/log/UnifiedLog.scala
+    lines: [1870, 1884]
+  choice: kafka.producerSnapshot
+  unnoticed:
+    copied: This is the safer rule, and no release has it.
+  status: modelled
+
 - id: kafka.first-batch
   says: >-
     The first batch of a log may have any sequence number.

@@ -1,4 +1,4 @@
-import type { BrokerId, Entry, Metadata, PartitionName, ProducerStamp } from "./state.ts"
+import type { BrokerId, DeletedBatch, Entry, Metadata, PartitionName, ProducerStamp } from "./state.ts"
 
 /** The state of one partition in a LeaderAndIsr request. */
 export interface PartitionState {
@@ -76,6 +76,8 @@ export interface EpochEnd {
 export interface LogRange {
   readonly logStart: number
   readonly logEnd: number
+  /** The producer state below the log start. Only under `producerSnapshot: copied`. */
+  readonly deletedBatches?: readonly DeletedBatch[]
 }
 
 /**

@@ -46,6 +46,10 @@ export const clientsBehaviour = {
     { refused: "current", accepted: "wrong" },
     "What a leader does with a batch that skips sequence numbers. `refused`: it returns OUT_OF_ORDER_SEQUENCE_NUMBER. `accepted`: it appends the batch, which is wrong: the batch overtakes an earlier one, or hides its loss. Only with `producer: idempotent`.",
   ),
+  producerSnapshot: choice(
+    { local: "current", copied: "unreleased" },
+    "What a follower knows of deleted batches when it starts an empty log at the leader's log start offset. `local`: nothing, so it cannot recognize their retries as a leader. `copied`: it gets the leader's producer state. Only with `producer: idempotent`.",
+  ),
   producerState: choice(
     { kept: "current", refused: "older", forgotten: "wrong" },
     "What a broker knows of an idempotent producer once retention has deleted the producer's records. `kept`: the sequence numbers of its last records. `refused`: nothing, and it returns UNKNOWN_PRODUCER_ID unless the next number is 0. `forgotten`: nothing, and it accepts any number, which no release did.",

@@ -12,8 +12,10 @@ import { logEnd, restartLogAt, truncate } from "./log.ts"
  */
 export function truncateToRange(behaviour: Behaviour, replica: Draft<Replica>, leader: LogRange): void {
   if (leader.logEnd < logEnd(replica)) truncate(behaviour, replica, leader.logEnd)
-  else if (alwaysStartsOver(behaviour) || leader.logStart > logEnd(replica))
+  else if (alwaysStartsOver(behaviour) || leader.logStart > logEnd(replica)) {
     restartLogAt(behaviour, replica, leader.logStart)
+    if (leader.deletedBatches) replica.deletedBatches = leader.deletedBatches.map((batch) => ({ ...batch }))
+  }
 }
 
 /** Before KAFKA-2143 a follower deleted its log even if its offset was in range by then. */

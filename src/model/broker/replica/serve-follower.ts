@@ -6,7 +6,12 @@ import type { BrokerId, DataPlane, Entry, Replica } from "../state.ts"
 import { advance } from "./high-watermark.ts"
 import { mayJoinIsr } from "./isr-change.ts"
 import { epochEnd, logEnd } from "./log.ts"
-import { countsDivergingFetches, divergesBelowLogStart, servesRemovedReplicas } from "./serve-follower.variants.ts"
+import {
+  countsDivergingFetches,
+  divergesBelowLogStart,
+  producerSnapshot,
+  servesRemovedReplicas,
+} from "./serve-follower.variants.ts"
 
 type Fetch = Extract<FetchMessage, { kind: "Fetch" }>
 type FetchResult = Extract<FetchMessage, { kind: "FetchResponse" }>["result"]
@@ -89,12 +94,13 @@ export function requestError(
 
 /** The response to a follower that asks where the leader's log starts and ends. */
 export function answerRange(
+  behaviour: Behaviour,
   replica: Replica | null,
   { leaderEpoch, topicId }: Extract<FetchMessage, { kind: "ListOffsets" }>,
 ): { error: FetchError } | LogRange {
   const error = requestError(replica, leaderEpoch, topicId)
   if (error !== null || replica === null) return { error: error ?? "NOT_LEADER" }
-  return { logStart: replica.logStart, logEnd: logEnd(replica) }
+  return { logStart: replica.logStart, logEnd: logEnd(replica), ...producerSnapshot(behaviour, replica) }
 }
 
 /** The response to a follower or consumer that asks where an epoch ends. */

@@ -1,4 +1,5 @@
 import type { Behaviour } from "../config.ts"
+import type { Replica } from "../state.ts"
 
 /** Before KAFKA-1097 a leader served a broker that was no replica of the partition any more. */
 export const servesRemovedReplicas = ({ removedReplicaFetch }: Behaviour): boolean => removedReplicaFetch === "counted"
@@ -9,3 +10,9 @@ export const divergesBelowLogStart = ({ divergingBelowLogStart }: Behaviour): bo
 
 /** Before KAFKA-13141 the leader took the fetch offset for the follower's log end even if the logs had diverged. */
 export const countsDivergingFetches = ({ divergingFetch }: Behaviour): boolean => divergingFetch === "counted"
+
+/** A fix that no release has: a leader sends its producer state along with its log start offset. */
+export const producerSnapshot = (behaviour: Behaviour, { deletedBatches }: Replica): Pick<Replica, "deletedBatches"> =>
+  deletedBatches && behaviour.producerSnapshot === "copied"
+    ? { deletedBatches: deletedBatches.map((batch) => ({ ...batch })) }
+    : {}

@@ -25,14 +25,14 @@ export function listOffsetsActions(kafka: Kafka): Action<DataPlane>[] {
         kind: "ListOffsetsResponse",
         partition,
         leaderEpoch: request.leaderEpoch,
-        result: answerRange(draft.replicas[replicaName(leader, partition)] ?? null, request),
+        result: answerRange(kafka.behaviour, draft.replicas[replicaName(leader, partition)] ?? null, request),
       })
     },
   })
 
   const handleListOffsetsResponse = action<DataPlane, ReplicaPair>("HandleListOffsetsResponse", {
     kind: "protocol",
-    cites: ["kafka.offset-out-of-range", "kafka.full-truncation"],
+    cites: ["kafka.offset-out-of-range", "kafka.full-truncation", "kafka.producer-snapshot"],
     choices: pairs,
     guard: (state, { follower, leader, partition }) =>
       findMessage(state, leader, follower, "ListOffsetsResponse", partition) !== undefined &&

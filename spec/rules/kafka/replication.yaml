@@ -900,7 +900,7 @@
   details: >-
     AlterPartition names no broker epochs of the members and carries −1 instead. Under `compared` followers send
     their broker epoch when they fetch, the leader passes it on, and the controller rejects a member that has
-    restarted since.
+    restarted since. The controller learns of restarts late, so its write also checks the registration of each new member.
   source:
     repo: apache/kafka
     commit: 1eb7644349cb07139d6a3c1ad1986979647cac99

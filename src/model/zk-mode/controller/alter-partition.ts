@@ -6,6 +6,7 @@ import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import { send } from "../../network/channels.ts"
 import type { Result } from "../../zookeeper/index.ts"
 import type { ZkKafka } from "../kafka.ts"
+import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"
 import {
   acceptsInactiveMembers,
@@ -127,6 +128,8 @@ export function handleAlterPartitionWrite(
     keepDeadMembers(controller, [partition])
     checkCompletion(controller, partition)
     answer(draft, me, request, success(stored))
+  } else if (isr.some((member) => result?.path === paths.brokerId(member))) {
+    answer(draft, me, request, { error: "INELIGIBLE_REPLICA" })
   } else if (readsAfterConflict(kafka)) {
     startTask(kafka, draft, me, { kind: "comparing", asked: request })
     return "goesOn"

@@ -23,7 +23,8 @@ export function operationsOf(kafka: ZkKafka, controller: Controller, task: Contr
   if (task.kind === "reassigning") return [fenced(kafka, controller, stateWrites(task.transition))]
   if (task.kind === "assigning") return [fenced(kafka, controller, assignmentWrites(controller, task))]
   if (task.kind === "listing") return [fenced(kafka, controller, [requestsWrite(task.remaining)])]
-  if (task.kind === "altering") return [fenced(kafka, controller, [isrWrite(controller, task.asked)])]
+  if (task.kind === "altering")
+    return [fenced(kafka, controller, [isrWrite(controller, task.asked), ...memberChecks(controller, task.asked)])]
   if (task.kind === "comparing") return [{ op: "getData", path: paths.state(task.asked.partition) }]
   return [fenced(kafka, controller, topicRemoval(controller, task.topic))]
 }
@@ -79,6 +80,19 @@ function isrWrite({ epoch }: Controller, { broker, partition, change }: AlterPar
   const { leaderEpoch, partitionEpoch, isr } = change
   const data = { leader: broker, leaderEpoch, isr: [...isr], controllerEpoch: epoch }
   return { op: "setData", path: paths.state(partition), data, version: partitionEpoch }
+}
+
+/**
+ * A fix that no release has: if the request has broker epochs, each new member must still have that registration when ZooKeeper
+ * stores the ISR. The controller's own comparison is not enough, because it learns of restarts late. These checks come after the
+ * write, so that a repeated write fails by its version.
+ */
+function memberChecks({ states }: Controller, { partition, change }: AlterPartitionRequest): Write[] {
+  return change.isr.flatMap((member): Write[] => {
+    const czxid = change.brokerEpochs?.[member]
+    if (czxid === undefined || states[partition]?.isr.includes(member)) return []
+    return [{ op: "check", path: paths.brokerId(member), version: -1, czxid }]
+  })
 }
 
 /**

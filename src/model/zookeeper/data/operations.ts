@@ -12,7 +12,8 @@ export type Write =
     }
   | { readonly op: "setData"; readonly path: Path; readonly data: unknown; readonly version: number }
   | { readonly op: "delete"; readonly path: Path; readonly version: number }
-  | { readonly op: "check"; readonly path: Path; readonly version: number }
+  /** ZooKeeper's own check has no `czxid`. It stands for the check of a second node, whose name is unique to this creation. */
+  | { readonly op: "check"; readonly path: Path; readonly version: number; readonly czxid?: number }
 
 /** An operation that a server serves from its own tree. */
 export type Read =

@@ -84,6 +84,7 @@ function write(
   const node = tree.nodes[path]
   if (!node) return failed("NoNode", path)
   if (operation.version !== -1 && operation.version !== node.version) return failed("BadVersion", path)
+  if (operation.op === "check" && (operation.czxid ?? node.czxid) !== node.czxid) return failed("NoNode", path)
   if (operation.op === "check") return { result: { ok: true, path, version: node.version }, changes: null }
   if (operation.op === "delete") {
     if (children(tree, path).length > 0) return failed("NotEmpty", path)

@@ -6,8 +6,8 @@ import { drop } from "../../../network/channels.ts"
 import { startClient, stopClient } from "../../../zookeeper/index.ts"
 import { dropAnswers, dropRequests } from "../../controller/control-requests.ts"
 import type { ZkKafka } from "../../kafka.ts"
-import { metadataInZooKeeper } from "../../metadata-in-zookeeper.ts"
 import type { ClusterState } from "../../state.ts"
+import { withJoiningMembers } from "./joining-members.ts"
 
 /** The processes of a cluster with ZooKeeper. */
 export const processesWithZooKeeper = (kafka: ZkKafka): Processes<ClusterState> => ({
@@ -16,7 +16,7 @@ export const processesWithZooKeeper = (kafka: ZkKafka): Processes<ClusterState> 
   noteLoss(draft, broker) {
     if (reportsLoss(kafka)) markLoss(draft, broker)
   },
-  metadata: metadataInZooKeeper,
+  metadata: withJoiningMembers,
 })
 
 /** Starts a broker's process with what is on its disks. */

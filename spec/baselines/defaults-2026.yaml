@@ -539,6 +539,7 @@
     group.revokedAndWanted: { was: returned, now: returned }
     group.secondRevocation: { was: keepsEpoch, now: keepsEpoch }
     group.epochAtUnsubscribing: { was: noted, now: noted }
+    group.currentTargetAtDowngrade: { was: trusted, now: trusted }
     group.targets: { was: batched, now: batched }
     group.emptyTarget: { was: updated, now: updated }
     group.staticInFullGroup: { was: admitted, now: admitted }

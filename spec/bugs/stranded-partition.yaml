@@ -5,8 +5,8 @@ says: >-
   After a downgrade to the classic protocol, nobody reads a partition, and the group looks stable.
 choice: {}
 mended:
-  group.rebalanceAtDowngrade: always
-rules: [groups.rebalance-at-downgrade]
+  group.currentTargetAtDowngrade: rebalances
+rules: [groups.current-target-at-downgrade, groups.rebalance-at-downgrade]
 model: consumer-groups
 config:
   consumers: { a: { protocol: consumer, instanceId: s }, b: { starts: later }, c: { instanceId: s, starts: later } }
@@ -17,7 +17,7 @@ length: 3
 affected: from 4.0.0
 fixed: not yet
 fix: >-
-  No release has a fix. In the model, every downgrade rebalances.
+  No release has a fix. In the model, a downgrade also rebalances if the target is up to date.
 harm: unread
 takes: A group returns from KIP-848 to classic
 workaround: Force a rebalance afterwards

@@ -2,7 +2,7 @@
 # 1. A static KIP-848 member closes. A classic member joins, and waits for one of its partitions.
 # 2. The static member returns as a classic one. The target becomes the assignment, without a rebalance.
 # 3. The waiting member's heartbeats succeed, so it never requests its partition.
-# Fixed: No release has a fix. In the model, every downgrade rebalances.
+# Fixed: No release has a fix. In the model, a downgrade also rebalances if the target is up to date.
 #
 # Violated: stranded-partition: After a downgrade to the classic protocol, nobody reads a partition, and the group looks stable.
 # by 3 steps.

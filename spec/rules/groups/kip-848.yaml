@@ -180,6 +180,14 @@
     - { is: ifTopicsChange, until: 4.3.0, see: KAFKA-20273 }
   status: modelled
 
+- id: groups.current-target-at-downgrade
+  says: >-
+    A downgrade with an up-to-date target does not check whether the other members have received their target
+    assignments.
+  source: { document: Apache Kafka 4.4.0, section: GroupMetadataManager.classicGroupJoinToConsumerGroup }
+  choice: group.currentTargetAtDowngrade
+  status: modelled
+
 - id: groups.unrevoked-at-downgrade
   says: >-
     A downgrade does not check whether the other members have revoked the partitions outside their target

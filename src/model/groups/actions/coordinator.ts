@@ -77,6 +77,7 @@ export function groupCoordinatorActions(world: GroupWorld): readonly Action<Grou
         "groups.rebalance-at-downgrade",
         "groups.partitions-while-away",
         "groups.replaced-sync",
+        "groups.current-target-at-downgrade",
         "groups.unrevoked-at-downgrade",
         "groups.downgrade-epochs",
         "groups.downgrade-record",

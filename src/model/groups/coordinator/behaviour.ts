@@ -108,6 +108,10 @@ export const coordinatorBehaviour = z.strictObject({
     { ifTargetIsOld: "current", ifTopicsChange: "older", never: "older", always: "unreleased" },
     "Whether a group rebalances when a classic static member replaces its last KIP-848 member.",
   ),
+  currentTargetAtDowngrade: choice(
+    { trusted: "current", rebalances: "unreleased" },
+    "What a downgrade does if the target assignment is up to date. `trusted`: it assumes that each member has its target. `rebalances`: the group rebalances.",
+  ),
   unrevokedAtDowngrade: choice(
     { ignored: "current", rebalances: "unreleased" },
     "Whether a group rebalances when a classic static member replaces its last KIP-848 member, while another member holds a partition outside its target assignment.",

@@ -39,6 +39,7 @@ export function joinConsumerGroup(op: Operation, group: ConsumerGroup, request: 
       one !== member && partitionsIn({ ...one.assigned, ...one.revoking }).some((held) => !one.target.includes(held))
     const rebalances =
       byRule[op.rules.rebalanceAtDowngrade] ||
+      (!byRule.ifTargetIsOld && op.rules.currentTargetAtDowngrade === "rebalances") ||
       (op.rules.unrevokedAtDowngrade === "rebalances" && group.members.some(mustRevoke))
     if (!rebalances) reconcile(op, group, member, owned)
     downgrade(op, { ...group, groupEpoch }, rebalances)

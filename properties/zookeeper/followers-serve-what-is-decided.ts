@@ -2,17 +2,22 @@ import { always } from "../../src/engine/property.ts"
 import { epochOf, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
 
 /**
- * Observers are left out: they apply the transactions received during synchronisation after they have begun to serve.
+ * An observer applies the transactions received during synchronisation after it has begun to serve, so they may still
+ * be in its commit queue.
  */
 export const followersServeWhatIsDecided = always<ZooKeeperState>({
   name: "followers-serve-what-is-decided",
   says: "A serving follower has applied everything that was committed in earlier epochs",
   cites: ["zookeeper.new-leader", "zookeeper.leader-activation", "zookeeper.synchronisation"],
-  broken: ({ servers, history }) => {
+  broken: ({ servers, peers, history }) => {
     for (const [id, server] of Object.entries(servers)) {
-      if (!server.up || server.role !== "following" || server.observer) continue
+      if (!server.up || server.role !== "following") continue
+      const queued = (server.observer && peers[Number(id)]?.commitQueue) || []
       const missing = history.zkCommitted.find(
-        (zxid) => zxid > server.lastProcessed && epochOf(zxid) < server.currentEpoch,
+        (zxid) =>
+          zxid > server.lastProcessed &&
+          epochOf(zxid) < server.currentEpoch &&
+          !queued.some((txn) => txn.zxid === zxid),
       )
       if (missing !== undefined) return { server: Number(id), zxid: missing }
     }

@@ -1,11 +1,11 @@
 import { sameData } from "../../src/engine/data.ts"
 import { always, type Where } from "../../src/engine/property.ts"
-import { counterOf, isServing, type Server, type Txn, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
+import { isServing, type Server, type Txn, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
 
 /**
  * Two servers may be at different positions of the same history, but never have different histories. This includes
  * atomicity: a server with only a part of a transaction, such as a multi, has another tree than the others
- * (ZOOKEEPER-3127). A server in the middle of a transaction is left out, because nobody can read from it then.
+ * (ZOOKEEPER-3127). The tree of a server in the middle of a transaction is left out, because nobody can read it then.
  */
 export const serversAgree = always<ZooKeeperState>({
   name: "servers-agree",
@@ -18,12 +18,15 @@ export const serversAgree = always<ZooKeeperState>({
     "zookeeper.grains",
   ],
   broken: ({ servers, peers }) => {
-    const serving = Object.entries(servers).filter(
-      ([id, server]) => isServing(server) && (peers[Number(id)]?.partsApplied ?? 0) === 0,
-    )
+    const serving = Object.entries(servers).filter(([, server]) => isServing(server))
+    const queueOf = (id: string): readonly Txn[] => peers[Number(id)]?.logQueue ?? []
+    const isReadable = (id: string): boolean => (peers[Number(id)]?.partsApplied ?? 0) === 0
     for (const [a, server] of serving)
       for (const [b, other] of serving) {
-        const where = a < b ? disagreement(server, other, peers[Number(b)]?.logQueue ?? []) : null
+        if (a === b) continue
+        const where =
+          logDifference(server, other, queueOf(b)) ??
+          (a < b && isReadable(a) && isReadable(b) ? treeDifference(server, other) : null)
         if (where !== null) return { ...where, servers: [Number(a), Number(b)] }
       }
     return null
@@ -31,14 +34,18 @@ export const serversAgree = always<ZooKeeperState>({
 })
 
 /** Transactions in the queue of the log thread count as logged, because the server may have applied them already. */
-function disagreement(a: Server, b: Server, aboutToLog: readonly Txn[]): Where | null {
+function logDifference(a: Server, b: Server, aboutToLog: readonly Txn[]): Where | null {
   for (const txn of a.log) {
-    const other = [...b.log, ...aboutToLog].find(({ zxid }) => zxid === txn.zxid)
+    const other = b.log.find(({ zxid }) => zxid === txn.zxid) ?? aboutToLog.find(({ zxid }) => zxid === txn.zxid)
     if (other !== undefined && !sameData(txn, other)) return { what: "one zxid, two transactions", zxid: txn.zxid }
     const isApplied = txn.zxid <= a.lastProcessed && txn.zxid <= b.lastProcessed
     if (other === undefined && isApplied && txn.zxid > b.snapshotZxid)
       return { what: "a transaction is missing", zxid: txn.zxid }
   }
-  const isSamePlace = a.lastProcessed === b.lastProcessed && counterOf(a.lastProcessed) !== 0
-  return isSamePlace && !sameData(a.tree, b.tree) ? { what: "one zxid, two trees", zxid: a.lastProcessed } : null
+  return null
 }
+
+const treeDifference = (a: Server, b: Server): Where | null =>
+  a.lastProcessed === b.lastProcessed && !sameData(a.tree, b.tree)
+    ? { what: "one zxid, two trees", zxid: a.lastProcessed }
+    : null

@@ -66,7 +66,12 @@ allowedLosses:
   sessionExpiries: [one-client-holds-the-lock]
   cuts: [one-client-holds-the-lock]
   # After these, two quorums need not have a server in common that remembers its votes and its log.
-  serverDiskLosses: [all]
+  # The rules by which each server votes and accepts epochs still hold after a disk loss.
+  serverDiskLosses: [no-split-brain-in-zookeeper, acknowledged-writes-survive, servers-agree, messages-are-legal,
+    followers-serve-what-is-decided, followers-have-their-leaders-history, applied-transactions-are-logged,
+    remembered-transactions-have-no-gaps, servers-start-from-their-disks, sequential-names-are-new, writes-keep-their-order,
+    clients-never-go-back, ephemerals-have-a-session, watches-fire-once-and-first, proposals-are-settled, trees-converge,
+    syncs-are-fresh, up-to-date-servers-take-every-client, majorities-have-a-leader, one-client-holds-the-lock]
   memberChanges: [all]
 
 run:

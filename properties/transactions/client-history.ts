@@ -14,7 +14,7 @@ import type { Transactional } from "../../src/model/transactions/state.ts"
 import { idOf, producerCall, type Transactions } from "../../src/model/transactions/transactions.ts"
 import { upTo } from "../../src/model/up-to.ts"
 import { latestLog } from "./leaders.ts"
-import { canWork } from "./transactions-end.ts"
+import { isAvailable } from "./outages.ts"
 
 type Event = Readonly<Record<string, unknown>>
 
@@ -45,7 +45,8 @@ export function transactionHistory<S extends Transactional>(
   for (const step of steps) take(step)
   const { steps: healing, settled } = heal(model, state, 3_000)
   for (const step of healing) take(step)
-  return settled && canWork(transactions, state) ? [...events, ...finalReads(transactions, state)] : events
+  const canRead = settled && transactions.partitions.every((partition) => isAvailable(transactions, state, partition))
+  return canRead ? [...events, ...finalReads(transactions, state)] : events
 }
 
 const done = (request: Event, answer: Event = {}): readonly Event[] => [

@@ -5,11 +5,20 @@ import { oneLogTransactions } from "../../src/model/transactions/one-log/model.t
 import type { Transactional } from "../../src/model/transactions/state.ts"
 import { ReplicatedRun } from "../../test/drivers/replicated.ts"
 import { TransactionRun } from "../../test/drivers/transactions.ts"
+import { hasCause } from "./error-causes.ts"
 import { producersFailForAReason } from "./fencing.ts"
+import { skippedByGroup } from "./group/inputs.ts"
 
 test.each([
   ["PRODUCER_FENCED", "transactionTimeouts", "applicationAborts"],
   ["PRODUCER_FENCED", "transactionTimeouts", "rebalances"],
+  ["PRODUCER_FENCED", "transactionTimeouts", "leaderChanges"],
+  ["PRODUCER_FENCED", "transactionTimeouts", "lateRequests"],
+  ["PRODUCER_FENCED", "transactionTimeouts", "coordinatorChanges"],
+  ["INVALID_PRODUCER_EPOCH", "transactionTimeouts", "lateMarkers"],
+  ["INVALID_TXN_STATE", "lateMarkers", "idExpiries"],
+  ["INVALID_TXN_STATE", "failedSends", "leaderChanges"],
+  ["UNKNOWN_MEMBER_ID", "rebalances", "transactionTimeouts"],
   ["ILLEGAL_GENERATION", "rebalances", "applicationAborts"],
   ["INVALID_PRODUCER_ID_MAPPING", "idExpiries", "coordinatorChanges"],
 ] as const)("%s is explained by %s, but not by %s", (error, cause, other) => {
@@ -45,4 +54,76 @@ test("a deleted topic does not exempt the coordinator", () => {
     history.illegalTransition = { id: "app", from: "Empty", to: "PrepareCommit", producerEpoch: 0 }
   })
   expect(run.broken()).toEqual(["no-illegal-transition"])
+})
+
+test("only a later producer fences, and a late request only one that has sent InitProducerId", () => {
+  const run = new TransactionRun()
+  const transactions = oneLogTransactions(oneLogConfig.parse({ budgets: run.state.budgets }))
+  const fenced = (): readonly number[] =>
+    [1, 2].filter((one) => hasCause(transactions, run.state, one, "PRODUCER_FENCED"))
+  run.do("StartProducer").settle()
+  expect(fenced()).toEqual([1])
+  run.begin(2).do("RepeatRequest")
+  expect(fenced()).toEqual([1, 2])
+  for (const error of ["OUT_OF_ORDER_SEQUENCE_NUMBER", "UNKNOWN_SERVER_ERROR", "UNKNOWN_TOPIC_OR_PARTITION"] as const)
+    expect(hasCause(transactions, run.state, 1, error)).toBe(false)
+})
+
+test.each([
+  ["PRODUCER_FENCED", 1, []],
+  ["PRODUCER_FENCED", 3, ["producers-fail-for-a-reason"]],
+  ["OUT_OF_ORDER_SEQUENCE_NUMBER", 3, []],
+] as const)("%s after the session of broker %i has expired violates %j", (error, broker, violated) => {
+  const run = new ReplicatedRun("kraft", { budgets: { sessionExpiries: 1 } })
+  const expiry = run.model.actions.find(({ spends }) => spends === "sessionExpiries")?.name ?? ""
+  run
+    .do("BeginTransaction", { partitions: ["orders-0"] })
+    .settle()
+    .do(expiry, { broker })
+    .settle()
+  run.state = changed(run.state, ({ history }) => {
+    history.producerErrors[1] = error
+  })
+  expect(run.broken()).toEqual(violated)
+})
+
+test.each(["kraft", "cluster"] as const)("in %s, a deleted topic exempts only its own partitions", (mode) => {
+  const violatedWithout = (topic: string): readonly string[] => {
+    const run = new ReplicatedRun(mode, { budgets: { topicsDeleted: 1, reads: 1 } })
+    run
+      .do("BeginTransaction", { partitions: ["orders-0"], result: "commit" })
+      .settle()
+      .do("ReadPartition")
+    run.state = changed(run.do("DeleteTopic", { topic }).settle().state, ({ history }) => {
+      Object.assign(history.begun[1] ?? {}, { called: "abort" })
+    })
+    return run.broken()
+  }
+  expect(violatedWithout("orders")).toEqual([])
+  expect(violatedWithout("payments")).toEqual(["only-committed-is-visible"])
+})
+
+test("with the fix of skipped-marker, the deletion of another topic skips no marker of an offline partition", () => {
+  const run = new ReplicatedRun("cluster", {
+    transactions: { unknownPartition: "confirmed" },
+    budgets: { topicsDeleted: 1, brokerCrashes: 1 },
+  })
+  run.do("BeginTransaction", { partitions: ["orders-0"] }).settle("AppendMarker")
+  run.do("DeleteTopic", { topic: "payments" }).do("CrashBroker", { broker: 3 })
+  run.state = changed(run.state, ({ metadata }) => {
+    delete metadata[1]?.partitions["orders-0"]
+  })
+  expect(run.choices("SkipUnknownPartition")).toEqual([])
+})
+
+test("an input whose commit was called, but aborted, is not processed", () => {
+  const rules = { application: "exactly-once", inputs: 2 }
+  const transactions = oneLogTransactions(oneLogConfig.parse({ transactions: rules }))
+  const { state } = new TransactionRun(rules).settle()
+  const aborted = changed(state, ({ logs }) => {
+    const marker = logs["__consumer_offsets-0"]?.entries.find((entry) => entry?.content?.kind === "marker")
+    Object.assign(marker?.content ?? {}, { result: "abort" })
+  })
+  expect(skippedByGroup(transactions, state)).toBeNull()
+  expect(skippedByGroup(transactions, aborted)).toEqual({ input: 0, offset: 2 })
 })

@@ -4,7 +4,8 @@ import { transactionLog } from "../../src/model/transactions/entries.ts"
 import type { FencedWrite } from "../../src/model/transactions/history.ts"
 import type { ProducerNumber } from "../../src/model/transactions/requests.ts"
 import type { Transactional } from "../../src/model/transactions/state.ts"
-import { idOf, type Transactions } from "../../src/model/transactions/transactions.ts"
+import type { Transactions } from "../../src/model/transactions/transactions.ts"
+import { hasCause } from "./error-causes.ts"
 import { leaderLogs } from "./leaders.ts"
 
 /** The first of these writes that is committed. A deposed coordinator may accept a request, but it cannot commit the write. */
@@ -57,49 +58,6 @@ export const oneInstancePerEpoch = ({ producers }: Transactions): Property<Trans
     },
   })
 
-/** The budgets of events that must not make a broker reject a request. */
-const harmless = [
-  "transactionsBegun",
-  "reads",
-  "producerStarts",
-  "producerCrashes",
-  "stateWriteTimeouts",
-  "applicationAborts",
-  "records",
-  "offsetLookups",
-]
-
-/** The budgets of faults that can end a producer's epoch or transaction, but do not make the coordinator forget its producer id. */
-const keepingProducerId = [
-  "lateRequests",
-  "lateMarkers",
-  "failedSends",
-  "transactionTimeouts",
-  "coordinatorChanges",
-  "leaderChanges",
-]
-
-function hasReasonToFail(transactions: Transactions, state: Transactional, producer: ProducerNumber): boolean {
-  const { producers, budgets, ids } = transactions
-  const error = state.history.producerErrors[producer]
-  const isOfGroup = error === "UNKNOWN_MEMBER_ID" || error === "ILLEGAL_GENERATION"
-  const faults = Object.keys(budgets).filter(
-    (name) => !harmless.includes(name) && (isOfGroup || name !== "rebalances") && state.budgets[name] !== budgets[name],
-  )
-  // A successor takes over the producer id, unless that has run out of epochs.
-  if (error === "INVALID_PRODUCER_ID_MAPPING" && state.issued.producerIds <= ids.length)
-    return faults.some((name) => !keepingProducerId.includes(name))
-  const hasRival = producers.some(
-    (other) =>
-      other !== producer &&
-      idOf(transactions, other) === idOf(transactions, producer) &&
-      state.producers[other]?.status !== "absent",
-  )
-  // A record that the producer has given up can arrive late, and end the verification of its next one. An abort fixes that error.
-  const isLasting = state.producers[producer]?.status === "failed" || error === "OUT_OF_ORDER_SEQUENCE_NUMBER"
-  return hasRival || faults.some((name) => !isLasting || name !== "failedSends")
-}
-
 export const producersFailForAReason = (transactions: Transactions): Property<Transactional> =>
   alwaysForEach<Transactional, ProducerNumber>({
     name: "producers-fail-for-a-reason",
@@ -110,6 +68,6 @@ export const producersFailForAReason = (transactions: Transactions): Property<Tr
       const { misled, producerErrors } = state.history
       if (misled?.producer === producer) return { what: "wrong reason", ...misled }
       const error = producerErrors[producer]
-      return error === undefined || hasReasonToFail(transactions, state, producer) ? null : { producer, error }
+      return error === undefined || hasCause(transactions, state, producer, error) ? null : { producer, error }
     },
   })

@@ -5,9 +5,14 @@ import { type Placed, visibleWrites, writesIn } from "../../src/model/transactio
 import type { Transactional } from "../../src/model/transactions/state.ts"
 import type { Transactions } from "../../src/model/transactions/transactions.ts"
 import { committedWrites, latestLog, visibleIn } from "./leaders.ts"
-import { canWork } from "./transactions-end.ts"
+import { isAvailable, staysOpen } from "./outages.ts"
 
-const abortedIn = (transactions: Transactions, state: Transactional, partition: PartitionName): readonly number[] =>
+/** The transactions that have a write with a committed abort marker in a partition. */
+export const abortedIn = (
+  transactions: Transactions,
+  state: Transactional,
+  partition: PartitionName,
+): readonly number[] =>
   committedWrites(transactions, state, partition)
     .filter(({ closed }) => closed?.result === "abort")
     .map(({ written }) => written.transaction)
@@ -92,11 +97,11 @@ export const commitsBecomeVisible = (transactions: Transactions): Property<Trans
     says: "Once faults stop, consumers read each record of a successful commit exactly once, in the order sent",
     cites: ["transactions.markers", "transactions.producer-state"],
     broken(state) {
-      if (!canWork(transactions, state)) return null
       for (const partition of transactions.dataPartitions) {
         const log = latestLog(transactions, state, partition)
-        if (log === null) continue
-        const visible = visibleWrites(transactions.rules, log)
+        if (log === null || !isAvailable(transactions, state, partition)) continue
+        const isHeldBack = writesIn(log.entries).some((write) => staysOpen(transactions, state, write))
+        const visible = visibleWrites(transactions.rules, log, isHeldBack ? log.highWatermark : undefined)
         for (const { transaction, values } of committedTo(state, partition)) {
           const read = valuesOf(visible, transaction)
           if (read.join() !== values.join()) return { transaction, partition, sent: values, read }

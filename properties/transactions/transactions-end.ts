@@ -1,25 +1,11 @@
 import { afterHealing, type Property, type Where } from "../../src/engine/index.ts"
 import { isBusy } from "../../src/model/transactions/coordinator/decision.ts"
 import { transactionLog } from "../../src/model/transactions/entries.ts"
-import { lastStableOffset } from "../../src/model/transactions/partition/stable-offset.ts"
+import { writesIn } from "../../src/model/transactions/partition/stable-offset.ts"
 import type { Transactional } from "../../src/model/transactions/state.ts"
 import type { Transactions } from "../../src/model/transactions/transactions.ts"
 import { latestLeader, latestLog } from "./leaders.ts"
-
-/** Whether every partition has a leader that takes writes, and reaches the coordinator. Other properties say when that must be so. */
-export function canWork(transactions: Transactions, state: Transactional): boolean {
-  const { logs, partitions } = transactions
-  const coordinator = latestLeader(transactions, state, transactionLog)
-  return (
-    coordinator !== undefined &&
-    [transactionLog, ...partitions].every((partition) => {
-      const leader = latestLeader(transactions, state, partition)
-      return (
-        leader !== undefined && logs.takesWrites(state, leader, partition) && logs.connects(state, coordinator, leader)
-      )
-    })
-  )
-}
+import { hasBlockedMarker, isAvailable, isBlocked, isWaiting, staysOngoing, staysOpen } from "./outages.ts"
 
 export const transactionsEnd = (transactions: Transactions): Property<Transactional> =>
   afterHealing<Transactional>({
@@ -27,7 +13,7 @@ export const transactionsEnd = (transactions: Transactions): Property<Transactio
     says: "Once faults stop, every transaction ends, every producer gets its response, and each last stable offset reaches the high watermark",
     cites: ["transactions.markers", "transactions.timeout", "transactions.load"],
     broken: (state) =>
-      canWork(transactions, state)
+      isAvailable(transactions, state, transactionLog)
         ? (unfinishedId(transactions, state) ?? hanging(transactions, state) ?? waitingProducer(transactions, state))
         : null,
   })
@@ -36,7 +22,12 @@ export const transactionsEnd = (transactions: Transactions): Property<Transactio
 function unfinishedId(transactions: Transactions, state: Transactional): Where | null {
   const coordinator = state.coordinators[latestLeader(transactions, state, transactionLog) ?? 0]
   if (!coordinator) return { what: "no coordinator" }
-  const found = Object.entries(coordinator.ids).find(([, known]) => isBusy(known) || known.state.status === "Ongoing")
+  const found = Object.entries(coordinator.ids).find(
+    ([id, known]) =>
+      (isBusy(known) || known.state.status === "Ongoing") &&
+      !hasBlockedMarker(transactions, state, id) &&
+      !staysOngoing(transactions, state, id),
+  )
   return found ? { what: "an unfinished id", id: found[0], status: found[1].state.status } : null
 }
 
@@ -44,15 +35,18 @@ function unfinishedId(transactions: Transactions, state: Transactional): Where |
 function hanging(transactions: Transactions, state: Transactional): Where | null {
   for (const partition of transactions.partitions) {
     const log = latestLog(transactions, state, partition)
-    if (log !== null && lastStableOffset(log) < log.highWatermark)
-      return { what: "a hanging transaction", partition, offset: lastStableOffset(log) }
+    const open =
+      log &&
+      writesIn(log.entries, log.highWatermark).find(
+        (write) => write.closed === null && !staysOpen(transactions, state, write),
+      )
+    if (open && isAvailable(transactions, state, partition))
+      return { what: "a hanging transaction", partition, offset: open.offset }
   }
   return null
 }
 
-function waitingProducer({ producers }: Transactions, state: Transactional): Where | null {
-  const producer = producers.find((one) =>
-    ["initialising", "inTransaction"].includes(state.producers[one]?.status ?? ""),
-  )
+function waitingProducer(transactions: Transactions, state: Transactional): Where | null {
+  const producer = transactions.producers.find((one) => isWaiting(state, one) && !isBlocked(transactions, state, one))
   return producer === undefined ? null : { what: "a waiting producer", producer }
 }

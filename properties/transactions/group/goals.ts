@@ -68,7 +68,7 @@ export function groupGoals(transactions: Transactions): readonly Property<Transa
       cites: ["offsets.start"],
       reached: (_before, after) =>
         rules.offsetReset === "latest" &&
-        members.some((member) => skippedBelow(after, after.members[member]?.position ?? 0) !== undefined),
+        members.some((member) => skippedBelow(transactions, after, after.members[member]?.position ?? 0) !== undefined),
     }),
   ]
 }

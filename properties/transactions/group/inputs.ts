@@ -8,7 +8,8 @@ import type { Transactional } from "../../../src/model/transactions/state.ts"
 import type { Transactions } from "../../../src/model/transactions/transactions.ts"
 import { upTo } from "../../../src/model/up-to.ts"
 import { leaderLogs } from "../leaders.ts"
-import { canWork } from "../transactions-end.ts"
+import { isAvailable, isBlocked, isWritable } from "../outages.ts"
+import { abortedIn } from "../outcomes.ts"
 
 const inputsBelow = (offset: number): readonly number[] => upTo(offset).map((number) => number - 1)
 
@@ -24,17 +25,21 @@ function timesProcessed(transactions: Transactions, state: Transactional, input:
 export const repeatedInput = (transactions: Transactions, state: Transactional): number | undefined =>
   inputsBelow(transactions.rules.inputs).find((input) => timesProcessed(transactions, state, input) > 1)
 
-/** Whether the application has done its part for an input. With transactions, the markers may still be under way. */
-const isDone = ({ history }: Transactional, input: number): boolean =>
+/** Whether the application has done its part for an input. A commit counts while its markers are in flight, but not once it is aborted. */
+const isDone = ({ history }: Transactional, input: number, aborted: readonly number[]): boolean =>
   input in history.group.processed ||
-  Object.values(history.begun).some(
-    ({ called, writes }) =>
-      called === "commit" && writes.some(({ payload }) => payload.kind === "record" && payload.input === input),
+  Object.entries(history.begun).some(
+    ([number, { called, writes }]) =>
+      called === "commit" &&
+      !aborted.includes(Number(number)) &&
+      writes.some(({ payload }) => payload.kind === "record" && payload.input === input),
   )
 
 /** The first input below an offset that the application has not processed. */
-export const skippedBelow = (state: Transactional, offset: number): number | undefined =>
-  inputsBelow(offset).find((input) => !isDone(state, input))
+export function skippedBelow(transactions: Transactions, state: Transactional, offset: number): number | undefined {
+  const aborted = offset > 0 ? abortedIn(transactions, state, offsetsLog) : []
+  return inputsBelow(offset).find((input) => !isDone(state, input, aborted))
+}
 
 /** The offset that is in force by the committed part of a coordinator's log. */
 export const offsetInForce = ({ entries, highWatermark }: LeaderLog): number | undefined =>
@@ -46,7 +51,7 @@ export function skippedByGroup(
 ): { readonly input: number; readonly offset: number } | null {
   for (const log of leaderLogs(transactions, state, offsetsLog)) {
     const offset = offsetInForce(log) ?? 0
-    const input = skippedBelow(state, offset)
+    const input = skippedBelow(transactions, state, offset)
     if (input !== undefined) return { input, offset }
   }
   return null
@@ -71,9 +76,15 @@ export const processedOnce = (transactions: Transactions): Property<Transactiona
     },
   })
 
-/** Whether the cluster works, and an instance of the application runs. */
-export const groupCanWork = (transactions: Transactions, state: Transactional): boolean =>
-  transactions.members.some((member) => isSubscribed(state, member)) && canWork(transactions, state)
+/** Whether an instance of the application runs, and the partitions that it needs are available. */
+export function groupCanWork(transactions: Transactions, state: Transactional): boolean {
+  const { members, rules, dataPartitions } = transactions
+  if (!members.some((member) => isSubscribed(state, member))) return false
+  if (members.some((member) => isBlocked(transactions, state, member))) return false
+  return rules.application === "exactly-once"
+    ? [offsetsLog, dataPartitions[0] ?? ""].every((partition) => isAvailable(transactions, state, partition))
+    : isWritable(transactions, state, offsetsLog)
+}
 
 export const everyInputIsProcessed = (transactions: Transactions): Property<Transactional> =>
   afterHealing<Transactional>({

@@ -26,6 +26,8 @@ export interface Logs {
   readonly isPlain?: true
   /** Whether a broker that once led the partition may have no replica of it now. Only older rules depend on that. */
   mayHaveMoved?(state: View, partition: PartitionName): boolean
+  /** Whether the deletion of the partition's topic has begun. It is for properties, and absent where no topic can be deleted. */
+  isDeleted?(state: View, partition: PartitionName): boolean
   /** Whether two brokers can exchange a request and its response. */
   connects(state: View, from: BrokerId, to: BrokerId): boolean
 }

@@ -22,10 +22,12 @@ export function deletedTopicActions(
 ): readonly Action<Replicated>[] {
   const { rules, budgets } = transactions
   const { markers, producers } = transactions.calls
-  const isDeleted = (state: Visible<Replicated>, partition: PartitionName): boolean =>
+  const seemsDeleted = (state: Visible<Replicated>, partition: PartitionName, asked: "running" | "all"): boolean =>
     state.budgets.topicsDeleted !== budgets.topicsDeleted &&
     !kafka.brokers.some(
-      (broker) => isUp(state, broker) && isOriginal(partition, state.replicas[replicaName(broker, partition)]),
+      (broker) =>
+        (asked === "all" || isUp(state, broker)) &&
+        isOriginal(partition, state.replicas[replicaName(broker, partition)]),
     )
   return [
     // Only the coordinator's own metadata counts (TransactionMarkerChannelManager.addTxnMarkersToBrokerQueue).
@@ -39,7 +41,7 @@ export function deletedTopicActions(
         const { coordinator, partition } = call.request
         const known = state.metadata[coordinator]?.partitions[partition]
         if (isOriginal(partition, known)) return known?.leader === null && skipsOfflinePartitions(rules)
-        return !confirmsDeletion(rules) || isDeleted(state, partition)
+        return !confirmsDeletion(rules) || seemsDeleted(state, partition, "all")
       },
       effect: (draft, { call }) => answer(transactions, draft, call, success),
     }),
@@ -53,7 +55,7 @@ export function deletedTopicActions(
           : [],
       guard(state, { call: name }) {
         const call = callOf(state, name, "Produce")
-        return isOnItsWay(call) && isDeleted(state, call.request.partition)
+        return isOnItsWay(call) && seemsDeleted(state, call.request.partition, "running")
       },
       effect: (draft, { call }) => answer(transactions, draft, call, { error: "UNKNOWN_TOPIC_OR_PARTITION" }),
     }),

@@ -66,6 +66,10 @@ export function replicaLogs<S extends DataPlane>(
       const isr = leading(state, broker, partition)?.leadership?.isr
       return isr !== undefined && !hasTooFewInSync(kafka, state, broker, partition, "all", isr.length)
     },
+    isDeleted(state, partition) {
+      const topic = metadataOf(state as unknown as S).topics[topicOf(partition)]
+      return topic?.isBeingDeleted === true || !isOriginal(partition, topic)
+    },
     mayHaveMoved: (state: Visible<Replicated>, partition) =>
       kafka.brokers.some(
         (broker) =>

@@ -26,7 +26,7 @@ const places: Readonly<Record<string, string>> = {
   "no-illegal-transition":
     "The coordinator tries to change {id} from {from} to {to} with epoch {producerEpoch}, and fails with an exception.",
   "producers-fail-for-a-reason":
-    "Producer {producer} gets {error}, although no other producer competes for its transactional id, and no fault explains that.",
+    "Producer {producer} gets {error}, although no later producer competes for its transactional id, and no fault explains that.",
   "producers-fail-for-a-reason: wrong reason":
     "Producer {producer} has an old epoch, but gets {error}. Kafka Streams recovers from INVALID_PRODUCER_EPOCH, and not from this error.",
   "stable-reads: beyond the high watermark":

@@ -14,8 +14,10 @@ export type Jobs = (number: number, corrected: readonly string[]) => readonly Ta
 export const runsInJob = 12
 /** One job in so many runs the scenario's own cluster, with every message in an order of its own. */
 const ownEvery = { withVary: 41, without: 3 } as const
-/** One job in so many is a cell of the sweep. That gives the sweep about a third of the time. */
-const cellEvery = 20
+/** One job in so many is a cell of the sweep. In the small clusters of `vary`, runs find more bugs per second (BENCHMARKS.md). */
+const cellEvery = { withVary: 60, without: 20 } as const
+/** The first exhaustive searches come after the runs of about so many jobs, which find the shallow bugs sooner. */
+const firstSearches = 20
 /** One job in so many also searches a cell of the quorum's sweep. */
 const quorumCellEvery = 30
 /** The limits of the search of the scenario itself. With `vary` its own cluster is large, and the sweep makes better use of the time. */
@@ -26,19 +28,22 @@ const ownSearch = {
 /** The stored traces are divided among so many jobs, from the first on. */
 const replayingJobs = 16
 
+const varietyOf = ({ variations }: Plan): "withVary" | "without" => (variations.length > 0 ? "withVary" : "without")
+
 /** The number of jobs of a search. */
-export function jobCount({ runs, isEndless }: Plan): number {
+export function jobCount(plan: Plan): number {
+  const { runs, isEndless } = plan
   const ofRuns = Math.ceil(runs / runsInJob)
-  return isEndless ? Number.POSITIVE_INFINITY : ofRuns + Math.floor(ofRuns / (cellEvery - 1))
+  return isEndless ? Number.POSITIVE_INFINITY : ofRuns + Math.floor(ofRuns / (cellEvery[varietyOf(plan)] - 1))
 }
 
 export function newJobs(plan: Plan, subjects: Subjects): Jobs {
   const corpus = newCorpus(plan)
   const parts = newParts(plan, subjects, corpus)
-  const variety = plan.variations.length > 0 ? "withVary" : "without"
+  const variety = varietyOf(plan)
   const jobs = jobCount(plan)
   // A user who asks for a few runs gets no exhaustive search.
-  const ownSearchAt = plan.insistsOnGoals ? Math.min(cellEvery - 2, jobs - 1) : cellEvery - 2
+  const ownSearchAt = plan.insistsOnGoals ? Math.min(firstSearches - 2, jobs - 1) : firstSearches - 2
 
   const replaysIn = (number: number): readonly Replay[] =>
     corpus
@@ -49,16 +54,18 @@ export function newJobs(plan: Plan, subjects: Subjects): Jobs {
   return (number, corrected) => {
     // Jobs beyond the end look for the goals that the others have missed.
     if (number >= jobs) return parts.own(number, runsInJob, corrected)
-    const cellsBefore = Math.floor(number / cellEvery)
-    if (number % cellEvery === cellEvery - 1) return parts.sweep(cellsBefore, 0, corrected)
+    const cellsBefore = Math.floor(number / cellEvery[variety])
+    if ((number + 1) % cellEvery[variety] === 0) return parts.sweep(cellsBefore, 0, corrected)
     const runs = plan.isEndless ? runsInJob : Math.min(runsInJob, plan.runs - (number - cellsBefore) * runsInJob)
     const part = number % ownEvery[variety] === 0 ? "own" : number % 2 === 0 ? "events" : "races"
+    const fromTrace =
+      variety === "withVary" && part !== "own" && number % 3 === 2 ? parts.fromTraces(number, runs, corrected) : []
     const variation = { drawn: [], corrected }
     return [
-      ...parts[part](number, runs, corrected),
+      ...(fromTrace.length > 0 ? fromTrace : parts[part](number, runs, corrected)),
       ...replaysIn(number),
       ...(number === ownSearchAt ? [{ of: "scenario", number: 0, variation, ...ownSearch[variety] } as const] : []),
-      ...(number % quorumCellEvery === cellEvery
+      ...(number % quorumCellEvery === firstSearches
         ? parts.quorumSweep(Math.floor(number / quorumCellEvery), 0, corrected)
         : []),
     ]

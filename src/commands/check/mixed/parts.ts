@@ -23,11 +23,11 @@ export const partNames = ["events", "races", "fromTraces", "own", "sweep", "quor
 
 export type PartName = (typeof partNames)[number]
 
-/** Returns a piece of work of one part, by its number. */
+/** Returns a piece of work of one part, by its number. It is empty where the scenario does not allow that piece. */
 export type Part = (number: number, runs: number, corrected: readonly string[]) => readonly (Runs | Cell)[]
 
 type Drawn = Pick<Runs, "variation" | "strategy" | "focus">
-type Draw = (number: number, chance: Chance, corrected: readonly string[]) => Drawn
+type Draw = (number: number, chance: Chance, corrected: readonly string[]) => Drawn | undefined
 
 /** Draws after which a job takes the scenario's own cluster, because no alternatives fitted together. */
 const drawsMax = 20
@@ -55,10 +55,11 @@ export function newParts(plan: Plan, subjects: Subjects, corpus: Corpus): Readon
       return { variation: { drawn: [], corrected }, strategy }
     }
 
-  const fromTrace: Draw = (number, chance, corrected) => {
+  // A trace keeps most of its own faults and gets a few others. Known bugs are fixed, since many traces lead straight to one.
+  const fromTrace: Draw = (_number, chance) => {
     const names = corpus.names()
     const fitted = names.length === 0 ? undefined : corpus.fitted(chance.pick(names))
-    if (fitted === undefined) return inSomeCluster("events")(number, chance, corrected)
+    if (fitted === undefined) return undefined
     const allowed = budgetsIn(plan.config)
     const favoured = Object.keys(fitted.variation.budgets ?? {})
     const more = Object.entries(allowed).filter(([name, times]) =>
@@ -70,7 +71,7 @@ export function newParts(plan: Plan, subjects: Subjects, corpus: Corpus): Readon
       corrected: plan.knownDefects.map(({ id }) => id),
     }
     return subjects(variation, true) === undefined
-      ? inSomeCluster("events")(number, chance, corrected)
+      ? undefined
       : { variation, strategy: "events", focus: { favoured, opening: fitted.trace.steps } }
   }
 
@@ -79,7 +80,8 @@ export function newParts(plan: Plan, subjects: Subjects, corpus: Corpus): Readon
     (number, runs, corrected) => {
       const seed = bitsOf(bitsOf(plan.seed, 1), number)
       const chance = chanceOf(new fc.Random(xorshift128plus(~seed)))
-      return [{ ...draw(number, chance, corrected), runs, depth: plan.depth ?? depth, seed }]
+      const drawn = draw(number, chance, corrected)
+      return drawn === undefined ? [] : [{ ...drawn, runs, depth: plan.depth ?? depth, seed }]
     }
 
   function cellsOf(of: "faults" | "quorum"): Part {

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, w
 import { dirname, join, resolve } from "node:path"
 import { fileURLToPath } from "node:url"
 import { build } from "esbuild"
-import { oneLanguage } from "./one-language.js"
+import { buildThreads } from "./bundle-threads.js"
 
 const root = fileURLToPath(new URL("..", import.meta.url))
 const [folder = "dist", ...more] = process.argv.slice(2).filter((word) => word !== "--small")
@@ -14,27 +14,26 @@ const outdir = resolve(root, folder)
 const entries = [
   "src/index.ts",
   "src/serve/index.ts",
-  "src/cli/bin.ts",
   "src/cli/worker.ts",
   "src/cli/test-worker.ts",
   "src/cli/serve-worker.ts",
-  "src/cli/search-thread.ts",
 ]
 
 /** Another command may be reading the file, as when shards start together. So it is replaced in one step, and only if it differs. */
-function write({ path, text }) {
-  if (existsSync(path) && readFileSync(path, "utf8") === text) return
+function write({ path, contents }) {
+  if (existsSync(path) && readFileSync(path).equals(contents)) return
   const temporary = `${path}.${process.pid}`
   mkdirSync(dirname(path), { recursive: true })
-  writeFileSync(temporary, text, { mode: text.startsWith("#!") ? 0o755 : 0o644 })
+  writeFileSync(temporary, contents, { mode: path.endsWith("bin.js") ? 0o755 : 0o644 })
   renameSync(temporary, path)
 }
 
-function removeOldChunks(files) {
-  for (const name of readdirSync(join(outdir, "chunks"))) {
-    const chunk = join(outdir, "chunks", name)
-    if (name.endsWith(".js") && !files.some(({ path }) => path === chunk)) rmSync(chunk, { force: true })
-  }
+function removeOldCode(files) {
+  for (const folder of ["chunks", "src/cli"])
+    for (const name of readdirSync(join(outdir, folder))) {
+      const old = join(outdir, folder, name)
+      if (/\.(c?js|br)$/.test(name) && !files.some(({ path }) => path === old)) rmSync(old, { force: true })
+    }
 }
 
 const options = {
@@ -52,24 +51,23 @@ const options = {
   logLevel: "warning",
 }
 
-/** The start counts most for `judge`. Its thread is one file, which also holds the hundred modules of zod. */
-const judgeThread = {
-  entryPoints: ["src/cli/judge-worker.ts"],
-  alias: { zod: fileURLToPath(import.meta.resolve("zod")) },
-  plugins: [oneLanguage],
-  banner: { js: "/* quorate (Apache-2.0), with zod (MIT) */" },
-  minifyWhitespace: true,
-  lineLimit: 160,
+/** A thread starts sooner from CommonJS. */
+const loader = {
+  entryPoints: { "src/cli/load-thread": "src/cli/start/load-thread.ts" },
+  format: "cjs",
+  outExtension: { ".js": ".cjs" },
 }
 
 try {
   const builds = await Promise.all([
     build({ ...options, entryPoints: [...entries, ...more], chunkNames: "chunks/[hash]", splitting: true }),
-    build({ ...options, ...judgeThread }),
+    build({ ...options, entryPoints: ["src/cli/bin.ts"] }),
+    build({ ...options, ...loader }),
+    buildThreads(options),
   ])
   const outputFiles = builds.flatMap((one) => one.outputFiles)
   outputFiles.forEach(write)
-  removeOldChunks(outputFiles)
+  removeOldCode(outputFiles)
 } catch (error) {
   // esbuild has already printed the mistakes in the sources.
   if (error.errors === undefined) throw error

@@ -8,18 +8,19 @@ import { type Measured, type Prepared, prepareOthers, prepareSimulations } from 
 import { type OurCase, type OurRun, ours, runOurs } from "./ours.ts"
 import { machine, report } from "./report.ts"
 import { serveTable } from "./serve/table.ts"
+import { startTable } from "./start.ts"
 import { surviveTable } from "./survive.ts"
 import { type Row, table, withRowsOf } from "./table.ts"
 
 /**
  * Measures how fast the engine is, beside other checkers where they are installed: `npm run bench`, with `-- --rounds 5` for five
- * runs of each, `-- --only "two-phase"` for some of them, `-- --write` to keep the table in BENCHMARKS.md.
+ * runs of each, `-- --only "two-phase"` for some of them (repeatable), `-- --write` to keep the table in BENCHMARKS.md.
  */
 const { values } = parseArgs({
-  options: { rounds: { type: "string" }, only: { type: "string" }, write: { type: "boolean" } },
+  options: { rounds: { type: "string" }, only: { type: "string", multiple: true }, write: { type: "boolean" } },
 })
 const rounds = Math.max(3, Number(values.rounds ?? 3))
-const isWanted = (...names: readonly string[]) => names.join(" ").includes(values.only ?? "")
+const isWanted = (...names: readonly string[]) => (values.only ?? [""]).some((part) => names.join(" ").includes(part))
 
 const say = (line: string): void => {
   process.stderr.write(`${line}\n`)
@@ -33,7 +34,7 @@ const isComparable = (tool: string, variant: string, workload: string): boolean 
 
 const directory = mkdtempSync(join(tmpdir(), "quorate-bench-"))
 try {
-  const dist = buildOurs(directory)
+  const dist = buildOurs(directory, ["--small"])
   const prepared = [...prepareOthers(directory, isComparable), ...prepareSimulations(directory, isWanted)]
   const others = prepared.flatMap((search) => ("run" in search ? [{ search, runs: [] as Measured[] }] : []))
   const ourRuns = ours
@@ -55,6 +56,7 @@ try {
   const text = [...table(rows), "", machine, "", ...missing].join("\n").trimEnd()
   if (rows.length > 0)
     report("measured", text, values.write, (old) => (values.only === undefined ? text : withRowsOf(old, text)))
+  if (isWanted("start-up")) report("start-up", [...startTable(dist, rounds), "", machine].join("\n"), values.write)
   if (isWanted("survive"))
     report("survive", [...surviveTable(dist, directory, rounds), "", machine].join("\n"), values.write)
   if (isWanted("serve")) report("serve", [...(await serveTable(dist, rounds)), "", machine].join("\n"), values.write)

@@ -1,4 +1,5 @@
 #!/usr/bin/env node
+import { helpFor, mainHelp } from "./help.ts"
 import { newOutput } from "./process/output.ts"
 import { reportError } from "./process/report-error.ts"
 
@@ -8,8 +9,13 @@ const output = newOutput()
 process.on("uncaughtException", (error) => process.exit(reportError(error, argv, output)))
 
 // Loaded only now, so that a damaged installation is reported too.
-const { supervise } = await import("./process/supervisor.ts")
-supervise(argv, output)
+if (argv.length <= 1 && ["help", "--help", "-h"].includes(argv[0] ?? "help")) {
+  const { terminal } = await import("./process/terminal.ts")
+  output.out(helpFor(terminal().program, mainHelp))
+} else {
+  const { supervise } = await import("./process/supervisor.ts")
+  supervise(argv, output)
+}
 if (argv[0] === "serve" || argv[0] === "chaos") {
   const { onLauncherExit } = await import("./process/launcher.ts")
   // Unlike a second SIGTERM, SIGHUP never cuts short a shutdown that has already begun.

@@ -39,3 +39,6 @@ Examples
 $ quorate demo
 $ quorate check smallest
 $ quorate help check`
+
+/** A help text with its examples as this installation is called. */
+export const helpFor = (program: string, text: string): string => text.replaceAll(/^\$ quorate/gm, `  ${program}`)

@@ -1,6 +1,7 @@
 import { isOutOfMemory, QuorateError } from "../support/errors.ts"
 import type { Context } from "./context.ts"
 import { type Exit, errorExitCodes, exitBug } from "./exit.ts"
+import { helpFor } from "./help.ts"
 import type { Io } from "./io.ts"
 import { commandLine } from "./print/command-line.ts"
 import { memoryRanOut } from "./process/machine-memory.ts"
@@ -13,7 +14,7 @@ export function runCommand(
   command: (help: Context["help"]) => Exit,
 ): Exit {
   const printHelp = (text: string): number => {
-    for (const line of text.replaceAll(/^\$ quorate/gm, `  ${io.program}`).split("\n")) io.out(line)
+    for (const line of helpFor(io.program, text).split("\n")) io.out(line)
     return 0
   }
   const printError = (error: unknown): number => {

@@ -12,13 +12,18 @@ import { invariant } from "../support/errors.ts"
 import * as heap from "./process/heap.ts"
 
 /** One of the other threads of a search or of random runs: receives a job, works until it is over, and waits for the next job. */
-const port = parentPort
-invariant(port !== null, "a search thread is started by another thread")
+export function awaitTasks(): void {
+  invariant(parentPort !== null, "a search thread is started by another thread")
+  parentPort.on("message", doTask)
+}
 
-port.on("message", (task: SearchTask | RunsTask) => {
+function doTask(task: SearchTask | RunsTask): void {
   const system = systems.find(({ name }) => name === task.system)
   invariant(system, `there is no model ${task.system}`)
-  if ("plan" in task) return doJobs({ ...task.plan, system }, task.tallies)
+  if ("plan" in task) {
+    doJobs({ ...task.plan, system }, task.tallies)
+    return
+  }
   const { config } = task
   const model = system.model("runs" in task && task.isWatched ? system.watched?.(config) : config)
   const allProperties = [...propertiesByName(system, config), noDeadlockIn(model)]
@@ -28,7 +33,7 @@ port.on("message", (task: SearchTask | RunsTask) => {
     const judged = task.goal === undefined ? properties : [neverReached({ system, allProperties }, task.goal)]
     joinRuns(model, judged, task.runs, (tally) => task.tallies.postMessage(tally))
   } else joinSearch(model, properties, { symmetry: task.symmetry, verify: task.verify, heap }, task.memory, task.thread)
-})
+}
 
 /** Does the jobs that arrive at a port. The first thread does a job that fails here in its turn, and reports the error. */
 function doJobs(plan: Plan, jobs: MessagePort): void {

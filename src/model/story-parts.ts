@@ -42,7 +42,6 @@ export const those = <T>(...items: readonly (readonly [holds: unknown, item: T])
 export const brokersText = (ids: readonly (number | string)[]): string =>
   ids.length === 0 ? "no broker" : `${ids.length === 1 ? "broker" : "brokers"} ${ids}`
 
-const list = new Intl.ListFormat("en-GB")
-
-/** `a, b and c` */
-export const listed = (words: readonly (string | number)[]): string => list.format(words.map(String))
+/** `a, b and c`. `Intl.ListFormat` would slow the start of every command. */
+export const listed = (words: readonly (string | number)[]): string =>
+  words.length < 2 ? words.join("") : `${words.slice(0, -1).join(", ")} and ${words.at(-1)}`

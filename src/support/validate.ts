@@ -22,7 +22,8 @@ export type Checked<T> =
 
 /** Checks plain data against a schema, and phrases what is wrong: what was expected, what was found, what is near. */
 export function check<T>(schema: z.ZodType<T>, data: unknown, hint: KeyHint = () => undefined): Checked<T> {
-  const result = schema.safeParse(data)
+  // Most schemas check too little data to make up for compiling them.
+  const result = schema.safeParse(data, { jitless: true })
   if (result.success) return { ok: true, value: result.data }
   const given = { shape: shapeOf(schema), data, hint }
   const issues = result.error.issues.slice(0, most)

@@ -73,7 +73,7 @@ export function defectTable(defects: readonly Defect[], release: Release, height
     ...rest(defects.slice(count), isNamed, io),
   ]
   const countFor = (isNamed: boolean): number =>
-    defects.findLastIndex((_, at) => table(at + 1, isNamed).length <= height) + 1
+    defects.findLastIndex((_, at) => at < height && table(at + 1, isNamed).length <= height) + 1
   // Names must not take the rows of defects that lose data.
   const losses = defects.filter(({ harm }) => harm === "records" || harm === "writes").length
   const isNamed = countFor(true) >= Math.max(1, losses)

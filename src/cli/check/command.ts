@@ -73,7 +73,7 @@ export function reportChecks(
   }
   if (request.json) io.out(JSON.stringify(request.scenarios.length === 1 ? results[0] : { results }, null, 2))
   printTraces(request.form, traces, io)
-  writePages(request.html, pages.map(tracePage), io)
+  if (request.html !== undefined) writePages(request.html, pages.map(tracePage), io)
   return worst(codes)
 }
 

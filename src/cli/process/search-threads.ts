@@ -27,7 +27,7 @@ export function newSearchThreads(ahead: number): SearchThreads {
   function ensure(count: number): void {
     const resourceLimits = { maxOldGenerationSizeMb: helperHeapMegabytes(count + 1) }
     while (workers.size < count) {
-      const worker = startThread("search-thread", { resourceLimits })
+      const worker = startThread("check-worker", { resourceLimits })
       const ended = (error: Error): void => {
         if (!workers.delete(worker)) return
         if (failJob === undefined) early ??= error

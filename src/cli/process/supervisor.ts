@@ -39,7 +39,7 @@ export function supervise(argv: readonly string[], output: Output): void {
   }
   const noteFailure = ({ message }: Error): void =>
     output.err(`note: a thread has failed, and the others take over its runs: ${message}`)
-  const worker = startThread(["judge", "test", "serve"].includes(argv[0] ?? "") ? `${argv[0]}-worker` : "worker", {
+  const worker = startThread(threadFor(argv), {
     workerData: input,
     resourceLimits,
     // An application inherits the environment, which must be the user's own.
@@ -58,6 +58,12 @@ export function supervise(argv: readonly string[], output: Output): void {
   worker.on("exit", (code) => {
     if (!isOver) end(reportError(new Error(`the command ended without a result (${code})`), argv, output))
   })
+}
+
+/** The thread that loads the least code for a command line. */
+function threadFor([command = "", ...args]: readonly string[]): string {
+  if (["judge", "test", "serve"].includes(command)) return `${command}-worker`
+  return ["check", "replay", "bugs"].includes(command) && !args.includes("--real") ? "check-worker" : "worker"
 }
 
 /** The value of `--workers`, read early so that the threads start at once. The command reports a wrong value. */

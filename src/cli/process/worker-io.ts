@@ -1,6 +1,7 @@
 import { availableParallelism } from "node:os"
 import { parentPort, workerData } from "node:worker_threads"
 import { invariant } from "../../support/errors.ts"
+import { startCache } from "../../support/start-cache.ts"
 import type { Exit } from "../exit.ts"
 import type { Io } from "../io.ts"
 import { harmless } from "../io.ts"
@@ -9,15 +10,12 @@ import { compileForRuns } from "./compiler.ts"
 import { newMemoryWatch } from "./memory-watch.ts"
 import type { WorkerInput, WorkerMessage } from "./messages.ts"
 
-const input = workerData as WorkerInput
-const flag = new Int32Array(input.interrupted)
-const width = new Int32Array(input.width)
 const port = parentPort
 invariant(port !== null, "the worker runs in a thread of its own")
 const send = (message: WorkerMessage): void => port.postMessage(message)
 const now = (): number => performance.now() / 1000
 
-const io: Io = {
+const ioFor = (input: WorkerInput, flag: Int32Array, width: Int32Array): Io => ({
   out: (line) => send({ kind: "out", line }),
   err: (line) => send({ kind: "err", line }),
   status: (line) => input.isTerminal && send({ kind: "status", line }),
@@ -27,7 +25,10 @@ const io: Io = {
   checkpoint: (file, every) => checkpointFile(file, every, now),
   startSearch: (job, threads) => send({ kind: "search", job, threads }),
   startRuns: (job, ports) => port.postMessage({ kind: "runs", job, ports } satisfies WorkerMessage, ports),
-  prepareRuns: compileForRuns,
+  prepareRuns() {
+    startCache?.save()
+    compileForRuns()
+  },
   cores: availableParallelism(),
   settled: (code) => send({ kind: "settled", code }),
   isTerminal: input.isTerminal,
@@ -37,9 +38,12 @@ const io: Io = {
   },
   program: input.program,
   isVerbose: input.isVerbose,
-}
+})
 
 /** Runs the command of this thread, and sends its exit code to the main thread. */
 export async function work(command: (argv: readonly string[], io: Io) => Exit): Promise<void> {
+  const input = workerData as WorkerInput
+  const io = ioFor(input, new Int32Array(input.interrupted), new Int32Array(input.width))
   send({ kind: "exit", code: await command(input.argv, harmless(io)) })
+  startCache?.save()
 }

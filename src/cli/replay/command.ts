@@ -63,7 +63,7 @@ export function replay(args: readonly string[], context: Context): Exit {
   }
   const drawn = results.map(drawnTrace)
   printTraces(form, drawn, io)
-  writePages(html, drawn.map(tracePage), io)
+  if (html !== undefined) writePages(html, drawn.map(tracePage), io)
   const documents = results.map(replayJson)
   if (values.json === true)
     io.out(JSON.stringify(documents.length === 1 ? documents[0] : { results: documents }, null, 2))

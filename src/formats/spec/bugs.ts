@@ -119,10 +119,11 @@ export const readBugs = (folder: string): readonly Bug[] => readCorpus(folder).b
 /** All entries of a folder, one a file that is called like its id. Fails with BAD_SPEC where one is written wrongly. */
 export function readCorpus(folder: string): Corpus {
   if (!existsSync(folder)) throw new QuorateError("FILE", `${folder}: there is no such folder`)
+  const { compare } = new Intl.Collator("en", { numeric: true })
   const entries = readdirSync(folder)
     .filter((file) => file.endsWith(".yaml"))
     .map((file) => readEntry(join(folder, file), file.slice(0, -".yaml".length)))
-    .toSorted((a, b) => idJson(a).id.localeCompare(idJson(b).id, "en", { numeric: true }))
+    .toSorted((a, b) => compare(idJson(a).id, idJson(b).id))
   return {
     bugs: entries.filter((entry) => "document" in entry),
     outOfScope: entries.filter((entry) => "outOfScope" in entry),

@@ -34,6 +34,12 @@ function traceOfBug(name: string, root: string): string | undefined {
 /** The trace files of the package, by their paths below `traces`. */
 export function shippedTraces(root: string): readonly string[] {
   if (!existsSync(join(root, folder))) return []
-  const files = readdirSync(join(root, folder), { recursive: true, encoding: "utf8" })
-  return files.map((file) => file.replaceAll("\\", "/")).filter((file) => file.endsWith(".yaml"))
+  return yamlFiles(join(root, folder))
 }
+
+/** Node's `recursive` would ask the system about each file. */
+const yamlFiles = (path: string): readonly string[] =>
+  readdirSync(path, { withFileTypes: true }).flatMap((entry) => {
+    if (entry.isDirectory()) return yamlFiles(join(path, entry.name)).map((file) => `${entry.name}/${file}`)
+    return entry.name.endsWith(".yaml") ? [entry.name] : []
+  })

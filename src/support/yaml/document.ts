@@ -5,6 +5,7 @@ import { type ErrorCode, invariant } from "../errors.ts"
 import { readText } from "../file.ts"
 import { packageRoot } from "../package-root.ts"
 import { dotted, type Path, type Problem, refusal } from "../problem.ts"
+import { startCache } from "../start-cache.ts"
 import { guard } from "./guard.ts"
 import { explainSyntax, unlikeSpace } from "./syntax.ts"
 
@@ -23,11 +24,44 @@ const shipped = new Map<string, SpecDocument>()
 
 /** Reads one YAML document from a file; everything that can be wrong with it is a `QuorateError`. */
 export function readDocument(file: string, code: ErrorCode = "BAD_SPEC"): SpecDocument {
-  const read = (): SpecDocument => parseText(readText(file), file, code)
+  const read = (): SpecDocument => parseFile(readText(file), file, code)
   return ["spec/bugs/", "spec/rules/"].some((folder) => file.startsWith(join(packageRoot, folder)))
     ? cached(shipped, file, read)
     : read()
 }
+
+const isOwn = (file: string): boolean =>
+  ["spec/", "traces/"].some((folder) => file.startsWith(join(packageRoot, folder)))
+
+/** Takes the data of the package's own files from the cache. Then the text is parsed only to find a place in it, as for an error. */
+function parseFile(text: string, file: string, code: ErrorCode): SpecDocument {
+  let document: SpecDocument | undefined
+  const parsed = (): SpecDocument => (document ??= parseText(text, file, code))
+  if (startCache === undefined || !isOwn(file)) return parsed()
+  const cache = startCache
+  const name = file.slice(packageRoot.length)
+  const data = cache.dataOf(name, text, () => parsed().data)
+  let typed: ReadonlyMap<string, string | undefined> | undefined
+  return {
+    file,
+    data,
+    place: (path, part) => parsed().place(path, part),
+    typed(path) {
+      typed ??= cache.dataOf(
+        `${name} as typed`,
+        text,
+        () => new Map(pathsIn(data).map((one) => [JSON.stringify(one), parsed().typed(one)])),
+      )
+      return typed.get(JSON.stringify(path))
+    },
+  }
+}
+
+/** The paths of all single values. */
+const pathsIn = (data: unknown, path: Path = []): readonly Path[] =>
+  typeof data === "object" && data !== null
+    ? Object.entries(data).flatMap(([key, part]) => pathsIn(part, [...path, Array.isArray(data) ? Number(key) : key]))
+    : [path]
 
 /** With a fixed schema, a line `%YAML 1.1` does not turn `on` into `true` and 0777 into 511. */
 const options = { schema: "core", prettyErrors: false, uniqueKeys: false, logLevel: "error" } as const

@@ -1,0 +1,36 @@
+import { spawnSync } from "node:child_process"
+import { join } from "node:path"
+
+const commands = ["help", "replay KIP-101", "bugs --kafka 3.9.1"]
+
+function secondsOf(args: readonly string[], hasCache = true): number {
+  const env = { ...process.env, NODE_DISABLE_COMPILE_CACHE: hasCache ? undefined : "1" }
+  const start = performance.now()
+  const { status, stderr } = spawnSync(process.execPath, args, { env })
+  // A replayed bug violates its property.
+  if (status !== (args.includes("replay") ? 1 : 0)) throw new Error(`${args.join(" ")} ended with ${status}: ${stderr}`)
+  return (performance.now() - start) / 1_000
+}
+
+const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? 0
+
+/** The time of short commands as a multiple of `node -e 0`, which runs right before each of them. */
+export function startTable(dist: string, rounds: number): readonly string[] {
+  const rows = commands.map((command) => {
+    const args = [join(dist, "src/cli/bin.js"), ...command.split(" ")]
+    // The first run fills the cache.
+    secondsOf(args)
+    const runs = Array.from({ length: rounds }, () => ({
+      node: secondsOf(["-e", "0"]),
+      warm: secondsOf(args),
+      cold: secondsOf(args, false),
+    }))
+    const ratio = (kind: "warm" | "cold"): string => median(runs.map((run) => run[kind] / run.node)).toFixed(1)
+    return `| \`${command}\` | ${median(runs.map(({ warm }) => warm)).toFixed(2)} | ${ratio("warm")} | ${ratio("cold")} |`
+  })
+  return [
+    "| Command | Seconds | Multiple of `node -e 0` | The same without the cache |",
+    "| --- | --: | --: | --: |",
+    ...rows,
+  ]
+}

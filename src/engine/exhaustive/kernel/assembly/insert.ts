@@ -13,10 +13,14 @@ class Tally {
   touched: u32
 }
 
-/** These reads do not depend on each other, so the processor waits for many of them at once. */
+/**
+ * Sets the `entry` of each successor to its line of the table, and reads that line. The reads have a loop of their own, because the
+ * shorter the loop is, the more of them the processor waits for at once.
+ */
 function fetchLines(states: Store, from: usize, to: usize, size: usize, tally: Tally): void {
   let touched: u32 = 0
-  for (let at = from; at < to; at += size) touched |= load<u32>(lineFor(states, load<u32>(at)))
+  for (let at = from; at < to; at += size) changetype<Successor>(at).entry = lineFor(states, load<u32>(at))
+  for (let at = from; at < to; at += size) touched |= load<u32>(changetype<Successor>(at).entry)
   tally.touched = touched
 }
 
@@ -58,7 +62,7 @@ export function addInOrder(
 /** The entry where a successor belongs, or 0 where its state is known. */
 function freeEntry(states: Store, layout: Layout, successor: Successor): usize {
   const tag = u32(successor.hash) | pending
-  let entry = firstCandidate(lineFor(states, u32(successor.hash)), tag)
+  let entry = firstCandidate(successor.entry, tag)
   while (true) {
     const seen = load<u64>(entry)
     if (seen === 0) return entry
@@ -101,7 +105,7 @@ export function insert(
 function enter(states: Store, layout: Layout, successor: Successor): usize {
   const address = changetype<usize>(successor)
   const tag = u32(successor.hash) | pending
-  let entry = firstCandidate(lineFor(states, u32(successor.hash)), tag)
+  let entry = firstCandidate(successor.entry, tag)
   while (true) {
     const seen = atomic.load<u64>(entry)
     const other = usize(seen >> 32)

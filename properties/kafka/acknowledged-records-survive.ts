@@ -5,8 +5,8 @@ import {
   copyOf,
   deletedBelow,
   guaranteedBelow,
+  isAfterLosses,
   type KafkaCluster,
-  lastLostEpoch,
   type Stored,
   storedPartitions,
 } from "./stored-partitions.ts"
@@ -19,30 +19,17 @@ export function missingRecord(
   end = guaranteedBelow(state, stored),
   acknowledged = state.history.acknowledged[stored.partition],
 ) {
-  if (acknowledged === undefined || awaitsRegistration(state, broker)) return null
+  if (acknowledged === undefined || awaitsRegistration(state, stored, broker)) return null
   const kept = deletedBelow(state, stored)
   const log = copyOf(state, stored, broker)?.log
   const lost = acknowledged.find(
-    ({ topicId, offset, value }) =>
-      topicId === stored.topicId &&
-      offset >= kept &&
-      log?.[offset]?.value !== value &&
-      (offset < end || isAfterLosses(state, stored, offset, value)),
+    (record) =>
+      record.topicId === stored.topicId &&
+      record.offset >= kept &&
+      log?.[record.offset]?.value !== record.value &&
+      (record.offset < end || isAfterLosses(state, stored, record)),
   )
   return lost === undefined ? null : { partition: stored.partition, offset: lost.offset, record: lost.value, broker }
-}
-
-/**
- * Whether a record was committed in a later epoch than any that a disk has lost, so that no loss explains its absence. A record
- * of an idempotent producer does not count, because it can be the retry of one that was acknowledged and then lost.
- */
-function isAfterLosses(state: KafkaCluster, stored: Stored, offset: number, value: number): boolean {
-  if (stored.isBeingDeleted) return false
-  return stored.replicas.some((broker) => {
-    const { log = [], highWatermark = 0 } = copyOf(state, stored, broker) ?? {}
-    const entry = offset < highWatermark ? log[offset] : null
-    return entry?.value === value && entry.producer === undefined && entry.epoch > lastLostEpoch(state, stored)
-  })
 }
 
 /**

@@ -1,5 +1,6 @@
 import { always } from "../../src/engine/index.ts"
-import { type KafkaCluster, lacksGuarantee, storedPartitions } from "./stored-partitions.ts"
+import type { UnnoticedRead } from "../../src/model/broker/history.ts"
+import { type KafkaCluster, lastLostEpoch, mayBeRewritten, type Stored, storedPartitions } from "./stored-partitions.ts"
 
 /**
  * Records can be lost if an administrator allows an outdated replica to lead. Consumers that have read them must find
@@ -13,12 +14,28 @@ export const consumersNoticeTruncation = always<KafkaCluster>({
     const { unnoticed } = state.history
     if (unnoticed.length === 0) return null
     for (const stored of storedPartitions(state)) {
-      if (lacksGuarantee(state, stored)) continue
+      if (stored.isBeingDeleted) continue
       const read = unnoticed.find(
-        ({ partition, topicId }) => partition === stored.partition && topicId === stored.topicId,
+        (one) =>
+          one.partition === stored.partition && one.topicId === stored.topicId && !isUndetectable(state, stored, one),
       )
       if (read) return { client: read.client, partition: read.partition, offset: read.offset, record: read.value }
     }
     return null
   },
 })
+
+/**
+ * Whether a data loss has hidden a truncation. Leader epochs reveal lost records too, unless their leader leads again in the same
+ * epoch. Then it may use an offset twice, and a consumer that reads from a follower has no reason to ask it.
+ */
+function isUndetectable(state: KafkaCluster, stored: Stored, { replaced }: UnnoticedRead): boolean {
+  if (replaced === undefined) return false
+  const [read, found] = replaced.epochs
+  const epoch = Math.min(read, found)
+  return (
+    read === found ||
+    mayBeRewritten(state, stored, { epoch }) ||
+    (replaced.isAtFollower && epoch <= lastLostEpoch(state, stored))
+  )
+}

@@ -1,9 +1,11 @@
 import { always } from "../../src/engine/index.ts"
+import type { ReadRecord } from "../../src/model/broker/history.ts"
 import {
   awaitsRegistration,
   copyOf,
   deletedBelow,
   guaranteedBelow,
+  isAfterLosses,
   type KafkaCluster,
   storedPartitions,
 } from "./stored-partitions.ts"
@@ -18,14 +20,15 @@ export const consumersReadWhatStays = always<KafkaCluster>({
       const { partition, topicId, leader } = stored
       const consumed = state.history.consumed[partition]
       if (consumed === undefined) continue
-      const log = leader === null || awaitsRegistration(state, leader) ? null : copyOf(state, stored, leader)?.log
+      const log =
+        leader === null || awaitsRegistration(state, stored, leader) ? null : copyOf(state, stored, leader)?.log
       const end = guaranteedBelow(state, stored)
       const kept = deletedBelow(state, stored)
+      const mustStay = (read: ReadRecord): boolean =>
+        read.topicId === topicId && (read.offset < end || isAfterLosses(state, stored, read))
       for (const [index, read] of consumed.entries()) {
-        if (read.topicId !== topicId || read.offset >= end) continue
-        const other = consumed
-          .slice(0, index)
-          .find((earlier) => earlier.topicId === topicId && earlier.offset === read.offset)
+        if (!mustStay(read)) continue
+        const other = consumed.slice(0, index).find((earlier) => earlier.offset === read.offset && mustStay(earlier))
         if (other) return { partition, offset: read.offset, read: [other.value, read.value] }
         const now = log?.[read.offset]?.value ?? null
         if (log && read.offset >= kept && now !== read.value)

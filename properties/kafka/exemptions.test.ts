@@ -1,14 +1,20 @@
 import { expect, test } from "vitest"
 import { changed, initialState, type Step, type Where } from "../../src/engine/index.ts"
+import { recordRead } from "../../src/model/broker/client/read-history.ts"
 import type { Entry } from "../../src/model/broker/index.ts"
+import { afterLoss as committedAfterLoss } from "../../src/model/broker/replica/after-loss.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
-import { threeReplicas } from "../../test/drivers/kraft.ts"
+import { goOn, threeReplicas } from "../../test/drivers/kraft.ts"
+import { run } from "../../test/drivers/zookeeper.ts"
 import { inSyncReplicasHoldAcknowledgedRecords } from "./acknowledged-records-survive.ts"
+import { acknowledgementsNeedMinInsyncReplicas } from "./acknowledgements-need-min-insync-replicas.ts"
+import { consumersNoticeTruncation } from "./consumers-notice-truncation.ts"
 import { followersKeepWhatTheirLeaderHas } from "./followers-keep-what-their-leader-has.ts"
 import { idempotentRecordsAppearOnce } from "./idempotent-records-appear-once.ts"
 import { latestOffsetsNeverFall } from "./latest-offsets-never-fall.ts"
 import { recordsKeepTheirOrder } from "./records-keep-their-order.ts"
 import { highWatermarkNeverFalls, replicasAgree } from "./replicas-agree.ts"
+import { brokersHeal } from "./unhealed-brokers.ts"
 
 const settled = initialState(threeReplicas())
 const step: Step = { action: "", choice: null }
@@ -30,11 +36,22 @@ const stamped = (epoch: number, producerEpoch: number): Entry => ({
   producer: { id: "client1", epoch: producerEpoch, sequence: 0 },
 })
 
+/** A consumer has read record 1 in an epoch, or has reset its offset since. It reads on at a broker that has another record there. */
+const readsOn = (broker: number, epoch: number | null, rewritten: string[], lostFrom = 0): Where | null =>
+  consumersNoticeTruncation.broken(
+    changed(afterLoss(lostFrom, [record(2, 2), record(3, 2)]), (draft) => {
+      draft.history.rewritten = rewritten
+      draft.history.lastRead["client1/orders-0"] = { topicId: 1, offset: 0, value: 1 }
+      if (epoch !== null) Object.assign(draft.clients.client1?.lastEpochs ?? {}, { "orders-0": epoch })
+      recordRead(draft, { client: "client1", broker, partition: "orders-0" }, { topicId: 1, offset: 1, value: 3 }, 2)
+    }),
+  )
+
 const harmInEpoch: Readonly<Record<string, (epoch: number) => Where | null>> = {
   "a missing record": (epoch) =>
     inSyncReplicasHoldAcknowledgedRecords.broken(
       changed(afterLoss(0, [record(1, epoch)], []), ({ history }) => {
-        history.acknowledged["orders-0"] = [{ topicId: 1, offset: 0, value: 1 }]
+        history.acknowledged["orders-0"] = [{ topicId: 1, offset: 0, value: 1, committedEpoch: epoch }]
       }),
     ),
   "a needless truncation": (epoch) =>
@@ -44,6 +61,12 @@ const harmInEpoch: Readonly<Record<string, (epoch: number) => Where | null>> = {
       step,
     ),
   "a divergence": (epoch) => replicasAgree.broken(afterLoss(0, [record(1, epoch)], [record(2, epoch)])),
+  "a lasting divergence": (epoch) =>
+    brokersHeal
+      .find(({ name }) => name === "replicas-catch-up")
+      ?.broken(afterLoss(0, [record(1, epoch)], [record(2, epoch)])) ?? null,
+  "an unnoticed truncation of a rewritten log": (epoch) => readsOn(1, epoch, ["1/orders-0"]),
+  "an unnoticed truncation at a follower": (epoch) => readsOn(2, epoch, []),
   "a duplicate": (epoch) => idempotentRecordsAppearOnce.broken(afterLoss(0, [stamped(epoch, 0), stamped(epoch, 0)])),
 }
 
@@ -81,4 +104,69 @@ test("a leader keeps its high watermark in a new epoch, unless another broker ma
     })
   expect(highWatermarkNeverFalls.broken(before, after(1), step)).not.toBeNull()
   expect(highWatermarkNeverFalls.broken(before, after(2), step)).toBeNull()
+})
+
+test("a consumer must notice a loss at the leader, unless it has reset its offset or the epochs are equal", () => {
+  expect(readsOn(1, 0, [])).not.toBeNull()
+  expect(readsOn(1, null, [])).toBeNull()
+  expect(readsOn(1, 2, [])).toBeNull()
+  expect(readsOn(1, 2, [], 1)).not.toBeNull()
+})
+
+test("the retry of a lost record is not committed by a high watermark from an old checkpoint", () => {
+  const state = changed(afterLoss(0, [record(1, 1)], []), ({ history, replicas }) => {
+    history.acknowledged["orders-0"] = [{ topicId: 1, offset: 0, value: 1 }]
+    Object.assign(replicas["1/orders-0"]?.leadership ?? {}, { startOffset: 1 })
+  })
+  const leader = state.replicas["1/orders-0"]
+  expect(inSyncReplicasHoldAcknowledgedRecords.broken(state)).toBeNull()
+  expect(leader && committedAfterLoss(state.history, "orders-0", leader, 0)).toEqual({})
+})
+
+test("a broker that awaits its registration may lack records only of a partition in which it lost some", () => {
+  const lostIn = (partition: string): Where | null =>
+    inSyncReplicasHoldAcknowledgedRecords.broken(
+      changed(afterLoss(1, [], [record(1)]), ({ history, brokers }) => {
+        history.acknowledged["orders-0"] = [{ topicId: 1, offset: 0, value: 1 }]
+        history.lossy = [1]
+        history.lostEpochs = { [`1/1/${partition}`]: 0 }
+        Object.assign(brokers[1] ?? {}, { brokerEpoch: null })
+      }),
+    )
+  expect(lostIn("orders-0")).toBeNull()
+  expect(lostIn("orders-1")).toMatchObject({ broker: 1 })
+})
+
+const produce = ["Produce", { client: 1, partition: "orders-0", acks: "all" }] as const
+
+test("after retention, only the copy of a deleted record may come late", () => {
+  const model = threeReplicas({ records: 1, retentions: 1 }, { kafka: { producer: "retries" } })
+  const written = goOn(model, run(model, model.initial, produce))
+  const deleted = run(model, written, ["DeleteOldRecord", { broker: 1, partition: "orders-0" }])
+  const endsWith = (value: number): KraftCluster =>
+    changed(deleted, ({ replicas }) => {
+      Object.assign(replicas["1/orders-0"] ?? {}, { log: [null, record(3), record(value)], highWatermark: 3 })
+    })
+  expect(recordsKeepTheirOrder.broken(endsWith(1))).toBeNull()
+  expect(recordsKeepTheirOrder.broken(endsWith(2))).toMatchObject({ record: 2, after: 3 })
+})
+
+test.each<{ that: string; lost?: Record<string, number>; fetched?: number; counts: boolean }>([
+  { that: "has lost records of that epoch", lost: { "2/1/orders-0": 1 }, counts: true },
+  { that: "has lost records of an earlier epoch", lost: { "2/1/orders-0": 0 }, counts: false },
+  { that: "has lost records of another partition", lost: { "2/1/orders-1": 1 }, counts: false },
+  { that: "was deleted after it had fetched the record", fetched: 1, counts: true },
+  { that: "does not exist, and has not fetched the record", fetched: 0, counts: false },
+])("a replica that $that counts for min.insync.replicas: $counts", ({ lost, fetched, counts }) => {
+  const model = threeReplicas({ records: 1 })
+  // The leader's high watermark is too high, so it acknowledges at once.
+  const hasty = changed(model.initial, ({ history, replicas }) => {
+    Object.assign(replicas["1/orders-0"] ?? {}, { highWatermark: 1, leaderEpoch: 1 })
+    Object.assign(replicas["1/orders-0"]?.leadership?.followers ?? {}, { 2: fetched ?? 0 })
+    if (lost) Object.assign(history, { lossy: [2], lostEpochs: lost })
+    else replicas["2/orders-0"] = null
+  })
+  const state = goOn(model, run(model, hasty, produce), ({ action }) => action !== "HandleProduce")
+  expect(state.history.acknowledged["orders-0"]).toHaveLength(1)
+  expect(acknowledgementsNeedMinInsyncReplicas.broken(state) === null).toBe(counts)
 })

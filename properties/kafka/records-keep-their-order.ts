@@ -6,7 +6,7 @@ import { copyOf, guaranteedBelow, type KafkaCluster, storedPartitions } from "./
 /** Kafka does not guarantee this for every producer, so it is checked only on request. */
 export const recordsKeepTheirOrder: Always<KafkaCluster> = always({
   name: "records-keep-their-order",
-  says: "Below a leader's high watermark, a single producer's records are in the order first sent, unless an in-sync replica lost data on disk. Duplicates and logs shortened by retention are exempt",
+  says: "Below a leader's high watermark, a single producer's records are in the order first sent, unless an in-sync replica lost data on disk. Duplicates are exempt",
   cites: ["kafka.produce-retry", "kafka.produce-timeout"],
   broken(state) {
     // A record without a sequence number does not name its producer.
@@ -16,7 +16,7 @@ export const recordsKeepTheirOrder: Always<KafkaCluster> = always({
       const end = guaranteedBelow(state, stored)
       for (const broker of stored.replicas) {
         const replica = copyOf(state, stored, broker)
-        const where = replica?.leadership ? overtaken(replica.log, Math.min(replica.highWatermark, end)) : null
+        const where = replica?.leadership ? overtaken(state, replica.log, Math.min(replica.highWatermark, end)) : null
         if (where !== null) return { partition: stored.partition, broker, ...where }
       }
     }
@@ -24,15 +24,15 @@ export const recordsKeepTheirOrder: Always<KafkaCluster> = always({
   },
 })
 
-/** The first record that comes after a later one. After retention it may be a second copy, so such a log is not checked. */
-function overtaken(log: readonly (Entry | null)[], end: number): Where | null {
+/** The first record that comes after a later one. A second copy does not count, even if retention has deleted the first. */
+function overtaken({ history }: KafkaCluster, log: readonly (Entry | null)[], end: number): Where | null {
   const seen: number[] = []
   for (const [offset, entry] of log.slice(0, end).entries()) {
-    if (entry === null) return null
-    if (entry.content !== undefined || seen.includes(entry.value)) continue
+    if (entry === null || entry.content !== undefined || seen.includes(entry.value)) continue
     const after = seen.at(-1) ?? 0
-    if (entry.value < after) return { record: entry.value, offset, after }
-    seen.push(entry.value)
+    if (entry.value >= after) seen.push(entry.value)
+    else if (log[0] !== null || !history.deletedRecords?.includes(entry.value))
+      return { record: entry.value, offset, after }
   }
   return null
 }

@@ -1,5 +1,6 @@
 import { sameData } from "../../src/engine/data.ts"
 import { derived } from "../../src/engine/derived.ts"
+import type { AfterLoss } from "../../src/model/broker/history.ts"
 import {
   type BrokerId,
   type Replica,
@@ -63,7 +64,7 @@ export const lacksGuarantee = (state: KafkaCluster, stored: Stored): boolean =>
  * Whether a leader has appended in an epoch in which it had lost records. Then epochs do not distinguish the new
  * records from the lost ones.
  */
-export const isRewritten = (
+const isRewritten = (
   { history }: KafkaCluster,
   { partition, topicId }: Pick<Stored, "partition" | "topicId">,
 ): boolean => history.rewritten.includes(`${topicId}/${partition}`)
@@ -77,19 +78,26 @@ export function lastLostEpoch(
   return Math.max(-1, ...losses.map(([, epoch]) => epoch))
 }
 
+/** Whether a record was committed in a later epoch than any that a disk has lost, so that no loss explains its absence. */
+export const isAfterLosses = (state: KafkaCluster, stored: Stored, { committedEpoch }: AfterLoss): boolean =>
+  committedEpoch !== undefined && !stored.isBeingDeleted && committedEpoch > lastLostEpoch(state, stored)
+
 /** Whether an entry is from an epoch in which a leader may have used an offset twice. Later epochs are not affected. */
 export const mayBeRewritten = (
   state: KafkaCluster,
   stored: Pick<Stored, "partition" | "topicId">,
-  entry: Kept,
+  entry: { readonly epoch: number } | null | undefined,
 ): boolean => isRewritten(state, stored) && (entry?.epoch ?? -1) <= lastLostEpoch(state, stored)
 
 /**
- * Whether a broker has lost data in a restart that the KRaft controller has not committed yet. It serves nothing until then, and
- * its registration ends its leaderships and its eligibility.
+ * Whether a broker has lost data of a partition, and the KRaft controller has not committed its restart yet. It serves nothing
+ * until then, and its registration ends its leaderships and its eligibility.
  */
-export function awaitsRegistration(state: KafkaCluster, broker: BrokerId): boolean {
+export function awaitsRegistration(state: KafkaCluster, stored: Stored, broker: BrokerId): boolean {
   if (!state.history.lossy.includes(broker) || !isKraft(state)) return false
+  const hasLostRecords = state.history.lostEpochs[`${broker}/${stored.topicId}/${stored.partition}`] !== undefined
+  // A second process starts without the replica, while the first one may still acknowledge records.
+  if (!hasLostRecords && copyOf(state, stored, broker) !== null) return false
   const epoch = state.brokers[broker]?.brokerEpoch ?? state.followers[broker]?.registering ?? null
   return epoch === null || epoch > state.metadataLog.committed
 }

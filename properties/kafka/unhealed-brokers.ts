@@ -5,10 +5,10 @@ import {
   copyOf,
   guaranteedBelow,
   isKraft,
-  isRewritten,
   isSameEntry,
   type KafkaCluster,
   lacksOnlyALeader,
+  mayBeRewritten,
   storedMetadata,
   storedPartitions,
   upBrokers,
@@ -97,12 +97,18 @@ function replicaOutOfSync(state: KafkaCluster, stored: Stored): Where | null {
   return behind === undefined ? null : { what: "a living replica out of sync", partition, broker: behind, leader, isr }
 }
 
+/** The reassignment of a partition that is still running, as the location of a violation. */
+export function openReassignment({ partition, replicas, target, adding }: Stored): Where | null {
+  const what = "a reassignment left unfinished"
+  if (replicas.length > target.length) return { what, partition, replicas, target }
+  return adding === undefined ? null : { what, partition, replicas, target, adding }
+}
+
 function unfinishedReassignment(state: KafkaCluster, stored: Stored): Where | null {
-  const { partition, leader, replicas, target } = stored
-  if (replicas.length <= target.length || leader === null) return null
+  const where = openReassignment(stored)
+  if (where === null || stored.leader === null) return null
   const up = brokersWithDisk(state, stored)
-  const isDue = [leader, ...target].every((broker) => up.includes(broker))
-  return isDue ? { what: "a reassignment left unfinished", partition, replicas, target } : null
+  return [stored.leader, ...stored.target].every((broker) => up.includes(broker)) ? where : null
 }
 
 function strayReplica(state: KafkaCluster, stored: Stored): Where | null {
@@ -123,7 +129,7 @@ function isBelowMinIsr(state: KafkaCluster, { partition, isr, replicas }: Stored
 /**
  * Whether a replica is in the ISR, in the stored epoch and in its role, with the same log and high watermark as the
  * leader. If a leader has lost records and appends others in the same epoch, nothing distinguishes the two, and the
- * logs can differ from there on.
+ * logs can differ in the records up to that epoch.
  */
 function isInSync(state: KafkaCluster, stored: Stored, leader: BrokerId, broker: BrokerId): boolean {
   const [replica, leaderReplica] = [copyOf(state, stored, broker), copyOf(state, stored, leader)]
@@ -134,7 +140,10 @@ function isInSync(state: KafkaCluster, stored: Stored, leader: BrokerId, broker:
   const highWatermark = Math.max(leaderReplica.highWatermark, replica.logStart)
   if (replica.highWatermark !== highWatermark || replica.log.length !== leaderReplica.log.length) return false
   if (leaderReplica.highWatermark < leaderReplica.log.length && !isBelowMinIsr(state, stored)) return false
-  const end = isRewritten(state, stored) ? guaranteedBelow(state, stored) : replica.log.length
   const start = Math.max(replica.logStart, leaderReplica.logStart)
-  return replica.log.slice(start, end).every((entry, index) => isSameEntry(entry, leaderReplica.log[start + index]))
+  return replica.log.every((entry, offset) => {
+    const other = leaderReplica.log[offset]
+    if (offset < start || isSameEntry(entry, other)) return true
+    return offset >= guaranteedBelow(state, stored) && [entry, other].some((one) => mayBeRewritten(state, stored, one))
+  })
 }

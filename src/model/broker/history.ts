@@ -1,18 +1,36 @@
 import type { ProcessName } from "../network/state.ts"
 import type { BrokerId, PartitionName, TopicName } from "./ids.ts"
 
+/** What tells records that were committed after a data loss from the lost ones. */
+export interface AfterLoss {
+  /** The leader epoch of the committed record. Absent unless an in-sync replica had lost data before. */
+  readonly committedEpoch?: number
+}
+
 /** A record as a consumer has read it. */
-export interface ReadRecord {
+export interface ReadRecord extends AfterLoss {
   readonly topicId: number
   readonly offset: number
   readonly value: number
 }
 
 /** An acknowledged record. */
-export interface Acknowledged {
+export interface Acknowledged extends AfterLoss {
   readonly topicId: number
   readonly offset: number
   readonly value: number
+}
+
+/** A read after a record that the log no longer had, which the client did not notice. */
+export interface UnnoticedRead extends ReadRecord {
+  readonly partition: PartitionName
+  readonly client: ProcessName
+  /** Absent unless an in-sync replica had lost data at the offset of the replaced record, or before it. */
+  readonly replaced?: {
+    /** The leader epochs of the record that the client had read, and of the record in its place. */
+    readonly epochs: readonly [number, number]
+    readonly isAtFollower: boolean
+  }
 }
 
 /** The reassignments of a partition. */
@@ -20,7 +38,7 @@ export interface Reassigned {
   readonly topicId: number
   /** The target that was accepted last, and the targets that were requested after it. */
   readonly asked: readonly (readonly BrokerId[])[]
-  /** All replicas that any reassignment was to add. */
+  /** The replicas that reassignments were to add. With ZooKeeper, a later reassignment removes those that are settled. */
   readonly added: readonly BrokerId[]
 }
 
@@ -34,10 +52,9 @@ export interface KafkaHistory {
   readonly consumed: Readonly<Record<PartitionName, readonly ReadRecord[]>>
   /** The last record that a client has read, by client and partition. */
   readonly lastRead: Readonly<Record<string, ReadRecord>>
-  /** Reads after a record that the log no longer had, which the client did not notice. */
-  readonly unnoticed: readonly (ReadRecord & { readonly partition: PartitionName; readonly client: ProcessName })[]
+  readonly unnoticed: readonly UnnoticedRead[]
   /** The latest offset that a client has last received, by client and partition. */
-  readonly latestOffsets: Readonly<Record<string, { readonly topicId: number; readonly offset: number }>>
+  readonly latestOffsets: Readonly<Record<string, AfterLoss & { readonly topicId: number; readonly offset: number }>>
   /** Acknowledgements with acks=all of records that fewer than `min.insync.replicas` replicas held. */
   readonly thinAcknowledgements: readonly {
     readonly partition: PartitionName
@@ -57,6 +74,8 @@ export interface KafkaHistory {
   readonly origins: Readonly<Record<number, readonly number[]>>
   /** The offset below which records were deleted on purpose, by topic id and partition. */
   readonly deletedBelow: Readonly<Record<string, number>>
+  /** The records that were deleted on purpose, in ascending order. Absent unless a producer may send them again. */
+  readonly deletedRecords?: readonly number[]
   /**
    * The offset from which a member of the ISR has lost its data, by topic id and partition. Kafka guarantees nothing
    * about records from there on (KIP-966).

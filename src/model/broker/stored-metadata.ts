@@ -15,6 +15,8 @@ export interface Stored {
   readonly replicas: readonly BrokerId[]
   /** The replicas after all reassignments are complete. */
   readonly target: readonly BrokerId[]
+  /** The replicas that a running reassignment adds. Absent if there are none. */
+  readonly adding?: readonly BrokerId[]
   /** Whether the topic is marked for deletion. From then on its records can be lost. */
   readonly isBeingDeleted: boolean
 }

@@ -26,7 +26,7 @@ function storedIn({ brokers, topics, partitions }: Metadata): StoredMetadata {
       ]),
     ),
     partitions: Object.entries(partitions).map(([partition, registration]): Stored => {
-      const { replicas, leader, leaderEpoch, isr, elr, partitionEpoch } = registration
+      const { replicas, leader, leaderEpoch, isr, elr, partitionEpoch, adding } = registration
       const target = targetReplicas(registration)
       const topicId = topics[topicOf(partition)]?.topicId ?? 0
       return {
@@ -39,6 +39,7 @@ function storedIn({ brokers, topics, partitions }: Metadata): StoredMetadata {
         elr,
         replicas,
         target,
+        ...(adding.length > 0 && { adding }),
         isBeingDeleted: false,
       }
     }),

@@ -56,13 +56,15 @@ function partitionsOf({ nodes }: Tree, topic: TopicName): readonly InZooKeeper[]
     const node = nodes[paths.state(partition)]
     if (node === undefined) return []
     const { topicId } = stored
-    const target = targetReplicas(assignmentIn(stored, index))
+    const assignment = assignmentIn(stored, index)
+    const target = targetReplicas(assignment)
     return [
       {
         partition,
         topicId,
         replicas,
         target,
+        ...(assignment.adding.length > 0 && { adding: assignment.adding }),
         isBeingDeleted,
         ...(node.data as StoredPartition),
         version: node.version,

@@ -4,6 +4,7 @@ import { type Kafka, topicConfig } from "../config.ts"
 import type { ProduceError } from "../messages.ts"
 import { brokerProcess, replicaName, topicOf } from "../names.ts"
 import type { BrokerId, DataPlane, Leadership, PartitionName, Replica, WaitingProduce } from "../state.ts"
+import { afterLoss } from "./after-loss.ts"
 import { ignoresMinInsyncReplicas, requiresMoreThanExist } from "./leader.variants.ts"
 
 /**
@@ -65,10 +66,7 @@ function answer(
   send(draft.clientChannels, brokerProcess(broker), client, { kind: "ProduceResponse", partition, value, error })
 }
 
-/**
- * For the properties: records the acknowledgement, and whether too few replicas held the record. A replica whose copy
- * was deleted or lost in the meantime counts as holding it.
- */
+/** For the properties: records the acknowledgement, and whether too few replicas have stored the record. */
 function recordAcknowledgement(
   draft: Draft<DataPlane>,
   partition: PartitionName,
@@ -78,15 +76,29 @@ function recordAcknowledgement(
 ): void {
   const { offset, value } = produce
   const acknowledged = draft.history.acknowledged[partition] ?? []
-  acknowledged.push({ topicId: leader.topicId, offset, value })
+  acknowledged.push({ topicId: leader.topicId, offset, value, ...afterLoss(draft.history, partition, leader, offset) })
   draft.history.acknowledged[partition] = acknowledged
-  const holds = (broker: BrokerId) => {
-    const copy = draft.replicas[replicaName(broker, partition)]
-    // Without a replica of this topic, the broker has learned that the topic is deleted.
-    if (copy?.topicId !== leader.topicId) return true
-    return copy.log[offset]?.value === value || offset < copy.logStart || draft.history.lossy.includes(broker)
-  }
-  const holders = leader.replicas.filter(holds)
+  const holders = leader.replicas.filter((broker) => hasStored(draft, broker, partition, leader, produce))
   if (holders.length < required)
     draft.history.thinAcknowledgements.push({ partition, offset, holders: holders.length, required })
+}
+
+/** Whether a replica has a record, or had it until its disk lost it or the replica was deleted. */
+function hasStored(
+  state: DataPlane,
+  broker: BrokerId,
+  partition: PartitionName,
+  { topicId, leadership, log }: Replica,
+  { offset, value }: WaitingProduce,
+): boolean {
+  const copy = state.replicas[replicaName(broker, partition)]
+  const exists = copy?.topicId === topicId
+  if (exists && (copy.log[offset]?.value === value || offset < copy.logStart)) return true
+  if (leadership === null) return false
+  const isInSync = maximalIsr(leadership).includes(broker)
+  const lostEpoch = state.history.lostEpochs[`${broker}/${topicId}/${partition}`]
+  if (isInSync && lostEpoch !== undefined && lostEpoch >= (log[offset]?.epoch ?? -1)) return true
+  // The retry of a record from an earlier epoch is acknowledged without a new fetch.
+  const hasFetched = (leadership.followers[broker] ?? 0) > offset || (isInSync && offset < leadership.startOffset)
+  return !exists && hasFetched
 }

@@ -117,7 +117,10 @@ const places: Places = {
   ],
   "a stray replica": ["Broker {broker} still hosts a replica of {partition}, whose replicas are {replicas}."],
   "a leader with an old ISR": ["Broker {leader} believes that the ISR of {partition} is {known}, but {isr} is stored."],
-  "a reassignment left unfinished": ["{partition} keeps the replicas {replicas}, and never gets its target {target}."],
+  "a reassignment left unfinished": [
+    "The reassignment that adds the replicas {adding} to {partition} never ends.",
+    "{partition} keeps the replicas {replicas}, and never gets its target {target}.",
+  ],
   "a preferred replica that does not lead": [
     "Broker {leader} leads {partition}, and not the first of its replicas {replicas}.",
   ],

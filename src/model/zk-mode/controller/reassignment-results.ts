@@ -9,6 +9,7 @@ import { sendPartitionStates } from "./announcements.ts"
 import { assignmentOf, isComplete, markFinished, setAssignment, setReassignmentStep } from "./assignments.ts"
 import { liveBrokers, replicasOf } from "./context.ts"
 import { sendLeaderAndIsr, sendUpdateMetadata } from "./control-requests.ts"
+import { forgetAdded } from "./reassignment-start.ts"
 import type { ControllerTask, StoredPartition, Transition } from "./state.ts"
 import { resumeDeletions } from "./topic-deletion.ts"
 import { postponeElection, resumeElections } from "./unelected.ts"
@@ -45,6 +46,7 @@ export function handleAssignmentWrite(
     recordAcceptedTarget(draft, partition, topic.topicId, targetReplicas(assignment))
     return
   }
+  forgetAdded(draft, controller, partition, (broker) => !assignment.replicas.includes(broker))
   sendUpdateMetadata(draft, me, liveBrokers(controller), [partition])
   if (controller.deletions[topicOf(partition)] !== undefined)
     resumeDeletions(kafka, draft, me, { released: [topicOf(partition)] })

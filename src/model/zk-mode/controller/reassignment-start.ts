@@ -3,6 +3,7 @@ import { isBeingReassigned, reassignTo, targetReplicas } from "../../broker/deci
 import { topicOf } from "../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import type { ZkKafka } from "../kafka.ts"
+import { metadataInZooKeeper } from "../metadata-in-zookeeper.ts"
 import type { ClusterState } from "../state.ts"
 import { assignmentOf } from "./assignments.ts"
 import { continueReassignments } from "./reassignment.ts"
@@ -75,8 +76,29 @@ export function recordRequest(
 ): void {
   const topicId = controller.topics[topicOf(partition)]?.topicId ?? 0
   const assignment = assignmentOf(controller, partition)
+  forgetAdded(draft, controller, partition, (broker) => assignment.replicas.includes(broker))
   const known = draft.history.reassigned[partition]
   const { asked, added } = known?.topicId === topicId ? known : { asked: [targetReplicas(assignment)], added: [] }
   const { adding } = reassignTo(assignment, target)
   draft.history.reassigned[partition] = { topicId, asked: [...asked, [...target]], added: [...added, ...adding] }
+}
+
+/**
+ * For the properties: the reassignments that were to add some brokers are over, so they no longer explain that those brokers are
+ * in the ISR. ZooKeeper must confirm this, because the controller's view may be outdated.
+ */
+export function forgetAdded(
+  draft: Draft<ClusterState>,
+  { epoch }: Pick<Controller, "epoch">,
+  partition: PartitionName,
+  isOver: (broker: BrokerId) => boolean,
+): void {
+  const known = draft.history.reassigned[partition]
+  if (!known?.added.some(isOver)) return
+  const { controllerEpoch, partitions } = metadataInZooKeeper(draft)
+  const stored = partitions.find((one) => one.partition === partition)
+  if (stored === undefined || controllerEpoch !== epoch) return
+  const { adding = [], isr, replicas } = stored
+  const unsettled = [...adding, ...isr.filter((broker) => !replicas.includes(broker))]
+  known.added = known.added.filter((broker) => !isOver(broker) || unsettled.includes(broker))
 }

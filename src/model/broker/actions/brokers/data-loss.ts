@@ -30,7 +30,8 @@ export function loseData(
       stored?.isr.includes(broker) ||
       isLastToLead(stored, broker) ||
       isInKnownIsr(kafka, draft, broker, partition, isRegistered)
-    const lastEpoch = replica.log.at(-1)?.epoch ?? -1
+    // If retention has deleted the last record, only an upper bound of its epoch is known.
+    const lastEpoch = replica.log.at(-1)?.epoch ?? replica.epochs.at(-1)?.epoch ?? stored?.leaderEpoch ?? -1
     const after = damage(replica)
     draft.replicas[name] = after
     const { atRisk, lostEpochs } = draft.history

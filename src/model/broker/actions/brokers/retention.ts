@@ -60,10 +60,17 @@ function deleteBelow(
   partition: PartitionName,
   offset: number,
 ): void {
+  if (behaviour.producer !== "givesUp") recordDeleted(draft, replica.log.slice(replica.logStart, offset))
   startLogAt(behaviour, replica, offset)
   const key = `${replica.topicId}/${partition}`
   const before = draft.history.deletedBelow[key] ?? 0
   draft.history.deletedBelow[key] = Math.max(before, Math.min(offset, replica.highWatermark))
+}
+
+/** For the properties: a later copy of a deleted record is a duplicate, although the log no longer shows that. */
+function recordDeleted({ history }: Draft<DataPlane>, entries: Replica["log"]): void {
+  const values = entries.flatMap((entry) => entry?.value ?? [])
+  history.deletedRecords = [...new Set([...(history.deletedRecords ?? []), ...values])].sort((a, b) => a - b)
 }
 
 /** Older brokers also deleted records above the high watermark. */

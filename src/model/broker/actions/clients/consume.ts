@@ -1,7 +1,5 @@
-import type { Draft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
 import { connected, send } from "../../../network/channels.ts"
-import type { ProcessName } from "../../../network/state.ts"
 import {
   findsLatestOffset,
   needsPosition,
@@ -11,11 +9,12 @@ import {
   startOver,
   wouldFindTruncation,
 } from "../../client/consumer.ts"
+import { recordRead } from "../../client/read-history.ts"
 import type { Kafka } from "../../config.ts"
 import { isServing } from "../../liveness.ts"
 import { brokerProcess, clientProcess, replicaName } from "../../names.ts"
 import { readRecord } from "../../replica/serve-consumer.ts"
-import type { BrokerId, DataPlane, PartitionName, ReadRecord } from "../../state.ts"
+import type { DataPlane } from "../../state.ts"
 import { type ClientAndPartition, clientsAndPartitions } from "../participants.ts"
 import { handleRequest, handleResponse } from "./channels.ts"
 
@@ -102,38 +101,14 @@ export function consumeActions(kafka: Kafka): Action<DataPlane>[] {
         else if (consumer.preferred[partition] === broker) delete consumer.preferred[partition]
         else startOver(kafka, consumer, partition, result.logStart ?? 0)
       } else {
+        const { topicId, value, epoch } = result
+        if (value !== 0)
+          recordRead(draft, { client: clientProcess(client), broker, partition }, { topicId, offset, value }, epoch)
         consumer.positions[partition] = offset + 1
-        consumer.lastEpochs[partition] = result.epoch
-        const { topicId, value } = result
-        if (value !== 0) recordRead(draft, clientProcess(client), broker, partition, { topicId, offset, value })
+        consumer.lastEpochs[partition] = epoch
       }
     },
   )
 
   return [consume, handleConsumerFetch, handleConsumerFetchResponse]
-}
-
-/**
- * For the properties: records the read, and whether the log has another record before it than the one that the client
- * read last.
- */
-function recordRead(
-  draft: Draft<DataPlane>,
-  client: ProcessName,
-  broker: BrokerId,
-  partition: PartitionName,
-  record: ReadRecord,
-): void {
-  const { history } = draft
-  const consumed = history.consumed[partition] ?? []
-  const isSame = ({ topicId, offset, value }: ReadRecord) =>
-    topicId === record.topicId && offset === record.offset && value === record.value
-  if (!consumed.some(isSame)) history.consumed[partition] = [...consumed, record]
-  const before = history.lastRead[`${client}/${partition}`]
-  const log = draft.replicas[replicaName(broker, partition)]?.log
-  const isNext = before?.topicId === record.topicId && before.offset === record.offset - 1
-  const previous = log?.[record.offset - 1] ?? null
-  const isOther = log?.[record.offset]?.value === record.value && previous !== null && previous.value !== before?.value
-  if (isNext && isOther) history.unnoticed.push({ ...record, partition, client })
-  history.lastRead[`${client}/${partition}`] = record
 }

@@ -10,6 +10,7 @@ import {
   skipsValidation,
   wouldFindTruncation,
 } from "../../client/consumer.ts"
+import { recordLatestOffset } from "../../client/read-history.ts"
 import type { Kafka } from "../../config.ts"
 import { brokerProcess, clientProcess, replicaName } from "../../names.ts"
 import { latestOffset } from "../../replica/serve-consumer.ts"
@@ -59,10 +60,7 @@ export function offsetActions(kafka: Kafka): Action<DataPlane>[] {
       consumer.outstanding.consumer = null
       if ("latest" in result) {
         if (needsPosition(kafka, consumer, partition)) consumer.positions[partition] = result.latest
-        draft.history.latestOffsets[`${clientProcess(client)}/${partition}`] = {
-          topicId: result.topicId,
-          offset: result.latest,
-        }
+        recordLatestOffset(draft, { client: clientProcess(client), broker, partition }, result.topicId, result.latest)
       } else if (needsRefresh(kafka, result.error, needsPosition(kafka, consumer, partition))) consumer.stale = true
     },
   )

@@ -1,0 +1,68 @@
+import { describe, expect, test } from "vitest"
+import { changed } from "../../src/engine/index.ts"
+import type { ClusterState } from "../../src/model/zk-mode/index.ts"
+import { clusterOf, goOn, oneByOne } from "../../test/drivers/cluster.ts"
+import { run } from "../../test/drivers/zookeeper.ts"
+import { acknowledgedRecordsSurvive } from "./acknowledged-records-survive.ts"
+import { consumersNoticeTruncation } from "./consumers-notice-truncation.ts"
+import { consumersReadWhatStays } from "./consumers-read-what-stays.ts"
+import { latestOffsetsNeverFall } from "./latest-offsets-never-fall.ts"
+
+const partition = "orders-0"
+const produce = ["Produce", { client: 1, partition, acks: "all" }] as const
+const lookUp = ["LookUpLatestOffset", { client: 1, partition }] as const
+const crash = ["CrashBroker", { broker: 2 }] as const
+const loseDisk = ["RestartBrokerWithoutDisk", { broker: 2 }] as const
+
+/** Broker 2 has the only replica. It loses record 1, which the consumer has read, and leads in a new epoch. */
+function lostOnce(kafka: object = {}) {
+  const topics = { orders: { replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1 } }
+  const model = clusterOf(
+    { zookeeper: { servers: 1 }, kafka: { brokers: 2, clients: 1, topics, offsetReset: "earliest", ...kafka } },
+    { records: 3, brokerCrashes: 2, lostDisks: 2, offsetLookups: 2, retentions: 1 },
+  )
+  return { model, lost: oneByOne(model, model.initial, produce, crash, loseDisk) }
+}
+
+describe.each(["givesUp", "retries", "idempotent"])("a record after a disk loss, with producer: %s", (producer) => {
+  const { model, lost } = lostOnce({ producer })
+  const written = oneByOne(model, lost, produce, lookUp)
+  const violations = (from: ClusterState) => {
+    const state = oneByOne(model, from, lookUp)
+    return [
+      acknowledgedRecordsSurvive.broken(state),
+      consumersReadWhatStays.broken(state),
+      latestOffsetsNeverFall.broken(written, state, { action: "", choice: null }),
+    ]
+  }
+
+  test("must not vanish", () => {
+    const vanished = changed(written, ({ replicas }) => {
+      Object.assign(replicas["2/orders-0"] ?? {}, { log: [], highWatermark: 0 })
+    })
+    expect(violations(written)).toEqual([null, null, null])
+    expect(violations(vanished)).toMatchObject([{ record: 2 }, { read: 2 }, { latest: 0 }])
+  })
+
+  test("may be lost with a second disk, also after retention", () => {
+    const deleted = oneByOne(model, written, ["DeleteOldRecord", { broker: 2, partition }])
+    for (const state of [written, deleted])
+      expect(violations(oneByOne(model, state, crash, loseDisk))).toEqual([null, null, null])
+  })
+})
+
+describe("a consumer whose last record was lost with a disk", () => {
+  /** Record 2 replaces the lost one before the consumer fetches again. Then record 3 follows. */
+  function replaced(kafka: object): ClusterState {
+    const { model } = lostOnce(kafka)
+    const read = oneByOne(model, model.initial, produce)
+    const slowly = (state: ClusterState, step: Parameters<typeof run>[2]): ClusterState =>
+      goOn(model, run(model, state, step), { hold: ({ action }) => action === "Consume" })
+    return oneByOne(model, goOn(model, [crash, loseDisk, produce].reduce(slowly, read)), produce)
+  }
+
+  test("must notice that in a new leader epoch", () => {
+    expect(consumersNoticeTruncation.broken(replaced({}))).toBeNull()
+    expect(consumersNoticeTruncation.broken(replaced({ consumerValidation: "none" }))).toMatchObject({ record: 3 })
+  })
+})

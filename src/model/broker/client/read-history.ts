@@ -1,0 +1,78 @@
+import type { Draft } from "immer"
+import type { ProcessName } from "../../network/state.ts"
+import { replicaName } from "../names.ts"
+import { afterLoss } from "../replica/after-loss.ts"
+import type { BrokerId, DataPlane, PartitionName, ReadRecord, Replica } from "../state.ts"
+
+/** A consumer, and the replica that has responded to it. */
+interface Reader {
+  readonly client: ProcessName
+  readonly broker: BrokerId
+  readonly partition: PartitionName
+}
+
+/** For the properties: records a read of a record from a leader epoch. Call it before the consumer moves on. */
+export function recordRead(draft: Draft<DataPlane>, reader: Reader, record: ReadRecord, epoch: number): void {
+  const { history } = draft
+  const { client, broker, partition } = reader
+  const { topicId, offset, value } = record
+  const replica = draft.replicas[replicaName(broker, partition)]
+  const entry = replica?.log[offset]
+  // The log may have changed since the response was sent.
+  const source = replica?.topicId === topicId && entry?.value === value && entry.epoch === epoch ? replica : null
+  const consumed = history.consumed[partition] ?? []
+  if (!consumed.some((read) => read.topicId === topicId && read.offset === offset && read.value === value))
+    history.consumed[partition] = [
+      ...consumed,
+      { ...record, ...(source && afterLoss(history, partition, source, offset)) },
+    ]
+  if (source) recordUnnoticed(draft, reader, record, source)
+  history.lastRead[`${client}/${partition}`] = record
+}
+
+/** Records whether the log has another record before this one than the one that the consumer read last. */
+function recordUnnoticed(
+  draft: Draft<DataPlane>,
+  { client, broker, partition }: Reader,
+  record: ReadRecord,
+  source: Replica,
+): void {
+  const { history } = draft
+  const last = history.lastRead[`${client}/${partition}`]
+  if (last?.topicId !== record.topicId || last.offset !== record.offset - 1) return
+  const previous = source.log[last.offset]
+  if (!previous || previous.value === last.value) return
+  const consumer = draft.clients[client]
+  const lastEpoch = consumer?.lastEpochs[partition]
+  // A consumer without an epoch has reset its offset, so it knows of the gap.
+  if (lastEpoch === undefined) return
+  const isAtRisk = last.offset >= (history.atRisk[`${record.topicId}/${partition}`] ?? Number.POSITIVE_INFINITY)
+  const isAtFollower = source.leadership === null || consumer?.preferred[partition] === broker
+  history.unnoticed.push({
+    ...record,
+    partition,
+    client,
+    ...(isAtRisk && { replaced: { epochs: [lastEpoch, previous.epoch], isAtFollower } }),
+  })
+}
+
+/** For the properties: records the latest offset that a consumer has received. */
+export function recordLatestOffset(
+  draft: Draft<DataPlane>,
+  { client, broker, partition }: Reader,
+  topicId: number,
+  offset: number,
+): void {
+  const { history } = draft
+  const hasLoss = history.atRisk[`${topicId}/${partition}`] !== undefined
+  const leader = hasLoss ? draft.replicas[replicaName(broker, partition)] : null
+  // A consumer with an older epoch may still ask an earlier leader.
+  const isKnown =
+    leader?.topicId === topicId &&
+    leader.leaderEpoch === draft.clients[client]?.metadata?.partitions[partition]?.leaderEpoch
+  history.latestOffsets[`${client}/${partition}`] = {
+    topicId,
+    offset,
+    ...(isKnown && afterLoss(history, partition, leader, offset - 1)),
+  }
+}

@@ -101,6 +101,7 @@ steps:
       controllers.1.reassignments: "{orders-0: {kind: waiting}} → {}"
       history.zkCompacted: 1000021 → 1000024
       history.reassigned.orders-0.asked: "[[2]] → [[1]]"
+      history.reassigned.orders-0.added: "[2] → []"
 healing:
   - action: HandleFetch # 1
     choice: { follower: 2, leader: 1, partition: orders-0 }

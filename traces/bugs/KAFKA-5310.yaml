@@ -149,6 +149,7 @@ steps:
       controllers.1.reassignments: "{orders-0: {kind: waiting}} → {}"
       history.zkCompacted: 1000024 → 1000027
       history.reassigned.orders-0.asked: "[[1]] → [[2]]"
+      history.reassigned.orders-0.added: "[1] → []"
   - action: CrashBroker # 4
     choice: { broker: 1 }
     changes:

@@ -48,6 +48,7 @@ steps:
       replicas.2/orders-0.logStart: 0 → 1
       replicas.2/orders-0.epochs: "[{epoch: 0, startOffset: 0}] → [{epoch: 0, startOffset: 1}]"
       history.deletedBelow: "{} → {1/orders-0: 1}"
+      history.deletedRecords: absent → [1]
   - action: Produce # 3
     choice: { client: 1, partition: orders-0, acks: all }
     changes:

@@ -167,7 +167,7 @@ steps:
       controlChannels.broker1>broker1: "+ {kind: LeaderAndIsr, controllerEpoch: 1, brokerEpoch: 1000016, partit…  + {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000016…"
       history.zkCompacted: 1000025 → 1000027
       history.reassigned.orders-0.asked: "[[2]] → [[1]]"
-      history.reassigned.orders-0.added: "[2] → [2, 1]"
+      history.reassigned.orders-0.added: "[2] → [1]"
   - action: ResendStopReplica # 9
     choice: { broker: 1, controller: 1 }
     changes:

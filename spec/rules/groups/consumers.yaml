@@ -22,6 +22,13 @@
   source: { document: Apache Kafka 4.4.0, section: AbstractCoordinator.maybeLeaveGroup }
   status: modelled
 
+- id: groups.fenced-leave
+  says: >-
+    A fenced consumer-protocol client sends no leave heartbeat, although FENCED_MEMBER_EPOCH does not remove a member.
+  source: { document: Apache Kafka 4.4.0, section: AbstractMembershipManager.transitionToFenced }
+  choice: group.fencedLeave
+  status: modelled
+
 - id: groups.poll-interval
   says: >-
     After max.poll.interval.ms without a poll, a background thread leaves the group.

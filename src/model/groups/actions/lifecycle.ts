@@ -32,7 +32,7 @@ export function lifecycleActions(world: GroupWorld): readonly Action<Grouped>[] 
     consumerAction(world, "CloseConsumer", {
       kind: "workload",
       spends: "consumerCloses",
-      cites,
+      cites: [...cites, "groups.fenced-leave"],
       guard: ({ own }) => own.tasks.length === 0,
       effect: (it) => doFirst(it, ...lastCommit(it), ...revoke(it, it.own.owned), { does: "leave" }),
     }),

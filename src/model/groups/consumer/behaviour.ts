@@ -42,6 +42,10 @@ export const consumerBehaviour = {
     { finished: "current", granted: "unreleased" },
     "The partitions that a KIP-848 consumer lists in its heartbeat. `granted`: also those that it has yet to add.",
   ),
+  fencedLeave: choice(
+    { skipped: "current", sent: "unreleased" },
+    "Whether a KIP-848 consumer sends a leave heartbeat if it was fenced and has not rejoined.",
+  ),
   revocation: choice(
     { inPoll: "current", inBackground: "older" },
     "When a KIP-848 consumer releases a partition. `inBackground`: also while a poll has collected its records.",

@@ -67,7 +67,7 @@ export function modernHeartbeat(it: Seen): ConsumerGroupHeartbeat | null {
 
 export function modernLeave(it: Process): void {
   const memberEpoch = it.settings.instanceId === undefined ? -1 : -2
-  if (it.own.phase !== "unjoined")
+  if (it.own.phase !== "unjoined" || (it.own.memberId !== "" && it.rules.fencedLeave === "sent"))
     send(it, {
       kind: "ConsumerGroupHeartbeat",
       ...identityOf(it),

@@ -1,18 +1,8 @@
 import { type Always, always, type Where } from "../../src/engine/property.ts"
 import type { PartitionName } from "../../src/model/broker/ids.ts"
-import type { GroupsConfig } from "../../src/model/groups/config.ts"
 import { partitionsIn } from "../../src/model/groups/coordinator/group.ts"
 import { recordName } from "../../src/model/groups/history.ts"
 import { type Grouped, type GroupWorld, type Incident, latestGroup } from "../../src/model/groups/state.ts"
-
-type Budget = keyof GroupsConfig["budgets"]
-
-/** Faults that can affect any member, at any later time. Those of one consumer exempt only that one (model/groups/causes.ts). */
-export const groupFaults: readonly Budget[] = ["lateRequests", "coordinatorChanges", "brokerCrashes", "sessionExpiries"]
-
-/** Whether a run has had one of these. */
-export const hasHad = ({ config }: GroupWorld, state: Grouped, kinds: readonly Budget[]): boolean =>
-  kinds.some((kind) => state.budgets[kind] !== config.budgets[kind])
 
 /** Two of these that have the same partition. */
 export function sharedAmong(
@@ -48,16 +38,9 @@ export function skippedRecord({ names }: GroupWorld, { consumers, history }: Gro
   return null
 }
 
-/** A property that an incident never happens. Only the first one is kept, so `isOutOfScope` must stay true once it is. */
-export const forbid = (
-  incident: Incident,
-  about: Pick<Always<Grouped>, "name" | "says" | "cites">,
-  isOutOfScope = (_state: Grouped): boolean => false,
-): Always<Grouped> =>
+/** A property that an incident never happens. The model does not note one that has a cause (model/groups/causes.ts). */
+export const forbid = (incident: Incident, about: Pick<Always<Grouped>, "name" | "says" | "cites">): Always<Grouped> =>
   always({
     ...about,
-    broken(state) {
-      const where = state.history.incidents[incident]
-      return where === undefined || isOutOfScope(state) ? null : where
-    },
+    broken: ({ history }) => history.incidents[incident] ?? null,
   })

@@ -2,20 +2,16 @@ import { afterHealing, always, type Property } from "../../src/engine/property.t
 import { topicOf } from "../../src/model/broker/names.ts"
 import { partitionsIn } from "../../src/model/groups/coordinator/group.ts"
 import { type Consumer, type Grouped, type GroupWorld, latestGroup } from "../../src/model/groups/state.ts"
-import { forbid, groupFaults, hasHad, isMember } from "./facts.ts"
+import { forbid, isMember } from "./facts.ts"
 
 /** Who stays in a group, and whether it comes to rest. */
 export function membershipProperties(world: GroupWorld): readonly Property<Grouped>[] {
   return [
-    forbid(
-      "dropped",
-      {
-        name: "members-are-kept",
-        says: "Without a network or coordinator fault, only a consumer that has stalled loses its partitions or has a commit permanently rejected",
-        cites: ["groups.old-errors", "groups.commit-epoch"],
-      },
-      (state) => hasHad(world, state, [...groupFaults, "disconnects"]),
-    ),
+    forbid("dropped", {
+      name: "members-are-kept",
+      says: "A consumer loses its partitions, or has a commit permanently rejected, only if a fault has affected its own membership",
+      cites: ["groups.old-errors", "groups.commit-epoch"],
+    }),
     forbid("fatal", {
       name: "consumers-fail-for-a-reason",
       says: "A consumer fails only if another process used its instance id, the group is full, or the members share no assignor",
@@ -31,15 +27,11 @@ export function membershipProperties(world: GroupWorld): readonly Property<Group
         return instanceId === undefined ? null : { instanceId }
       },
     }),
-    forbid(
-      "timeout",
-      {
-        name: "no-needless-wait",
-        says: "Without a late request or a coordinator fault, a group times out only unused member ids and consumers that stalled or ended without leaving",
-        cites: ["groups.newcomer", "groups.timeouts"],
-      },
-      (state) => hasHad(world, state, groupFaults),
-    ),
+    forbid("timeout", {
+      name: "no-needless-wait",
+      says: "A group times out only unused member ids, consumers that are stalled, and members that could not leave",
+      cites: ["groups.newcomer", "groups.timeouts"],
+    }),
     forbid("secondOverrun", {
       name: "evictions-end",
       says: "No record repeatedly makes its consumer exceed max.poll.interval.ms",

@@ -1,23 +1,15 @@
 import { always, type Property } from "../../src/engine/property.ts"
 import { partitionsIn } from "../../src/model/groups/coordinator/group.ts"
 import { type Grouped, type GroupWorld, latestGroup } from "../../src/model/groups/state.ts"
-import { forbid, groupFaults, hasHad, skippedRecord } from "./facts.ts"
+import { forbid, skippedRecord } from "./facts.ts"
 
 /** Which records a group processes. */
 export const offsetProperties = (world: GroupWorld): readonly Property<Grouped>[] => [
-  forbid(
-    "needlessRepeat",
-    {
-      name: "clean-handover",
-      says: "If the only faults are consumer crashes, a record is processed twice only if a consumer could not commit it",
-      cites: ["groups.commit-before-revoking"],
-    },
-    (state) =>
-      hasHad(world, state, [...groupFaults, "disconnects"]) ||
-      state.history.stalled.length > 0 ||
-      // This run violates members-are-kept already.
-      state.history.incidents.dropped !== undefined,
-  ),
+  forbid("needlessRepeat", {
+    name: "clean-handover",
+    says: "A record is processed twice only if a consumer could not commit it, or a late commit has lowered the offset",
+    cites: ["groups.commit-before-revoking"],
+  }),
   forbid("blindReset", {
     name: "starts-at-the-committed-offset",
     says: "A new owner starts at the committed offset. It applies auto.offset.reset only if the coordinator reports none",

@@ -21,7 +21,7 @@ export const ownershipProperties = (world: GroupWorld): readonly Property<Groupe
   }),
   always({
     name: "members-do-not-overlap",
-    says: "No two members own one partition. A timed-out consumer is exempt until it rejoins without partitions",
+    says: "No two members own one partition. A timed-out consumer is exempt until it rejoins without partitions, or agrees with the coordinator again",
     cites: ["groups.held-partitions", "groups.callbacks"],
     broken: (state) =>
       overlapOf(state, world.names) &&

@@ -1,7 +1,8 @@
 import type { Draft } from "immer"
 import type { BrokerId } from "../broker/ids.ts"
 import { type ConsumerSettings, shareAssignor } from "./config.ts"
-import type { Identity, Offsets } from "./coordinator/group.ts"
+import type { Identity } from "./coordinator/group.ts"
+import { beginExemption, endExemption } from "./faults.ts"
 import { note } from "./history.ts"
 import { consumerOf, type Grouped, type GroupWorld, groupAt, union } from "./state.ts"
 
@@ -18,6 +19,8 @@ interface Subject {
 export function noteNewProcess(it: Subject): void {
   const { history, connections } = it.draft
   if (hasEndedSilently(it)) history.formerIds[it.name] = connections[it.name]?.ids ?? 0
+  endExemption(it.draft, "displaced", it.name)
+  endExemption(it.draft, "missedEpoch", it.name)
   delete history.overtaken[it.name]
   delete history.refusals[it.name]
 }
@@ -30,36 +33,34 @@ function hasEndedSilently({ draft, name, settings }: Subject): boolean {
 const isOfFormerProcess = ({ history }: Grouped, id: string): boolean =>
   Number(id.slice(id.lastIndexOf(".") + 1)) <= (history.formerIds[consumerOf(id)] ?? 0)
 
-/** Processes with one instance id can displace each other after a stall, so they count as one. */
-const placeOf = ({ name, settings }: Subject): string =>
-  settings.instanceId === undefined ? name : `instance ${settings.instanceId}`
-
-const hasStalled = (it: Subject): boolean => it.draft.history.stalled.includes(placeOf(it))
-
-/** A pause or a slow poll explains what happens to this consumer, but not to the others. */
-export function noteStall(it: Subject): void {
-  it.draft.history.stalled = union(it.draft.history.stalled, [placeOf(it)])
-}
-
 /** A consumer has lost its partitions, or a commit was rejected for good. */
 export function noteDropped(it: Subject, what: string): void {
-  if (!hasStalled(it)) note(it.draft, "dropped", { consumer: it.name, what })
+  if (!it.draft.history.displaced.includes(it.name)) note(it.draft, "dropped", { consumer: it.name, what })
 }
 
-/** These positions will not be committed, so the records before them may be processed again. */
-export function noteUnsaved({ history: { unsavedOffsets } }: Draft<Grouped>, positions: Offsets): void {
-  for (const [partition, offset] of Object.entries(positions))
-    if (offset > (unsavedOffsets[partition] ?? 0)) unsavedOffsets[partition] = offset
-}
-
-/** Whether a timer had to expire, because it waited for a process that stalled or ended without a leave request. */
-export function isTimeoutExplained({ config }: GroupWorld, draft: Draft<Grouped>, ids: readonly string[]): boolean {
+/** Whether a timer had to expire: it waited for a process that cannot reach it now, or for a member that no process could remove. */
+export function isTimeoutExplained(
+  { config, log }: GroupWorld,
+  draft: Draft<Grouped>,
+  broker: BrokerId,
+  ids: readonly string[],
+): boolean {
+  // The members of a deposed coordinator have moved on.
+  if (!log.isLatest(draft, broker)) return true
   // A full group removes the last member that it waits for, and does not end the join phase.
-  if (ids.length === 0) return draft.history.incidents.fullGroup !== undefined
+  if (ids.length === 0) return draft.history.isJoinPhaseFull
   return ids.some((id) => {
     const name = consumerOf(id)
     const it = { draft, name, settings: config.consumers[name] as ConsumerSettings }
-    return hasEndedSilently(it) || isOfFormerProcess(draft, id) || hasStalled(it)
+    const isStalled = draft.consumers[name]?.status === "paused" || draft.consumers[name]?.isOverdue
+    const isElsewhere = (draft.connections[name]?.broker ?? broker) !== broker
+    return (
+      isStalled ||
+      isElsewhere ||
+      hasEndedSilently(it) ||
+      isOfFormerProcess(draft, id) ||
+      draft.history.orphanedIds.includes(id)
+    )
   })
 }
 
@@ -90,11 +91,11 @@ export function noteResponse(
   name: string,
   error: string,
 ): void {
+  if (!world.log.isLatest(draft, broker)) beginExemption(draft, "displaced", name)
   const hasCause = causes[error]?.(world, draft, name, groupAt(draft, broker).group?.members ?? [])
   if (hasCause === undefined) return
   if (hasCause) draft.history.refusals[name] = error
   else delete draft.history.refusals[name]
-  if (hasCause && error === "GROUP_MAX_SIZE_REACHED") note(draft, "fullGroup", {})
 }
 
 /** Every failure is reported: as an allowed outcome if it has a cause, and otherwise as a violation. */

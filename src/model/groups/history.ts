@@ -8,7 +8,16 @@ import type { GroupDecision } from "./coordinator/decide.ts"
 import { type Group, type Offsets, partitionsIn } from "./coordinator/group.ts"
 import { entryOf, type GroupEntry } from "./coordinator/records.ts"
 import type { GroupInput } from "./coordinator/requests.ts"
-import { consumerOf, type GroupCall, type Grouped, groupId, type Incident, union, without } from "./state.ts"
+import {
+  type Consumer,
+  consumerOf,
+  type GroupCall,
+  type Grouped,
+  groupId,
+  type Incident,
+  union,
+  without,
+} from "./state.ts"
 
 // Keeps the facts that properties check. With `prompt`, many things happen within one step, so a property could not see them itself.
 
@@ -24,6 +33,15 @@ export const recordName = ({
   readonly offset: number
 }): string => `${partition}@${offset}`
 
+/** These positions will not be committed, so the records before them may be processed again. */
+export function noteUnsaved({ history: { unsavedOffsets } }: Draft<Grouped>, positions: Offsets): void {
+  for (const [partition, offset] of Object.entries(positions))
+    if (offset > (unsavedOffsets[partition] ?? 0)) unsavedOffsets[partition] = offset
+}
+
+export const uncommittedOf = ({ positions, uncommitted }: Consumer): Offsets =>
+  Object.fromEntries(uncommitted.map((one) => [one, positions[one] ?? 0]))
+
 export function noteProcessed(draft: Draft<Grouped>, consumer: string, record: Parameters<typeof recordName>[0]): void {
   const { history } = draft
   const where = { consumer, record: recordName(record) }
@@ -32,10 +50,10 @@ export function noteProcessed(draft: Draft<Grouped>, consumer: string, record: P
     return
   }
   note(draft, "repeat", where)
-  // A consumer that was refused keeps reading until it gets the error.
+  // A consumer that was refused or displaced keeps reading until it gets the error.
   const isUnsaved = [
     history.unsavedOffsets,
-    ...Object.keys(history.refusals).map((name) => draft.consumers[name]?.positions),
+    ...[...Object.keys(history.refusals), ...history.displaced].map((name) => draft.consumers[name]?.positions),
   ].some((offsets) => record.offset < (offsets?.[record.partition] ?? 0))
   if (!isUnsaved) note(draft, "needlessRepeat", where)
 }

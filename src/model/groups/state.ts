@@ -82,10 +82,16 @@ export interface GroupCoordinator {
 export interface GroupHistory {
   /** The first time that each of these happened without a cause of its own (causes.ts). */
   readonly incidents: Readonly<Partial<Record<Incident, Where>>>
-  /** Consumers that the group has gone on without, and that have not joined afresh since. */
+  /** Consumers that the group has gone on without, and that have neither joined afresh nor recovered since. */
   readonly evicted: readonly string[]
-  /** Consumers that have paused, or exceeded max.poll.interval.ms. */
-  readonly stalled: readonly string[]
+  /** Consumers whose membership a fault has ended or changed, until they agree with the coordinator again (faults.ts). */
+  readonly displaced: readonly string[]
+  /** KIP-848 consumers that have lost a response with a new epoch, until the next response arrives. */
+  readonly missedEpoch: readonly string[]
+  /** Member ids that a fault may have left in the group without a process. */
+  readonly orphanedIds: readonly string[]
+  /** Whether group.max.size has removed a member in the present join phase. */
+  readonly isJoinPhaseFull: boolean
   /** By consumer: how many member ids it had got when its last process without a leave request ended. */
   readonly formerIds: Readonly<Record<string, number>>
   /** Fatal errors that have a cause: the last one sent to each consumer, and those that consumers have failed with. */
@@ -116,7 +122,6 @@ export type Incident =
   | "blindReset"
   | "repeat"
   | "needlessRepeat"
-  | "fullGroup"
   | "dropped"
   | "fatal"
   | "timeout"
@@ -179,7 +184,10 @@ export const idleConsumer = (status: Consumer["status"]): Consumer => ({
 export const noGroupHistory: GroupHistory = {
   incidents: {},
   evicted: [],
-  stalled: [],
+  displaced: [],
+  missedEpoch: [],
+  orphanedIds: [],
+  isJoinPhaseFull: false,
   formerIds: {},
   refusals: {},
   expectedErrors: [],

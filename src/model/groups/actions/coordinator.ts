@@ -4,6 +4,7 @@ import { type Action, action } from "../../../engine/model.ts"
 import type { BrokerId } from "../../broker/ids.ts"
 import type { Groups } from "../coordinator/records.ts"
 import type { GroupRequest } from "../coordinator/requests.ts"
+import { noteLoad } from "../faults.ts"
 import { noteArrival, noteCommitted } from "../history.ts"
 import {
   type Connection,
@@ -140,6 +141,7 @@ export function groupCoordinatorActions(world: GroupWorld): readonly Action<Grou
       effect(draft, { broker }) {
         const groups = log.load(draft, broker) as Draft<Groups>
         draft.groupCoordinators[broker] = { leaderEpoch: log.leaderEpoch(draft, broker) ?? 0, groups, waiting: [] }
+        noteLoad(world, draft, groupAt(draft, broker).group)
       },
     }),
   ]

@@ -1,5 +1,5 @@
 import type { Action } from "../../../engine/model.ts"
-import { noteNewProcess, noteStall } from "../causes.ts"
+import { noteNewProcess } from "../causes.ts"
 import { doFirst, endAbruptly, lastCommit, type Process, revoke, type Seen } from "../consumer/process.ts"
 import { consumerAction } from "../consumer/thread.ts"
 import { type Grouped, type GroupWorld, idleConsumer, union, without } from "../state.ts"
@@ -48,10 +48,7 @@ export function lifecycleActions(world: GroupWorld): readonly Action<Grouped>[] 
       spends: "consumerPauses",
       cites,
       guard: () => true,
-      effect(it) {
-        it.own.status = "paused"
-        noteStall(it)
-      },
+      effect: ({ own }) => Object.assign(own, { status: "paused" }),
     }),
     consumerAction(world, "ResumeConsumer", {
       kind: "healing",

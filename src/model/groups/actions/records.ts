@@ -1,13 +1,13 @@
 import { type Action, action } from "../../../engine/model.ts"
 import type { PartitionName, TopicName } from "../../broker/ids.ts"
 import { partitionName, topicOf } from "../../broker/names.ts"
-import { noteStall } from "../causes.ts"
 import { holdersIn } from "../codec.ts"
 import { isCooperative, partitionsOfTopics } from "../config.ts"
 import { mayCommit, sendCommit, withoutPosition } from "../consumer/positions.ts"
 import { awaits, doFirst, type Process, type Seen, send } from "../consumer/process.ts"
 import { consumerAction, endTask, isCallback, protocolOf } from "../consumer/thread.ts"
 import { partitionsIn } from "../coordinator/group.ts"
+import { beginExemption } from "../faults.ts"
 import { note, noteEvicted, recordName } from "../history.ts"
 import { type Grouped, type GroupWorld, latestGroup, type Task, union } from "../state.ts"
 
@@ -20,8 +20,8 @@ const isPolling = (it: Seen): boolean =>
 /** The background thread leaves the group, and the handler continues. kafkajs has none, so it only falls silent. */
 function exceedPollInterval(it: Process): void {
   it.own.isOverdue = true
-  noteStall(it)
   if (it.settings.client === "kafkajs") return
+  beginExemption(it.draft, "displaced", it.name)
   noteEvicted(it.draft, [it.name])
   protocolOf(it).leave(it)
 }

@@ -8,6 +8,7 @@ import { partitionsIn } from "../coordinator/group.ts"
 import type { GroupContext } from "../coordinator/operation.ts"
 import { entryOf } from "../coordinator/records.ts"
 import type { GroupInput, GroupResponse } from "../coordinator/requests.ts"
+import { noteLateRequest, noteLostCall, noteMembership } from "../faults.ts"
 import { noteDecision } from "../history.ts"
 import {
   type Connection,
@@ -57,7 +58,10 @@ export function execute(
   const { groups, records, deferred } = decision
   const connection = from !== "" && draft.connections[from]
   if (connection && "memberId" in input && input.memberId === "") connection.ids += 1
-  noteDecision(draft, entryOf(coordinator.groups, groupId), input, decision)
+  const [before, after] = [entryOf(coordinator.groups, groupId), entryOf(groups, groupId)]
+  noteDecision(draft, before, input, decision)
+  noteMembership(world, draft, broker, input, before.group, after.group)
+  if (more.ticket === "") noteLateRequest(draft, from, before, after)
   const end = world.log.append(draft, broker, records)
   const waits =
     records.length > 0 ||
@@ -91,13 +95,14 @@ function answerHeld(connection: Draft<Connection>, response: GroupResponse): voi
 
 /** A broker that no longer leads the log forgets its groups, and fails the requests that it holds (GroupMetadataManager.onUnloaded). */
 export function unload({ names }: GroupWorld, draft: Draft<Grouped>, broker: BrokerId): void {
-  draft.groupCoordinators[broker] = null
   for (const name of names) {
     const connection = draft.connections[name]
     if (connection?.broker !== broker) continue
+    for (const call of current(connection.calls)) if (call.response === "held") noteLostCall(draft, name, broker, call)
     connection.broker = null
     answerHeld(connection, { error: "NOT_COORDINATOR" })
   }
+  draft.groupCoordinators[broker] = null
 }
 
 export const isServing = ({ log }: GroupWorld, state: GroupView, broker: BrokerId): boolean =>

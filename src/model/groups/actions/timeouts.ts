@@ -5,6 +5,7 @@ import { isTimeoutExplained } from "../causes.ts"
 import { holdersIn } from "../codec.ts"
 import { timersOf } from "../coordinator/removal.ts"
 import type { Timeout } from "../coordinator/requests.ts"
+import { noteDisplaced } from "../faults.ts"
 import { note, noteEvicted } from "../history.ts"
 import {
   consumerOf,
@@ -89,9 +90,14 @@ export function timeoutActions(world: GroupWorld): readonly Action<Grouped>[] {
         const { group } = groupAt(draft, due.broker)
         const members = without(input.memberIds, group?.type === "classic" ? group.pendingMembers : [])
         const onlyForUnusedIds = members.length === 0 && input.memberIds.length > 0
-        if (due.timer !== "initialDelay" && !onlyForUnusedIds && !isTimeoutExplained(world, draft, input.memberIds))
+        if (
+          due.timer !== "initialDelay" &&
+          !onlyForUnusedIds &&
+          !isTimeoutExplained(world, draft, due.broker, input.memberIds)
+        )
           note(draft, "timeout", { timer: due.timer })
         noteEvicted(draft, members.filter((id) => isInUse(draft, due.broker, id)).map(consumerOf))
+        if (world.log.isLatest(draft, due.broker)) for (const id of members) noteDisplaced(draft, id)
         execute(world, draft, due.broker, input)
       },
     })

@@ -5,6 +5,7 @@ import { textCodec } from "../codec.ts"
 import { assignorsOf, isCooperative } from "../config.ts"
 import { partitionsIn } from "../coordinator/group.ts"
 import type { GroupResponse, Heartbeat, JoinGroup, OffsetCommit, SyncGroup } from "../coordinator/requests.ts"
+import { beginExemption } from "../faults.ts"
 import { noteFreshJoin } from "../history.ts"
 import { without } from "../state.ts"
 import { assignAsLeader, protocolsOf, seesNewPartitions } from "./leader.ts"
@@ -110,6 +111,9 @@ export function classicAnswer(
       break
     case "ILLEGAL_GENERATION":
     case "UNKNOWN_MEMBER_ID":
+      // A new coordinator, or a JoinGroup in flight, can restore the id that it now forgets.
+      if (response.error === "UNKNOWN_MEMBER_ID" && it.draft.history.displaced.includes(it.name))
+        beginExemption(it.draft, "orphanedIds", own.memberId)
       resetGeneration(it, response.error === "UNKNOWN_MEMBER_ID")
       break
     case "NOT_COORDINATOR":

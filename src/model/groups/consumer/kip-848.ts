@@ -1,6 +1,7 @@
 import { sameData } from "../../../engine/data.ts"
 import type { PartitionName } from "../../broker/ids.ts"
 import type { ConsumerGroupHeartbeat, GroupResponse } from "../coordinator/requests.ts"
+import { endExemption } from "../faults.ts"
 import { noteFreshJoin } from "../history.ts"
 import { type Consumer, type Task, union, without } from "../state.ts"
 import { giveUp, loseAll } from "./positions.ts"
@@ -89,6 +90,7 @@ export function modernAnswer(it: Process, { error, memberId, generation, partiti
   const { own } = it
   if (own.phase === "unjoined") return
   if (error === "NONE") {
+    endExemption(it.draft, "missedEpoch", it.name)
     Object.assign(own, { phase: "stable", memberId, epoch: generation })
     if (partitions !== undefined && !sameData(partitions, own.received ?? inProgress(own) ?? own.applied))
       own.received = partitions

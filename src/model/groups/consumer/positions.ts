@@ -1,7 +1,7 @@
 import type { PartitionName } from "../../broker/ids.ts"
-import { noteDropped, noteUnsaved } from "../causes.ts"
+import { noteDropped } from "../causes.ts"
 import type { GroupResponse, OffsetCommit, OffsetFetch } from "../coordinator/requests.ts"
-import { noteAcknowledged, noteStart } from "../history.ts"
+import { noteAcknowledged, noteStart, noteUnsaved, uncommittedOf } from "../history.ts"
 import { type Consumer, union, without } from "../state.ts"
 import { awaits, doFirst, identityOf, type Process, type Seen, send } from "./process.ts"
 
@@ -21,6 +21,7 @@ export function loseAll(it: Process): void {
   const partitions = it.own.owned
   if (partitions.length === 0) return
   noteDropped(it, `loses ${partitions.join(", ")}`)
+  noteUnsaved(it.draft, uncommittedOf(it.own))
   doFirst(it, { does: "lost", partitions })
 }
 

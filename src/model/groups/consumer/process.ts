@@ -2,10 +2,11 @@ import type { Draft } from "immer"
 import { current } from "../../../engine/draft/index.ts"
 import type { PartitionName } from "../../broker/ids.ts"
 import { those } from "../../story-parts.ts"
-import { noteFatal, noteUnsaved } from "../causes.ts"
+import { noteFatal } from "../causes.ts"
 import type { ConsumerSettings, GroupsConfig } from "../config.ts"
 import type { Identity } from "../coordinator/group.ts"
 import type { GroupRequest } from "../coordinator/requests.ts"
+import { noteUnsaved, uncommittedOf } from "../history.ts"
 import {
   type Connection,
   type Consumer,
@@ -99,8 +100,7 @@ export function fail(it: Process, error: string): void {
 
 /** The process ends without a commit and without a leave request. */
 export function endAbruptly(it: Process, status: "crashed" | "failed"): void {
-  const { positions, uncommitted } = it.own
-  noteUnsaved(it.draft, Object.fromEntries(uncommitted.map((one) => [one, positions[one] ?? 0])))
+  noteUnsaved(it.draft, uncommittedOf(it.own))
   Object.assign(it.own, idleConsumer(status))
   closeConnection(it)
 }

@@ -1,5 +1,6 @@
 import { type Action, type ActionDefinition, action } from "../../../engine/model.ts"
 import type { GroupResponse } from "../coordinator/requests.ts"
+import { noteLostCall, noteRecovery } from "../faults.ts"
 import { note, noteProcessed } from "../history.ts"
 import {
   type Consumer,
@@ -110,6 +111,7 @@ export function receive(it: Process): void {
 
 /** Every request in flight fails, and the consumer looks for the coordinator again. */
 export function disconnect(it: Process): void {
+  for (const call of it.connection.calls) noteLostCall(it.draft, it.name, it.connection.broker, call)
   const lost = it.connection.calls.map(({ request }): GroupCall => ({ request, response: "sent" }))
   closeConnection(it)
   it.connection.calls = lost
@@ -141,6 +143,7 @@ export function consumerAction<C extends object>(
       changeConsumer(world, draft, choice.consumer, (it) => {
         effect(it, choice)
         runThread(it)
+        noteRecovery(world, draft, it.name, it.own, it.connection)
       }),
   })
 }

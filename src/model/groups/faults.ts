@@ -1,0 +1,144 @@
+import type { Draft } from "immer"
+import { sameData } from "../../engine/data.ts"
+import { current } from "../../engine/draft/index.ts"
+import type { BrokerId } from "../broker/ids.ts"
+import { holdersIn } from "./codec.ts"
+import type { Group, Identity } from "./coordinator/group.ts"
+import type { GroupEntry } from "./coordinator/records.ts"
+import type { GroupInput } from "./coordinator/requests.ts"
+import { noteUnsaved } from "./history.ts"
+import {
+  type Connection,
+  type Consumer,
+  consumerOf,
+  type GroupCall,
+  type Grouped,
+  type GroupWorld,
+  groupAt,
+  latestGroup,
+  union,
+  without,
+} from "./state.ts"
+
+// Records which member a fault affects, and until when. causes.ts exempts only that member, and only in that period.
+
+type Exemption = "displaced" | "missedEpoch" | "orphanedIds" | "evicted"
+
+export function beginExemption({ history }: Draft<Grouped>, list: Exemption, one: string): void {
+  if (one !== "" && !history[list].includes(one)) history[list] = union(history[list], [one])
+}
+
+export function endExemption({ history }: Draft<Grouped>, list: Exemption, one: string): void {
+  if (history[list].includes(one)) history[list] = without(history[list], [one])
+}
+
+/** Affects the consumer only if its present process has this member id. */
+export function noteDisplaced(draft: Draft<Grouped>, id: string): void {
+  if (id !== "" && draft.consumers[consumerOf(id)]?.memberId === id) beginExemption(draft, "displaced", consumerOf(id))
+}
+
+const leavingId = (input: GroupInput): string =>
+  input.kind === "LeaveGroup" || (input.kind === "ConsumerGroupHeartbeat" && input.memberEpoch < 0)
+    ? input.memberId
+    : ""
+
+const membersOf = (group: Group | null): readonly Identity[] => group?.members ?? []
+const memberIn = (group: Group | null, id: string): Identity | undefined =>
+  membersOf(group).find(({ memberId }) => memberId === id)
+const epochIn = (group: Group | null, id: string): number | undefined =>
+  holdersIn(group).find(({ memberId }) => memberId === id)?.epoch
+
+/** No consumer retries a leave request. KIP-848 tolerates one lost response with a new epoch, but not two in a row. */
+export function noteLostCall(
+  draft: Draft<Grouped>,
+  name: string,
+  broker: BrokerId | null,
+  { request, response }: GroupCall,
+): void {
+  if (typeof response === "string") beginExemption(draft, "orphanedIds", leavingId(request))
+  if (request.kind !== "ConsumerGroupHeartbeat" || request.memberEpoch <= 0 || response === "sent") return
+  const group = broker === null ? null : groupAt(draft, broker).group
+  const epoch = response === "held" ? epochIn(group, request.memberId) : response.generation
+  if (epoch !== undefined && epoch !== request.memberEpoch)
+    beginExemption(draft, draft.history.missedEpoch.includes(name) ? "displaced" : "missedEpoch", name)
+}
+
+/** A late request can change or add a member without its consumer's knowledge, or lower an offset. */
+export function noteLateRequest(draft: Draft<Grouped>, name: string, before: GroupEntry, after: GroupEntry): void {
+  const id = draft.consumers[name]?.memberId ?? ""
+  const viewIn = ({ group }: GroupEntry): unknown => [memberIn(group, id), epochIn(group, id)]
+  if (!sameData(viewIn(before), viewIn(after))) noteDisplaced(draft, id)
+  for (const { memberId } of membersOf(after.group))
+    if (!memberIn(before.group, memberId)) beginExemption(draft, "orphanedIds", memberId)
+  for (const [partition, offset] of Object.entries(before.offsets))
+    if ((after.offsets[partition] ?? offset) < offset) noteUnsaved(draft, { [partition]: offset })
+}
+
+/** A join displaces another process with its instance id. A full classic group removes the member that joins last. */
+export function noteMembership(
+  { config, log }: GroupWorld,
+  draft: Draft<Grouped>,
+  broker: BrokerId,
+  input: GroupInput,
+  before: Group | null,
+  after: Group | null,
+): void {
+  const isJoining = after?.type === "classic" && after.state === "PreparingRebalance"
+  const { maxSize } = config.group
+  if (!log.isLatest(draft, broker)) beginExemption(draft, "orphanedIds", leavingId(input))
+  else if (maxSize !== undefined && !isJoining) draft.history.isJoinPhaseFull = false
+  if (input.kind !== "JoinGroup" && (input.kind !== "ConsumerGroupHeartbeat" || input.memberEpoch !== 0)) return
+  const others = membersOf(before).filter(({ memberId }) => memberId !== input.memberId)
+  for (const { memberId, instanceId } of others)
+    if (instanceId !== null && instanceId === input.instanceId && !memberIn(after, memberId))
+      noteDisplaced(draft, memberId)
+  if (maxSize === undefined || others.length < maxSize || input.memberId === "" || memberIn(after, input.memberId))
+    return
+  noteDisplaced(draft, input.memberId)
+  if (isJoining) draft.history.isJoinPhaseFull = true
+}
+
+/** A classic group is written only when a rebalance ends. So a new coordinator lacks the generation and the removals of a running one. */
+export function noteLoad({ config, names }: GroupWorld, draft: Draft<Grouped>, group: Group | null): void {
+  for (const name of names) {
+    const own = draft.consumers[name] as Consumer
+    const { calls } = current(draft.connections[name]) as Connection
+    const coming = calls.flatMap(({ response }) => (typeof response === "string" ? [] : (response.generation ?? [])))
+    const isRebalancing = config.consumers[name]?.protocol === "classic" && own.phase !== "stable"
+    if (isRebalancing && [own.epoch, ...coming].some((epoch) => epoch >= 0 && epoch !== epochIn(group, own.memberId)))
+      noteDisplaced(draft, own.memberId)
+    const leaving = calls.filter(({ response }) => response === "sent").map(({ request }) => leavingId(request))
+    for (const { memberId } of membersOf(group))
+      if (consumerOf(memberId) === name && memberId !== own.memberId && !leaving.includes(memberId))
+        beginExemption(draft, "orphanedIds", memberId)
+  }
+}
+
+/** A consumer's exemptions end when it agrees with the coordinator on its id, epoch and partitions, and no request is in flight. */
+export function noteRecovery(
+  world: GroupWorld,
+  draft: Draft<Grouped>,
+  name: string,
+  own: Consumer,
+  { calls, broker }: Connection,
+): void {
+  if (own.phase !== "stable" || calls.length > 0) return
+  const { displaced, evicted, orphanedIds } = draft.history
+  if (!displaced.includes(name) && !evicted.includes(name) && !orphanedIds.includes(own.memberId)) return
+  if (broker !== null && !world.log.isLatest(draft, broker)) return
+  const group = latestGroup(world, draft)?.group
+  const member = holdersIn(group).find(({ memberId }) => memberId === own.memberId)
+  if (member?.epoch !== own.epoch || without(own.owned, member.held).length > 0) return
+  // A late JoinGroup is about to move it to a generation that it will not hear of.
+  if (
+    group?.type === "classic" &&
+    group.members.some((one) => one.memberId === own.memberId && one.awaitingJoin !== null)
+  )
+    return
+  // Others may have read beyond the positions that it has kept.
+  if (displaced.includes(name))
+    for (const partition of Object.keys(own.positions)) noteUnsaved(draft, { [partition]: draft.ends[partition] ?? 0 })
+  endExemption(draft, "displaced", name)
+  endExemption(draft, "evicted", name)
+  endExemption(draft, "orphanedIds", own.memberId)
+}

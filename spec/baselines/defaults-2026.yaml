@@ -543,6 +543,7 @@
     group.targets: { was: batched, now: batched }
     group.emptyTarget: { was: updated, now: updated }
     group.staticInFullGroup: { was: admitted, now: admitted }
+    group.absentMember: { was: admitted, now: admitted }
     group.fencedLeave: { was: skipped, now: skipped }
   frozen:
     kafka.topics: { orders: {} }

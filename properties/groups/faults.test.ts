@@ -100,3 +100,18 @@ test.each([
   const run = loseTwo(new GroupRun(config, "answers", "callbacks")).step("CloseConsumer", "a")
   expect(violated(run.step("ReceiveGroupAnswer", "a").settle())).toEqual(expected)
 })
+
+test.each([
+  ["admitted", true],
+  ["refused", false],
+])("a static member that has missed a rebalance is %s with its old partitions", (absentMember, isViolated) => {
+  const consumers = {
+    a: { ...cooperative, autoCommit: false, instanceId: "s" },
+    b: { ...cooperative, starts: "later" },
+  }
+  const run = new GroupRun({ group: { absentMember }, consumers, budgets }, "polls", "heartbeats")
+  run.step("StartConsumer", "b").step("Rebalance", "b").step("Rebalance", "b").step("SendGroupHeartbeat", "a")
+  run.step("PauseConsumer", "a").step("TimeOutRebalance", { timer: "join", broker: 0 }).step("Rebalance", "b")
+  run.step("ResumeConsumer", "a").step("Rebalance", "a").settle()
+  expect([run.shows("only-holders-commit"), run.shows("groups-settle"), violated(run)]).toEqual([isViolated, false, []])
+})

@@ -89,4 +89,4 @@ steps:
       groupCoordinators.0.groups.app.group.groupEpoch: 3 → 4
       groupCoordinators.0.groups.app.group.members: "− {memberId: a.1, instanceId: none, epoch: 3, previousEpoch: 2, state: …"
       history.incidents: "{} → {timeout: {timer: session}}"
-      history.evicted: "[] → [a]"
+      history.{evicted,displaced}: "[] → [a]"

@@ -61,3 +61,4 @@ steps:
       groupCoordinators.0.groups.app.group.members.0.memberId: a.1 → a.2
       groupCoordinators.0.groups.app.group.members.0.awaitingJoin: "a.1 → "
       history.incidents.fatal: "absent → {consumer: a, error: FENCED_INSTANCE_ID}"
+      history.orphanedIds: "[] → [a.2]"

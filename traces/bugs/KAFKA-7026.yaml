@@ -27,7 +27,6 @@ steps:
     changes:
       consumers.a.status: running → paused
       budgets.consumerPauses: 1 → 0
-      history.stalled: "[] → [a]"
   - action: ExpireMember # 2
     choice: { consumer: a, timer: session, broker: 0 }
     changes:
@@ -42,7 +41,7 @@ steps:
       groupCoordinators.0.groups.app.group.generation: 2 → 3
       groupCoordinators.0.groups.app.group.leader: a.1 → b.1
       groupCoordinators.0.groups.app.group.members: "[{memberId: a.1, instanceId: none, protocols: [{name: sticky, metadat… → [{memberId: b.1, instanceId: none, protocols: [{name: sticky, metadat…"
-      history.evicted: "[] → [a]"
+      history.{evicted,displaced}: "[] → [a]"
       history.holders.orders-0.holder: a.1 → b.1
       history.holders.orders-0.epoch: 2 → 3
   - action: ResumeConsumer # 3
@@ -61,6 +60,7 @@ steps:
       groupCoordinators.0.groups.app.group.generation: 3 → 4
       groupCoordinators.0.groups.app.group.members: "[{memberId: b.1, instanceId: none, protocols: [{name: sticky, metadat… → [{memberId: b.1, instanceId: none, protocols: [{name: sticky, metadat…"
       history.incidents.sharedEpoch: "absent → {partition: orders-0, epoch: 4}"
-      history.evicted: "[a] → []"
+      history.{evicted,displaced}: "[a] → []"
+      history.orphanedIds: "[] → [a.1]"
       history.holders.orders-0.holder: b.1 → a.2
       history.holders.orders-0.epoch: 3 → 4

@@ -26,7 +26,6 @@ steps:
     changes:
       consumers.a.status: running → paused
       budgets.consumerPauses: 1 → 0
-      history.stalled: "[] → [a]"
   - action: ExpireMember # 2
     choice: { consumer: a, timer: session, broker: 0 }
     changes:
@@ -57,7 +56,7 @@ steps:
       groupCoordinators.0.groups.app.group.leader: absent → b.1
       groupCoordinators.0.groups.app.group.pendingMembers: absent → []
       groupCoordinators.0.groups.app.group.pendingSync: absent → []
-      history.evicted: "[] → [a]"
+      history.{evicted,displaced}: "[] → [a]"
       history.holders.orders-0.holder: a.1 → b.1
       history.holders.orders-0.epoch: 3 → 4
       history.holders.orders-0.type: consumer → classic

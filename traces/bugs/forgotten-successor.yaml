@@ -51,8 +51,7 @@ steps:
       consumers.a.isOverdue: false → true
       consumers.a.isPrepared: true → false
       budgets.slowPolls: 1 → 0
-      history.evicted: "[] → [a]"
-      history.stalled: "[] → [instance s]"
+      history.{evicted,displaced}: "[] → [a]"
   - action: EndCallback # 4
     choice: { consumer: a }
     changes:
@@ -104,3 +103,4 @@ steps:
       connections.a.calls: "− {request: {kind: JoinGroup, memberId: a.2, instanceId: s, protocolTyp…"
       groupCoordinators.0: "none → {leaderEpoch: 0, groups: {app: {group: {type: classic, state: Stable,…"
       history.incidents.fatal: "absent → {consumer: a, error: FENCED_INSTANCE_ID}"
+      history.orphanedIds: "[] → [a.1, b.1]"

@@ -93,6 +93,7 @@ steps:
       groupCoordinators.0.groups.app.group.members.0.epoch: 2 → 3
       groupCoordinators.0.groups.app.group.members.0.previousEpoch: 0 → 2
       groupCoordinators.0.groups.app.group.members.0.assigned: "{orders-0: 2, orders-1: 2} → {orders-0: 2}"
+      history.displaced: "[] → [a]"
       history.holders.orders-0.epoch: 2 → 3
   - action: HandleGroupRequest # 7
     choice: { consumer: b, broker: 0 }

@@ -78,7 +78,6 @@ steps:
     changes:
       consumers.a.status: running → paused
       budgets.consumerPauses: 1 → 0
-      history.stalled: "[] → [a]"
   - action: ExpireMember # 6
     choice: { consumer: a, timer: session, broker: 0 }
     changes:
@@ -86,7 +85,7 @@ steps:
       offsetsLog.committed.app.group.members: "− {memberId: a.1, instanceId: none, epoch: 1, previousEpoch: 1, state: …"
       groupCoordinators.0.groups.app.group.groupEpoch: 2 → 3
       groupCoordinators.0.groups.app.group.members: "− {memberId: a.1, instanceId: none, epoch: 1, previousEpoch: 1, state: …"
-      history.evicted: "[] → [a]"
+      history.{evicted,displaced}: "[] → [a]"
   - action: ResumeConsumer # 7
     choice: { consumer: a }
     changes:
@@ -129,4 +128,5 @@ steps:
       consumers.a.isPrepared: true → false
       groupCoordinators.0.groups.app.offsets: "{} → {orders-0: 0}"
       history.incidents.foreignCommit: "absent → {consumer: a, partition: orders-0, other: b}"
+      history.{evicted,displaced}: "[a] → []"
       history.acknowledgedOffsets: "{} → {orders-0: 0}"

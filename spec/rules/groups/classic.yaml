@@ -95,6 +95,13 @@
   choice: group.replacedSync
   status: modelled
 
+- id: groups.absent-member
+  says: >-
+    A static member that misses a rebalance stays in the group, and can join again with its id and its old partitions.
+  source: { document: Apache Kafka 4.4.0, section: GroupMetadataManager.completeClassicGroupJoin }
+  choice: group.absentMember
+  status: modelled
+
 - id: groups.timeouts
   says: >-
     The coordinator removes a member that sends nothing within its session timeout, or that does not join or sync within the rebalance timeout.

@@ -79,6 +79,7 @@ export function groupCoordinatorActions(world: GroupWorld): readonly Action<Grou
         "groups.partitions-while-away",
         "groups.replaced-sync",
         "groups.current-target-at-downgrade",
+        "groups.absent-member",
         "groups.unrevoked-at-downgrade",
         "groups.downgrade-epochs",
         "groups.downgrade-record",

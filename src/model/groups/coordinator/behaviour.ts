@@ -36,6 +36,10 @@ export const coordinatorBehaviour = z.strictObject({
     { missed: "current", noticed: "unreleased" },
     "Whether a classic group rebalances when a static member returns, and a subscribed partition is assigned to nobody.",
   ),
+  absentMember: choice(
+    { admitted: "current", refused: "unreleased" },
+    "What happens when a static member returns with its old id after a classic rebalance has ended without it. `refused`: UNKNOWN_MEMBER_ID.",
+  ),
   replacedSync: choice(
     { awaited: "current", forgotten: "unreleased" },
     "Whether a stable classic group still waits for the SyncGroup of a static member that was replaced.",

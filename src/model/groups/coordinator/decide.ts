@@ -42,6 +42,7 @@ function handle(op: Operation, input: GroupInput, offsets: Offsets): Reply {
   const { group } = op
   const modern = group?.type === "consumer" && group.members.length > 0 ? group : null
   const classic = group?.type === "classic" ? group : null
+  if (isFromAbsentMember(group, input)) return "UNKNOWN_MEMBER_ID"
   switch (input.kind) {
     case "JoinGroup":
       return modern ? joinConsumerGroup(op, modern, input) : atOnce(op, joinClassicGroup(op, input))
@@ -76,3 +77,8 @@ function atOnce(op: Operation, reply: Reply): null {
   if (reply !== null) op.answers.push(answerTo(op.ticket, reply))
   return null
 }
+
+/** The fix of `absent-claimant`. */
+const isFromAbsentMember = (group: Group | null, input: GroupInput): boolean =>
+  (input.kind === "JoinGroup" || input.kind === "SyncGroup") &&
+  (group?.members.some(({ memberId, absentId }) => memberId === input.memberId && absentId === memberId) ?? false)

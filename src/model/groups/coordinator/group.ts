@@ -15,6 +15,8 @@ export interface Identity {
   instanceId: string | null
   /** Only with `unwrittenSuccessor: rejoins`: its id as a record of a classic group had it. A later one may have been lost. */
   storedId?: string
+  /** Only with `absentMember: refused`: its id when a rebalance ended without it. */
+  absentId?: string
 }
 
 export interface ClassicMember extends Identity {
@@ -95,11 +97,12 @@ export const emptyConsumerGroup = (epoch: number): ConsumerGroup => ({
 })
 
 export const newClassicMember = (
-  { memberId, instanceId, storedId }: Identity,
+  { memberId, instanceId, storedId, absentId }: Identity,
   protocols: readonly Protocol[],
   assignment = "",
 ): ClassicMember => ({
   ...(storedId && { storedId }),
+  ...(absentId && { absentId }),
   memberId,
   instanceId,
   protocols,
@@ -108,8 +111,9 @@ export const newClassicMember = (
   awaitingSync: null,
 })
 
-export const newConsumerMember = ({ memberId, instanceId, storedId }: Identity): ConsumerMember => ({
+export const newConsumerMember = ({ memberId, instanceId, storedId, absentId }: Identity): ConsumerMember => ({
   ...(storedId && { storedId }),
+  ...(absentId && { absentId }),
   memberId,
   instanceId,
   epoch: 0,

@@ -29,7 +29,10 @@ export function completeJoin(op: Operation, group: ClassicGroup): void {
   if (leader === undefined && group.members.length > 0) return
   group.leader = leader?.memberId ?? null
   group.generation += op.rules.generation === "kept" && group.generation > 0 ? 0 : 1
-  for (const member of group.members) delete member.epoch
+  for (const member of group.members) {
+    delete member.epoch
+    if (member.awaitingJoin === null && op.rules.absentMember === "refused") member.absentId = member.memberId
+  }
   group.protocolName = selectProtocol(group.members)
   group.state = leader === undefined ? "Empty" : "CompletingRebalance"
   group.pendingSync = group.members.map(({ memberId }) => memberId)

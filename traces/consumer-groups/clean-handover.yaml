@@ -1,9 +1,9 @@
-# Violated: If the only faults are consumer crashes, a record is processed twice only if a consumer could not commit it. Wrong here: a consumer gives up its partitions without a commit
+# Violated: A record is processed twice only if a consumer could not commit it, or a late commit has lowered the offset. Wrong here: a consumer gives up its partitions without a commit
 # by 6 steps.
 # See it happen: quorate replay traces/consumer-groups/clean-handover.yaml
 
 property: clean-handover
-says: "If the only faults are consumer crashes, a record is processed twice only if a consumer could not commit it. Wrong here: a consumer gives up its partitions without a commit"
+says: "A record is processed twice only if a consumer could not commit it, or a late commit has lowered the offset. Wrong here: a consumer gives up its partitions without a commit"
 model: consumer-groups
 baseline: defaults-2026
 config:

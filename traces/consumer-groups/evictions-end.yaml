@@ -43,7 +43,7 @@ steps:
       groupCoordinators.0.groups.app.group.protocolName: range → none
       groupCoordinators.0.groups.app.group.leader: a.1 → none
       groupCoordinators.0.groups.app.group.members: "− {memberId: a.1, instanceId: none, protocols: [{name: range, metadata:…"
-      history.{evicted,stalled}: "[] → [a]"
+      history.{evicted,displaced}: "[] → [a]"
       history.overran: "[] → [orders-0@0]"
   - action: ProcessRecord # 4
     choice: { consumer: a }
@@ -85,6 +85,7 @@ steps:
       groupCoordinators.0.groups.app.group.leader: none → a.2
       groupCoordinators.0.groups.app.group.members.0.assignment: " → orders-0,orders-1"
       groupCoordinators.0.groups.app.group.members.0.awaitingJoin: a.0 → none
+      history.displaced: "[a] → []"
       history.holders.orders-0.holder: a.1 → a.2
       history.holders.orders-0.epoch: 1 → 3
       history.holders.orders-1.holder: a.1 → a.2
@@ -113,4 +114,4 @@ steps:
       groupCoordinators.0.groups.app.group.leader: a.2 → none
       groupCoordinators.0.groups.app.group.members: "− {memberId: a.2, instanceId: none, protocols: [{name: range, metadata:…"
       history.incidents.secondOverrun: "absent → {consumer: a, record: orders-0@0}"
-      history.evicted: "[] → [a]"
+      history.{evicted,displaced}: "[] → [a]"

@@ -1,9 +1,9 @@
-# Violated: Without a network or coordinator fault, only a consumer that has stalled loses its partitions or has a commit permanently rejected. Wrong here: a commit needs the exact member epoch
+# Violated: A consumer loses its partitions, or has a commit permanently rejected, only if a fault has affected its own membership. Wrong here: a commit needs the exact member epoch
 # by 8 steps.
 # See it happen: quorate replay traces/consumer-groups/members-are-kept.yaml
 
 property: members-are-kept
-says: "Without a network or coordinator fault, only a consumer that has stalled loses its partitions or has a commit permanently rejected. Wrong here: a commit needs the exact member epoch"
+says: "A consumer loses its partitions, or has a commit permanently rejected, only if a fault has affected its own membership. Wrong here: a commit needs the exact member epoch"
 model: consumer-groups
 baseline: defaults-2026
 config:

@@ -1,9 +1,9 @@
-# Violated: No two members own one partition. A timed-out consumer is exempt until it rejoins without partitions. Wrong here: a member gets a partition that another has not revoked
+# Violated: No two members own one partition. A timed-out consumer is exempt until it rejoins without partitions, or agrees with the coordinator again. Wrong here: a member gets a partition that another has not revoked
 # by 2 steps.
 # See it happen: quorate replay traces/consumer-groups/members-do-not-overlap.yaml
 
 property: members-do-not-overlap
-says: "No two members own one partition. A timed-out consumer is exempt until it rejoins without partitions. Wrong here: a member gets a partition that another has not revoked"
+says: "No two members own one partition. A timed-out consumer is exempt until it rejoins without partitions, or agrees with the coordinator again. Wrong here: a member gets a partition that another has not revoked"
 model: consumer-groups
 baseline: defaults-2026
 config:

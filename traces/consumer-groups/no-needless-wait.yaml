@@ -1,9 +1,9 @@
-# Violated: Without a late request or a coordinator fault, a group times out only unused member ids and consumers that stalled or ended without leaving. Wrong here: each retry of a join adds a member
+# Violated: A group times out only unused member ids, consumers that are stalled, and members that could not leave. Wrong here: each retry of a join adds a member
 # by 4 steps.
 # See it happen: quorate replay traces/consumer-groups/no-needless-wait.yaml
 
 property: no-needless-wait
-says: "Without a late request or a coordinator fault, a group times out only unused member ids and consumers that stalled or ended without leaving. Wrong here: each retry of a join adds a member"
+says: "A group times out only unused member ids, consumers that are stalled, and members that could not leave. Wrong here: each retry of a join adds a member"
 model: consumer-groups
 baseline: defaults-2026
 config:

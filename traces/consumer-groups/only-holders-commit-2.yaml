@@ -14,7 +14,7 @@ config:
     b: { client: java, protocol: classic, autoCommit: true, commitOnRevoke: false, offsetReset: earliest, handler: quick, starts: later } }
   prompt: [ log, answers, callbacks, polls, heartbeats ]
   budgets: { consumerCloses: 0, consumerCrashes: 0, lateRequests: 1 }
-found: { by: exhaustive, states: 1406, depth: 10, shortest: true }
+found: { by: exhaustive, states: 1414, depth: 10, shortest: true }
 where: { consumer: a, partition: orders-1, other: b }
 steps:
   - action: StartConsumer # 1

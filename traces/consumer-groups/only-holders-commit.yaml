@@ -27,13 +27,12 @@ steps:
     changes:
       consumers.a.status: running → paused
       budgets.consumerPauses: 1 → 0
-      history.stalled: "[] → [a]"
   - action: ExpireMember # 3
     choice: { consumer: a, timer: session, broker: 0 }
     changes:
       groupCoordinators.0.groups.app.group.state: Stable → PreparingRebalance
       groupCoordinators.0.groups.app.group.members: "− {memberId: a.1, instanceId: none, protocols: [{name: range, metadata:…"
-      history.evicted: "[] → [a]"
+      history.{evicted,displaced}: "[] → [a]"
   - action: ResumeConsumer # 4
     choice: { consumer: a }
     changes:

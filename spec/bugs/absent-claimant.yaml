@@ -32,6 +32,9 @@ source: { document: Apache Kafka 4.4.0, section: GroupMetadataManager.completeCl
 sure: medium
 because: >-
   It is based on the model and on Kafka's code of October 2024. The first release listed is the one that introduced the feature.
+matrix:
+  - profiles: [kafka-2.4, kafka-2.7, kafka-3.0]
+    because: In the model, the leader first fails on the old claim, which is KAFKA-13406.
 real:
   is: cannot be staged
   because: Only traces of the models kraft and cluster can run on real servers. This one is for consumer-groups.

@@ -1,5 +1,5 @@
 id: forgotten-batch
-number: CANDIDATE-91
+number: CANDIDATE-86
 system: kafka
 says: >-
   An idempotent producer's batches are stored again if the oldest one was deleted before the new leader replicated it, and is then retried.

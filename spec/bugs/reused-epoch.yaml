@@ -1,5 +1,5 @@
 id: reused-epoch
-number: CANDIDATE-90
+number: CANDIDATE-85
 system: kafka
 says: >-
   A leader that loses records during a controller failover leads again in the same epoch, and acknowledges new records that its followers never fetch.

@@ -34,7 +34,7 @@ const isOwn = (file: string): boolean =>
   ["spec/", "traces/"].some((folder) => file.startsWith(join(packageRoot, folder)))
 
 /** Takes the data of the package's own files from the cache. Then the text is parsed only to find a place in it, as for an error. */
-function parseFile(text: string, file: string, code: ErrorCode): SpecDocument {
+export function parseFile(text: string, file: string, code: ErrorCode): SpecDocument {
   let document: SpecDocument | undefined
   const parsed = (): SpecDocument => (document ??= parseText(text, file, code))
   if (startCache === undefined || !isOwn(file)) return parsed()

@@ -4,7 +4,7 @@ import type { Violation } from "../../engine/index.ts"
 import { cached } from "../../support/collections.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { checkDocument } from "../../support/validate.ts"
-import { parseText } from "../../support/yaml/document.ts"
+import { parseFile } from "../../support/yaml/document.ts"
 import { completed, valuesOf } from "./baseline.ts"
 import { shippedTraces } from "./find-trace.ts"
 import { newestBaseline, traceSchema } from "./trace.ts"
@@ -35,7 +35,7 @@ export const readStoredTrace = (name: string): StoredTrace => cached(known, name
 
 function parse(name: string): StoredTrace {
   const file = fileOf(name)
-  const document = parseText(readFileSync(file, "utf8").replace(changes, ""), file, "BAD_TRACE")
+  const document = parseFile(readFileSync(file, "utf8").replace(changes, ""), file, "BAD_TRACE")
   const { model, config = {}, property, steps, healing = [], loop = [] } = checkDocument(document, traceSchema)
   return { name, config: completed(config, valuesOf(newestBaseline, model, config)), property, steps, healing, loop }
 }

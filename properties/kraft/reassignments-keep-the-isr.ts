@@ -17,7 +17,12 @@ export const reassignmentsKeepTheIsr = alwaysNext<KraftCluster>({
       const topic = topicOf(partition)
       if (!before || was.topics[topic]?.topicId !== is.topics[topic]?.topicId) continue
       if (isBeingReassigned(after) || before.replicas.every((broker) => after.replicas.includes(broker))) continue
-      const inSync = before.isr.filter((broker) => !before.adding.includes(broker))
+      // With `prompt`, one step can hold several changes. A member may have left by another one: it has failed, or is still a replica.
+      const hasLeftOtherwise = (broker: number): boolean =>
+        after.partitionEpoch > before.partitionEpoch + 1 &&
+        !after.isr.includes(broker) &&
+        (after.replicas.includes(broker) || is.brokers[broker]?.isFenced !== false || is.brokers[broker].isStopping)
+      const inSync = before.isr.filter((broker) => !before.adding.includes(broker) && !hasLeftOtherwise(broker))
       if (after.isr.length < Math.min(inSync.length, after.replicas.length))
         return { partition, replicas: after.replicas, isr: after.isr, before: before.isr }
     }

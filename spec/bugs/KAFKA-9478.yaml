@@ -5,7 +5,7 @@ says: >-
 also: [cruise-control-for-kafka/cruise-control#1167]
 choice: {}
 mended:
-  kafka.addedReassignment: dropped
+  kafka.addedReassignment: started
 rules: [kafka.reassignment-node]
 model: cluster
 config:
@@ -37,8 +37,8 @@ length: 2
 affected: from 2.4.0
 fixed: 4.0.0
 fix: >-
-  Kafka 4.0 has no ZooKeeper. Before that, tools can use the API. With `dropped` the controller removes such a request, as
-  it did from 1.1 to 2.3.
+  Kafka 4.0 has no ZooKeeper. Before that, tools can use the API. With `started` the controller starts such a request, as
+  it did before 1.1. From 1.1 to 2.3 it removed the request, but only when another reassignment ended.
 harm: operations
 takes: A tool adds to a running reassignment
 workaround: Use the admin API, or move the controller

@@ -2,7 +2,7 @@
 # 1. A tool creates the node with one request, and the controller starts it.
 # 2. The tool adds a second request. The controller ignores changes of the data.
 # 3. The first reassignment ends, and the controller writes the node back with the second request. Only the next controller starts it.
-# Fixed: Kafka 4.0 has no ZooKeeper. Before that, tools can use the API. With `dropped` the controller removes such a request, as it did from 1.1 to 2.3.
+# Fixed: Kafka 4.0 has no ZooKeeper. Before that, tools can use the API. With `started` the controller starts such a request, as it did before 1.1. From 1.1 to 2.3 it removed the request, but only when another reassignment ended.
 #
 # Violated: KAFKA-9478: A request that a tool adds to /admin/reassign_partitions is never started, and keeps the node from being deleted.
 # by 2 steps, and 2 after faults stop.

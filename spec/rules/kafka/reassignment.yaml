@@ -127,7 +127,7 @@
     - { is: dropped, from: 1.1.0, until: 2.4.0, see: KAFKA-9478 }
   unnoticed:
     dropped: >-
-      The request is lost, but the node goes away. So the tool can write the request again.
+      The request is lost, but the node goes away when the running reassignments end. So the tool can write the request again.
     started: >-
       The controller carries out every request.
   status: modelled

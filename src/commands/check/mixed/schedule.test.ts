@@ -6,7 +6,12 @@ import { resultsOf, type SearchCrew } from "./schedule.ts"
 import { type NumberedFinding, nothing } from "./tally.ts"
 import type { JobOrder, JobResult } from "./work.ts"
 
-const plan = { runs: 2_400, isEndless: false, knownDefects: [{ id: "often" }, { id: "seldom" }] } as unknown as Plan
+const plan = {
+  runs: 2_400,
+  variations: [],
+  isEndless: false,
+  knownDefects: [{ id: "often" }, { id: "seldom" }],
+} as unknown as Plan
 const never = () => false
 
 /** Hits one bug in every fifth job and another in job 61, and notes its fixes as its clusters. */

@@ -35,7 +35,8 @@ export function metadataIn(tree: Tree): MetadataInZooKeeper {
       ? { broker: (controller.data as { readonly broker: BrokerId }).broker, since: controller.czxid }
       : null,
   }
-  byTree.set(tree, found)
+  // A tree that an effect has just made can still hold drafts, which end with that effect.
+  if (Object.isFrozen(tree)) byTree.set(tree, found)
   return found
 }
 

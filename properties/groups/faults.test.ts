@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { isTimeoutExplained } from "../../src/model/groups/causes.ts"
 import { loseAll } from "../../src/model/groups/consumer/positions.ts"
 import { changeConsumer } from "../../src/model/groups/consumer/process.ts"
 import { noteProcessed } from "../../src/model/groups/history.ts"
@@ -114,4 +115,20 @@ test.each([
   run.step("PauseConsumer", "a").step("TimeOutRebalance", { timer: "join", broker: 0 }).step("Rebalance", "b")
   run.step("ResumeConsumer", "a").step("Rebalance", "a").settle()
   expect([run.shows("only-holders-commit"), run.shows("groups-settle"), violated(run)]).toEqual([isViolated, false, []])
+})
+
+test("a record that could not be committed may repeat only until it is committed", () => {
+  const run = expire(read(alone({ ...cooperative, autoCommit: false }, "requests"))).settle()
+  expect([run.shows("a-record-is-processed-again"), violated(run)]).toEqual([true, []])
+  expect(violated(run.forge((draft) => noteProcessed(draft, "a", { partition, offset: 0 })))).toEqual([
+    "clean-handover",
+  ])
+})
+
+test("a deposed coordinator may time out an abandoned member id, but not a consumer that still talks to it", () => {
+  alone(eager).forge((draft, world) => {
+    const deposed = { ...world, log: { ...world.log, isLatest: (): boolean => false } }
+    const timers = [["a.9"], [draft.consumers.a?.memberId ?? ""], []]
+    expect(timers.map((ids) => isTimeoutExplained(deposed, draft, 0, ids))).toEqual([true, false, false])
+  })
 })

@@ -45,17 +45,19 @@ export function isTimeoutExplained(
   broker: BrokerId,
   ids: readonly string[],
 ): boolean {
-  // The members of a deposed coordinator have moved on.
-  if (!log.isLatest(draft, broker)) return true
-  // A full group removes the last member that it waits for, and does not end the join phase.
-  if (ids.length === 0) return draft.history.isJoinPhaseFull
+  const isDeposed = !log.isLatest(draft, broker)
+  // A full group removes the last member that it waits for, and does not end the join phase. The history follows the latest coordinator.
+  if (ids.length === 0) return isDeposed ? config.group.maxSize !== undefined : draft.history.isJoinPhaseFull
   return ids.some((id) => {
     const name = consumerOf(id)
     const it = { draft, name, settings: config.consumers[name] as ConsumerSettings }
     const isStalled = draft.consumers[name]?.status === "paused" || draft.consumers[name]?.isOverdue
     const isElsewhere = (draft.connections[name]?.broker ?? broker) !== broker
+    // A deposed coordinator does not learn that a consumer has left, or has got a new id, at its successor.
+    const hasMovedOn = isDeposed && draft.consumers[name]?.memberId !== id
     return (
       isStalled ||
+      hasMovedOn ||
       isElsewhere ||
       hasEndedSilently(it) ||
       isOfFormerProcess(draft, id) ||

@@ -106,7 +106,7 @@ export interface GroupHistory {
   readonly fallenOffsets: Offsets
   /** By consumer: the lower offsets that have replaced its commit while the response was on its way. */
   readonly overtaken: Readonly<Record<string, Offsets>>
-  /** The highest position in each partition that a consumer could not commit. */
+  /** The highest position in each partition that a consumer could not commit, until a commit covers it. */
   readonly unsavedOffsets: Offsets
   /** The last holder of each partition in the committed records. */
   readonly holders: Readonly<

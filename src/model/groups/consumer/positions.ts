@@ -51,11 +51,34 @@ export function commitAnswer(it: Process, { offsets }: OffsetCommit, { error }: 
   if (error === "NONE") {
     own.uncommitted = own.uncommitted.filter((one) => offsets[one] !== own.positions[one])
     noteAcknowledged(draft, it.name, offsets)
+    noteSaved(it, offsets)
   } else if (error !== "NOT_COORDINATOR") {
     noteUnsaved(draft, offsets)
     if (error !== "REBALANCE_IN_PROGRESS") noteDropped(it, `gets ${error} for a commit`)
   }
   if (!awaits(it, "OffsetCommit")) delete draft.history.overtaken[it.name]
+}
+
+/** For the properties: a commit ends the exemption of unsaved records, unless a consumer still holds or awaits an older position. */
+function noteSaved({ draft, name, own, connection }: Process, offsets: OffsetCommit["offsets"]): void {
+  const { unsavedOffsets, overtaken } = draft.history
+  for (const [partition, unsaved] of Object.entries(unsavedOffsets)) {
+    if ((offsets[partition] ?? 0) < unsaved || overtaken[name]?.[partition] !== undefined) continue
+    const isOlder = (offset: number | undefined): boolean => offset !== undefined && offset < unsaved
+    const isHeld = Object.values({ ...draft.consumers, [name]: own }).some(
+      ({ positions, tasks }) =>
+        isOlder(positions[partition]) ||
+        tasks.some((task) => "offset" in task && task.partition === partition && isOlder(task.offset)),
+    )
+    const isInFlight = Object.values({ ...draft.connections, [name]: connection }).some(({ calls }) =>
+      calls.some(({ request }) =>
+        request.kind === "OffsetFetch"
+          ? request.partitions.includes(partition)
+          : request.kind === "OffsetCommit" && isOlder(request.offsets[partition]),
+      ),
+    )
+    if (!isHeld && !isInFlight) delete unsavedOffsets[partition]
+  }
 }
 
 export const withoutPosition = ({ owned, positions }: Consumer): PartitionName[] =>

@@ -6,6 +6,7 @@ import {
   deletedBelow,
   guaranteedBelow,
   isAfterLosses,
+  isSparedByLosses,
   type KafkaCluster,
   type Stored,
   storedPartitions,
@@ -20,14 +21,15 @@ export function missingRecord(
   acknowledged = state.history.acknowledged[stored.partition],
 ) {
   if (acknowledged === undefined || awaitsRegistration(state, stored, broker)) return null
-  const kept = deletedBelow(state, stored)
+  // A caller that looks beyond the guarantee also sees the records from before a loss, which any broker may have deleted.
+  const kept = deletedBelow(state, stored, end > guaranteedBelow(state, stored) ? null : broker)
   const log = copyOf(state, stored, broker)?.log
   const lost = acknowledged.find(
     (record) =>
       record.topicId === stored.topicId &&
       record.offset >= kept &&
       log?.[record.offset]?.value !== record.value &&
-      (record.offset < end || isAfterLosses(state, stored, record)),
+      (record.offset < end || isAfterLosses(state, stored, record) || isSparedByLosses(state, stored, broker, record)),
   )
   return lost === undefined ? null : { partition: stored.partition, offset: lost.offset, record: lost.value, broker }
 }

@@ -7,6 +7,7 @@ import { acknowledgedRecordsSurvive } from "./acknowledged-records-survive.ts"
 import { consumersNoticeTruncation } from "./consumers-notice-truncation.ts"
 import { consumersReadWhatStays } from "./consumers-read-what-stays.ts"
 import { latestOffsetsNeverFall } from "./latest-offsets-never-fall.ts"
+import { recordsKeepTheirOrder } from "./records-keep-their-order.ts"
 
 const partition = "orders-0"
 const produce = ["Produce", { client: 1, partition, acks: "all" }] as const
@@ -65,4 +66,33 @@ describe("a consumer whose last record was lost with a disk", () => {
     expect(consumersNoticeTruncation.broken(replaced({}))).toBeNull()
     expect(consumersNoticeTruncation.broken(replaced({ consumerValidation: "none" }))).toMatchObject({ record: 3 })
   })
+})
+
+test("retention before a loss explains no missing record at a reused offset", () => {
+  const { model } = lostOnce()
+  const reused = oneByOne(
+    model,
+    model.initial,
+    produce,
+    ["DeleteOldRecord", { broker: 2, partition }],
+    crash,
+    loseDisk,
+    produce,
+  )
+  const vanished = changed(reused, ({ replicas }) => {
+    Object.assign(replicas["2/orders-0"] ?? {}, { log: [], highWatermark: 0 })
+  })
+  expect(acknowledgedRecordsSurvive.broken(reused)).toBeNull()
+  expect(acknowledgedRecordsSurvive.broken(vanished)).toMatchObject({ record: 2, offset: 0 })
+})
+
+test("after a loss, only the retry of a lost record may come late", () => {
+  const { lost } = lostOnce({ producer: "retries" })
+  const endsWith = (last: number): ClusterState =>
+    changed(lost, ({ replicas }) => {
+      const log = [3, last].map((value) => ({ value, epoch: 2, offsetDelta: 0 }))
+      Object.assign(replicas["2/orders-0"] ?? {}, { log, highWatermark: 2 })
+    })
+  expect(recordsKeepTheirOrder.broken(endsWith(1))).toBeNull()
+  expect(recordsKeepTheirOrder.broken(endsWith(2))).toMatchObject({ record: 2, after: 3 })
 })

@@ -23,7 +23,7 @@ export const consumersReadWhatStays = always<KafkaCluster>({
       const log =
         leader === null || awaitsRegistration(state, stored, leader) ? null : copyOf(state, stored, leader)?.log
       const end = guaranteedBelow(state, stored)
-      const kept = deletedBelow(state, stored)
+      const kept = deletedBelow(state, stored, leader)
       const mustStay = (read: ReadRecord): boolean =>
         read.topicId === topicId && (read.offset < end || isAfterLosses(state, stored, read))
       for (const [index, read] of consumed.entries()) {

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { heal } from "../../src/engine/healing.ts"
 import { changed, initialState, type Step, type Where } from "../../src/engine/index.ts"
 import { recordRead } from "../../src/model/broker/client/read-history.ts"
 import type { Entry } from "../../src/model/broker/index.ts"
@@ -14,6 +15,7 @@ import { idempotentRecordsAppearOnce } from "./idempotent-records-appear-once.ts
 import { latestOffsetsNeverFall } from "./latest-offsets-never-fall.ts"
 import { recordsKeepTheirOrder } from "./records-keep-their-order.ts"
 import { highWatermarkNeverFalls, replicasAgree } from "./replicas-agree.ts"
+import { awaitsRegistration, storedPartitions } from "./stored-partitions.ts"
 import { brokersHeal } from "./unhealed-brokers.ts"
 
 const settled = initialState(threeReplicas())
@@ -67,6 +69,7 @@ const harmInEpoch: Readonly<Record<string, (epoch: number) => Where | null>> = {
       ?.broken(afterLoss(0, [record(1, epoch)], [record(2, epoch)])) ?? null,
   "an unnoticed truncation of a rewritten log": (epoch) => readsOn(1, epoch, ["1/orders-0"]),
   "an unnoticed truncation at a follower": (epoch) => readsOn(2, epoch, []),
+  "a reordering": (epoch) => recordsKeepTheirOrder.broken(afterLoss(0, [record(2, epoch), record(1, epoch)])),
   "a duplicate": (epoch) => idempotentRecordsAppearOnce.broken(afterLoss(0, [stamped(epoch, 0), stamped(epoch, 0)])),
 }
 
@@ -169,4 +172,27 @@ test.each<{ that: string; lost?: Record<string, number>; fetched?: number; count
   const state = goOn(model, run(model, hasty, produce), ({ action }) => action !== "HandleProduce")
   expect(state.history.acknowledged["orders-0"]).toHaveLength(1)
   expect(acknowledgementsNeedMinInsyncReplicas.broken(state) === null).toBe(counts)
+})
+
+test("within its epoch, a follower's loss explains no missing record of another follower", () => {
+  const committedEpoch = storedPartitions(settled)[0]?.leaderEpoch ?? 0
+  const lostBy = (broker: number): Where | null =>
+    inSyncReplicasHoldAcknowledgedRecords.broken(
+      changed(afterLoss(0, [record(1, committedEpoch)], []), ({ history }) => {
+        history.acknowledged["orders-0"] = [{ topicId: 1, offset: 0, value: 1, committedEpoch }]
+        Object.assign(history, { rewritten: [], lostEpochs: { [`${broker}/1/orders-0`]: committedEpoch } })
+      }),
+    )
+  expect([1, 2].map(lostBy)).toMatchObject([null, { broker: 3 }])
+})
+
+test("a disk loss exempts a broker at that restart, but not at the next", () => {
+  const model = threeReplicas({ records: 1, brokerCrashes: 2, lostDisks: 1 })
+  const crash = ["CrashBroker", { broker: 2 }] as const
+  const written = goOn(model, run(model, model.initial, produce))
+  const lost = run(model, written, crash, ["RestartBrokerWithoutDisk", { broker: 2 }])
+  const again = run(model, heal(model, lost, 3_000).state, crash, ["RestartBroker", { broker: 2 }])
+  const isExempt = (state: KraftCluster): boolean =>
+    storedPartitions(state).some((one) => awaitsRegistration(state, one, 2))
+  expect([lost, again].map(isExempt)).toEqual([true, false])
 })

@@ -1,22 +1,29 @@
 import { type Always, always, type Where } from "../../src/engine/index.ts"
-import type { Entry } from "../../src/model/broker/index.ts"
+import type { Entry, Replica } from "../../src/model/broker/index.ts"
 import { QuorateError } from "../../src/support/errors.ts"
-import { copyOf, guaranteedBelow, type KafkaCluster, storedPartitions } from "./stored-partitions.ts"
+import {
+  copyOf,
+  guaranteedBelow,
+  type KafkaCluster,
+  mayBeRewritten,
+  type Stored,
+  storedPartitions,
+} from "./stored-partitions.ts"
 
 /** Kafka does not guarantee this for every producer, so it is checked only on request. */
 export const recordsKeepTheirOrder: Always<KafkaCluster> = always({
   name: "records-keep-their-order",
-  says: "Below a leader's high watermark, a single producer's records are in the order first sent, unless an in-sync replica lost data on disk. Duplicates are exempt",
+  says: "Below a leader's high watermark, a single producer's records are in the order first sent, except for duplicates. After a data loss on disk, retries of lost records and offsets reused in one leader epoch are exempt too",
   cites: ["kafka.produce-retry", "kafka.produce-timeout"],
   broken(state) {
     // A record without a sequence number does not name its producer.
     if (Object.keys(state.clients).length > 1)
       throw new QuorateError("USAGE", "records-keep-their-order needs a single producer: set kafka.clients to 1")
     for (const stored of storedPartitions(state)) {
-      const end = guaranteedBelow(state, stored)
+      if (stored.isBeingDeleted) continue
       for (const broker of stored.replicas) {
         const replica = copyOf(state, stored, broker)
-        const where = replica?.leadership ? overtaken(state, replica.log, Math.min(replica.highWatermark, end)) : null
+        const where = replica?.leadership ? overtaken(state, stored, replica) : null
         if (where !== null) return { partition: stored.partition, broker, ...where }
       }
     }
@@ -25,14 +32,26 @@ export const recordsKeepTheirOrder: Always<KafkaCluster> = always({
 })
 
 /** The first record that comes after a later one. A second copy does not count, even if retention has deleted the first. */
-function overtaken({ history }: KafkaCluster, log: readonly (Entry | null)[], end: number): Where | null {
-  const seen: number[] = []
-  for (const [offset, entry] of log.slice(0, end).entries()) {
-    if (entry === null || entry.content !== undefined || seen.includes(entry.value)) continue
-    const after = seen.at(-1) ?? 0
-    if (entry.value >= after) seen.push(entry.value)
-    else if (log[0] !== null || !history.deletedRecords?.includes(entry.value))
-      return { record: entry.value, offset, after }
+function overtaken(state: KafkaCluster, stored: Stored, { log, highWatermark }: Replica): Where | null {
+  const seen: Entry[] = []
+  for (const [offset, entry] of log.slice(0, highWatermark).entries()) {
+    if (entry === null || entry.content !== undefined || seen.some(({ value }) => value === entry.value)) continue
+    const isAtRisk = offset >= guaranteedBelow(state, stored)
+    const later = seen.findLast(
+      (one) => one.value > entry.value && !(isAtRisk && mayOvertake(state, stored, one, entry)),
+    )
+    if (later && (log[0] !== null || !state.history.deletedRecords?.includes(entry.value)))
+      return { record: entry.value, offset, after: later.value }
+    seen.push(entry)
   }
   return null
 }
+
+/**
+ * After a loss, the retry of a lost record looks like its first copy. Sequence numbers order records only within a producer epoch,
+ * and a log may mix lost records with their replacements.
+ */
+const mayOvertake = (state: KafkaCluster, stored: Stored, first: Entry, second: Entry): boolean =>
+  state.history.lostRecords?.includes(second.value) ||
+  first.producer?.epoch !== second.producer?.epoch ||
+  mayBeRewritten(state, stored, first)

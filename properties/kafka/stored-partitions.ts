@@ -78,9 +78,29 @@ export function lastLostEpoch(
   return Math.max(-1, ...losses.map(([, epoch]) => epoch))
 }
 
-/** Whether a record was committed in a later epoch than any that a disk has lost, so that no loss explains its absence. */
+/**
+ * Whether a record was committed in a later epoch than any that a disk has lost, so that no loss explains its absence. Within the lost
+ * epoch, a leader may commit a record because of a fetch from before the loss.
+ */
 export const isAfterLosses = (state: KafkaCluster, stored: Stored, { committedEpoch }: AfterLoss): boolean =>
   committedEpoch !== undefined && !stored.isBeingDeleted && committedEpoch > lastLostEpoch(state, stored)
+
+/**
+ * Whether a record is from the current epoch, and neither this broker nor the leader has lost records of that epoch. Another
+ * follower's loss can spread only through an election. A leader that has lost records may reuse offsets that its followers have passed.
+ */
+export const isSparedByLosses = (
+  state: KafkaCluster,
+  stored: Stored,
+  broker: BrokerId,
+  { committedEpoch }: AfterLoss,
+): boolean =>
+  committedEpoch === stored.leaderEpoch &&
+  !stored.isBeingDeleted &&
+  !isRewritten(state, stored) &&
+  [broker, stored.leader].every(
+    (one) => (state.history.lostEpochs[`${one}/${stored.topicId}/${stored.partition}`] ?? -1) < committedEpoch,
+  )
 
 /** Whether an entry is from an epoch in which a leader may have used an offset twice. Later epochs are not affected. */
 export const mayBeRewritten = (
@@ -102,9 +122,16 @@ export function awaitsRegistration(state: KafkaCluster, stored: Stored, broker: 
   return epoch === null || epoch > state.metadataLog.committed
 }
 
-/** The offset below which the records of a partition were deleted on purpose. */
-export const deletedBelow = ({ history }: KafkaCluster, { partition, topicId }: Stored): number =>
-  history.deletedBelow[`${topicId}/${partition}`] ?? 0
+/**
+ * The offset below which a broker may lack records because they were deleted on purpose. New records can reuse lost offsets, so
+ * there only the broker's own log start offset shows a deletion.
+ */
+export function deletedBelow(state: KafkaCluster, stored: Stored, broker: BrokerId | null): number {
+  const deleted = state.history.deletedBelow[`${stored.topicId}/${stored.partition}`] ?? 0
+  const guaranteed = guaranteedBelow(state, stored)
+  if (deleted <= guaranteed || broker === null) return deleted
+  return Math.min(deleted, Math.max(guaranteed, copyOf(state, stored, broker)?.logStart ?? 0))
+}
 
 /** The running brokers. */
 export const upBrokers = derived(({ brokers }: KafkaCluster): readonly BrokerId[] =>

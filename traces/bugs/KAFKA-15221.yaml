@@ -132,6 +132,7 @@ steps:
       replicas.1/orders-0: "none → {topicId: 1, log: [], logStart: 0, epochs: [], inUse: true, highWater…"
       checkpoints.1: "{} → {orders-0: 0}"
       fetchChannels.broker1>broker2: "+ {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 1, lastFet…"
+      history.lossy: "[1] → []"
       metadataLog.versions.0.offset: 6 → 8
       metadataLog.versions.0.metadata.brokers.1.epoch: 4 → 7
       metadataLog.versions.0.metadata.brokers.1.isFenced: true → false

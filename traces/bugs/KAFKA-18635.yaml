@@ -120,6 +120,7 @@ steps:
       replicas.1/orders-0.fetcher: "none → {state: fetching, awaiting: true}"
       checkpoints.1.orders-0: 1 → 0
       fetchChannels.broker1>broker2: "+ {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 2, lastFet…"
+      history.lossy: "[1] → []"
       metadataLog.versions.0.offset: 5 → 7
       metadataLog.versions.0.metadata.brokers.1.epoch: 1 → 6
       metadataLog.versions.0.metadata.brokers.1.isFenced: true → false

@@ -130,6 +130,7 @@ steps:
       metadata.2.partitions.orders-0: "absent → {topicId: 1, leader: none, leaderEpoch: 3}"
       replicas.2/orders-0: "none → {topicId: 1, log: [], logStart: 0, epochs: [], inUse: true, highWater…"
       checkpoints.2: "{} → {orders-0: 0}"
+      history.lossy: "[2] → []"
       metadataLog.versions.0.offset: 8 → 11
       metadataLog.versions.0.metadata.brokers.2.epoch: 2 → 9
       metadataLog.versions.0.metadata.brokers.2.isFenced: true → false

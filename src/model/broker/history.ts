@@ -76,6 +76,8 @@ export interface KafkaHistory {
   readonly deletedBelow: Readonly<Record<string, number>>
   /** The records that were deleted on purpose, in ascending order. Absent unless a producer may send them again. */
   readonly deletedRecords?: readonly number[]
+  /** The records that a disk has lost, in ascending order. Absent unless a producer retries without sequence numbers. */
+  readonly lostRecords?: readonly number[]
   /**
    * The offset from which a member of the ISR has lost its data, by topic id and partition. Kafka guarantees nothing
    * about records from there on (KIP-966).
@@ -88,7 +90,7 @@ export interface KafkaHistory {
    * the new records from the lost ones.
    */
   readonly rewritten: readonly string[]
-  /** Brokers that have lost records in a restart. */
+  /** Brokers that have lost records in a restart. With KRaft, only until their next registration is committed. */
   readonly lossy: readonly BrokerId[]
   readonly reassigned: Readonly<Record<PartitionName, Reassigned>>
   /** The ids of topics whose deletion is complete. */

@@ -11,6 +11,7 @@ export function recordCommit(draft: Draft<KraftCluster>, { offset, metadata }: V
   const all = [committedVersion(draft), ...versions.filter(isNew).map(original)].map((version) => version.metadata)
   recordDeletions(draft, all, metadata)
   forgetLostPartitions(draft)
+  recordRegistrations(draft, offset)
   recordReassignments(draft, metadata, offset === newestVersion(draft).offset)
   for (const [index, after] of all.slice(1).entries()) recordLastLeaders(draft, all[index] as Metadata, after)
 }
@@ -32,6 +33,15 @@ function forgetLostPartitions(draft: Draft<KraftCluster>): void {
   for (const partition of Object.keys(reassigned))
     if (partitions[partition] === undefined && reassigned[partition]?.topicId === topics[topicOf(partition)]?.topicId)
       delete reassigned[partition]
+}
+
+/** Once a broker has registered after a data loss, that loss explains nothing at its later restarts. */
+function recordRegistrations(draft: Draft<KraftCluster>, committed: number): void {
+  const { history } = draft
+  const waiting = history.lossy.filter(
+    (broker) => (draft.brokers[broker]?.brokerEpoch ?? Number.POSITIVE_INFINITY) > committed,
+  )
+  if (waiting.length < history.lossy.length) history.lossy = waiting
 }
 
 /** The requests before the accepted one are over. */

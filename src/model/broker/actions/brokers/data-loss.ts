@@ -32,13 +32,21 @@ export function loseData(
       isInKnownIsr(kafka, draft, broker, partition, isRegistered)
     // If retention has deleted the last record, only an upper bound of its epoch is known.
     const lastEpoch = replica.log.at(-1)?.epoch ?? replica.epochs.at(-1)?.epoch ?? stored?.leaderEpoch ?? -1
+    const values = replica.log.map((entry) => entry?.value)
     const after = damage(replica)
+    if (kafka.behaviour.producer === "retries") recordLost(draft, values.slice(after ? logEnd(after) : 0))
     draft.replicas[name] = after
     const { atRisk, lostEpochs } = draft.history
     if (isInSync) atRisk[key] = Math.min(atRisk[key] ?? Number.POSITIVE_INFINITY, after ? logEnd(after) : 0)
     lostEpochs[`${broker}/${key}`] = Math.max(lostEpochs[`${broker}/${key}`] ?? -1, lastEpoch)
   }
   if (!draft.history.lossy.includes(broker)) draft.history.lossy.push(broker)
+}
+
+/** A record that retention had deleted has no value. The log no longer shows that deletion, so it counts as lost. */
+function recordLost({ history }: Draft<DataPlane>, values: readonly (number | undefined)[]): void {
+  const lost = values.flatMap((value) => value ?? [...(history.deletedRecords ?? [])])
+  history.lostRecords = [...new Set([...(history.lostRecords ?? []), ...lost])].sort((a, b) => a - b)
 }
 
 /** Whether a loss of power can take the last record of a log. */

@@ -32,7 +32,7 @@ export function hasCause(
     case "INVALID_PRODUCER_ID_MAPPING":
       // Fencing keeps the producer id, unless that has run out of epochs.
       return (
-        hasSpent(failure, "idExpiries") ||
+        hasHitId(failure, "idExpiries") ||
         mayBeStale(failure, transactionLog) ||
         (state.issued.producerIds > transactions.ids.length && mayLoseEpoch(failure))
       )
@@ -60,6 +60,11 @@ export function hasCause(
 const hasSpent = ({ transactions, state }: Failure, ...budgets: readonly string[]): boolean =>
   budgets.some((name) => state.budgets[name] !== transactions.budgets[name])
 
+/** A timeout or an expiry affects one transactional id. */
+const hasHitId = (failure: Failure, budget: "transactionTimeouts" | "idExpiries"): boolean =>
+  failure.state.history.faultsOfIds?.includes(`${budget}/${idOf(failure.transactions, failure.producer)}`) ??
+  hasSpent(failure, budget)
+
 const partitionsOf = ({ state, producer }: Failure): readonly PartitionName[] =>
   Object.values(state.history.begun).flatMap((begun) =>
     begun.producer === producer ? begun.writes.map(({ partition }) => partition) : [],
@@ -67,7 +72,7 @@ const partitionsOf = ({ state, producer }: Failure): readonly PartitionName[] =>
 
 /** Whether a coordinator may have another epoch or transaction than the producer. */
 const mayLoseEpoch = (failure: Failure): boolean =>
-  hasSpent(failure, "transactionTimeouts") ||
+  hasHitId(failure, "transactionTimeouts") ||
   hasSuccessor(failure) ||
   (hasSpent(failure, "lateRequests", "coordinatorChanges") && !retriesSafely(failure)) ||
   mayKnowOldEpoch(failure)
@@ -76,7 +81,7 @@ const mayLoseEpoch = (failure: Failure): boolean =>
 function hasSuccessor(failure: Failure): boolean {
   const { transactions, state, producer } = failure
   const id = idOf(transactions, producer)
-  const order = hasSpent(failure, "idExpiries") ? [] : (state.history.initialised[id] ?? [])
+  const order = hasHitId(failure, "idExpiries") ? [] : (state.history.initialised[id] ?? [])
   const earlier = order.slice(0, Math.max(0, order.indexOf(producer)))
   return transactions.producers.some(
     (other) =>
@@ -94,7 +99,7 @@ function retriesSafely(failure: Failure): boolean {
     transactions.logs === oneLog &&
     protocolOf(transactions, producer) === "KIP-890" &&
     predecessorOf(transactions, producer) === undefined &&
-    !hasSpent(failure, "idExpiries")
+    !hasHitId(failure, "idExpiries")
   )
 }
 
@@ -112,20 +117,32 @@ const keepingLeaders: readonly string[] = [
   ...["coordinatorChanges", "leaderChanges", "records", "offsetLookups"],
 ]
 
-/** The budgets that affect a partition only by ending its leader epoch. After a restart, a broker may lead in the same epoch. */
+/** The budgets that affect a partition only by ending its leader epoch. */
 const endingEpochs: readonly string[] = [
   ...["preferredElections", "reassignments", "sessionExpiries", "slowFollowers", "cuts"],
   ...["controllerMoves", "controllerFailovers", "topicsDeleted"],
 ]
 
+/** The budgets that affect a partition only by ending its leader epoch or by restarting its leader, which may keep the epoch. */
+const endingLeaderships: readonly string[] = [
+  ...endingEpochs,
+  ...["brokerCrashes", "controlledShutdowns", "lostTails", "lostDisks", "diskFailures"],
+]
+
 /** Whether a broker may have responded as the leader of a partition without knowing all that its leaders have done. */
 function mayBeStale(failure: Failure, partition: PartitionName, sinceEpoch = 0): boolean {
-  return Object.keys(failure.transactions.budgets).some(
+  const { transactions, state } = failure
+  const faults = Object.keys(transactions.budgets).filter(
     (name) =>
       !keepingLeaders.includes(name) &&
       hasSpent(failure, name) &&
-      (!endingEpochs.includes(name) ||
-        latestLog(failure.transactions, failure.state, partition)?.leaderEpoch !== sinceEpoch),
+      (!endingEpochs.includes(name) || latestLog(transactions, state, partition)?.leaderEpoch !== sinceEpoch),
+  )
+  if (faults.length === 0) return false
+  return (
+    faults.some((name) => !endingLeaderships.includes(name)) ||
+    latestLog(transactions, state, partition) === null ||
+    !transactions.logs.hasKeptLeader?.(state, partition)
   )
 }
 

@@ -73,6 +73,9 @@ test.each([
   ["PRODUCER_FENCED", 1, []],
   ["PRODUCER_FENCED", 3, ["producers-fail-for-a-reason"]],
   ["OUT_OF_ORDER_SEQUENCE_NUMBER", 3, []],
+  ["OUT_OF_ORDER_SEQUENCE_NUMBER", 2, ["producers-fail-for-a-reason"]],
+  ["INVALID_PRODUCER_ID_MAPPING", 1, []],
+  ["INVALID_PRODUCER_ID_MAPPING", 3, ["producers-fail-for-a-reason"]],
 ] as const)("%s after the session of broker %i has expired violates %j", (error, broker, violated) => {
   const run = new ReplicatedRun("kraft", { budgets: { sessionExpiries: 1 } })
   const expiry = run.model.actions.find(({ spends }) => spends === "sessionExpiries")?.name ?? ""
@@ -126,4 +129,34 @@ test("an input whose commit was called, but aborted, is not processed", () => {
   })
   expect(skippedByGroup(transactions, state)).toBeNull()
   expect(skippedByGroup(transactions, aborted)).toEqual({ input: 0, offset: 2 })
+})
+
+test("a timeout fences only its own transactional id", () => {
+  const rules = { producers: [{}, { transactionalId: "other" }] }
+  const run = new TransactionRun(rules)
+  const transactions = oneLogTransactions(oneLogConfig.parse({ transactions: rules, budgets: run.state.budgets }))
+  run.begin(1).settle("HandleEndTxn").do("TimeOutTransaction")
+  expect([1, 2].map((one) => hasCause(transactions, run.state, one, "PRODUCER_FENCED"))).toEqual([true, false])
+})
+
+test.each(["kraft", "cluster"] as const)(
+  "in %s, a crash explains errors only of the logs that the broker led",
+  (mode) => {
+    const violatedAfter = (broker: number): readonly string[] => {
+      const run = new ReplicatedRun(mode, { budgets: { brokerCrashes: 1 } })
+      run.state = changed(run.do("CrashBroker", { broker }).state, ({ history }) => {
+        history.producerErrors[1] = "PRODUCER_FENCED"
+      })
+      return run.broken()
+    }
+    expect([1, 3].map(violatedAfter)).toEqual([[], ["producers-fail-for-a-reason"]])
+  },
+)
+
+test.each(["kraft", "cluster"] as const)("in %s, no marker may wait for a deleted partition", (mode) => {
+  const run = new ReplicatedRun(mode, { budgets: { topicsDeleted: 1 } })
+  run.do("BeginTransaction", { partitions: ["orders-0"] }).settle("AppendMarker")
+  run.do("DeleteTopic", { topic: "orders" }).settle("AppendMarker", "SkipUnknownPartition")
+  expect(run.broken("afterHealing")).toEqual(["transactions-end"])
+  expect(run.settle().broken("afterHealing")).toEqual([])
 })

@@ -43,11 +43,15 @@ function hasBlockedWrite(transactions: Transactions, state: Transactional, produ
   )
 }
 
-/** Whether a decided transaction needs a marker in an unavailable partition. */
+/** Whether a decided transaction needs a marker in an unavailable partition. The coordinator must skip a deleted one. */
 export function hasBlockedMarker(transactions: Transactions, state: Transactional, id: TransactionalId): boolean {
   const known = stateOf(transactions, state, id)
   if (known === undefined || preparedResult(known) === null) return false
-  return known.partitions.some((partition) => !isAvailable(transactions, state, partition))
+  const coordinator = latestLeader(transactions, state, transactionLog) ?? 0
+  return known.partitions.some(
+    (partition) =>
+      !isAvailable(transactions, state, partition) && !transactions.logs.isGone?.(state, coordinator, partition),
+  )
 }
 
 /** Whether a transaction stays open because its producer writes to an unavailable partition. */

@@ -82,10 +82,15 @@ export class ReplicatedRun {
   }
 
   /** The properties about single states that the present one breaks. */
-  broken(): readonly string[] {
+  broken(kind: "always" | "afterHealing" = "always"): readonly string[] {
     return this.#system
       .properties(this.#config)
-      .filter((property) => property.kind === "always" && property.broken(this.state) !== null)
+      .filter(
+        (property) =>
+          (property.kind === "always" || property.kind === "afterHealing") &&
+          property.kind === kind &&
+          property.broken(this.state) !== null,
+      )
       .map(({ name }) => name)
   }
 }

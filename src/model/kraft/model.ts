@@ -80,7 +80,13 @@ const promptActions: Readonly<Record<KraftClusterConfig["prompt"][number], reado
 export const kraftTransactions = (config: KraftClusterConfig): Transactions | null =>
   config.transactions === undefined
     ? null
-    : replicatedTransactions(kraftFrom(config).kafka, config.transactions, config.budgets, metadataInLog)
+    : replicatedTransactions(
+        kraftFrom(config).kafka,
+        config.transactions,
+        config.budgets,
+        metadataInLog,
+        () => kraftCluster(config).initial,
+      )
 
 /** The model `kraft`: brokers, their clients, and the controllers that keep the metadata in a log of their own. */
 export function kraftCluster(config: KraftClusterConfig): Model<KraftCluster> {

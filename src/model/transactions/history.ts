@@ -48,6 +48,8 @@ export interface TransactionHistory {
   readonly producerErrors: Readonly<Record<ProducerNumber, TransactionError>>
   /** A producer whose old epoch a leader has answered with another error than INVALID_PRODUCER_EPOCH. */
   readonly misled?: { readonly producer: ProducerNumber; readonly error: TransactionError }
+  /** The timeouts and expiries so far, each as `budget/id`. Absent with a single transactional id, where the budgets show them. */
+  readonly faultsOfIds?: readonly string[]
   /** The offsets of the records that a consumer has last read from the start of each partition, and where that read ended. */
   readonly fetched: Readonly<Record<PartitionName, Fetched>>
   readonly group: GroupHistory
@@ -84,6 +86,10 @@ const isAfter = (one: Identity, other: Identity): boolean =>
 
 export function noteRefusalOfFenced({ history }: Noted, producer: ProducerNumber, error: TransactionError): void {
   if (error !== "INVALID_PRODUCER_EPOCH") history.misled = { producer, error }
+}
+
+export function noteFaultOfId({ history }: Noted, budget: string, id: TransactionalId): void {
+  history.faultsOfIds = [...new Set([...(history.faultsOfIds ?? []), `${budget}/${id}`])].sort()
 }
 
 /** Notes what has become of a transaction. */

@@ -28,6 +28,10 @@ export interface Logs {
   mayHaveMoved?(state: View, partition: PartitionName): boolean
   /** Whether the deletion of the partition's topic has begun. It is for properties, and absent where no topic can be deleted. */
   isDeleted?(state: View, partition: PartitionName): boolean
+  /** For properties: whether the deletion is over, so that no replica is left and this broker no longer knows the partition. */
+  isGone?(state: View, broker: BrokerId, partition: PartitionName): boolean
+  /** For properties: whether the leader from the start of the run still leads, with the same leader epoch and broker epoch. */
+  hasKeptLeader?(state: View, partition: PartitionName): boolean
   /** Whether two brokers can exchange a request and its response. */
   connects(state: View, from: BrokerId, to: BrokerId): boolean
 }

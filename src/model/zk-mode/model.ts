@@ -58,7 +58,13 @@ const kafkaOf = (config: ClusterConfig): ZkKafka =>
 export const clusterTransactions = (config: ClusterConfig): Transactions | null =>
   config.transactions === undefined
     ? null
-    : replicatedTransactions<ClusterState>(kafkaOf(config), config.transactions, config.budgets, metadataInZooKeeper)
+    : replicatedTransactions<ClusterState>(
+        kafkaOf(config),
+        config.transactions,
+        config.budgets,
+        metadataInZooKeeper,
+        () => cluster(config).initial,
+      )
 
 /** The model `cluster`: brokers, their controller, clients, and the ZooKeeper ensemble. */
 export function cluster(config: ClusterConfig): Model<ClusterState> {

@@ -1,6 +1,7 @@
 import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"
 import { type Arrival, arrivals, callOf, isOnItsWay } from "../calls.ts"
+import { noteFaultOfId } from "../history.ts"
 import type { Request } from "../requests.ts"
 import { success } from "../requests.ts"
 import type { Call, Transactional, View } from "../state.ts"
@@ -178,5 +179,6 @@ const unasked = (
     effect(draft, place) {
       const decision = decide(draft, place)
       if (decision !== null) carryOut(transactions, draft, place, decision)
+      if (basics.spends && transactions.ids.length > 1) noteFaultOfId(draft, basics.spends, place.id)
     },
   })

@@ -36,12 +36,19 @@ export function originalTopics(kafka: Kafka): IsOriginal {
 const numberOf = (content: Content): number =>
   isWritten(content) && content.kind === "record" ? -content.transaction : 0
 
-/** The logs of transactions are the replicas of ordinary partitions. */
+function leadershipIn({ partitions, brokers }: StoredMetadata, partition: PartitionName): string {
+  const { leader, leaderEpoch } = partitions.find((one) => one.partition === partition) ?? {}
+  return `${leader}/${leaderEpoch}/${brokers[leader ?? 0]}`
+}
+
+/** The logs of transactions are the replicas of ordinary partitions. `startOf` is slow, so it is called at most once, on demand. */
 export function replicaLogs<S extends DataPlane>(
   kafka: Kafka,
   metadataOf: (state: S) => StoredMetadata,
   isOriginal = originalTopics(kafka),
+  startOf?: () => S,
 ): Logs {
+  let atStart: StoredMetadata | undefined
   const assigned = new Map(
     initialTopics(kafka).flatMap(({ topic, assignment }) =>
       assignment.map((replicas, index) => [partitionName(topic, index), replicas]),
@@ -69,6 +76,17 @@ export function replicaLogs<S extends DataPlane>(
     isDeleted(state, partition) {
       const topic = metadataOf(state as unknown as S).topics[topicOf(partition)]
       return topic?.isBeingDeleted === true || !isOriginal(partition, topic)
+    },
+    isGone: (state: Visible<Replicated>, broker, partition) =>
+      [
+        metadataOf(state as unknown as S).topics[topicOf(partition)],
+        state.metadata[broker]?.partitions[partition],
+        ...kafka.brokers.map((one) => state.replicas[replicaName(one, partition)]),
+      ].every((found) => !isOriginal(partition, found)),
+    hasKeptLeader(state, partition) {
+      if (startOf === undefined) return false
+      atStart ??= metadataOf(startOf())
+      return leadershipIn(atStart, partition) === leadershipIn(metadataOf(state as unknown as S), partition)
     },
     mayHaveMoved: (state: Visible<Replicated>, partition) =>
       kafka.brokers.some(

@@ -20,7 +20,7 @@ import { forgetEndedLeaderships } from "../resignations.ts"
 import { type Transactions, transactionsFrom } from "../transactions.ts"
 import type { ReplicatedConfig } from "./config.ts"
 import { deletedTopicActions } from "./deleted-topics.ts"
-import { type Replicated, replicaLogs } from "./logs.ts"
+import { originalTopics, type Replicated, replicaLogs } from "./logs.ts"
 import { storyOnReplicas } from "./story.ts"
 
 /** What is handled at once, for each value of `prompt` that transactions add. */
@@ -38,12 +38,18 @@ export function replicatedTransactions<S extends DataPlane>(
   rules: Rules,
   budgets: ReplicatedConfig["budgets"],
   metadataOf: (state: S) => StoredMetadata,
+  startOf: () => S,
 ): Transactions {
   const dataPartitions = initialTopics(kafka)
     .filter(({ topic }) => kafka.userTopics.includes(topic))
     .flatMap(({ topic, assignment }) => assignment.map((_, index) => partitionName(topic, index)))
     .slice(0, dataPartitionsMax)
-  return transactionsFrom(rules, replicaLogs(kafka, metadataOf), dataPartitions, listed(budgets))
+  return transactionsFrom(
+    rules,
+    replicaLogs(kafka, metadataOf, originalTopics(kafka), startOf),
+    dataPartitions,
+    listed(budgets),
+  )
 }
 
 /** Adds transactions to a cluster that starts cold. The first producers get their ids while the cluster comes to rest. */

@@ -145,7 +145,7 @@ export const systems: readonly System[] = [
     rulesAt: [["transactions"]],
     profileAt: ["kafka"],
     profileDecides: [["transactions"]],
-    revision: () => 1,
+    revision: () => 2,
     startsWith: { because: "Kafka had no transactions before 0.11" },
     knownSettings: settingsOnOneLog,
     model: oneLogCluster,

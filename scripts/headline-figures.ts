@@ -14,7 +14,7 @@ export function headlineFigures(): string {
     "| Measure | Result | Caveat |",
     "|---|---|---|",
     `| Kafka and ZooKeeper bugs that the model reproduces | ${readBugs(join(packageRoot, "spec/bugs")).length} | Each in a scenario written for it. Some were never confirmed on real servers |`,
-    `| Bugs that \`check\` finds without such a scenario | ${blind.in30} in 30 s, ${blind.in300} in 5 minutes | A sample of ${blind.bugs}, without transactions and consumer groups |`,
+    `| Bugs that \`check\` finds without that scenario or its trace | ${blind.in30} in 30 s of CPU time | A sample of ${blind.bugs}, without transactions and consumer groups |`,
     `| Mutation score: bugs planted in the model that a default \`check\` finds | ${mutants.found} of the ${mutants.harmful} known to violate a property | An upper bound, because more of the ${mutants.sample} planted bugs may violate one |`,
     `| Exhaustive search of the KIP-320 specification, ${ours(small).states} states | Quorate ${ours(small).seconds} s, Spin ${measured(small, spin).seconds} s, TLC ${measured(small, "TLC, 1 worker").seconds} s | All include start-up. Spin searches depth first, and its compilation is excluded |`,
     `| The same with ${ours(large).states} states | Quorate ${ours(large).seconds} s, Spin ${measured(large, spin).seconds} s | The full cluster model is much slower per state |`,
@@ -23,10 +23,10 @@ export function headlineFigures(): string {
 
 /** The last row of the table of `npm run bench:blind`. */
 function foundBlindly() {
-  const row = /^\| All \| (\d+) \|[^|]*\| \d+ \((\d+ %)\) \| \d+ \((\d+ %)\) \|$/m.exec(benchmarks())
-  if (row === null) throw new Error("BENCHMARKS.md has no row for all bugs with 5, 30 and 300 s")
-  const [, bugs, in30, in300] = row
-  return { bugs, in30, in300 }
+  const row = /^\| All \| (\d+) \|[^|]*\| \d+ \((\d+ %)\) \|/m.exec(benchmarks())
+  if (row === null) throw new Error("BENCHMARKS.md has no row for all bugs with 5 and 30 s")
+  const [, bugs, in30] = row
+  return { bugs, in30 }
 }
 
 /** The same for `npm run bench:mutants`. */

@@ -17,7 +17,7 @@ const { values, positionals: named } = parseArgs({
   options: {
     seed: { type: "string", default: "1" },
     count: { type: "string", default: "50" },
-    seconds: { type: "string", default: "300" },
+    seconds: { type: "string", default: "30" },
     tuning: { type: "boolean" },
     transactions: { type: "boolean", default: false },
     groups: { type: "boolean", default: false },
@@ -75,5 +75,6 @@ function table(results: ReadonlyMap<Bug, Examined>): readonly string[] {
     row("All", sample),
     "",
     `Not found: ${missed.toSorted().join(", ") || "none"}.`,
+    `The longest counterexample has ${Math.max(0, ...[...results.values()].map(({ steps = 0 }) => steps))} steps.`,
   ]
 }

@@ -8,6 +8,7 @@ import { newParts, type PartName, partNames } from "../../../src/commands/check/
 import type { Plan } from "../../../src/commands/check/mixed/plan.ts"
 import { resultsOf } from "../../../src/commands/check/mixed/schedule.ts"
 import { planOf } from "../../../src/commands/check/mixed/search.ts"
+import { shrinkFinding } from "../../../src/commands/check/mixed/shrink-cluster.ts"
 import { newSubjects } from "../../../src/commands/check/mixed/subjects.ts"
 import { type JobOrder, type JobResult, newWorker } from "../../../src/commands/check/mixed/work.ts"
 import { hashOf } from "../../../src/engine/index.ts"
@@ -47,6 +48,8 @@ export interface Examined {
   readonly seconds: number | null
   readonly property: string | null
   readonly runs: number
+  /** The length of the shrunk counterexample, where it was asked for. */
+  readonly steps?: number
   /** Violations that happen without the bug too. The search went on after them. */
   readonly others: readonly string[]
 }
@@ -54,7 +57,7 @@ export interface Examined {
 const cpuSeconds = (): number => (process.cpuUsage().user + process.cpuUsage().system) / 1e6
 
 /** The rule choices of a bug's entry, and nothing else of it: no size, budget, timing or property. */
-export function rulesOf(bug: Bug): Readonly<Record<string, string>> {
+function rulesOf(bug: Bug): Readonly<Record<string, string>> {
   const beside = ruleChoices(systemOf(bug.document, systems, bug.model))
     .filter(({ id, path }) => !ofClients.includes(id) && partAt(bug.config, path) !== undefined)
     .map(({ id, path }) => [id, String(partAt(bug.config, path))])
@@ -95,7 +98,7 @@ function blindPlan(bug: Bug, seed: number): Plan {
 /** The search of `check --budget` for a bug of the catalogue, without the traces of its rules. */
 export function examineBug(bug: Bug, seed: number, secondsMax: number): Examined {
   const plan = blindPlan(bug, seed)
-  return examine(plan, correctionOf(bug, plan.system, plan.config), secondsMax)
+  return examine(plan, correctionOf(bug, plan.system, plan.config), secondsMax, { shrinks: true })
 }
 
 /** The same with each part of that search alone. The seconds are those of the part, whether it finds the bug or not. */
@@ -107,7 +110,7 @@ export function examineParts(bug: Bug, seed: number, secondsMax: number): Readon
   return Object.fromEntries(
     order.map((part) => {
       const start = cpuSeconds()
-      const examined = examine(plan, correction, start + secondsMax, part)
+      const examined = examine(plan, correction, start + secondsMax, { part })
       return [part, { ...examined, seconds: (examined.seconds ?? cpuSeconds()) - start }]
     }),
   )
@@ -122,7 +125,12 @@ export function examineChoice(name: string, set: string, seed: number): Examined
 }
 
 /** Does the jobs of a plan on one thread, until some steps violate a property that they do not break with the correction. */
-function examine(plan: Plan, correction: readonly Override[], secondsMax: number, part?: PartName): Examined {
+function examine(
+  plan: Plan,
+  correction: readonly Override[],
+  secondsMax: number,
+  { part, shrinks }: { readonly part?: PartName; readonly shrinks?: true } = {},
+): Examined {
   const { system, config, knownDefects } = plan
   const withoutBug = newSubjects({ ...plan, config: override(system, config, correction) })
   const shouldStop = (): boolean => cpuSeconds() >= secondsMax
@@ -149,7 +157,10 @@ function examine(plan: Plan, correction: readonly Override[], secondsMax: number
 
   for (const { tally } of resultsOf(workBeyondOthers, jobs, shouldStop)) {
     runs += tally.runs
-    if (tally.broken !== null) return { seconds, property: tally.broken.violation.property, runs, others }
+    if (tally.broken === null) continue
+    const shrunk = shrinks && shrinkFinding(plan, { ...judging, shouldStop: () => false }, tally.broken)
+    const steps = shrunk && { steps: shrunk.violation.steps.length }
+    return { seconds, property: tally.broken.violation.property, runs, others, ...steps }
   }
   return { seconds: null, property: null, runs, others }
 }

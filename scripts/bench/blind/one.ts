@@ -17,10 +17,10 @@ function bugOfId(): Bug {
   return bug
 }
 
-function tell(name: string, { property, seconds, runs, others }: Examined): void {
+function tell(name: string, { property, seconds, runs, others, steps }: Examined): void {
   const found = property === null ? "not found" : `${property} after ${seconds?.toFixed(1)} s`
   const more = others.length === 0 ? "" : `; also without the bug: ${[...new Set(others)].join(", ")}`
-  console.error(`${name}: ${found}, ${runs} runs${more}`)
+  console.error(`${name}: ${found}, ${runs} runs${steps === undefined ? "" : `, ${steps} steps`}${more}`)
 }
 
 compileForRuns()

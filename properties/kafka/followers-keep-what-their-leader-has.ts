@@ -1,5 +1,6 @@
 import { alwaysNext, type Where } from "../../src/engine/index.ts"
 import { type Replica, replicaName } from "../../src/model/broker/index.ts"
+import { startsSecondProcess } from "../../src/model/broker/replaced-process.ts"
 import { isSameEntry, type KafkaCluster, mayBeRewritten } from "./stored-partitions.ts"
 
 /**
@@ -15,11 +16,13 @@ export const followersKeepWhatTheirLeaderHas = alwaysNext<KafkaCluster>({
   name: "followers-keep-what-their-leader-has",
   says: "A follower never truncates a record that the leader of its epoch has, unless the leader lost data on disk",
   cites: ["kafka.offset-out-of-range", "kafka.truncation", "kafka.diverging-response"],
-  broken(before, after) {
+  broken(before, after, step) {
     if (before.replicas === after.replicas) return null
     for (const name in after.replicas) {
       const [was, is] = [before.replicas[name], after.replicas[name]]
       if (was === is || !was || !is || is.log.length >= was.log.length) continue
+      // The new process never had the records of the old one.
+      if (startsSecondProcess(step, Number.parseInt(name, 10))) continue
       const where = needlesslyTruncated(after, name, was, is)
       if (where !== null) return where
     }

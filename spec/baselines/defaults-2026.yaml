@@ -123,6 +123,7 @@
     kafka.alterPartitionAhead: notController
     kafka.alterPartitionBehind: recognized
     kafka.alterPartitionConflict: refused
+    kafka.alterPartitionUnknown: refused
     kafka.brokerEpochInAlterPartition: notSent
     kafka.pendingIsrOnLeaderAndIsr: answeredFirst
     kafka.alterPartitionError: retried

@@ -82,6 +82,7 @@ knownDefects:
   - rejected-expansion
   - unnoticed-truncation
   - forgotten-batch
+  - unknown-partition
   - KAFKA-7362
   - KAFKA-14424
   - KAFKA-14808

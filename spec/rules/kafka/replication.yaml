@@ -856,6 +856,21 @@
   choice: kafka.alterPartitionConflict
   status: modelled
 
+- id: kafka.alter-partition-unknown
+  says: >-
+    A controller rejects an ISR change for a topic or partition that it does not know, without asking ZooKeeper.
+  details: >-
+    This is `refused`. The error is UNKNOWN_TOPIC_ID or UNKNOWN_TOPIC_OR_PARTITION, and the leader does not retry.
+    Under `epochChecked`, which no release does, the controller first checks its epoch in ZooKeeper. A deposed
+    controller then resigns, so the leader sends the request to the new one.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: core/src/main/scala/kafka/controller/KafkaController.scala
+    lines: [2355, 2449]
+  choice: kafka.alterPartitionUnknown
+  status: modelled
+
 - id: kafka.alter-partition-one-at-a-time
   says: >-
     A leader sends no further request to change a partition's ISR until the previous one gets a response.

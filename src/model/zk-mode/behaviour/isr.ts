@@ -18,6 +18,10 @@ export const isrBehaviour = {
     { refused: "current", comparedAgain: "unreleased" },
     "What a controller does if ZooKeeper rejects its write because the state has another version, as after a write whose response was lost. `refused`: it returns INVALID_UPDATE_VERSION. The leader then waits for a new leader epoch, which may never come. `comparedAgain`: it reads the state and handles the request again, as no release does.",
   ),
+  alterPartitionUnknown: choice(
+    { refused: "current", epochChecked: "unreleased" },
+    "What a controller does with an AlterPartition request for a topic or partition that it does not know. `refused`: it rejects the request, even if a later controller has created the partition. `epochChecked`: it first checks its epoch in ZooKeeper, and resigns if it is deposed, as no release does.",
+  ),
   alterPartitionError: choice(
     { retried: "current", reverted: "older", stuck: "older" },
     "What a leader does after an unexpected error for its ISR change. `retried`: it sends the request again. `reverted`: it returns to the committed ISR (3.1 and 3.2.0). `stuck`: the change stays pending until the next leader epoch (2.7 to 3.0, KAFKA-14010).",

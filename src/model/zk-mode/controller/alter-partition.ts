@@ -10,6 +10,7 @@ import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"
 import {
   acceptsInactiveMembers,
+  checksEpochFirst,
   ignoresTopicIds,
   insistsOnOwnEpochs,
   leavesVersionToZooKeeper,
@@ -65,12 +66,34 @@ export function alterPartition(
   request: AlterPartitionRequest,
 ): void {
   const result = checkIsrChange(kafka, draft.controllers[me] ?? null, request)
-  if (result !== null) answer(draft, me, request, result)
-  else startTask(kafka, draft, me, { kind: "altering", asked: request })
+  if (result === null) startTask(kafka, draft, me, { kind: "altering", asked: request })
+  else respond(kafka, draft, me, request, result)
 }
 
 /** The same, but ZooKeeper rejects the write with an error that the controller does not expect. */
 export function failAlterPartition(
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
+  me: BrokerId,
+  request: AlterPartitionRequest,
+): void {
+  const result = checkIsrChange(kafka, draft.controllers[me] ?? null, request)
+  respond(kafka, draft, me, request, result ?? { error: "UNKNOWN_SERVER_ERROR" })
+}
+
+function respond(
+  kafka: ZkKafka,
+  draft: Draft<ClusterState>,
+  me: BrokerId,
+  request: AlterPartitionRequest,
+  result: AlterPartitionResult,
+): void {
+  if (checksEpochFirst(kafka, result)) startTask(kafka, draft, me, { kind: "confirming", asked: request })
+  else answer(draft, me, request, result)
+}
+
+/** ZooKeeper has confirmed the controller's epoch (`checksEpochFirst`), so the rejection stands. */
+export function handleEpochCheck(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
   me: BrokerId,

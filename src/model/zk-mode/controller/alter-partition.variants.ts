@@ -38,3 +38,12 @@ export const acceptsInactiveMembers = ({ behaviour }: ZkKafka): boolean => behav
 /** A fix that no release has: if ZooKeeper rejects the write, the controller reads the state and handles the request again. */
 export const readsAfterConflict = ({ behaviour }: ZkKafka): boolean =>
   behaviour.alterPartitionConflict === "comparedAgain"
+
+/**
+ * A fix that no release has (`unknown-partition`). An unknown partition may be deleted, or created by a later controller.
+ * It has no epochs to compare, so the controller asks ZooKeeper whether it is deposed.
+ */
+export const checksEpochFirst = ({ behaviour }: ZkKafka, result: AlterPartitionResult): boolean =>
+  "error" in result &&
+  (result.error === "UNKNOWN_TOPIC_ID" || result.error === "UNKNOWN_TOPIC_OR_PARTITION") &&
+  behaviour.alterPartitionUnknown === "epochChecked"

@@ -107,6 +107,8 @@ export type ControllerTask =
   /** Writes /admin/reassign_partitions, or deletes it if no request remains. */
   | { readonly kind: "listing"; readonly remaining: Targets }
   | { readonly kind: "altering"; readonly asked: AlterPartitionRequest }
+  /** Checks the controller epoch before a request for an unknown partition is rejected. */
+  | { readonly kind: "confirming"; readonly asked: AlterPartitionRequest }
   /** Reads the state of a partition after the write of a new ISR was rejected for its version. */
   | { readonly kind: "comparing"; readonly asked: AlterPartitionRequest }
 

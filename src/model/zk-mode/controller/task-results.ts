@@ -3,7 +3,7 @@ import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import type { Result } from "../../zookeeper/index.ts"
 import type { ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
-import { handleAlterPartitionRead, handleAlterPartitionWrite } from "./alter-partition.ts"
+import { handleAlterPartitionRead, handleAlterPartitionWrite, handleEpochCheck } from "./alter-partition.ts"
 import { sendPartitionStates } from "./announcements.ts"
 import { overlookCompletion } from "./assignments.ts"
 import { enqueue, failsAt, startTask } from "./event-queue.ts"
@@ -51,6 +51,9 @@ export function handleTaskResult(
   else if (task.kind === "altering") {
     const isDone = handleAlterPartitionWrite(kafka, draft, me, task.asked as AlterPartitionRequest, results) === "done"
     if (isDone) continueWork(kafka, draft, me)
+  } else if (task.kind === "confirming") {
+    handleEpochCheck(kafka, draft, me, task.asked as AlterPartitionRequest)
+    continueWork(kafka, draft, me)
   } else if (task.kind === "restoring") continueWork(kafka, draft, me)
   else if (task.kind === "listing") {
     if (Object.keys(task.remaining).length === 0) enqueue(kafka, draft, me, "requestedReassignments")

@@ -25,6 +25,7 @@ export function operationsOf(kafka: ZkKafka, controller: Controller, task: Contr
   if (task.kind === "listing") return [fenced(kafka, controller, [requestsWrite(task.remaining)])]
   if (task.kind === "altering")
     return [fenced(kafka, controller, [isrWrite(controller, task.asked), ...memberChecks(controller, task.asked)])]
+  if (task.kind === "confirming") return [fenced(kafka, controller, [])]
   if (task.kind === "comparing") return [{ op: "getData", path: paths.state(task.asked.partition) }]
   return [fenced(kafka, controller, topicRemoval(controller, task.topic))]
 }

@@ -29,6 +29,7 @@ export function alterPartitionActions(kafka: ZkKafka): Action<ClusterState>[] {
       "kafka.alter-partition",
       "kafka.alter-partition-ahead",
       "kafka.alter-partition-behind",
+      "kafka.alter-partition-unknown",
       "kafka.isr-eligibility",
       "kafka.broker-epoch-in-alter-partition",
       "kafka.controller-event-loop",

@@ -127,7 +127,7 @@ export const systems: readonly System[] = [
     profileAt: ["zookeeper"],
     knownSettings: zooKeeperSettings("servers"),
     model: zooKeeper,
-    revision: (config) => (config?.zookeeper.grain === "server" ? 3 : config?.zookeeper.grain === "zab" ? 1 : 0),
+    revision: (config) => (config?.zookeeper.grain === "server" ? 4 : config?.zookeeper.grain === "zab" ? 1 : 0),
     storedTraces: ensembleFitting,
     sweep: () => ({ work: { transactions: 1, writes: 1 } }),
     // Elections in one step leave room for several leaders in a row.

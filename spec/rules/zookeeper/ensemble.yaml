@@ -206,6 +206,7 @@
   coarse: >-
     There is no clock. A follower that is isolated from its leader can notice at any time. Attempts to connect and
     transfers take no time, so none of them can take too long.
+    A follower whose leader is still looking gives up once the election can make no more progress.
   hides:
     - see: ZOOKEEPER-3398
       says: >-

@@ -75,11 +75,7 @@ export const electionActions = (ensemble: Ensemble): readonly Action<ZooKeeperSt
     kind: "protocol",
     cites: ["zookeeper.election-resend"],
     choices: eachPeer(ensemble),
-    guard: (state, { server }) => {
-      const election = electionOf(state, server)
-      if (election === undefined || election.isDecided || !isVoter(ensemble, server)) return false
-      return mayDecide(electorAt(state, ensemble, server), election)
-    },
+    guard: (state, { server }) => hasUncountedQuorum(state, ensemble, server),
     effect: (draft, { server }) => {
       peerOf(draft, server).election.isDecided = true
     },
@@ -93,6 +89,22 @@ export const electionActions = (ensemble: Ensemble): readonly Action<ZooKeeperSt
       sendNotification(draft, ensemble, from, to, notificationOf(fromDraft(peerOf(draft, from).election))),
   }),
 ]
+
+/** Whether no voter can end its election or learn anything from another one, so that only a timeout changes the votes. */
+export function isElectionStalled(state: ZooKeeperView, ensemble: Ensemble): boolean {
+  const voters = serverIds(ensemble.servers)
+  if (voters.some((id) => isDecided(state, id) || hasUncountedQuorum(state, ensemble, id))) return false
+  const hasNews = (from: number, to: number): boolean =>
+    arriving(state, ensemble, from, to) !== undefined || isOfUse(state, ensemble, { from, to })
+  return !voters.some((from) => voters.some((to) => from !== to && hasNews(from, to)))
+}
+
+/** Whether a looking voter has a quorum for its vote, but has not noticed. */
+function hasUncountedQuorum(state: ZooKeeperView, ensemble: Ensemble, id: number): boolean {
+  const election = electionOf(state, id)
+  if (election === undefined || election.isDecided || !isVoter(ensemble, id)) return false
+  return mayDecide(electorAt(state, ensemble, id), election)
+}
 
 /** Every pair of servers between which a notification can travel. */
 const routes = (ensemble: Ensemble): readonly Route[] =>

@@ -8,6 +8,7 @@ import { isOutOfZxids } from "../next-proposal.ts"
 import { usesNotifications } from "../notifications.ts"
 import { isQuorum, peerIds, peerOf } from "../peers.ts"
 import type { Election } from "../state.ts"
+import { isElectionStalled } from "./election.ts"
 import { eachLeader, eachPeer } from "./participants.ts"
 
 /** Servers notice that they have lost their leader or their quorum, or give up too early. */
@@ -22,7 +23,7 @@ export const leavingActions = (ensemble: Ensemble): readonly Action<ZooKeeperSta
       "zookeeper.incomplete-snapshot",
     ],
     choices: eachPeer(ensemble),
-    guard: (state, { server }) => hasLostLeader(state, ensemble, server),
+    guard: (state, { server }) => hasLostLeader(state, ensemble, server) || waitsInVain(state, ensemble, server),
     effect: (draft, { server }) => returnToLooking(draft, ensemble, server),
   }),
   action<ZooKeeperState, { server: number }>("LearnerTimesOut", {
@@ -77,6 +78,13 @@ function hasLostLeader({ peers, servers, links }: ZooKeeperView, ensemble: Ensem
   )
 }
 
+/** Whether a learner's leader is still looking, in an election that cannot end. The learner's attempts to connect run out. */
+function waitsInVain(state: ZooKeeperView, ensemble: Ensemble, id: number): boolean {
+  if (!usesNotifications(ensemble)) return false
+  const leader = state.peers[id]?.leader ?? null
+  return leader !== null && state.peers[leader]?.state === "looking" && isElectionStalled(state, ensemble)
+}
+
 /** Whether a looking server is about to find this leader, in the round in which the other server found it. */
 const isComingTo = ({ vote, round }: Election, ensemble: Ensemble, leader: number, found: Election): boolean =>
   vote?.leader === leader && (!usesNotifications(ensemble) || round === found.round)
@@ -112,15 +120,15 @@ function follows({ peers, servers, links }: ZooKeeperView, id: number, leader: n
 }
 
 /** Whether a looking server votes for this leader in the leader's own round, so that it will follow. */
-function votesFor({ peers, servers, links }: ZooKeeperView, ensemble: Ensemble, id: number, leader: number): boolean {
+function votesFor(state: ZooKeeperView, ensemble: Ensemble, id: number, leader: number): boolean {
+  const { peers, servers, links } = state
   const peer = peers[id]
   const found = peers[leader]?.election
   if (peer?.state !== "looking" || !servers[id]?.up || found === undefined) return false
   // The leader's reply has replaced its vote, and names a later epoch. Without other votes this election never ends.
   if (peer.election.received[leader]?.state === "leading" && !peer.election.isDecided) return false
-  return (
-    isComingTo(peer.election, ensemble, leader, found) && connected(links, serverProcess(id), serverProcess(leader))
-  )
+  if (!isComingTo(peer.election, ensemble, leader, found)) return false
+  return connected(links, serverProcess(id), serverProcess(leader)) && !isElectionStalled(state, ensemble)
 }
 
 /** A leader without a quorum held a lock that its log thread needed to finish its work (ZOOKEEPER-2380). */

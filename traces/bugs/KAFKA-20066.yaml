@@ -68,6 +68,7 @@ steps:
       offsetsLog.committed.app.group.members.0.previousEpoch: 0 → 2
       offsetsLog.tail: "− {groupId: app, group: {type: consumer, groupEpoch: 3, assignmentEpoch…"
       groupCoordinators.0.waiting.1.end: 1 → 0
+      history.holders.orders-0.epoch: 2 → 3
   - action: AnswerAfterReplication # 6
     choice: { broker: 0 }
     changes:
@@ -95,4 +96,3 @@ steps:
       groupCoordinators.0.waiting: "− {end: 0, records: [{groupId: app, group: {type: consumer, groupEpoch:…"
       history.incidents.dropped: "absent → {consumer: a, what: gets STALE_MEMBER_EPOCH for a commit}"
       history.unsavedOffsets: "{} → {orders-0: 1}"
-      history.holders.orders-0.epoch: 2 → 3

@@ -81,6 +81,8 @@ steps:
       offsetsLog.committed.app.group.members.0.assignment: orders-0 → orders-0,orders-1
       offsetsLog.tail: "− {groupId: app, group: {type: classic, state: Stable, generation: 2, p…"
       groupCoordinators.0.waiting.0.end: 1 → 0
+      history.holders.orders-0.epoch: 1 → 2
+      history.holders.orders-1: "absent → {holder: a.1, epoch: 2, type: classic}"
   - action: PollRecord # 7
     choice: { consumer: a, partition: orders-0 }
     changes:
@@ -115,8 +117,6 @@ steps:
       groupCoordinators.0.groups.app.group.members.0.assignment: orders-0 → orders-0,orders-1
       groupCoordinators.0.groups.app.group.members.0.awaitingSync: a.0 → none
       groupCoordinators.0.waiting: "− {end: 0, records: [{groupId: app, group: {type: classic, state: Stabl…"
-      history.holders.orders-0.epoch: 1 → 2
-      history.holders.orders-1: "absent → {holder: a.1, epoch: 2, type: classic}"
   - action: ExpireMember # 12
     choice: { consumer: a, timer: session, broker: 0 }
     changes:

@@ -82,6 +82,7 @@ steps:
       offsetsLog.tail: "− {groupId: app, group: {type: consumer, groupEpoch: 3, assignmentEpoch…"
       groupCoordinators.0.waiting.0.end: 1 → 0
       groupCoordinators.0.waiting.1.end: 1 → 0
+      history.holders.orders-0.epoch: 2 → 3
   - action: AnswerAfterReplication # 8
     choice: { broker: 0 }
     changes:
@@ -91,4 +92,3 @@ steps:
       groupCoordinators.0.waiting: "− {end: 0, records: [{groupId: app, group: {type: consumer, groupEpoch:…"
       history.incidents.dropped: "absent → {consumer: a, what: gets STALE_MEMBER_EPOCH for a commit}"
       history.unsavedOffsets: "{} → {orders-0: 1}"
-      history.holders.orders-0.epoch: 2 → 3

@@ -5,8 +5,8 @@ import type { PartitionName } from "../broker/ids.ts"
 import { topicOf } from "../broker/names.ts"
 import { holdersIn } from "./codec.ts"
 import type { GroupDecision } from "./coordinator/decide.ts"
-import { type Group, type Offsets, partitionsIn } from "./coordinator/group.ts"
-import { entryOf, type GroupEntry } from "./coordinator/records.ts"
+import { type Offsets, partitionsIn } from "./coordinator/group.ts"
+import { entryOf, type GroupEntry, type GroupRecord } from "./coordinator/records.ts"
 import type { GroupInput } from "./coordinator/requests.ts"
 import {
   type Consumer,
@@ -134,17 +134,23 @@ export function noteDecision(
   }
 }
 
-/** Epochs begin anew when a group changes its type. A static successor counts as its predecessor. */
-export function noteCommitted(draft: Draft<Grouped>, group: Group): void {
+/**
+ * Must see every committed record in log order, even if its coordinator never responds. That is because epochs begin anew when
+ * a group is deleted or changes its type. A static successor counts as its predecessor.
+ */
+export function noteCommitted(draft: Draft<Grouped>, record: GroupRecord): void {
+  if (!("group" in record)) return
   const { history } = draft
+  const { group } = record
   const holders = Object.fromEntries(
-    Object.entries(current(history.holders)).filter(([, { type }]) => type === group.type),
+    Object.entries(current(history.holders)).filter(([, { type }]) => type === group?.type),
   )
-  for (const { memberId, instanceId, epoch, held } of holdersIn(group))
-    for (const partition of epoch > 0 ? held : []) {
-      const [last, holder] = [holders[partition], instanceId ?? memberId]
-      if (last?.epoch === epoch && last.holder !== holder) note(draft, "sharedEpoch", { partition, epoch })
-      holders[partition] = { holder, epoch, type: group.type }
-    }
+  if (group)
+    for (const { memberId, instanceId, epoch, held } of holdersIn(group))
+      for (const partition of epoch > 0 ? held : []) {
+        const [last, holder] = [holders[partition], instanceId ?? memberId]
+        if (last?.epoch === epoch && last.holder !== holder) note(draft, "sharedEpoch", { partition, epoch })
+        holders[partition] = { holder, epoch, type: group.type }
+      }
   history.holders = holders
 }

@@ -4,6 +4,7 @@ import { type Action, action, type Visible } from "../../engine/model.ts"
 import { upTo } from "../up-to.ts"
 import { unload } from "./actions/runtime.ts"
 import { type GroupRecord, type Groups, replayRecord } from "./coordinator/records.ts"
+import { noteCommitted } from "./history.ts"
 import type { Grouped, GroupWorld, OffsetsLog, Storage } from "./state.ts"
 
 /** The log of whichever broker leads. Its committed part is folded, so that offsets count from the high watermark. */
@@ -32,12 +33,15 @@ export const oneLogStorage = (world: GroupWorld): Storage => ({
       kind: "protocol",
       cites: ["groups.grain"],
       guard: ({ offsetsLog }) => offsetsLog.tail.length > 0,
-      effect({ offsetsLog, groupCoordinators: { 0: coordinator } }) {
+      effect(draft) {
+        const { offsetsLog } = draft
+        const coordinator = draft.groupCoordinators[0]
         const [first, ...rest] = current(offsetsLog.tail)
         Object.assign(offsetsLog, {
           committed: replayRecord(current(offsetsLog.committed), first as GroupRecord),
           tail: rest,
         })
+        noteCommitted(draft, first as GroupRecord)
         if (coordinator)
           coordinator.waiting = current(coordinator.waiting).map((one) => ({ ...one, end: Math.max(0, one.end - 1) }))
       },

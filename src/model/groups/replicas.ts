@@ -15,6 +15,7 @@ import { type Replicated, replicaLogs } from "../transactions/replicated/logs.ts
 import { unload } from "./actions/runtime.ts"
 import type { GroupsConfig } from "./config.ts"
 import { type GroupRecord, replayRecord } from "./coordinator/records.ts"
+import { noteCommitted } from "./history.ts"
 import type { Grouped, GroupWorld, OffsetsLog, Storage } from "./state.ts"
 
 type OnReplicas = Grouped & Replicated
@@ -38,16 +39,20 @@ export function replicatedOffsetsLog(config: GroupsConfig): OffsetsLog {
   const logs = replicaLogs(kafka, metadataInLog)
   const entriesAt = (state: Visible<OnReplicas>, broker: BrokerId) =>
     logs.leader(state, broker, offsetsLog)?.entries ?? []
+  const recordsAt = (state: Visible<OnReplicas>, broker: BrokerId): readonly GroupRecord[] =>
+    current(entriesAt(state, broker)).map((entry) => entry?.content as unknown as GroupRecord)
   return {
     brokers: kafka.brokers,
     leaderEpoch: (state: Visible<OnReplicas>, broker) => logs.leader(state, broker, offsetsLog)?.leaderEpoch ?? null,
     isLatest: (state: Visible<OnReplicas>, broker) => logs.isLatest(state, broker, offsetsLog),
     takesWrites: (state: Visible<OnReplicas>, broker) => logs.takesWrites(state, broker, offsetsLog),
     isCommitted: (state: Visible<OnReplicas>, broker, end) => isCommitted(logs, state, broker, offsetsLog, end - 1),
-    load: (state: Visible<OnReplicas>, broker) =>
-      current(entriesAt(state, broker))
-        .map((entry) => entry?.content as unknown as GroupRecord)
-        .reduce(replayRecord, {}),
+    load: (state: Visible<OnReplicas>, broker) => recordsAt(state, broker).reduce(replayRecord, {}),
+    // It begins at the start, because a coordinator inherits records, and a deposed one may respond after its successor.
+    noteCommittedUpTo(draft: Draft<OnReplicas>, broker, end) {
+      draft.history.holders = {}
+      for (const record of recordsAt(draft, broker).slice(0, end)) noteCommitted(draft, record)
+    },
     append(draft: Draft<OnReplicas>, broker, records) {
       if (records.length > 0)
         appendContent(

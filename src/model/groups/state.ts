@@ -151,6 +151,8 @@ export interface OffsetsLog {
   load(state: GroupView, broker: BrokerId): Groups
   /** Returns the end of the log. */
   append(draft: Draft<Grouped>, broker: BrokerId, records: readonly GroupRecord[]): number
+  /** Shows the history the records before `end`. A log that commits each record in a step of its own does that there instead. */
+  noteCommittedUpTo?(draft: Draft<Grouped>, broker: BrokerId, end: number): void
 }
 
 export interface GroupWorld {

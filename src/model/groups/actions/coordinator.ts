@@ -5,7 +5,7 @@ import type { BrokerId } from "../../broker/ids.ts"
 import type { Groups } from "../coordinator/records.ts"
 import type { GroupRequest } from "../coordinator/requests.ts"
 import { noteLoad } from "../faults.ts"
-import { noteArrival, noteCommitted } from "../history.ts"
+import { noteArrival } from "../history.ts"
 import {
   type Connection,
   type GroupCall,
@@ -129,8 +129,7 @@ export function groupCoordinatorActions(world: GroupWorld): readonly Action<Grou
         const coordinator = draft.groupCoordinators[broker] as Draft<GroupCoordinator>
         const [first, ...rest] = current(coordinator.waiting)
         coordinator.waiting = rest
-        for (const record of first?.records ?? [])
-          if ("group" in record && record.group) noteCommitted(draft, record.group)
+        if (first?.records.some((record) => "group" in record)) log.noteCommittedUpTo?.(draft, broker, first.end)
         carryOut(world, draft, broker, first?.deferred ?? [])
       },
     }),

@@ -62,5 +62,4 @@ because: >-
   Read in the source: a new controller checks only whether the leader is registered. It was not tried on real servers. KAFKA-18106 is the same bug in KRaft.
 real:
   is: cannot be staged
-  because: "Step 11: The model shows acknowledgements-need-min-insync-replicas, but replay's admin client cannot observe that in a settled
-    cluster."
+  because: "Step 11: The model shows acknowledgements-need-min-insync-replicas, but replay's admin client cannot observe that in a settled cluster."

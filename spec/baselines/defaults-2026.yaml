@@ -103,6 +103,7 @@
   later:
     kafka.shutdownRequest: { was: sent, now: sent }
     kafka.leaderAfterLoss: { was: kept, now: kept }
+    kafka.alterPartitionUnknown: { was: refused, now: refused }
     kafka.missedDeletion: { was: staysListed, now: staysListed }
     kafka.failedEvent: { was: dropped, now: dropped }
     kafka.deletionInReassignment: { was: waits, now: starts }
@@ -123,7 +124,6 @@
     kafka.alterPartitionAhead: notController
     kafka.alterPartitionBehind: recognized
     kafka.alterPartitionConflict: refused
-    kafka.alterPartitionUnknown: refused
     kafka.brokerEpochInAlterPartition: notSent
     kafka.pendingIsrOnLeaderAndIsr: answeredFirst
     kafka.alterPartitionError: retried

@@ -56,6 +56,7 @@ steps:
       replicas.1/orders-0.deletedBatches: "absent → [{id: client1, epoch: 0, sequence: 0, offset: 0}]"
       budgets.retentions: 1 → 0
       history.deletedBelow: "{} → {1/orders-0: 1}"
+      history.deletedRecords: absent → [1]
   - action: Produce # 4
     choice: { client: 1, partition: orders-0, acks: all }
     changes:

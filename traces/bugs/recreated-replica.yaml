@@ -284,3 +284,4 @@ healing:
       controllers.2.states.orders-0.version: 0 → 2
       controllers.2.reassignments: "{orders-0: {kind: stalled}} → {}"
       history.zkCompacted: 1000033 → 1000036
+      history.reassigned.orders-0.added: "[3] → []"

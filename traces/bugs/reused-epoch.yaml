@@ -184,5 +184,5 @@ steps:
       clients.client1.pipeline.requests: "− {kind: Produce, broker: 1, partition: orders-0, value: 2}"
       fetchChannels.broker1>broker2: "+ {kind: FetchResponse, partition: orders-0, offset: 1, leaderEpoch: 0,…"
       fetchChannels.broker2>broker1: "− {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 0, lastFet…"
-      history.acknowledged.orders-0: "+ {topicId: 1, offset: 0, value: 2}"
+      history.acknowledged.orders-0: "+ {topicId: 1, offset: 0, value: 2, committedEpoch: 0}"
       history.thinAcknowledgements: "+ {partition: orders-0, offset: 0, holders: 1, required: 2}"

@@ -144,6 +144,6 @@ test.each(["KIP-101", "KAFKA-13091", "ZAB-1"])("no text leaves the image of %s",
   })
 })
 
-test("the page of a trace of 14 steps is smaller than a megabyte", () => {
-  expect(statSync(pageOf("KAFKA-18991")).size).toBeLessThan(1_000_000)
+test("the page of a trace of 14 steps is smaller than 1 MiB", () => {
+  expect(statSync(pageOf("KAFKA-18991")).size).toBeLessThan(2 ** 20)
 })

@@ -30,11 +30,20 @@ const replayingJobs = 16
 
 const varietyOf = ({ variations }: Plan): "withVary" | "without" => (variations.length > 0 ? "withVary" : "without")
 
+/** The first cells have the most frequent faults, and find bugs such as `missed-epoch` sooner than runs do. So they come early. */
+const earlyCells = 4
+
+/** The number of cells among so many jobs, from the first on. `gap` is 1 if only the jobs with runs are counted. */
+function cellsIn(plan: Plan, jobs: number, gap = 0): number {
+  const early = Math.min(jobs, earlyCells * (firstSearches - gap))
+  return Math.floor(early / (firstSearches - gap)) + Math.floor((jobs - early) / (cellEvery[varietyOf(plan)] - gap))
+}
+
 /** The number of jobs of a search. */
 export function jobCount(plan: Plan): number {
   const { runs, isEndless } = plan
   const ofRuns = Math.ceil(runs / runsInJob)
-  return isEndless ? Number.POSITIVE_INFINITY : ofRuns + Math.floor(ofRuns / (cellEvery[varietyOf(plan)] - 1))
+  return isEndless ? Number.POSITIVE_INFINITY : ofRuns + cellsIn(plan, ofRuns, 1)
 }
 
 export function newJobs(plan: Plan, subjects: Subjects): Jobs {
@@ -54,8 +63,8 @@ export function newJobs(plan: Plan, subjects: Subjects): Jobs {
   return (number, corrected) => {
     // Jobs beyond the end look for the goals that the others have missed.
     if (number >= jobs) return parts.own(number, runsInJob, corrected)
-    const cellsBefore = Math.floor(number / cellEvery[variety])
-    if ((number + 1) % cellEvery[variety] === 0) return parts.sweep(cellsBefore, 0, corrected)
+    const cellsBefore = cellsIn(plan, number)
+    if (cellsIn(plan, number + 1) > cellsBefore) return parts.sweep(cellsBefore, 0, corrected)
     const runs = plan.isEndless ? runsInJob : Math.min(runsInJob, plan.runs - (number - cellsBefore) * runsInJob)
     const part = number % ownEvery[variety] === 0 ? "own" : number % 2 === 0 ? "events" : "races"
     const fromTrace =

@@ -30,8 +30,8 @@ const replayingJobs = 16
 
 const varietyOf = ({ variations }: Plan): "withVary" | "without" => (variations.length > 0 ? "withVary" : "without")
 
-/** The first cells have the most frequent faults, and find bugs such as `missed-epoch` sooner than runs do. So they come early. */
-const earlyCells = 4
+/** The first cells have the most frequent faults, and find bugs such as `missed-epoch` and `torn-transaction` sooner than runs do. */
+const earlyCells = 13
 
 /** The number of cells among so many jobs, from the first on. `gap` is 1 if only the jobs with runs are counted. */
 function cellsIn(plan: Plan, jobs: number, gap = 0): number {

@@ -1,5 +1,6 @@
 import { spawnSync } from "node:child_process"
 import { join } from "node:path"
+import { median } from "./table.ts"
 
 const commands = ["help", "replay KIP-101", "bugs --kafka 3.9.1"]
 
@@ -11,8 +12,6 @@ function secondsOf(args: readonly string[], hasCache = true): number {
   if (status !== (args.includes("replay") ? 1 : 0)) throw new Error(`${args.join(" ")} ended with ${status}: ${stderr}`)
   return (performance.now() - start) / 1_000
 }
-
-const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? 0
 
 /** The time of short commands as a multiple of `node -e 0`, which runs right before each of them. */
 export function startTable(dist: string, rounds: number): readonly string[] {

@@ -135,22 +135,25 @@ export function noteDecision(
 }
 
 /**
- * Must see every committed record in log order, even if its coordinator never responds. That is because epochs begin anew when
+ * Must see every committed record in log order, even if its coordinator never responds. That is because epochs start again when
  * a group is deleted or changes its type. A static successor counts as its predecessor.
  */
 export function noteCommitted(draft: Draft<Grouped>, record: GroupRecord): void {
   if (!("group" in record)) return
   const { history } = draft
   const { group } = record
+  if (!group) {
+    history.holders = {}
+    return
+  }
   const holders = Object.fromEntries(
-    Object.entries(current(history.holders)).filter(([, { type }]) => type === group?.type),
+    Object.entries(current(history.holders)).filter(([, { type }]) => type === group.type),
   )
-  if (group)
-    for (const { memberId, instanceId, epoch, held } of holdersIn(group))
-      for (const partition of epoch > 0 ? held : []) {
-        const [last, holder] = [holders[partition], instanceId ?? memberId]
-        if (last?.epoch === epoch && last.holder !== holder) note(draft, "sharedEpoch", { partition, epoch })
-        holders[partition] = { holder, epoch, type: group.type }
-      }
+  for (const { memberId, instanceId, epoch, held } of holdersIn(group))
+    for (const partition of epoch > 0 ? held : []) {
+      const [last, holder] = [holders[partition], instanceId ?? memberId]
+      if (last?.epoch === epoch && last.holder !== holder) note(draft, "sharedEpoch", { partition, epoch })
+      holders[partition] = { holder, epoch, type: group.type }
+    }
   history.holders = holders
 }

@@ -1,6 +1,7 @@
 import { sameData } from "../../../engine/data.ts"
 import { varied } from "../../../formats/spec/variations.ts"
 import { readStoredTrace, type StoredTrace, storedTraceNames } from "../../../formats/trace/stored.ts"
+import { cached } from "../../../support/collections.ts"
 import { partAt } from "../../../support/validate.ts"
 import { newNearestCluster } from "./nearest-cluster.ts"
 import type { Plan } from "./plan.ts"
@@ -31,14 +32,12 @@ export function newCorpus(plan: Plan): Corpus {
   let nearest: ReturnType<typeof newNearestCluster> | undefined
   return {
     names: () => (names ??= isOff ? [] : storedTraceNames(system.name).filter((one) => !withoutTraces.includes(one))),
-    fitted(name) {
-      if (!known.has(name)) {
+    fitted: (name) =>
+      cached(known, name, () => {
         nearest ??= newNearestCluster(plan)
         const trace = readStoredTrace(name)
-        known.set(name, fitted(plan, trace, nearest(trace.config)))
-      }
-      return known.get(name)
-    },
+        return fitted(plan, trace, nearest(trace.config))
+      }),
   }
 }
 

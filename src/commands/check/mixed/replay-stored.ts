@@ -7,15 +7,14 @@ import type { StoredTrace } from "../../../formats/trace/stored.ts"
 import { dotted } from "../../../support/problem.ts"
 import { partAt } from "../../../support/validate.ts"
 import type { Plan } from "./plan.ts"
-import { budgetsIn, type Subject } from "./subjects.ts"
+import { budgetsIn, type Subject, spentIn } from "./subjects.ts"
 
 /** Whether a subject checks the property of a trace, and has the budgets for its faults and requests. */
 export function allows({ config, model, properties }: Subject, { property, steps }: StoredTrace): boolean {
   const budgets = budgetsIn(config)
-  const spent = steps.flatMap(({ action }) => model.actions.find(({ name }) => name === action)?.spends ?? [])
   return (
     propertiesNamed(properties, [property]).some(({ kind }) => kind !== "sometimes") &&
-    spent.every((name) => spent.filter((one) => one === name).length <= (budgets[name] ?? 0))
+    [...spentIn(model, steps)].every(([name, times]) => times <= (budgets[name] ?? 0))
   )
 }
 

@@ -5,7 +5,7 @@ import { type Judging, movedTo, withoutNeedlessSteps } from "./blame.ts"
 import { finerSteps, withPromptMessages } from "./coarser.ts"
 import type { Plan } from "./plan.ts"
 import { byEvents } from "./shrink-long.ts"
-import { budgetsIn, clusterOf, type Finding, type Subject, type Subjects, type Variation } from "./subjects.ts"
+import { budgetsIn, clusterOf, type Finding, type Subject, type Subjects, spentIn, type Variation } from "./subjects.ts"
 import type { NumberedFinding } from "./tally.ts"
 
 /** What shrinking may cost: runs in each smaller cluster, smaller clusters to try, rounds of `byEvents`, and states for the steps. */
@@ -56,11 +56,9 @@ function shrinkClusterAndSteps(plan: Plan, judging: Judging, found: Finding): Fi
 export function withOwnBudgets(subjects: Subjects, finding: Finding): Finding {
   const subject = subjects(finding.variation)
   if (subject === undefined) return finding
-  const spent = finding.violation.steps.map(
-    ({ action }) => subject.model.actions.find(({ name }) => name === action)?.spends,
-  )
+  const spent = spentIn(subject.model, finding.violation.steps)
   const budgets = Object.keys(budgetsIn(subject.config))
-    .map((name) => [name, spent.filter((one) => one === name).length] as const)
+    .map((name) => [name, spent.get(name) ?? 0] as const)
     .filter(([, times]) => times > 0)
   return movedTo(subjects, finding, { budgets: Object.fromEntries(budgets) }) ?? finding
 }

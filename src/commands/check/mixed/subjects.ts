@@ -1,4 +1,4 @@
-import { canSpend, isNotice, type Model, type Property, type Violation } from "../../../engine/index.ts"
+import { canSpend, isNotice, type Model, type Property, type Step, type Violation } from "../../../engine/index.ts"
 import { withAllowedLosses } from "../../../formats/spec/allowed-losses.ts"
 import { correctionsOf } from "../../../formats/spec/known-defects.ts"
 import { propertiesByName } from "../../../formats/spec/system.ts"
@@ -95,6 +95,16 @@ export function budgetsIn(config: unknown): Readonly<Record<string, number>> {
 /** The budgets of a subject that some step can spend. */
 export function spendable({ config, model }: Subject): Readonly<Record<string, number>> {
   return Object.fromEntries(Object.entries(budgetsIn(config)).filter(([budget]) => canSpend(model, budget)))
+}
+
+/** How often some steps spend each budget. */
+export function spentIn({ actions }: Model<object>, steps: readonly Step[]): ReadonlyMap<string, number> {
+  const spent = new Map<string, number>()
+  for (const { action } of steps) {
+    const budget = actions.find(({ name }) => name === action)?.spends
+    if (budget !== undefined) spent.set(budget, (spent.get(budget) ?? 0) + 1)
+  }
+  return spent
 }
 
 /** A subject in which only some actions run. Its traces replay in the whole one. */

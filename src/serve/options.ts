@@ -1,8 +1,6 @@
 import { z } from "zod"
 import { QuorateError } from "../support/errors.ts"
 import { check } from "../support/validate.ts"
-import { type BrokerSettings, brokerSettings } from "./settings.ts"
-import type { ClusterOptions } from "./types.ts"
 
 const values = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]))
 const [port, count, name] = [z.int().min(0).max(65535), z.int().min(1), z.string().min(1)]
@@ -27,20 +25,4 @@ export function checkOptions(schema: z.ZodType, options: unknown): void {
   const checked = check(schema, options)
   if (!checked.ok)
     throw new QuorateError("USAGE", checked.mistakes.map(({ path, says }) => `${path.join(".")}: ${says}`).join("\n"))
-}
-
-/** Splits `set` into the settings of the brokers, with their defaults, and the rest. */
-export function settingsFrom({ brokers = 3, set = {} }: ClusterOptions): {
-  readonly settings: BrokerSettings
-  readonly rest: ReadonlyMap<string, string>
-} {
-  const ofSize = brokers < 3 && { "default.replication.factor": brokers, "min.insync.replicas": 1 }
-  const rest = new Map(Object.entries({ ...ofSize, ...set }).map(([key, value]) => [key, `${value}`]))
-  const entries = Object.entries(brokerSettings).map(([key, [fallback, { has, expected }]]) => {
-    const value = rest.get(key) ?? fallback
-    if (!has(value)) throw new QuorateError("USAGE", `${key}: expected ${expected}, found ${value}`)
-    rest.delete(key)
-    return [key, value]
-  })
-  return { settings: Object.fromEntries(entries), rest }
 }

@@ -1,57 +1,24 @@
-import { coordinatorBehaviour } from "../model/groups/coordinator/behaviour.ts"
-import { kraftClusterConfig } from "../model/kraft/config.ts"
-import { openRules } from "../model/open/cluster.ts"
 import { QuorateError } from "../support/errors.ts"
 import type { Address } from "../wire/dial.ts"
-import { loadZstd } from "../wire/kafka/records/zstd.ts"
 import type { Listener } from "../wire/listen.ts"
 import { addressText } from "../wire/url.ts"
 import { runFaultCommand } from "./commands.ts"
 import { clusterStatus, committedOffsets, partitionNamed, runningLeader, storedRecords } from "./contents.ts"
 import { faultsOf } from "./faults.ts"
 import type { ServedCluster } from "./library.ts"
-import { checkOptions, clusterSchema, settingsFrom } from "./options.ts"
+import { checkOptions, clusterSchema } from "./options.ts"
+import { addFirstTopics, planOf } from "./plan.ts"
 import { Ports } from "./ports.ts"
-import { Server, type ServerPlan } from "./server.ts"
+import { Server } from "./server.ts"
 import { startTimers } from "./timers.ts"
-import { addInternalTopics, addTopic } from "./topics.ts"
 import { armTrigger } from "./triggers.ts"
-import type { ClusterOptions, TopicOptions } from "./types.ts"
+import type { ClusterOptions } from "./types.ts"
 
 /** A cluster, with the parts that only Quorate itself uses. */
 export interface Started {
   readonly cluster: ServedCluster
   readonly server: Server
   readonly ports: Ports
-}
-
-const newestRules = openRules(kraftClusterConfig.parse({ transactions: {} }), coordinatorBehaviour.parse({}))
-
-async function planOf(options: ClusterOptions): Promise<ServerPlan> {
-  checkOptions(clusterSchema, options)
-  await loadZstd()
-  const { brokers = 3, kafka, memory = 512 * 2 ** 20, log = () => {} } = options
-  const { settings, rest } = settingsFrom(options)
-  // Profiles need all models and the rule book, which take longer to load than a cluster takes to start.
-  const chosen =
-    kafka === undefined && rest.size === 0
-      ? { rules: newestRules }
-      : (await import("../driver/open/rules.ts")).openRulesOf(kafka, rest, Object.keys(settings))
-  return { ...chosen, brokers, settings, memory, log }
-}
-
-function addFirstTopics(server: Server, { topics = {} }: ClusterOptions): void {
-  addInternalTopics(server)
-  for (const [name, given] of Object.entries(topics)) {
-    const { settings = {}, ...sizes }: TopicOptions = typeof given === "number" ? { partitions: given } : given
-    const refused = addTopic(server, {
-      name,
-      ...sizes,
-      settings: new Map(Object.entries(settings).map(([key, value]) => [key, `${value}`])),
-    })
-    if (refused !== null) throw new QuorateError("USAGE", `topic ${name}: ${refused[1] ?? refused[0]}`)
-  }
-  server.driver.settle()
 }
 
 const reasons: Readonly<Record<string, string>> = {
@@ -71,6 +38,7 @@ async function listening<T>(address: Address, open: (address: Address) => Promis
 }
 
 export async function startServer(options: ClusterOptions): Promise<Started> {
+  checkOptions(clusterSchema, options)
   const server = new Server(await planOf(options))
   const { port = 0, host = "127.0.0.1", advertise = host } = options
   if (advertise === "0.0.0.0" || advertise === "::")

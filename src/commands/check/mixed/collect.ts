@@ -32,12 +32,12 @@ export class Collected {
     }
   }
 
-  /** Runs the scenario's own cluster while one of its goals is missing. Small clusters and calm runs seldom reach some goals. */
+  /** Adds runs while a goal of the scenario is missing. */
   reachGoals(own: Subject, work: (order: JobOrder) => JobResult, shouldStop: () => boolean): void {
     const goals = own.properties.filter((one) => one.kind === "sometimes" && !isNotice(one))
     const isOpen = (): boolean => this.tally.broken === null && goals.some(({ name }) => !this.tally.judged[name])
     const corrected = this.#plan.knownDefects.map(({ id }) => id)
-    const end = 2 * this.#plan.runs
+    const end = 3 * this.#plan.runs
     for (let number = jobCount(this.#plan); this.tally.runs < end && isOpen() && !shouldStop(); number += 1)
       this.add([work({ number, corrected })])
   }

@@ -61,8 +61,8 @@ export function newJobs(plan: Plan, subjects: Subjects): Jobs {
       .map((name) => corpus.fitted(name) ?? { skipped: name })
 
   return (number, corrected) => {
-    // Jobs beyond the end look for the goals that the others have missed.
-    if (number >= jobs) return parts.own(number, runsInJob, corrected)
+    // Jobs beyond the end look for the goals that the others have missed. Some need the scenario's large cluster, and some a race.
+    if (number >= jobs) return parts[number % 2 === 0 ? "own" : "races"](number, runsInJob, corrected)
     const cellsBefore = cellsIn(plan, number)
     if (cellsIn(plan, number + 1) > cellsBefore) return parts.sweep(cellsBefore, 0, corrected)
     const runs = plan.isEndless ? runsInJob : Math.min(runsInJob, plan.runs - (number - cellsBefore) * runsInJob)

@@ -115,11 +115,11 @@ test("the default search finds what a short exhaustive search finds, however few
   expect(search(given, { properties: [rare] }).violation).toMatchObject({ property: "rare", length: 4 })
 })
 
-test("a missed goal gets as many runs again, unless the number of runs is given", () => {
+test("a missed goal gets three times the runs, unless the number of runs is given", () => {
   const unreachable = sometimes({ name: "never", says: "Nothing", reached: () => false })
   const reportOf = (options: object) =>
     search(scenario({ run: { runs: 24 } }), { properties: [unreachable], ...options })
-  expect(reportOf({})).toMatchObject({ verdict: "unreached", runs: 48 })
+  expect(reportOf({})).toMatchObject({ verdict: "unreached", runs: 72 })
   expect(reportOf({ runs: 24 })).toMatchObject({ verdict: "unreached", runs: 24 })
 })
 

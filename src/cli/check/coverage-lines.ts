@@ -76,8 +76,15 @@ export function sweepLines(report: SearchReport | undefined, isInFull: boolean, 
   ].flatMap((text) => wrapped(text, io.width, "", "  "))
 }
 
-const storedTracesText = ({ replayed, skipped }: NonNullable<SearchReport["storedTraces"]>): string =>
-  `Replayed: ${replayed} of ${counted(replayed + skipped.length, "stored trace")}.${skipped.length === 0 ? "" : " The others need a cluster, a fault or a property that this scenario does not have."}`
+function storedTracesText({ replayed, skipped, untried }: NonNullable<SearchReport["storedTraces"]>): string {
+  return [
+    `Replayed: ${replayed} of ${counted(replayed + skipped.length + untried.length, "stored trace")}.`,
+    ...(untried.length === 0 ? [] : [`This search did not get to ${untried.length}.`]),
+    ...(skipped.length === 0
+      ? []
+      : ["The others need a cluster, a fault or a property that this scenario does not have."]),
+  ].join(" ")
+}
 
 const shortSearchText = ({ isComplete, steps, states }: NonNullable<SearchReport["shortSearch"]>): string =>
   `Searched: the scenario as it is written, ${isComplete ? "to the end" : `up to ${counted(steps, "step")} and without liveness properties`} (${counted(states, "state")}).`

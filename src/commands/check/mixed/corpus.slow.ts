@@ -104,3 +104,8 @@ test("a trace never delays messages that the scenario delivers at once", () => {
   const plan = planOf(scenario("kraft", "prompt=[control]"), {})
   expect(newCorpus(plan).fitted("bugs/KAFKA-14617")?.variation.settings?.prompt).toContain("control")
 })
+
+test("a search that is stopped names the traces that it has not tried", () => {
+  const { storedTraces } = search(scenario("kraft"), { shouldStop: () => true })
+  expect(storedTraces).toMatchObject({ replayed: 0, untried: expect.arrayContaining(["bugs/KAFKA-14617"]) })
+})

@@ -11,6 +11,7 @@ import type { KnownDefect } from "../../../formats/spec/known-defects.ts"
 import { invariant } from "../../../support/errors.ts"
 import { partAt } from "../../../support/validate.ts"
 import { type Collected, statesSeenMax } from "./collect.ts"
+import { newCorpus } from "./corpus.ts"
 import type { Plan } from "./plan.ts"
 import { withFewCorrections, withOwnBudgets } from "./shrink-cluster.ts"
 import { clusterOf, correctionsIn, type Finding, type Subject, type Subjects } from "./subjects.ts"
@@ -44,16 +45,19 @@ export interface StoredTraces {
   readonly replayed: number
   /** Those that need a cluster, a fault or a property which the scenario does not have. */
   readonly skipped: readonly string[]
+  /** Those that the search did not get to: it ended early, or another shard has them. */
+  readonly untried: readonly string[]
   /** The one that led to the violation. */
   readonly violated: string | null
 }
 
-export function storedTracesIn({ traces = {}, broken }: SearchTally): StoredTraces | null {
-  const names = Object.keys(traces).sort()
+export function storedTracesIn(plan: Plan, { traces = {}, broken }: SearchTally): StoredTraces | null {
+  const names = newCorpus(plan).names()
+  const untried = names.filter((name) => traces[name] === undefined)
   const skipped = names.filter((name) => traces[name] === "skipped")
   return names.length === 0
     ? null
-    : { replayed: names.length - skipped.length, skipped, violated: broken?.trace ?? null }
+    : { replayed: names.length - skipped.length - untried.length, skipped, untried, violated: broken?.trace ?? null }
 }
 
 /** The report of `search`. Its counts are sums over all clusters. */

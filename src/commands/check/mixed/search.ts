@@ -111,7 +111,7 @@ export function searchBy(
     sweep: sweepOf("faults"),
     quorumSweep: sweepOf("quorum"),
     shortSearch: whole ? { states: whole.states, steps: whole.steps, isComplete: whole.isComplete } : null,
-    storedTraces: storedTracesIn(tally),
+    storedTraces: storedTracesIn(plan, tally),
     knownDefects,
     ...(counterexample && { counterexample }),
   }

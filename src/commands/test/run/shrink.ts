@@ -1,7 +1,7 @@
 import { callsOf } from "../../../oracle/strict/core/cases.ts"
-import type { Call, Command } from "../../../oracle/strict/core/feature.ts"
+import type { Call, Generated } from "../../../oracle/strict/core/feature.ts"
 
-type Commands = ReadonlyMap<string, Command<never>>
+type Commands = ReadonlyMap<string, Generated>
 
 /** Runs some calls. If they show the finding, it returns those up to the wrong response. */
 export type Attempt = (calls: readonly Call[]) => Promise<readonly Call[] | undefined>

@@ -1,15 +1,13 @@
 import fc from "fast-check"
-import type { Call, Command } from "./feature.ts"
+import type { Call, Generated } from "./feature.ts"
 
 /** No API of Kafka has more versions. */
 const oldest = 19
 
 const age = fc.oneof(fc.constant(0), fc.nat(oldest))
 
-const mostCalls = 30
-
 /** All calls of one command. */
-export function callsOf(name: string, { takes }: Command<never>): fc.Arbitrary<Call> {
+export function callsOf(name: string, { takes }: Generated): fc.Arbitrary<Call> {
   return fc.record({ command: fc.constant(name), age, ...takes }, { noNullPrototype: true })
 }
 
@@ -17,7 +15,7 @@ export function callsOf(name: string, { takes }: Command<never>): fc.Arbitrary<C
  * The calls of one run. Half of the runs leave out a third of the commands, so that a command that goes wrong does not hide
  * the others.
  */
-export function drawCalls(commands: ReadonlyMap<string, Command<never>>, seed: number): readonly Call[] {
+export function drawCalls(commands: ReadonlyMap<string, Generated>, seed: number, mostCalls = 30): readonly Call[] {
   const all = [...commands].map(([name, one]) => ({ weight: one.weight, arbitrary: callsOf(name, one) }))
   const size = Math.ceil((all.length * 2) / 3)
   const chosen = fc.oneof(fc.constant(all), fc.subarray(all, { minLength: size, maxLength: size }))

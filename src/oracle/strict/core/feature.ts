@@ -12,11 +12,15 @@ export interface Call {
   readonly [name: string]: Argument
 }
 
-/** Something that a client does, in one request or in a few. */
-export interface Command<State> {
+/** What it takes to generate and shrink the calls of a command. */
+export interface Generated {
   /** How often it is drawn, beside the other commands of a run. */
   readonly weight: number
   readonly takes: { readonly [name: string]: fc.Arbitrary<Argument> }
+}
+
+/** Something that a client does, in one request or in a few. */
+export interface Command<State> extends Generated {
   play(state: State, call: Call): Steps
 }
 

@@ -7,7 +7,18 @@ import { appendTime, timestampTypeIn } from "./frame.ts"
 import { kindOf } from "./record-batch.ts"
 
 /** Where the fields of a batch with magic 2 begin. */
-const at = { length: 8, leaderEpoch: 12, magic: 16, crc: 17, attributes: 21, maxTimestamp: 35, records: 61 }
+const at = {
+  length: 8,
+  leaderEpoch: 12,
+  magic: 16,
+  crc: 17,
+  attributes: 21,
+  maxTimestamp: 35,
+  producerId: 43,
+  records: 61,
+}
+
+export { at as batchLayout }
 
 const unpackedMegabytesMax = 64
 

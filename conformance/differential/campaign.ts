@@ -1,0 +1,132 @@
+import { errorsIn } from "../../src/commands/test/kafka/terms/refusals.ts"
+import { shrink } from "../../src/commands/test/run/shrink.ts"
+import { drawCalls } from "../../src/oracle/strict/core/cases.ts"
+import type { Call } from "../../src/oracle/strict/core/feature.ts"
+import { startCluster } from "../../src/serve/library.ts"
+import type { Api } from "../../src/wire/kafka/messages.ts"
+import type { Difference, Exchange } from "./exchange.ts"
+import { commonSettings, type Release } from "./kafka.ts"
+import { Pair } from "./pair.ts"
+import type { Subject } from "./subject.ts"
+
+export interface Plan {
+  readonly release: Release
+  /** Of a broker that `startKafka` has started. */
+  readonly port: number
+  readonly subjects: Readonly<Record<string, Subject>>
+  readonly requests: number
+  readonly seed: number
+  /** Goes on after the first difference. */
+  readonly listsAll?: boolean
+  /** The most runs that shrinking one difference may take. */
+  readonly shrinks?: number | undefined
+  /** Rules of the served cluster's model. */
+  readonly set?: Readonly<Record<string, string>>
+}
+
+/** A difference, with the calls and the requests that led to it. */
+export interface Finding {
+  readonly difference: Difference
+  readonly calls: readonly Call[]
+  readonly exchanges: readonly Exchange[]
+}
+
+export interface Outcome {
+  /** By their kinds. */
+  readonly findings: Map<string, Finding>
+  /** Differences that a second run of the same calls did not show. They come from Kafka's timing or its random ids. */
+  readonly unrepeated: string[]
+  readonly apis: Map<Api, { requests: number; readonly versions: Set<number>; readonly errors: Set<string> }>
+  requests: number
+}
+
+/** Plays generated runs of each subject in turn, until enough requests are compared. */
+export async function compareWithKafka(plan: Plan): Promise<Outcome> {
+  const outcome: Outcome = { findings: new Map(), unrepeated: [], apis: new Map(), requests: 0 }
+  const subjects = Object.values(plan.subjects)
+  const isOver = (): boolean => outcome.requests >= plan.requests || (outcome.findings.size > 0 && !plan.listsAll)
+  for (let run = 0; run < plan.requests && !isOver(); run += 1) {
+    const subject = subjects[run % subjects.length] as Subject
+    const calls = drawCalls(subject.commands, plan.seed * 100_003 + run, callsMax)
+    const { exchanges, findings } = await play(plan, subject, calls)
+    for (const exchange of exchanges) count(outcome, exchange)
+    for (const [kind, { calls }] of findings) {
+      if (outcome.findings.has(kind)) continue
+      const smallest = await reproduce(plan, subject, kind, calls)
+      if (smallest === undefined) outcome.unrepeated.push(kind)
+      else outcome.findings.set(kind, smallest)
+    }
+  }
+  return outcome
+}
+
+/** Long runs are cheaper, because Kafka takes longer to create a topic than to handle dozens of requests. */
+const callsMax = 90
+
+/** One run, on a new served cluster. It returns the first finding of each kind. */
+async function play(
+  { release, port, set }: Plan,
+  subject: Subject,
+  calls: readonly Call[],
+): Promise<Pick<Outcome, "findings"> & Pick<Finding, "exchanges">> {
+  const host = "127.0.0.1"
+  const findings = new Map<string, Finding>()
+  function note({ exchanges }: Pair, played: number): void {
+    for (const difference of exchanges.flatMap(({ differences }) => differences))
+      if (!findings.has(kindOf(difference)))
+        findings.set(kindOf(difference), { difference, calls: calls.slice(0, played), exchanges: [...exchanges] })
+  }
+  function* watched(pair: Pair): Generator<Call> {
+    for (const [played, call] of calls.entries()) {
+      note(pair, played)
+      if (pair.hasDiverged) return
+      pair.age = call.age
+      yield call
+    }
+  }
+  const cluster = await startCluster({ brokers: 1, kafka: release, set: { ...commonSettings, ...set } })
+  try {
+    const served = { host, port: Number(new URL(cluster.url).port) }
+    const pair = await Pair.open(release, { kafka: { host, port }, served })
+    await subject.play(pair, watched(pair)).finally(() => pair.close())
+    note(pair, calls.length)
+    return { findings, exchanges: pair.exchanges }
+  } finally {
+    await cluster.stop()
+  }
+}
+
+/** Plays the calls again, and shrinks them if they show the same kind of difference. */
+async function reproduce(
+  plan: Plan,
+  subject: Subject,
+  kind: string,
+  calls: readonly Call[],
+): Promise<Finding | undefined> {
+  let smallest: Finding | undefined
+  let left = plan.shrinks ?? 150
+  async function attempt(fewer: readonly Call[]): Promise<readonly Call[] | undefined> {
+    const found = (await play(plan, subject, fewer)).findings.get(kind)
+    smallest = found ?? smallest
+    left -= 1
+    return found?.calls
+  }
+  if (await attempt(calls)) await shrink(calls, subject.commands, attempt, () => left < 0)
+  return smallest
+}
+
+/** The same for all differences in one field, except that each pair of error codes is a kind of its own. */
+function kindOf({ path, kafka, served }: Difference): string {
+  const field = path.replaceAll(/\[.*?\](?=\.|$)/gs, "")
+  return /errorCode$/i.test(field) ? `${field} ${kafka}/${served}` : field
+}
+
+function count(outcome: Outcome, { api, version, response, isHeld }: Exchange): void {
+  if (isHeld) return
+  const row = outcome.apis.get(api) ?? { requests: 0, versions: new Set(), errors: new Set() }
+  outcome.apis.set(api, row)
+  outcome.requests += 1
+  row.requests += 1
+  row.versions.add(version)
+  for (const { error } of errorsIn(response ?? {})) row.errors.add(error)
+}

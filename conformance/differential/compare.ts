@@ -1,0 +1,59 @@
+import { isDeepStrictEqual } from "node:util"
+import type { Struct } from "../../src/wire/kafka/codec.ts"
+import { readBatches } from "../../src/wire/kafka/records.ts"
+import type { Difference } from "./exchange.ts"
+import { type Ids, isId } from "./ids.ts"
+
+/** The fields that tell the entries of a list apart. The first that has a value names the entry. */
+const keyFields = [
+  ...["name", "topic", "topicName", "topicId", "partition", "partitionIndex", "index", "resourceName", "apiKey"],
+  ...["groupId", "memberId", "transactionalId", "key", "firstOffset", "producerId"],
+]
+
+const isStruct = (value: unknown): value is Struct =>
+  typeof value === "object" && value !== null && !Buffer.isBuffer(value)
+
+/** Compares every field of two responses. `isForeign` tells the names that other runs have left on Kafka. */
+export function differencesIn(responses: Difference, ids: Ids, isForeign: (name: string) => boolean): Difference[] {
+  function compare(path: string, field: string, kafka: unknown, served: unknown): Difference[] {
+    if (field === "records" && Buffer.isBuffer(kafka) && Buffer.isBuffer(served))
+      return compareLists(path, readBatches(kafka), readBatches(served))
+    if (Array.isArray(kafka) && Array.isArray(served)) return compareLists(path, kafka, served)
+    if (isStruct(kafka) && isStruct(served)) {
+      // Different errors explain the other differences of an entry.
+      const names = kafka.errorCode === served.errorCode ? Object.keys(kafka) : ["errorCode"]
+      return names.flatMap((name) => compare(`${path}.${name}`, name, kafka[name], served[name]))
+    }
+    return (isId(field) ? ids.match(kafka, served) : isDeepStrictEqual(kafka, served)) ? [] : [{ path, kafka, served }]
+  }
+
+  function compareLists(path: string, kafka: readonly unknown[], served: readonly unknown[]): Difference[] {
+    const [theirs, ours] = [byKey("kafka", kafka), byKey("served", served)]
+    const keys = [...new Set([...theirs.keys(), ...ours.keys()])]
+    const order = {
+      path: `${path}.order`,
+      kafka: keys.filter((key) => theirs.has(key) && ours.has(key)),
+      served: [...ours.keys()].filter((key) => theirs.has(key)),
+    }
+    return [
+      ...keys.flatMap((key) => compare(`${path}[${key}]`, "", theirs.get(key), ours.get(key))),
+      ...(isDeepStrictEqual(order.kafka, order.served) ? [] : [order]),
+    ]
+  }
+
+  function byKey(side: "kafka" | "served", entries: readonly unknown[]): Map<string, unknown> {
+    const keyOf = (entry: Struct): unknown =>
+      keyFields
+        .map((field) => (isId(field) ? ids.known(side, entry[field]) : entry[field]))
+        .find((value) => (value ?? "") !== "")
+    const found = new Map<string, unknown>()
+    for (const entry of entries) {
+      let key = `${(isStruct(entry) ? keyOf(entry) : entry) ?? ""}`
+      while (found.has(key)) key += "'"
+      if (!isForeign(key)) found.set(key, entry)
+    }
+    return found
+  }
+
+  return compare(responses.path, "", responses.kafka, responses.served)
+}

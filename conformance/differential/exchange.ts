@@ -1,0 +1,21 @@
+import type { Answers, Api, Requests } from "../../src/wire/kafka/messages.ts"
+
+/** A request that both servers got. */
+export interface Exchange<A extends Api = Api> {
+  readonly api: A
+  readonly version: number
+  readonly request: Requests[A]
+  /** Both servers still wait with their response, as they do during a rebalance. */
+  isHeld: boolean
+  /** Kafka's response. Undefined while it is held, and if Kafka sends none. */
+  response?: Answers[A] | undefined
+  differences: readonly Difference[]
+}
+
+export interface Difference {
+  /** Such as `Fetch.responses[orders].partitions[0].errorCode`. */
+  readonly path: string
+  /** Undefined for an entry that only the other server lists. */
+  readonly kafka: unknown
+  readonly served: unknown
+}

@@ -1,0 +1,92 @@
+import { isNotYet } from "../../src/commands/test/kafka/refusal.ts"
+import { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
+import { waitFor } from "../../src/servers/waiting.ts"
+import type { Connection } from "../../src/wire/kafka/connection.ts"
+import { errorName } from "../../src/wire/kafka/errors.ts"
+import type { Answers, Api, Requests } from "../../src/wire/kafka/messages.ts"
+
+export const releases = ["4.4.0", "3.9.1"] as const
+export type Release = (typeof releases)[number]
+
+/** The broker settings of both servers. */
+export const commonSettings = {
+  "auto.create.topics.enable": true,
+  "default.replication.factor": 1,
+  "min.insync.replicas": 1,
+  "group.initial.rebalance.delay.ms": 0,
+  "group.consumer.heartbeat.interval.ms": 5000,
+}
+
+/** One KRaft broker whose responses depend on the order of the requests, and as little as possible on time. */
+export const startKafka = (release: Release): Promise<KafkaCluster> =>
+  KafkaCluster.start({
+    release: `kafka-${release}`,
+    brokers: [1],
+    controllers: [1],
+    javaOptions: ["-Xmx768m"],
+    settings: {
+      ...commonSettings,
+      "offsets.topic.replication.factor": 1,
+      "transaction.state.log.replication.factor": 1,
+      "transaction.state.log.min.isr": 1,
+      // With one thread each, requests of different connections are handled in the order of their arrival.
+      "num.network.threads": 1,
+      "num.io.threads": 1,
+      "broker.session.timeout.ms": 600_000,
+      "controller.quorum.append.linger.ms": 0,
+      "group.coordinator.append.linger.ms": 0,
+      "group.consumer.assignment.interval.ms": 0,
+      "group.consumer.assignor.offload.enable": false,
+      // A served cluster has no fetch sessions and no retention.
+      "max.incremental.fetch.session.cache.slots": 0,
+      "log.initial.task.delay.ms": 86_400_000,
+    },
+  })
+
+/** A request of the test itself, whose response is not compared. */
+export async function ask<A extends Api>(server: Connection, api: A, request: Requests[A]): Promise<Answers[A]> {
+  const response = await server.call(api, request)
+  if (typeof response === "string") throw new Error(`${api} got no response: ${response}`)
+  return response
+}
+
+const often = { pause: 1 }
+
+/** Makes a server create its internal topics, and waits until it has loaded them and has producer ids. */
+export async function awaitCoordinators(server: Connection): Promise<void> {
+  const key = "nobody"
+  const isReady = async (): Promise<boolean> => {
+    for (const keyType of [0, 1]) await ask(server, "FindCoordinator", { keyType, coordinatorKeys: [key] })
+    const { groups } = await ask(server, "OffsetFetch", { groups: [{ groupId: key, topics: [] }] })
+    const { transactionStates } = await ask(server, "DescribeTransactions", { transactionalIds: [key] })
+    const results = [...groups, ...transactionStates, await ask(server, "InitProducerId", {})]
+    return !results.some(({ errorCode }) => isNotYet({ error: errorName(errorCode) }))
+  }
+  await waitFor("the coordinators", isReady, often)
+}
+
+/** Kafka responds to EndTxn before it writes the markers. */
+export async function awaitMarkers(kafka: Connection, id: string): Promise<void> {
+  const isComplete = async (): Promise<boolean> => {
+    const { transactionStates } = await ask(kafka, "DescribeTransactions", { transactionalIds: [id] })
+    return !transactionStates[0]?.transactionState.startsWith("Prepare")
+  }
+  await waitFor(`the markers of ${id}`, isComplete, often)
+}
+
+/**
+ * Waits until the broker has applied all that the controller has decided. It sets and removes a quota for a client that does not
+ * exist. A broker shows new metadata before it applies them, so only the second change proves that the first is complete.
+ */
+export async function awaitMetadata(kafka: Connection, client: string): Promise<void> {
+  const entityType = "client-id"
+  for (const remove of [false, true]) {
+    const ops = [{ key: "producer_byte_rate", value: 1e9, remove }]
+    await ask(kafka, "AlterClientQuotas", { entries: [{ entity: [{ entityType, entityName: client }], ops }] })
+    const isShown = async (): Promise<boolean> => {
+      const { entries } = await ask(kafka, "DescribeClientQuotas", { components: [{ entityType, match: client }] })
+      return (entries?.length === 0) === remove
+    }
+    await waitFor("the broker's metadata", isShown, often)
+  }
+}

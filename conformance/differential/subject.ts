@@ -1,0 +1,43 @@
+import fc from "fast-check"
+import type { Call, Generated } from "../../src/oracle/strict/core/feature.ts"
+import type { Pair } from "./pair.ts"
+
+/** The commands that one run mixes. Each file in `subjects` exports one or more. */
+export interface Subject {
+  readonly commands: ReadonlyMap<string, Generated>
+  /** Sends the requests of each call before it takes the next one. */
+  play(pair: Pair, calls: Iterable<Call>): Promise<void>
+}
+
+export interface Step<State> extends Generated {
+  play(state: State, call: Call): Promise<unknown>
+}
+
+/** Arguments are plain data, and relative, as "one above the current epoch" is. So any part of a run is a run too. */
+export function step<State, Arguments>(
+  weight: number,
+  takes: { readonly [name in keyof Arguments]: fc.Arbitrary<Arguments[name]> },
+  play: (state: State, given: Arguments) => Promise<unknown>,
+): Step<State> {
+  return {
+    weight,
+    takes: takes as Generated["takes"],
+    play: (state, { command: _command, age: _age, ...given }) => play(state, given as Arguments),
+  }
+}
+
+/** `begin` prepares a run, and returns what its client remembers. */
+export function subject<State>(begin: (pair: Pair) => Promise<State>, steps: Record<string, Step<State>>): Subject {
+  return {
+    commands: new Map(Object.entries(steps)),
+    async play(pair, calls) {
+      const state = await begin(pair)
+      for (const call of calls) await steps[call.command]?.play(state, call)
+    },
+  }
+}
+
+/** The usual value seven times in eight, so that most requests have at most one flaw. Shrinking tries the usual value. */
+export const mostly = <const Values extends readonly unknown[]>(
+  ...[usual, ...rare]: Values
+): fc.Arbitrary<Values[number]> => fc.constantFrom(...Array(7 * rare.length).fill(usual), ...rare)

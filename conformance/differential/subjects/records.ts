@@ -1,0 +1,25 @@
+import { step, subject } from "../subject.ts"
+import { batchPlan, bytesOf } from "./batches.ts"
+import {
+  configure,
+  createLogs,
+  deleteRecords,
+  epochEnd,
+  fetch,
+  type Logs,
+  listOffsets,
+  produce,
+  writeChoices,
+} from "./logs.ts"
+
+/** Writes without a producer id, and all ways to read them. */
+export const records = subject(createLogs, {
+  produce: step(12, { ...writeChoices, batch: batchPlan }, (logs: Logs, { batch, ...write }) =>
+    produce(logs, write, () => bytesOf(batch)),
+  ),
+  fetch,
+  listOffsets,
+  epochEnd,
+  deleteRecords,
+  configure,
+})

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { carryOut, execute } from "../../src/model/groups/actions/runtime.ts"
+import { execute, shardAt } from "../../src/model/groups/actions/runtime.ts"
 import { loseAll, sendCommit } from "../../src/model/groups/consumer/positions.ts"
 import { changeConsumer } from "../../src/model/groups/consumer/process.ts"
 import type { GroupError } from "../../src/model/groups/coordinator/requests.ts"
@@ -18,7 +18,7 @@ const refuse = (run: GroupRun, name: string, error: GroupError): GroupRun =>
     .forge((draft, world) => {
       const connection = draft.connections[name]
       for (const call of connection?.calls ?? []) call.response = "held"
-      carryOut(world, draft, 0, [{ to: `${name}.${connection?.number}`, error }])
+      shardAt(world, draft, 0).send({ to: `${name}.${connection?.number}`, error })
     })
     .settle()
 

@@ -5,10 +5,10 @@ import type { BrokerId, PartitionName, TopicName } from "../broker/ids.ts"
 import type { Budgets } from "../budgets.ts"
 import type { StoryPart } from "../story-parts.ts"
 import type { GroupsConfig } from "./config.ts"
-import type { GroupDecision } from "./coordinator/decide.ts"
 import type { Group, Offsets } from "./coordinator/group.ts"
 import { entryOf, type GroupEntry, type GroupRecord, type Groups } from "./coordinator/records.ts"
 import type { GroupRequest, GroupResponse } from "./coordinator/requests.ts"
+import type { Waiting } from "./coordinator/runtime.ts"
 
 /** The one group of a scenario. */
 export const groupId = "app"
@@ -74,8 +74,7 @@ export interface Connection {
 export interface GroupCoordinator {
   readonly leaderEpoch: number
   readonly groups: Groups
-  /** Decisions that wait until the high watermark reaches `end`, the oldest first. */
-  readonly waiting: readonly ({ readonly end: number } & Pick<GroupDecision, "records" | "deferred">)[]
+  readonly waiting: readonly Waiting[]
 }
 
 /** What only properties and timelines read. */

@@ -4,18 +4,11 @@ import { type Action, action } from "../../../engine/model.ts"
 import type { BrokerId } from "../../broker/ids.ts"
 import type { Groups } from "../coordinator/records.ts"
 import type { GroupRequest } from "../coordinator/requests.ts"
-import { noteLoad } from "../faults.ts"
+import { completeOperation } from "../coordinator/runtime.ts"
+import { noteLateRequest, noteLoad } from "../faults.ts"
 import { noteArrival } from "../history.ts"
-import {
-  type Connection,
-  type GroupCall,
-  type GroupCoordinator,
-  type Grouped,
-  type GroupView,
-  type GroupWorld,
-  groupAt,
-} from "../state.ts"
-import { carryOut, execute, isServing } from "./runtime.ts"
+import { type Connection, type GroupCall, type Grouped, type GroupView, type GroupWorld, groupAt } from "../state.ts"
+import { execute, isServing, shardAt } from "./runtime.ts"
 
 interface At {
   readonly broker: BrokerId
@@ -114,7 +107,9 @@ export function groupCoordinatorActions(world: GroupWorld): readonly Action<Grou
         const connection = draft.connections[consumer] as Draft<Connection>
         const request = current(connection.late) as GroupRequest
         connection.late = null
+        const before = current(groupAt(draft, broker))
         execute(world, draft, broker, request, consumer, { ticket: "" })
+        noteLateRequest(draft, consumer, before, current(groupAt(draft, broker)))
       },
     }),
     action<Grouped, At>("AnswerAfterReplication", {
@@ -126,11 +121,9 @@ export function groupCoordinatorActions(world: GroupWorld): readonly Action<Grou
         return first !== undefined && log.isCommitted(state, broker, first.end)
       },
       effect(draft, { broker }) {
-        const coordinator = draft.groupCoordinators[broker] as Draft<GroupCoordinator>
-        const [first, ...rest] = current(coordinator.waiting)
-        coordinator.waiting = rest
+        const first = current(draft.groupCoordinators[broker]?.waiting[0])
         if (first?.records.some((record) => "group" in record)) log.noteCommittedUpTo?.(draft, broker, first.end)
-        carryOut(world, draft, broker, first?.deferred ?? [])
+        completeOperation(shardAt(world, draft, broker))
       },
     }),
     action<Grouped, At>("LoadGroups", {

@@ -3,12 +3,12 @@ import { current } from "../../../engine/draft/index.ts"
 import type { BrokerId } from "../../broker/ids.ts"
 import { noteResponse } from "../causes.ts"
 import { textCodec } from "../codec.ts"
-import { decide, type GroupDecision } from "../coordinator/decide.ts"
+import type { GroupDecision } from "../coordinator/decide.ts"
 import { partitionsIn } from "../coordinator/group.ts"
 import type { GroupContext } from "../coordinator/operation.ts"
-import { entryOf } from "../coordinator/records.ts"
-import type { GroupInput, GroupResponse } from "../coordinator/requests.ts"
-import { noteLateRequest, noteLostCall, noteMembership } from "../faults.ts"
+import type { GroupAnswer, GroupInput, GroupResponse } from "../coordinator/requests.ts"
+import { decisionOf, runOperation, type Shard, type ShardView } from "../coordinator/runtime.ts"
+import { noteLostCall, noteMembership } from "../faults.ts"
 import { noteDecision } from "../history.ts"
 import {
   type Connection,
@@ -18,33 +18,43 @@ import {
   type Grouped,
   type GroupView,
   type GroupWorld,
+  groupAt,
   groupId,
 } from "../state.ts"
 
-/** What a broker's coordinator would decide. `from` is the consumer, if the input is its request. */
-export function decisionAt(
-  { config }: GroupWorld,
-  state: GroupView,
-  broker: BrokerId,
-  input: GroupInput,
-  from = "",
-  more: Partial<GroupContext> = {},
-): GroupDecision {
-  const { number = 0, ids = 0 } = from === "" ? {} : (state.connections[from] ?? {})
-  const context = {
-    rules: config.group,
-    codec: textCodec,
-    groupId,
-    partitions: partitionsIn(state.ends),
-    ticket: `${from}.${number}`,
-    newMemberId: `${from}.${ids + 1}`,
-    mayAssign: true,
-    ...more,
+// Connects the coordinator runtime to the state of a search.
+
+const viewAt = ({ config }: GroupWorld, state: GroupView, broker: BrokerId): ShardView => ({
+  context: () => ({ rules: config.group, codec: textCodec, partitions: partitionsIn(state.ends) }),
+  entry: () => current(groupAt(state, broker)),
+})
+
+/** A coordinator that has loaded its log. The history sees each of its decisions and responses. */
+export function shardAt(world: GroupWorld, draft: Draft<Grouped>, broker: BrokerId): Shard {
+  const { log } = world
+  const coordinator = draft.groupCoordinators[broker] as Draft<GroupCoordinator>
+  const view = viewAt(world, draft, broker)
+  return {
+    ...view,
+    waiting: coordinator.waiting,
+    keep(id, after, { input, decision }) {
+      const before = view.entry(id)
+      noteDecision(draft, before, input, decision)
+      noteMembership(world, draft, broker, input, before.group, after.group)
+      if (after !== before) Object.assign(coordinator, { groups: { [id]: after } })
+    },
+    takesWrites: () => log.takesWrites(draft, broker),
+    append: (records) => log.append(draft, broker, records),
+    isCommitted: (end) => log.isCommitted(draft, broker, end),
+    send: (answer) => respond(world, draft, broker, answer),
   }
-  return decide(context, current(state.groupCoordinators[broker]?.groups ?? {}), input)
 }
 
-/** Decides, appends the records, and sends the responses that need not wait for them (CoordinatorRuntime). */
+/** What a broker's coordinator would decide. */
+export const decisionAt = (world: GroupWorld, state: GroupView, broker: BrokerId, input: GroupInput): GroupDecision =>
+  decisionOf(viewAt(world, state, broker), groupId, input)
+
+/** Hands an input to a coordinator. `from` is the consumer, if the input is its request. */
 export function execute(
   world: GroupWorld,
   draft: Draft<Grouped>,
@@ -53,38 +63,18 @@ export function execute(
   from = "",
   more: Partial<GroupContext> = {},
 ): void {
-  const coordinator = current(draft.groupCoordinators[broker]) as GroupCoordinator
-  const decision = decisionAt(world, draft, broker, input, from, more)
-  const { groups, records, deferred } = decision
   const connection = from !== "" && draft.connections[from]
+  const sender = connection && { ticket: `${from}.${connection.number}`, newMemberId: `${from}.${connection.ids + 1}` }
   if (connection && "memberId" in input && input.memberId === "") connection.ids += 1
-  const [before, after] = [entryOf(coordinator.groups, groupId), entryOf(groups, groupId)]
-  noteDecision(draft, before, input, decision)
-  noteMembership(world, draft, broker, input, before.group, after.group)
-  if (more.ticket === "") noteLateRequest(draft, from, before, after)
-  const end = world.log.append(draft, broker, records)
-  const waits =
-    records.length > 0 ||
-    (deferred.length > 0 && (coordinator.waiting.length > 0 || !world.log.isCommitted(draft, broker, end)))
-  const waiting = waits ? [...coordinator.waiting, { end, records, deferred }] : coordinator.waiting
-  draft.groupCoordinators[broker] = { ...coordinator, groups, waiting } as Draft<GroupCoordinator>
-  carryOut(world, draft, broker, [...decision.answers, ...(waits ? [] : deferred)])
+  runOperation(shardAt(world, draft, broker), groupId, input, { ...sender, ...more })
 }
 
-export function carryOut(
-  world: GroupWorld,
-  draft: Draft<Grouped>,
-  broker: BrokerId,
-  results: GroupDecision["deferred"],
-): void {
-  for (const result of results)
-    if ("to" in result) {
-      const { to, ...response } = result
-      const connection = to !== "" && draft.connections[consumerOf(to)]
-      if (!connection || to !== `${consumerOf(to)}.${connection.number}`) continue
-      noteResponse(world, draft, broker, consumerOf(to), response.error)
-      answerHeld(connection, response)
-    } else execute(world, draft, broker, result)
+/** A response on an earlier connection reaches nobody. */
+function respond(world: GroupWorld, draft: Draft<Grouped>, broker: BrokerId, { to, ...response }: GroupAnswer): void {
+  const connection = to !== "" && draft.connections[consumerOf(to)]
+  if (!connection || to !== `${consumerOf(to)}.${connection.number}`) return
+  noteResponse(world, draft, broker, consumerOf(to), response.error)
+  answerHeld(connection, response)
 }
 
 function answerHeld(connection: Draft<Connection>, response: GroupResponse): void {

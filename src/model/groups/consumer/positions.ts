@@ -95,6 +95,6 @@ export function offsetsAnswer(it: Process, { partitions }: OffsetFetch, { error,
     own.positions = { ...own.positions, [partition]: position }
     if (committed < 0 && settings.client === "java" && settings.autoCommit)
       own.uncommitted = union(own.uncommitted, [partition])
-    noteStart(draft, { consumer: it.name, partition, position }, offsets?.[partition])
+    noteStart(draft, { consumer: it.name, partition, position }, offsets && committed)
   }
 }

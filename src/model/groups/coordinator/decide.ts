@@ -1,32 +1,37 @@
 import { sameData } from "../../../engine/data.ts"
 import { consumerGroupHeartbeat } from "./consumer-heartbeat.ts"
-import { deleteGroup, deleteOffsets } from "./deletion.ts"
-import type { Group, Offsets } from "./group.ts"
+import { deleteGroup, deleteOffsets, deleteTopicOffsets } from "./deletion.ts"
+import type { Group } from "./group.ts"
 import { joinClassicGroup } from "./join-group.ts"
 import { heartbeatToConsumerGroup, joinConsumerGroup, syncConsumerGroup } from "./mixed-group.ts"
 import { commitOffsets, fetchOffsets } from "./offsets.ts"
 import { answerTo, type GroupContext, type Operation, type Reply, writeGroup } from "./operation.ts"
-import { entryOf, type GroupRecord, type Groups, replayRecord } from "./records.ts"
+import { entryOf, type GroupEntry, type GroupRecord, type Groups, withRecord } from "./records.ts"
 import { expire, leaveGroup } from "./removal.ts"
 import type { GroupAnswer, GroupInput, Stored } from "./requests.ts"
 import { afterStoring, heartbeatToClassicGroup, syncClassicGroup } from "./sync-group.ts"
 
-export interface GroupDecision {
-  readonly groups: Groups
-  readonly records: readonly GroupRecord[]
+export interface GroupDecision<C = number> {
+  readonly groups: Groups<C>
+  readonly records: readonly GroupRecord<C>[]
   /** To send at once. */
-  readonly answers: readonly GroupAnswer[]
+  readonly answers: readonly GroupAnswer<C>[]
   /** For the moment when all records so far are committed: responses to send, and inputs to decide. */
-  readonly deferred: readonly (GroupAnswer | Stored)[]
+  readonly deferred: readonly (GroupAnswer<C> | Stored)[]
 }
 
 /** The group coordinator as a pure function of its state and one request or timeout (GroupMetadataManager). */
-export function decide(context: GroupContext, groups: Groups, input: GroupInput): GroupDecision {
+export function decide<C = number>(context: GroupContext, groups: Groups<C>, input: GroupInput<C>): GroupDecision<C>
+export function decide(
+  context: GroupContext,
+  groups: Groups<unknown>,
+  input: GroupInput<unknown>,
+): GroupDecision<unknown> {
   const { groupId, ticket, rules } = context
   const before = entryOf(groups, groupId)
   const copy = before.group && ({ ...before.group, members: before.group.members.map((one) => ({ ...one })) } as Group)
   const op: Operation = { ...context, group: copy, records: [], answers: [], deferred: [] }
-  const reply = handle(op, input, before.offsets)
+  const reply = handle(op, input, before)
   const { group, records, answers, deferred } = op
   const isEarly = input.kind === "OffsetCommit" && rules.commitAnswer === "atOnce"
   // An error is an exception in Kafka, which does not wait for the log.
@@ -34,11 +39,11 @@ export function decide(context: GroupContext, groups: Groups, input: GroupInput)
     (isEarly || (typeof reply === "string" && reply !== "NONE") ? answers : deferred).push(answerTo(ticket, reply))
   if (records.length === 0 && sameData(group, before.group)) return { groups, records, answers, deferred }
   if (group?.type === "consumer" && !sameData(group, before.group)) writeGroup(op, group)
-  const { offsets } = entryOf(records.reduce(replayRecord, groups), groupId)
-  return { groups: { ...groups, [groupId]: { group, offsets } }, records, answers, deferred }
+  const after = { ...records.reduce(withRecord<unknown>, before), group }
+  return { groups: { ...groups, [groupId]: after }, records, answers, deferred }
 }
 
-function handle(op: Operation, input: GroupInput, offsets: Offsets): Reply {
+function handle(op: Operation, input: GroupInput<unknown>, entry: GroupEntry<unknown>): Reply {
   const { group } = op
   const modern = group?.type === "consumer" && group.members.length > 0 ? group : null
   const classic = group?.type === "classic" ? group : null
@@ -59,11 +64,13 @@ function handle(op: Operation, input: GroupInput, offsets: Offsets): Reply {
     case "OffsetCommit":
       return commitOffsets(op, input)
     case "OffsetFetch":
-      return fetchOffsets(group, offsets, input)
+      return fetchOffsets(group, entry, input)
     case "DeleteGroups":
-      return deleteGroup(op, offsets)
+      return deleteGroup(op, entry)
     case "OffsetDelete":
-      return deleteOffsets(op, input.partitions)
+      return deleteOffsets(op, entry, input.partitions)
+    case "TopicsDeleted":
+      return deleteTopicOffsets(op, entry, input.topics)
     case "Timeout":
       expire(op, input)
       return null
@@ -79,6 +86,6 @@ function atOnce(op: Operation, reply: Reply): null {
 }
 
 /** The fix of `absent-claimant`. */
-const isFromAbsentMember = (group: Group | null, input: GroupInput): boolean =>
+const isFromAbsentMember = (group: Group | null, input: GroupInput<unknown>): boolean =>
   (input.kind === "JoinGroup" || input.kind === "SyncGroup") &&
   (group?.members.some(({ memberId, absentId }) => memberId === input.memberId && absentId === memberId) ?? false)

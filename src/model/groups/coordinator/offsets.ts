@@ -1,46 +1,80 @@
 import type { PartitionName } from "../../broker/ids.ts"
-import { type Group, type Offsets, partitionsIn, validateMember } from "./group.ts"
+import { type OffsetStore, unstableIn } from "../../transactions/group/offset-store.ts"
+import type { CoordinatorRules } from "./behaviour.ts"
+import {
+  type ClassicGroup,
+  type ClassicMember,
+  type ConsumerGroup,
+  emptyClassicGroup,
+  type Group,
+  validateMember,
+} from "./group.ts"
 import type { Operation, Reply } from "./operation.ts"
 import type { GroupError, OffsetCommit, OffsetFetch } from "./requests.ts"
 
-/** The later commit wins, whatever its offset. One without a member needs an empty group (OffsetMetadataManager.commitOffset). */
-export function commitOffsets(op: Operation, request: OffsetCommit): Reply {
-  const isAnonymous =
-    request.isTransactional && request.generation < 0 && !request.memberId && request.instanceId === null
-  const isUnchecked =
-    isAnonymous || (request.generation < 0 && !op.group?.members.length) || op.rules.commitCheck === "none"
-  const error = isUnchecked ? "NONE" : validateCommit(op, request)
-  if (error === "NONE") op.records.push({ groupId: op.groupId, offsets: request.offsets })
-  return error
+/** A commit to an unknown group creates an empty one (OffsetMetadataManager.commitOffset). */
+export function commitOffsets(op: Operation, request: OffsetCommit<unknown>): Reply {
+  const error = validateCommit(op, request)
+  if (error !== "NONE" && !checksNobody(op.rules)) return error
+  op.group ??= emptyClassicGroup()
+  op.records.push({ groupId: op.groupId, offsets: request.offsets })
+  return "NONE"
 }
 
-/** A member of the present generation or epoch may commit any partition (validateOffsetCommit). */
-function validateCommit({ group, rules }: Operation, request: OffsetCommit): GroupError {
-  const { generation, offsets } = request
+/** A commit without a member needs an empty group, or a transaction (validateOffsetCommit). */
+function validateCommit({ group, rules }: Operation, request: OffsetCommit<unknown>): GroupError {
+  const isAnonymous = request.isTransactional && request.memberId === "" && request.instanceId === null
+  if (request.generation < 0 && (isAnonymous || !group?.members.length)) return "NONE"
   if (group === null) return "GROUP_ID_NOT_FOUND"
-  if (group.type === "classic") {
-    const member = validateMember(group.members, request)
-    if (typeof member === "string") return member
-    if (generation !== (member.epoch ?? group.generation) && rules.commitCheck !== "anyGeneration")
-      return "ILLEGAL_GENERATION"
-    return group.state === "CompletingRebalance" && !request.isTransactional ? "REBALANCE_IN_PROGRESS" : "NONE"
-  }
+  return group.type === "classic" ? validateGeneration(rules, group, request) : validateEpoch(rules, group, request)
+}
+
+/** A member of the present generation may commit any partition. */
+function validateGeneration(rules: CoordinatorRules, group: ClassicGroup, request: OffsetCommit<unknown>): GroupError {
+  const member = validateMember(group.members, request)
+  if (typeof member === "string") return member
+  if (request.generation !== (epochFromDowngrade(member) ?? group.generation) && !ignoresGeneration(rules))
+    return "ILLEGAL_GENERATION"
+  return group.state === "CompletingRebalance" && !request.isTransactional ? "REBALANCE_IN_PROGRESS" : "NONE"
+}
+
+/** So may a member with its present epoch. An older epoch is enough for partitions that it has held since then. */
+function validateEpoch(rules: CoordinatorRules, group: ConsumerGroup, request: OffsetCommit<unknown>): GroupError {
+  const { generation: epoch, offsets } = request
   const member = group.members.find(({ memberId }) => memberId === request.memberId)
   if (member === undefined) return "UNKNOWN_MEMBER_ID"
-  if (generation === member.epoch) return "NONE"
-  // An older epoch is enough for partitions that the member has held since then (KIP-1251).
+  if (epoch === member.epoch) return "NONE"
   const wasHeld = (one: PartitionName): boolean =>
-    (member.assigned[one] ?? member.revoking[one] ?? member.epoch) <= generation
-  if (generation < member.epoch && partitionsIn(offsets).every(wasHeld) && rules.commitEpoch === "sinceAssignment")
-    return "NONE"
+    (member.assigned[one] ?? member.revoking[one] ?? member.epoch) <= epoch
+  if (epoch < member.epoch && Object.keys(offsets).every(wasHeld) && !needsExactEpoch(rules)) return "NONE"
   return member.protocols === null ? "STALE_MEMBER_EPOCH" : "ILLEGAL_GENERATION"
 }
 
-export function fetchOffsets(group: Group | null, offsets: Offsets, { member: from, partitions }: OffsetFetch): Reply {
+/** With `requireStable`, a partition with a pending offset gets no offset (OffsetMetadataManager.fetchOffsets). */
+export function fetchOffsets(group: Group | null, store: OffsetStore<unknown>, request: OffsetFetch): Reply {
+  const { member: from, partitions, requireStable } = request
   if (group?.type === "consumer" && from !== null) {
     const member = group.members.find(({ memberId }) => memberId === from.memberId)
     if (member === undefined) return "UNKNOWN_MEMBER_ID"
     if (member.epoch !== from.epoch) return "STALE_MEMBER_EPOCH"
   }
-  return { error: "NONE", offsets: Object.fromEntries(partitions.map((one) => [one, offsets[one] ?? -1])) }
+  const withheld = requireStable ? unstableIn(store) : new Set()
+  const found = partitions.filter((one) => one in store.offsets && !withheld.has(one))
+  return {
+    error: "NONE",
+    offsets: Object.fromEntries(found.map((one) => [one, store.offsets[one]])),
+    unstable: partitions.filter((one) => withheld.has(one)),
+  }
 }
+
+/** Wrong: a removed member can commit. */
+const checksNobody = (rules: CoordinatorRules): boolean => rules.commitCheck === "none"
+
+/** Wrong: a member that has missed a rebalance can commit. */
+const ignoresGeneration = (rules: CoordinatorRules): boolean => rules.commitCheck === "anyGeneration"
+
+/** Before KIP-1251. */
+const needsExactEpoch = (rules: CoordinatorRules): boolean => rules.commitEpoch === "exact"
+
+/** Only with `downgradeEpochs: kept` does a classic member have an epoch of its own. */
+const epochFromDowngrade = ({ epoch }: ClassicMember): number | undefined => epoch

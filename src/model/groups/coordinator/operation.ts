@@ -30,15 +30,15 @@ export interface GroupContext {
 /** A decision while it is made. `group` is a copy, so the rules change it in place, as Kafka's do. */
 export interface Operation extends GroupContext {
   group: Group | null
-  readonly records: GroupRecord[]
-  readonly answers: GroupAnswer[]
-  readonly deferred: (GroupAnswer | Stored)[]
+  readonly records: GroupRecord<unknown>[]
+  readonly answers: GroupAnswer<unknown>[]
+  readonly deferred: (GroupAnswer<unknown> | Stored)[]
 }
 
 /** An error, a response, or null if the request is held or has its response already. */
-export type Reply = GroupError | GroupResponse | null
+export type Reply = GroupError | GroupResponse<unknown> | null
 
-export const answerTo = (to: Ticket, reply: GroupError | GroupResponse): GroupAnswer =>
+export const answerTo = (to: Ticket, reply: GroupError | GroupResponse<unknown>): GroupAnswer<unknown> =>
   typeof reply === "string" ? { to, error: reply } : { to, ...reply }
 
 /** Responds to a held request, if the member has one. */

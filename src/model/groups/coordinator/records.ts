@@ -1,38 +1,88 @@
+import type { PartitionName } from "../../broker/ids.ts"
+import type { Marker, MemberOffset, Written } from "../../transactions/entries.ts"
+import {
+  type Commits,
+  noOffsets,
+  type OffsetStore,
+  storedIn,
+  withCommitted,
+  withMarker,
+  withPending,
+  withTombstones,
+} from "../../transactions/group/offset-store.ts"
 import type { CoordinatorRules } from "./behaviour.ts"
 import {
   type ClassicGroup,
   type ClassicMember,
+  emptyClassicGroup,
   type Group,
   newClassicMember,
-  type Offsets,
   type Protocol,
 } from "./group.ts"
+import type { OffsetCommit } from "./requests.ts"
 
 /** A batch of `__consumer_offsets`. Kafka splits a group of KIP-848 into several records, which it appends as one. */
-export type GroupRecord = { readonly groupId: string } & (
+export type GroupRecord<C = number> = { readonly groupId: string } & (
   | { readonly group: Group | null }
-  | { readonly offsets: Offsets }
+  | { readonly offsets: Commits<C> }
+  | { readonly tombstones: readonly PartitionName[] }
+  /** What compaction leaves of all earlier records. */
+  | { readonly entry: GroupEntry<C> }
 )
 
-export interface GroupEntry {
+/** What TxnOffsetCommit writes. It travels as the one offset of a transaction's request. */
+export interface PendingCommit<C = number> extends MemberOffset {
+  readonly groupId: string
+  readonly commit: OffsetCommit<C>
+}
+
+/** The coordinator appends its own records, and transactions append the others. */
+export type OffsetsLogContent<C = number> = GroupRecord<C> | (Written & PendingCommit<C>) | Marker
+
+export interface GroupEntry<C = number> extends OffsetStore<C> {
   readonly group: Group | null
-  readonly offsets: Offsets
 }
 
 /** What a coordinator knows, by group id. */
-export type Groups = Readonly<Record<string, GroupEntry>>
+export type Groups<C = number> = Readonly<Record<string, GroupEntry<C>>>
 
-const unknownGroup: GroupEntry = { group: null, offsets: {} }
+export const unknownGroup: GroupEntry<never> = { group: null, ...noOffsets }
 
-export const entryOf = (groups: Groups, groupId: string): GroupEntry =>
+export const entryOf = <C = number>(groups: Groups<C>, groupId: string): GroupEntry<C> =>
   (Object.hasOwn(groups, groupId) && groups[groupId]) || unknownGroup
 
-/** A new coordinator folds its log with this. So it forgets whatever was not written (GroupMetadataManager.replay). */
-export function replayRecord(groups: Groups, record: GroupRecord): Groups {
-  const { group, offsets } = entryOf(groups, record.groupId)
-  const next =
-    "group" in record ? { group: record.group, offsets } : { group, offsets: { ...offsets, ...record.offsets } }
-  return { ...groups, [record.groupId]: next }
+/** A deleted group takes no memory. */
+export function keepIn<C>(groups: Map<string, GroupEntry<C>>, groupId: string, entry: GroupEntry<C>): void {
+  if (entry.group === null && storedIn(entry).length === 0) groups.delete(groupId)
+  else groups.set(groupId, entry)
+}
+
+/** A group after one of its records. An offset without a group creates an empty one (OffsetMetadataManager.replay). */
+export function withRecord<C>(entry: GroupEntry<C>, record: Exclude<OffsetsLogContent<C>, Marker>): GroupEntry<C> {
+  if ("entry" in record) return record.entry
+  if ("group" in record) return { ...entry, group: record.group }
+  if ("tombstones" in record) return { ...entry, ...withTombstones(entry, record.tombstones) }
+  const group = entry.group ?? emptyClassicGroup()
+  if ("offsets" in record) return { group, ...withCommitted(entry, record.offsets) }
+  const store = withPending(entry, record.producerId, record.commit.offsets)
+  return store.pending.length === 0 ? entry : { group, ...store }
+}
+
+/** A new coordinator reads its log with this. So it forgets whatever was not written (GroupCoordinatorShard.replay). */
+export function replayInto<C>(groups: Map<string, GroupEntry<C>>, content: OffsetsLogContent<C>): void {
+  if ("groupId" in content)
+    keepIn(groups, content.groupId, withRecord(groups.get(content.groupId) ?? unknownGroup, content))
+  else
+    for (const [groupId, entry] of groups)
+      if (entry.pending.some(({ producerId }) => producerId === content.producerId))
+        keepIn(groups, groupId, { ...entry, ...withMarker(entry, content) })
+}
+
+/** `replayInto` for the immutable states of a search. */
+export function replayRecord(groups: Groups, content: OffsetsLogContent): Groups {
+  const next = new Map(Object.entries(groups))
+  replayInto(next, content)
+  return Object.fromEntries(next)
 }
 
 /** A classic group as its record has it: without the rebalance in flight, and with only the chosen assignor of each member. */

@@ -1,5 +1,6 @@
 import type { PartitionName, TopicName } from "../../broker/ids.ts"
-import type { Identity, Offsets, Protocol, Ticket } from "./group.ts"
+import type { Commits } from "../../transactions/group/offset-store.ts"
+import type { Identity, Protocol, Ticket } from "./group.ts"
 
 export interface JoinGroup extends Identity {
   readonly kind: "JoinGroup"
@@ -35,11 +36,11 @@ export interface ConsumerGroupHeartbeat extends Identity {
   readonly isFull: boolean
 }
 
-export interface OffsetCommit extends Identity {
+export interface OffsetCommit<C = number> extends Identity {
   readonly kind: "OffsetCommit"
   /** Or the member epoch. */
   readonly generation: number
-  readonly offsets: Offsets
+  readonly offsets: Commits<C>
   /** Whether it is TxnOffsetCommit. */
   readonly isTransactional?: true
 }
@@ -49,15 +50,17 @@ export interface OffsetFetch {
   /** Only members of KIP-848 name themselves. */
   readonly member: { readonly memberId: string; readonly epoch: number } | null
   readonly partitions: readonly PartitionName[]
+  /** Whether it refuses an offset that an open transaction may still change (KIP-447). */
+  readonly requireStable?: boolean
 }
 
-export type GroupRequest =
+export type GroupRequest<C = number> =
   | JoinGroup
   | SyncGroup
   | Heartbeat
   | LeaveGroup
   | ConsumerGroupHeartbeat
-  | OffsetCommit
+  | OffsetCommit<C>
   | OffsetFetch
 
 /** A timer that runs. Its caller keeps the clock, and hands it to `decide` when it is over. */
@@ -76,9 +79,10 @@ export type Stored =
 /** What an administrator deletes. */
 export type Deletion =
   | { readonly kind: "DeleteGroups" }
+  | { readonly kind: "TopicsDeleted"; readonly topics: readonly TopicName[] }
   | { readonly kind: "OffsetDelete"; readonly partitions: readonly PartitionName[] }
 
-export type GroupInput = GroupRequest | Deletion | Timeout | Stored
+export type GroupInput<C = number> = GroupRequest<C> | Deletion | Timeout | Stored
 
 export type GroupError =
   | "NONE"
@@ -99,7 +103,7 @@ export type GroupError =
   | "UNKNOWN_SERVER_ERROR"
 
 /** The fields of all responses. Each has those of its API. */
-export interface GroupResponse {
+export interface GroupResponse<C = number> {
   readonly error: GroupError
   readonly memberId?: string
   /** Or the member epoch. */
@@ -112,9 +116,11 @@ export interface GroupResponse {
   readonly assignment?: string
   /** The assignment of ConsumerGroupHeartbeat, or what OffsetDelete has deleted. */
   readonly partitions?: readonly PartitionName[]
-  readonly offsets?: Offsets
+  /** Of OffsetFetch: the offsets that exist, and the partitions that get UNSTABLE_OFFSET_COMMIT. */
+  readonly offsets?: Commits<C>
+  readonly unstable?: readonly PartitionName[]
 }
 
-export interface GroupAnswer extends GroupResponse {
+export interface GroupAnswer<C = number> extends GroupResponse<C> {
   readonly to: Ticket
 }

@@ -45,7 +45,7 @@ export function groupNews(before: GroupEntry, { group, offsets }: GroupEntry): r
 export function consumerNews(before: Seen, { own, connection, settings }: Seen, { action }: Step): readonly string[] {
   const [call] = before.connection.calls
   const isAnswered = action === "ReceiveGroupAnswer" && !sameData(before.connection.calls, connection.calls)
-  const { error = "NONE", offsets = {} } = isAnswered && typeof call?.response === "object" ? call.response : {}
+  const { error = "NONE", offsets } = isAnswered && typeof call?.response === "object" ? call.response : {}
   const [gained, gone] = [without(own.owned, before.own.owned), without(before.own.owned, own.owned)]
   const started = without(partitionsIn(own.positions), partitionsIn(before.own.positions))
   const sent =
@@ -65,7 +65,10 @@ export function consumerNews(before: Seen, { own, connection, settings }: Seen, 
     ],
     [gained.length > 0, `acquires ${listed(gained)}`],
     [reported, `reports that it has ${listed(reported ?? []) || "nothing"}`],
-    [started.some((one) => offsets[one] === -1), `finds no committed offset, and resets to ${settings.offsetReset}`],
+    [
+      started.some((one) => offsets && !(one in offsets)),
+      `finds no committed offset, and resets to ${settings.offsetReset}`,
+    ],
     [started.length > 0, `starts at ${offsetsText(own.positions, started)}`],
   )
 }

@@ -1,6 +1,6 @@
 import { type Assignment, type Entries, isWritten, type MemberOffset } from "../entries.ts"
-import { writesIn } from "../partition/stable-offset.ts"
 import type { TransactionError } from "../requests.ts"
+import { noOffsets, type OffsetStore, withCommitted, withMarker, withPending } from "./offset-store.ts"
 
 /*
  * The group coordinator changes its memory and its log together, and a new one replays its log to the end. So its memory is a
@@ -13,21 +13,23 @@ const firstAssignment: Assignment = { kind: "assignment", generation: 1, owner: 
 export const assignmentIn = (entries: Entries): Assignment =>
   entries.map((entry) => entry?.content).findLast((content) => content?.kind === "assignment") ?? firstAssignment
 
-/**
- * The group's committed offset, or null. The last record counts, whatever its offset. That of a transaction counts from its marker
- * on, but keeps its place in the log (OffsetMetadataManager.replayEndTransactionMarker).
- */
-export function committedOffset(entries: Entries): MemberOffset | null {
-  const applied = writesIn(entries).flatMap(({ offset, closed }) => (closed?.result === "commit" ? [offset] : []))
-  const commits = entries.flatMap((entry, at) => {
-    const content = entry?.content
-    return content?.kind === "offset" && (!isWritten(content) || applied.includes(at)) ? [content] : []
-  })
-  return commits.at(-1) ?? null
+/** The offset store of a group with one partition, `input`. */
+function storeIn(entries: Entries): OffsetStore<MemberOffset> {
+  let store: OffsetStore<MemberOffset> = noOffsets
+  for (const entry of entries) {
+    const input = entry?.content
+    if (input?.kind === "marker") store = withMarker(store, input)
+    if (input?.kind === "offset")
+      store = isWritten(input) ? withPending(store, input.producerId, { input }) : withCommitted(store, { input })
+  }
+  return store
 }
 
+/** The group's committed offset, or null. */
+export const committedOffset = (entries: Entries): MemberOffset | null => storeIn(entries).offsets.input ?? null
+
 /** Whether an open transaction has an offset. */
-export const hasPendingOffset = (entries: Entries): boolean => writesIn(entries).some(({ closed }) => closed === null)
+export const hasPendingOffset = (entries: Entries): boolean => storeIn(entries).pending.length > 0
 
 /** Only a member of the present generation can commit (ClassicGroup.validateOffsetCommit). */
 export function memberError(entries: Entries, { member, generation }: MemberOffset): TransactionError | null {

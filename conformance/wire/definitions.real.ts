@@ -55,14 +55,17 @@ function ours(fields: Fields, version: number): readonly unknown[] {
 }
 
 /** Of all other APIs, each version is described. */
-const inPart = ["AddPartitionsToTxn", "ElectLeaders", "AlterPartitionReassignments"]
+const inPart = ["AddPartitionsToTxn"]
 
 describe.each(["kafka-3.9.1", "kafka-4.4.0"] as const)("the schemas of %s", async (release) => {
   const folder = join((await jarsOf(release)).folder, "common/message")
   const read = (name: string): Schema =>
     JSON.parse(readFileSync(join(folder, `${name}.json`), "utf8").replaceAll(/^\s*\/\/.*$/gm, ""))
 
-  test.each(Object.entries(apis))("%s has the same fields in each version", (api, definition) => {
+  // Before 4.1, ListConfigResources and its fields had other names.
+  const named = Object.entries(apis).filter(([api]) => api !== "ListConfigResources" || release !== "kafka-3.9.1")
+
+  test.each(named)("%s has the same fields in each version", (api, definition) => {
     const [request, answer] = [read(`${api}Request`), read(`${api}Response`)]
     const flexible = Number.isFinite(definition.flexibleSince) ? `${definition.flexibleSince}+` : "none"
     expect([definition.key, flexible]).toEqual([request.apiKey, request.flexibleVersions])

@@ -1,26 +1,40 @@
 import { type Api, apis } from "../../wire/kafka/messages.ts"
-import { code, type ServedApi, serves } from "../api.ts"
+import { type AnyError, type Arrived, code, type RequestOf, type ServedApi, serves } from "../api.ts"
+import { featuresOf } from "../releases.ts"
 
-/** It is served last, because it lists all others. */
+/** Lists `offered`, of which it is a part. */
 export const serveApiVersions = (offered: ReadonlyMap<Api, ServedApi>): ServedApi =>
-  serves("ApiVersions", [0, 4], (_request, { server, version }) => {
-    const { transactions, cluster } = server.plan.rules
-    const levels = Object.entries({
-      "transaction.version": transactions.version === "KIP-890" ? 2 : 0,
-      "group.version": Number(offered.has("ConsumerGroupHeartbeat")),
-      "eligible.leader.replicas.version": Number(cluster.kraft.eligibleLeaderReplicas === "on"),
-    }).filter(([, level]) => level > 0)
-    const apiKeys = [...offered.values()].map(({ api, versions: [minVersion, maxVersion] }) => ({
+  serves("ApiVersions", [0, 5], (request, at) => {
+    const apiKeys = [...offered.values()].map(({ api, versions: [first, maxVersion] }) => ({
       apiKey: apis[api].key,
-      minVersion,
+      // Old releases of librdkafka compress only if Produce 0 is listed (KAFKA-18659).
+      minVersion: api === "Produce" ? 0 : first,
       maxVersion,
     }))
-    if (version < 0 || version > 4) return { errorCode: code("UNSUPPORTED_VERSION"), apiKeys: apiKeys.slice(-1) }
+    const own = apiKeys.filter(({ apiKey }) => apiKey === apis.ApiVersions.key)
+    if (own.some(({ maxVersion }) => at.version < 0 || at.version > maxVersion))
+      return { errorCode: code("UNSUPPORTED_VERSION"), apiKeys: own }
+    const error = errorOf(request, at)
+    if (error !== null) return { errorCode: code(error) }
+    const features = featuresOf(at.server.plan)
     return {
       apiKeys: apiKeys.sort((a, b) => a.apiKey - b.apiKey),
       // Older clients refuse a range that begins at 0.
-      supportedFeatures: version < 4 ? [] : levels.map(([name, maxVersion]) => ({ name, maxVersion })),
+      supportedFeatures: features.filter(({ minVersion }) => at.version >= 4 || minVersion > 0),
       finalizedFeaturesEpoch: 1,
-      finalizedFeatures: levels.map(([name, level]) => ({ name, minVersionLevel: level, maxVersionLevel: level })),
+      finalizedFeatures: features
+        .filter(({ level }) => level > 0)
+        .map(({ name, level }) => ({ name, minVersionLevel: level, maxVersionLevel: level })),
     }
   })
+
+const softwareName = /^[a-z\d]([a-z\d.-]*[a-z\d])?$/i
+
+/** From version 5 on, a client may say which broker it means to reach. */
+function errorOf(request: RequestOf<"ApiVersions">, { server, broker, version }: Arrived): AnyError | null {
+  const { clientSoftwareName, clientSoftwareVersion, clusterId, nodeId } = request
+  if (version >= 3 && !(softwareName.test(clientSoftwareName) && softwareName.test(clientSoftwareVersion)))
+    return "INVALID_REQUEST"
+  if ((clusterId === null) !== (nodeId === -1)) return "INVALID_REQUEST"
+  return clusterId === null || (clusterId === server.clusterId && nodeId === broker) ? null : "REBOOTSTRAP_REQUIRED"
+}

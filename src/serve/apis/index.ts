@@ -1,6 +1,6 @@
-import { firstProtocol } from "../../wire/kafka/apis/transactions.ts"
 import type { Api } from "../../wire/kafka/messages.ts"
 import type { ServedApi } from "../api.ts"
+import { releaseOf, versionsIn } from "../releases.ts"
 import type { ServerPlan } from "../server.ts"
 import { serveAddOffsetsToTxn } from "./add-offsets-to-txn.ts"
 import { serveAddPartitionsToTxn } from "./add-partitions-to-txn.ts"
@@ -19,6 +19,7 @@ import { serveDescribeConfigs } from "./describe-configs.ts"
 import { serveDescribeGroups } from "./describe-groups.ts"
 import { serveDescribeTopicPartitions } from "./describe-topic-partitions.ts"
 import { serveDescribeTransactions } from "./describe-transactions.ts"
+import { disabledApis, previewApis } from "./disabled.ts"
 import { serveElectLeaders } from "./elect-leaders.ts"
 import { serveEndTxn } from "./end-txn.ts"
 import { serveFetch } from "./fetch.ts"
@@ -41,6 +42,7 @@ import { serveSyncGroup } from "./sync-group.ts"
 import { serveTxnOffsetCommit } from "./txn-offset-commit.ts"
 
 const all = [
+  ...disabledApis,
   serveAddOffsetsToTxn,
   serveAddPartitionsToTxn,
   serveAlterConfigs,
@@ -79,19 +81,12 @@ const all = [
   serveTxnOffsetCommit,
 ]
 
-/** The APIs of a cluster. KIP-848 and the versions of KIP-890 came with Kafka 4.0. */
-export function offeredApis({ rules, version }: Pick<ServerPlan, "rules" | "version">): ReadonlyMap<Api, ServedApi> {
+/** The APIs of a cluster, with the versions of its release. */
+export function offeredApis(plan: Pick<ServerPlan, "rules" | "version">): ReadonlyMap<Api, ServedApi> {
   const offered = new Map<Api, ServedApi>()
-  for (const served of all) {
-    const {
-      api,
-      versions: [first, last],
-    } = served
-    if (version?.startsWith("3.") && api.startsWith("ConsumerGroup")) continue
-    offered.set(api, {
-      ...served,
-      versions: [first, (rules.transactions.version === "KIP-98" && firstProtocol[api]) || last],
-    })
+  for (const served of [...all, ...(releaseOf(plan) < 400 ? previewApis : []), serveApiVersions(offered)]) {
+    const versions = versionsIn(plan, served)
+    if (versions[0] <= versions[1]) offered.set(served.api, { ...served, versions })
   }
-  return offered.set("ApiVersions", serveApiVersions(offered))
+  return offered
 }

@@ -8,6 +8,7 @@ import { handshakeApis } from "./apis/handshake.ts"
 import { logApis } from "./apis/logs.ts"
 import { metadataApis } from "./apis/metadata.ts"
 import { offsetApis } from "./apis/offsets.ts"
+import { operatorApis } from "./apis/operators.ts"
 import { rightsApis } from "./apis/rights.ts"
 import { topicApis } from "./apis/topics.ts"
 import { transactionApis } from "./apis/transactions.ts"
@@ -25,6 +26,7 @@ export const apis = {
   ...groupAdminApis,
   ...clusterApis,
   ...adminApis,
+  ...operatorApis,
   ...rightsApis,
 }
 

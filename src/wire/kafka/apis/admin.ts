@@ -29,25 +29,26 @@ export const adminApis = {
   },
   ElectLeaders: {
     key: 43,
-    versions: [1, 2],
+    versions: [0, 2],
     flexibleSince: 2,
     request: {
-      electionType: int8,
+      electionType: int8.since(1),
       topicPartitions: structs({ topic: string, partitions: array(int32) }).nullable(),
       timeoutMs,
     },
     answer: {
       throttleTimeMs: int32,
-      errorCode: int16,
+      errorCode: int16.since(1),
       replicaElectionResults: structs({ topic: string, partitionResult: structs({ partitionId: int32, ...error }) }),
     },
   },
   AlterPartitionReassignments: {
     key: 45,
-    versions: [0, 0],
+    versions: [0, 1],
     flexibleSince: 0,
     request: {
       timeoutMs,
+      allowReplicationFactorChange: bool.since(1).or(true),
       topics: structs({
         name: string,
         partitions: structs({ partitionIndex: int32, replicas: array(int32).nullable() }),
@@ -55,6 +56,7 @@ export const adminApis = {
     },
     answer: {
       throttleTimeMs: int32,
+      allowReplicationFactorChange: bool.since(1).or(true),
       ...error,
       responses: structs({ name: string, partitions: structs({ partitionIndex: int32, ...error }) }),
     },

@@ -59,6 +59,17 @@ export const clusterApis = {
       }),
     },
   },
+  ListConfigResources: {
+    key: 74,
+    versions: [0, 1],
+    flexibleSince: 0,
+    request: { resourceTypes: array(int8).since(1) },
+    answer: {
+      throttleTimeMs: int32,
+      errorCode: int16,
+      configResources: structs({ resourceName: string, resourceType: int8.since(1).or(16) }),
+    },
+  },
   DescribeQuorum: {
     key: 55,
     versions: [0, 2],

@@ -13,25 +13,28 @@ export const aclCodes = {
   permissions: { deny: 2, allow: 3 },
 } as const
 
+const aclFilter = {
+  resourceTypeFilter: int8.or(aclCodes.any),
+  resourceNameFilter: text,
+  patternTypeFilter: int8.since(1).or(aclCodes.any),
+  principalFilter: text,
+  hostFilter: text,
+  operation: int8.or(aclCodes.any),
+  permissionType: int8.or(aclCodes.any),
+}
+const aclResource = { resourceType: int8, resourceName: string, patternType: int8.since(1) }
+
 /** Requests about ACLs and quotas. */
 export const rightsApis = {
   DescribeAcls: {
     key: 29,
     versions: [0, 3],
     flexibleSince: 2,
-    request: {
-      resourceTypeFilter: int8.or(aclCodes.any),
-      resourceNameFilter: text,
-      patternTypeFilter: int8.since(1).or(aclCodes.any),
-      principalFilter: text,
-      hostFilter: text,
-      operation: int8.or(aclCodes.any),
-      permissionType: int8.or(aclCodes.any),
-    },
+    request: aclFilter,
     answer: {
       throttleTimeMs: int32,
       ...error,
-      resources: structs({ resourceType: int8, resourceName: string, patternType: int8.since(1), acls: structs(acl) }),
+      resources: structs({ ...aclResource, acls: structs(acl) }),
     },
   },
   CreateAcls: {
@@ -42,6 +45,16 @@ export const rightsApis = {
       creations: structs({ resourceType: int8, resourceName: string, resourcePatternType: int8.since(1), ...acl }),
     },
     answer: { throttleTimeMs: int32, results: structs(error) },
+  },
+  DeleteAcls: {
+    key: 31,
+    versions: [0, 3],
+    flexibleSince: 2,
+    request: { filters: structs(aclFilter) },
+    answer: {
+      throttleTimeMs: int32,
+      filterResults: structs({ ...error, matchingAcls: structs({ ...error, ...aclResource, ...acl }) }),
+    },
   },
   DescribeClientQuotas: {
     key: 48,

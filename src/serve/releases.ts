@@ -1,0 +1,124 @@
+import { firstProtocol } from "../wire/kafka/apis/transactions.ts"
+import type { ServedApi } from "./api.ts"
+import type { ServerPlan } from "./server.ts"
+
+/** A minor release of Kafka as one number, so that two can be compared: 3.9.1 is 309. */
+export type Release = number
+
+/** A plan without a version has the newest release. */
+export function releaseOf({ version = "4.4.0" }: Pick<ServerPlan, "version">): Release {
+  const [major, minor] = version.split(".")
+  return Number(major) * 100 + Number(minor)
+}
+
+type ByApi = { readonly [api: string]: number }
+
+/** The first version that each release added to an API, from the message schemas in kafka-clients. */
+const added: { readonly [release: Release]: ByApi } = {
+  305: { Fetch: 14, ListOffsets: 8 },
+  306: { AddPartitionsToTxn: 4 },
+  307: {
+    Produce: 10,
+    Fetch: 16,
+    OffsetCommit: 9,
+    OffsetFetch: 9,
+    DescribeCluster: 1,
+    ConsumerGroupHeartbeat: 0,
+    ListConfigResources: 0,
+  },
+  308: {
+    Produce: 11,
+    FindCoordinator: 5,
+    ListGroups: 5,
+    InitProducerId: 5,
+    AddPartitionsToTxn: 5,
+    AddOffsetsToTxn: 4,
+    EndTxn: 4,
+    TxnOffsetCommit: 4,
+    ListTransactions: 1,
+    ConsumerGroupDescribe: 0,
+    DescribeTopicPartitions: 0,
+  },
+  309: { Fetch: 17, ListOffsets: 9, FindCoordinator: 6, ApiVersions: 4, DescribeQuorum: 2 },
+  400: {
+    ListOffsets: 10,
+    Metadata: 13,
+    DescribeGroups: 6,
+    DescribeCluster: 2,
+    ConsumerGroupHeartbeat: 1,
+    ConsumerGroupDescribe: 1,
+  },
+  401: { Produce: 13, Fetch: 18, AlterPartitionReassignments: 1, ListTransactions: 2, ListConfigResources: 1 },
+  402: { ListOffsets: 11, OffsetCommit: 10, OffsetFetch: 10, WriteTxnMarkers: 2 },
+  403: { DescribeLogDirs: 5 },
+  404: { ApiVersions: 5, TxnOffsetCommit: 6, DeleteGroups: 3 },
+}
+
+/** The oldest versions that Kafka 4.0 kept (KIP-896). */
+const kept: ByApi = {
+  Produce: 3,
+  Fetch: 4,
+  ListOffsets: 1,
+  OffsetCommit: 2,
+  OffsetFetch: 1,
+  CreateTopics: 2,
+  DeleteTopics: 1,
+  OffsetForLeaderEpoch: 2,
+  WriteTxnMarkers: 1,
+  DescribeAcls: 1,
+  CreateAcls: 1,
+  DeleteAcls: 1,
+  DescribeConfigs: 1,
+  AlterReplicaLogDirs: 1,
+  DescribeLogDirs: 1,
+}
+
+/** The versions of a handler that a release has. Those of KIP-890 follow the model's rule, which came with 4.0. The range may be empty. */
+export function versionsIn(
+  plan: Pick<ServerPlan, "rules" | "version">,
+  { api, versions: [first, last] }: ServedApi,
+): ServedApi["versions"] {
+  const release = releaseOf(plan)
+  const later = Object.entries(added).flatMap(([since, apis]) => (Number(since) > release ? (apis[api] ?? []) : []))
+  const ofProtocol = (plan.rules.transactions.version === "KIP-98" && firstProtocol[api]) || last
+  return [Math.max(first, release < 400 ? 0 : (kept[api] ?? 0)), Math.min(ofProtocol, Math.min(...later) - 1)]
+}
+
+/** The newest `metadata.version` of each release (MetadataVersion.LATEST_PRODUCTION). */
+const metadataVersions: { readonly [release: Release]: number } = {
+  303: 7,
+  304: 8,
+  305: 11,
+  306: 14,
+  307: 19,
+  308: 20,
+  309: 21,
+  400: 25,
+  401: 27,
+  402: 29,
+  403: 30,
+  404: 33,
+}
+
+interface Feature {
+  readonly name: string
+  readonly minVersion: number
+  readonly maxVersion: number
+  /** The finalized level. 0 means that the feature is off. */
+  readonly level: number
+}
+
+/** The features of a new cluster. Those of share groups and Streams groups are left out, so that no client tries them. */
+export function featuresOf(plan: Pick<ServerPlan, "rules" | "version">): readonly Feature[] {
+  const release = releaseOf(plan)
+  const newest = metadataVersions[release] ?? 0
+  const optional = (name: string, since: Release, maxVersion: number, isOn: boolean): readonly Feature[] =>
+    isOn || release >= since ? [{ name, minVersion: 0, maxVersion, level: isOn ? maxVersion : 0 }] : []
+  return [
+    { name: "metadata.version", minVersion: release < 400 ? 1 : 7, maxVersion: newest, level: newest },
+    ...optional("kraft.version", 309, 1, false),
+    ...optional("group.version", 400, 1, release >= 400),
+    ...optional("transaction.version", 400, 2, plan.rules.transactions.version === "KIP-890"),
+    ...optional("eligible.leader.replicas.version", 400, 1, plan.rules.cluster.kraft.eligibleLeaderReplicas === "on"),
+  ]
+}

@@ -1,8 +1,6 @@
-import type { Draft } from "immer"
 import type { Kafka } from "../model/broker/config.ts"
 import type { BrokerId, PartitionName } from "../model/broker/ids.ts"
 import type { Replica } from "../model/broker/replica/state.ts"
-import { reachesController } from "../model/kraft/brokers/reaches-controller.ts"
 import { readingCommitted } from "../model/open/transaction-index.ts"
 import type { Address } from "../wire/dial.ts"
 import { type ErrorName, errorCode } from "../wire/kafka/errors.ts"
@@ -77,7 +75,7 @@ export function findTopic(
 export interface FoundPartition {
   readonly topic: Topic
   readonly partition: PartitionName
-  readonly replica: Draft<Replica> | null
+  readonly replica: Replica | null
 }
 
 export function findPartition(at: Arrived, reference: TopicReference, index: number): FoundPartition | Unknown {
@@ -91,15 +89,14 @@ export function findPartition(at: Arrived, reference: TopicReference, index: num
 
 /** The brokers as a consumer with an isolation level sees them. */
 export const seenWith = ({ server }: Arrived, isolationLevel: number): Kafka =>
-  isolationLevel === 1 ? readingCommitted(server.driver.open.kraft.kafka) : server.driver.open.kraft.kafka
+  isolationLevel === 1 ? readingCommitted(server.driver.kraft.kafka) : server.driver.kraft.kafka
 
 /** A broker forwards an administrator's request to the controller. */
 export function forwarded(
   { server, broker }: Arrived,
   ask: () => Refused | ErrorName | null,
 ): ReturnType<typeof errorFields> {
-  const { kraft, state } = server.driver.open
-  const result = reachesController(kraft, state, broker) ? ask() : "REQUEST_TIMED_OUT"
+  const result = server.driver.reachesController(broker) ? ask() : "REQUEST_TIMED_OUT"
   return errorFields(typeof result === "string" ? [result] : result)
 }
 
@@ -110,5 +107,5 @@ export const liveBrokers = ({
   addresses,
 }: Arrived): readonly (Address & { readonly nodeId: BrokerId })[] =>
   [...addresses]
-    .filter(([id]) => server.driver.open.state.metadata[broker]?.brokers.includes(id))
+    .filter(([id]) => server.driver.metadataAt(broker).brokers[id]?.isFenced === false)
     .map(([nodeId, address]) => ({ nodeId, ...address }))

@@ -1,5 +1,4 @@
 import type { BrokerId, PartitionName } from "../model/broker/ids.ts"
-import { isServing, isUp } from "../model/broker/liveness.ts"
 import { topicOf } from "../model/broker/names.ts"
 import type { Replica } from "../model/broker/replica/state.ts"
 import { type ClassicMember, type ConsumerMember, type Group, groupState } from "../model/groups/coordinator/group.ts"
@@ -76,7 +75,7 @@ export function storedRecords(
 }
 
 export function committedOffsets(server: Server, group: string): Record<string, number> {
-  const offsets = server.driver.shards.get(runningLeader(server, offsetsLog))?.groups.get(group)?.offsets
+  const offsets = server.driver.groups.shards.get(runningLeader(server, offsetsLog))?.groups.get(group)?.offsets
   return Object.fromEntries([...commitsIn(server, offsets)].map(([partition, { offset }]) => [partition, offset]))
 }
 
@@ -100,26 +99,36 @@ const groupStatus = (server: Server, groupId: string, group: Group): GroupStatus
   })),
 })
 
-export function clusterStatus(server: Server): ClusterStatus {
-  const { metadata, brokers, shards, open } = server.driver
+export function clusterStatus(server: Server, withInternal = false): Omit<ClusterStatus, "triggers" | "faults"> {
+  const { driver } = server
+  const { metadata, brokers, quorum } = driver
   const leaderOf = (partition: PartitionName): number | null => metadata.partitions[partition]?.leader ?? null
   function statusOf(broker: BrokerId): ClusterStatus["brokers"][number] {
-    if (!isServing(open.state, broker)) return isUp(open.state, broker) ? "starting" : "down"
+    if (!driver.isServing(broker)) return driver.isUp(broker) ? "starting" : "down"
     return metadata.brokers[broker]?.isFenced ? "fenced" : "up"
   }
   return {
     brokers: Object.fromEntries(brokers.map((broker) => [broker, statusOf(broker)])),
+    controllers: Object.fromEntries(
+      quorum.voters.map(({ id, isUp }) => [id, id === quorum.leader ? "active" : isUp ? "standby" : "down"]),
+    ),
     coordinators: { groups: leaderOf(offsetsLog), transactions: leaderOf(transactionLog) },
     partitions: Object.fromEntries(
       Object.entries(metadata.partitions)
-        .filter(([name]) => !isInternal(topicOf(name)))
+        .filter(([name]) => withInternal || !isInternal(topicOf(name)))
         .map(([name, { leader, leaderEpoch, replicas, isr }]) => [
           name,
-          { leader, leaderEpoch, replicas: [...replicas], isr: [...isr] },
+          {
+            leader,
+            leaderEpoch,
+            replicas: [...replicas],
+            isr: [...isr],
+            minInsyncReplicas: metadata.topics[topicOf(name)]?.minInsyncReplicas ?? 1,
+          },
         ]),
     ),
     groups: Object.fromEntries(
-      [...(shards.get(leaderOf(offsetsLog) ?? 0)?.groups ?? [])].flatMap(([id, { group }]) =>
+      [...(driver.groups.shards.get(leaderOf(offsetsLog) ?? 0)?.groups ?? [])].flatMap(([id, { group }]) =>
         group ? [[id, groupStatus(server, id, group)]] : [],
       ),
     ),

@@ -30,7 +30,7 @@ export function faultsOf(server: Server): Faults {
     driver.settle()
     for (const ports of server.ports) ports.dropUnreachable()
   }
-  function happen(action: string, broker: number, otherwise: string): void {
+  function happen(action: Parameters<typeof driver.happen>[0], broker: number, otherwise: string): void {
     demand(driver.happen(action, { broker: known(broker) }), `broker ${broker} ${otherwise}`)
     settle()
   }

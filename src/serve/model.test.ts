@@ -67,7 +67,7 @@ async function play(events: readonly (string | number)[], prepare?: (server: Ser
     }
     driver.settle()
     if (driver.replication.heldBack.size > 0) continue
-    const left = kraftActions(driver.open.kraft, {}, []).filter(
+    const left = kraftActions(driver.open.kraft, {}, driver.controllers).filter(
       ({ kind, name, choices, guard }) =>
         kind === "protocol" &&
         !/^(Checkpoint|ShrinkIsr|RequestMetadata)/.test(name) &&

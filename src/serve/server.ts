@@ -3,7 +3,7 @@ import { OpenDriver } from "../driver/open/open-driver.ts"
 import type { PartitionName } from "../model/broker/ids.ts"
 import type { OpenRules } from "../model/open/cluster.ts"
 import type { TransactionalId } from "../model/transactions/entries.ts"
-import { Clock } from "./clock.ts"
+import { Clock } from "../wire/clock.ts"
 import { consumerCodec } from "./consumer-codec.ts"
 import { type BrokerSetting, type BrokerSettings, type OwnSettings, settingOf } from "./settings.ts"
 import { Store } from "./store.ts"
@@ -25,6 +25,7 @@ export interface ServerPlan {
   /** The release, unless it is the newest. */
   readonly version?: string
   readonly brokers: number
+  readonly controllers?: number
   readonly settings: BrokerSettings
   readonly memory: number
   readonly log: (line: string) => void
@@ -57,15 +58,21 @@ export class Server {
 
   constructor(plan: ServerPlan) {
     this.plan = plan
-    this.store = new Store(plan.memory, () => this.driver.open.state)
-    this.driver = new OpenDriver(plan.rules, plan.brokers, {
-      codec: consumerCodec,
-      fencesAtOnce: this.number("broker.session.timeout.ms") === 0,
-      numberOf: (marker) => this.store.addMarker(marker),
-      changed: (partition) => {
-        for (const [wake, partitions] of this.longPolls) if (partition === null || partitions.has(partition)) wake()
+    this.store = new Store(plan.memory, () => this.driver.liveBatches())
+    this.driver = new OpenDriver(
+      plan.rules,
+      { controllers: 3, ...plan },
+      {
+        codec: consumerCodec,
+        fencesAtOnce: this.number("broker.session.timeout.ms") === 0,
+        numberOf: (marker) => this.store.addMarker(marker),
+        retrying: () =>
+          this.warn("The cluster does not come to rest: under these rules, a broker retries a request forever."),
+        changed: (partition) => {
+          for (const [wake, partitions] of this.longPolls) if (partition === null || partitions.has(partition)) wake()
+        },
       },
-    })
+    )
     this.driver.settle()
   }
 

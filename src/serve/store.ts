@@ -1,5 +1,4 @@
 import type { Replica } from "../model/broker/replica/state.ts"
-import type { OpenState } from "../model/open/cluster.ts"
 import type { Marker } from "../model/transactions/entries.ts"
 import { invariant } from "../support/errors.ts"
 import { ByteWriter } from "../wire/bytes.ts"
@@ -30,15 +29,15 @@ export class Store {
   readonly commits: Commit[] = []
   readonly limit: number
   readonly #batches = new Map<number, StoredBatch>()
-  readonly #state: () => OpenState
+  readonly #live: () => ReadonlySet<unknown>
   #number = 0
   #used = 0
   #usedByCoordinators = 0
   #mayHaveGarbage = false
 
-  constructor(limit: number, state: () => OpenState) {
+  constructor(limit: number, live: () => ReadonlySet<unknown>) {
     this.limit = limit
-    this.#state = state
+    this.#live = live
   }
 
   hasRoom(bytes: Buffer, count: number): boolean {
@@ -98,13 +97,7 @@ export class Store {
 
   /** Drops the batches that no log and no message names. */
   #collect(): void {
-    const { replicas, calls, fetchChannels } = this.#state()
-    const named = new Set<number | undefined>()
-    for (const replica of Object.values(replicas))
-      for (const entry of replica?.log.slice(replica.logStart) ?? []) named.add(entry?.value)
-    for (const call of Object.values(calls)) if (call?.request.kind === "Produce") named.add(call.request.written.value)
-    for (const one of Object.values(fetchChannels).flat())
-      if ("result" in one && "entry" in one.result) named.add(one.result.entry?.value)
+    const named = this.#live()
     for (const [number, { size }] of this.#batches)
       if (!named.has(number) && this.#batches.delete(number)) this.#used -= size
     this.#mayHaveGarbage = false

@@ -1,4 +1,3 @@
-import { attempt } from "../driver/open/steps.ts"
 import type { BrokerId } from "../model/broker/ids.ts"
 import { timersOf } from "../model/groups/coordinator/removal.ts"
 import type { Timeout } from "../model/groups/coordinator/requests.ts"
@@ -23,7 +22,7 @@ const tickMs = 50
 const checkpointMs = 5000
 
 export const sessionTimer = ({ driver }: Server, broker: BrokerId, groupId: string, memberId: string): string =>
-  `session ${driver.shards.get(broker)?.leaderEpoch} ${memberKey(groupId, memberId)}`
+  `session ${driver.groups.shards.get(broker)?.leaderEpoch} ${memberKey(groupId, memberId)}`
 
 export const transactionTimer = (id: TransactionalId): string => `transaction ${id}`
 
@@ -56,16 +55,15 @@ function* groupTimers(server: Server, broker: BrokerId, shard: GroupShard): Iter
 
 export function* runningTimers(server: Server): Iterable<Timer> {
   const { driver } = server
-  const { state, actions } = driver.open
   for (const broker of driver.brokers) {
-    if (actions.get("ExpireLostSession")?.guard(state, { broker }))
+    if (driver.canHappen("ExpireLostSession", { broker }))
       yield {
         kind: "broker",
         key: `broker ${broker}`,
         ms: server.number("broker.session.timeout.ms"),
         fire: () => driver.happen("ExpireLostSession", { broker }),
       }
-    for (const [id, known] of Object.entries(state.coordinators[broker]?.ids ?? {}))
+    for (const [id, known] of Object.entries(driver.transactionCoordinator(broker)?.ids ?? {}))
       if (known.state.status === "Ongoing")
         yield {
           kind: "transaction",
@@ -75,17 +73,17 @@ export function* runningTimers(server: Server): Iterable<Timer> {
           fire: () => driver.transactions.timeOut({ broker, id }),
         }
   }
-  for (const pair of [...driver.replication.lagging.values()].flat())
+  for (const pair of driver.lagging)
     yield {
       kind: "follower",
       key: JSON.stringify(pair),
       ms: server.number("replica.lag.time.max.ms"),
       fire: () => driver.happen("ShrinkIsr", pair) || driver.happen("ShrinkIsrOfSlowFollower", pair),
     }
-  for (const partition of driver.open.kraft.kafka.partitions)
-    if (driver.metadata.partitions[partition]?.leader === null)
+  for (const partition of driver.kraft.kafka.partitions)
+    if (driver.canHappen("ElectPeriodically", { partition }))
       yield { kind: "election", key: partition, ms: 0, fire: () => driver.happen("ElectPeriodically", { partition }) }
-  for (const [broker, shard] of driver.shards) yield* groupTimers(server, broker, shard)
+  for (const [broker, shard] of driver.groups.shards) yield* groupTimers(server, broker, shard)
 }
 
 /** Fires the chosen timers, and returns their number. Each may end others of its group, so those are chosen again. */
@@ -120,7 +118,6 @@ export function startTimers(server: Server, now = 0): void {
     }
     if (fireTimers(server, isDue) > 0) driver.settle()
     for (const key of timerStarts.keys()) if (!running.has(key)) timerStarts.delete(key)
-    if (now % checkpointMs === 0)
-      for (const broker of driver.brokers) attempt(driver.open, "CheckpointHighWatermarks", { broker })
+    if (now % checkpointMs === 0) for (const broker of driver.brokers) driver.checkpoint(broker)
   })
 }

@@ -22,6 +22,7 @@ export interface PartitionStatus {
   readonly leaderEpoch: number
   readonly replicas: readonly number[]
   readonly isr: readonly number[]
+  readonly minInsyncReplicas: number
 }
 
 export interface GroupStatus {
@@ -39,6 +40,8 @@ export interface GroupStatus {
 /** The cluster as its controller and its group coordinator see it. Partitions have names such as `orders-0`. */
 export interface ClusterStatus {
   readonly brokers: Readonly<Record<number, "up" | "starting" | "fenced" | "down">>
+  /** Without a majority, no controller is active. */
+  readonly controllers: Readonly<Record<number, "active" | "standby" | "down">>
   readonly coordinators: Readonly<Record<"groups" | "transactions", number | null>>
   readonly partitions: Readonly<Record<string, PartitionStatus>>
   readonly groups: Readonly<Record<string, GroupStatus>>

@@ -1,27 +1,22 @@
-import type { Draft } from "immer"
+import type { ReplicaPair } from "../../model/broker/actions/participants.ts"
 import type { BrokerId, PartitionName } from "../../model/broker/ids.ts"
-import { isServing } from "../../model/broker/liveness.ts"
-import type { ClientMessage, ProduceError } from "../../model/broker/messages.ts"
-import { brokerProcess, replicaName, topicOf } from "../../model/broker/names.ts"
-import { appendAsLeader } from "../../model/broker/replica/append.ts"
-import type { Replica } from "../../model/broker/replica/state.ts"
-import type { Ticket } from "../../model/groups/coordinator/group.ts"
-import type { ConsumerCodec, GroupContext } from "../../model/groups/coordinator/operation.ts"
-import type { GroupInput, GroupResponse } from "../../model/groups/coordinator/requests.ts"
-import type { Refusal } from "../../model/kraft/controller/decision.ts"
-import { append, newestVersion } from "../../model/kraft/metadata-log.ts"
-import { controllerProcess } from "../../model/kraft/names.ts"
+import { replicaName, topicOf } from "../../model/broker/names.ts"
+import { startLogAt } from "../../model/broker/replica/log.ts"
+import type { ConsumerCodec } from "../../model/groups/coordinator/operation.ts"
+import type { Decision, Refusal } from "../../model/kraft/controller/decision.ts"
 import type { Metadata } from "../../model/kraft/state.ts"
-import { arriving } from "../../model/network/channels.ts"
-import { linkName } from "../../model/network/state.ts"
-import { emptyHistory, type OpenCluster, type OpenRules, openCluster, outsideClient } from "../../model/open/cluster.ts"
-import { GroupShard, type PendingCommit, type ShardContext } from "../../model/open/group-shard.ts"
+import { linkName, type ProcessName } from "../../model/network/state.ts"
+import { emptyHistory, type OpenCluster, type OpenRules, openCluster, type Sizes } from "../../model/open/cluster.ts"
+import type { PendingCommit } from "../../model/open/group-shard.ts"
 import { type Marker, offsetsLog } from "../../model/transactions/entries.ts"
-import { cached } from "../../support/collections.ts"
+import { Control } from "./control.ts"
+import { GroupCalls } from "./group-calls.ts"
 import { Replication } from "./replication.ts"
-import { attempt, controlActions, roundsMax, untilIdle } from "./steps.ts"
-import { Tickets } from "./tickets.ts"
+import { type Outcome, runRounds } from "./rounds.ts"
+import { attempt, type Events } from "./steps.ts"
 import { TransactionCalls } from "./transaction-calls.ts"
+import { ClusterView } from "./view.ts"
+import { type Write, type WriteError, Writes } from "./writes.ts"
 
 /** What an open cluster needs from its server. */
 export interface Surroundings {
@@ -32,198 +27,195 @@ export interface Surroundings {
   numberOf(marker: Marker): number
   /** A partition may have changed. Null stands for brokers and metadata. */
   changed(partition: PartitionName | null): void
+  /** The cluster cannot come to rest, because it repeats the same steps. */
+  retrying(): void
 }
 
-const partitionLists = new WeakMap<Metadata, readonly PartitionName[]>()
+/** What only the driver calls on its parts. */
+type Scheduling = "advance" | "collect" | "followLeaders"
 
 /**
- * Drives an open cluster. Like `Driver`, it applies an event and lets the model settle along one fair schedule. But it changes one state
- * in place, and tries only the steps that an event can have made possible, so a request costs about the same in a large cluster.
+ * Drives an open cluster. A server hands it requests, faults and timeouts, and then calls `settle`, which follows one fair schedule.
+ * Unlike `Driver`, it changes one private state in place, and tries only the steps that an event can have made possible. So a request
+ * costs about the same in a large cluster.
  */
-export class OpenDriver {
-  readonly open: OpenCluster
-  readonly replication: Replication
-  readonly transactions: TransactionCalls
-  readonly shards = new Map<BrokerId, GroupShard>()
+export class OpenDriver extends ClusterView {
   readonly rules: OpenRules
+  readonly #open: OpenCluster
   readonly #outside: Surroundings
-  readonly #writes = new Tickets<number, ProduceError | null>()
-  readonly #groupRequests = new Tickets<Ticket, GroupResponse>()
+  readonly #control: Control
+  readonly #replication: Replication
+  readonly #writes: Writes
+  readonly #transactions: TransactionCalls
+  readonly #groups: GroupCalls
   /** Partitions with possible steps, and whether more than an append has happened to them. */
   readonly #unsettled = new Map<PartitionName, boolean>()
   #isControlUnsettled = true
   #settledMetadata: Metadata
-  #tickets = 0
   #settlings = 0
 
-  constructor(rules: OpenRules, brokers: number, outside: Surroundings) {
-    this.rules = rules
-    this.#outside = outside
-    this.open = openCluster(rules, brokers, {
-      checkOffsets: (broker, committed) => this.shards.get(broker)?.check(committed as PendingCommit) ?? null,
+  constructor(rules: OpenRules, sizes: Sizes, outside: Surroundings) {
+    const open = openCluster(rules, sizes, {
+      checkOffsets: (broker, committed) => this.#groups.shards.get(broker)?.check(committed as PendingCommit) ?? null,
       appending: (partition, first) => {
         this.#appended(partition)
         if (first.kind === "record") return first.value
         return first.kind === "marker" && partition !== offsetsLog ? outside.numberOf(first) : 0
       },
     })
-    this.replication = new Replication(this.open)
-    this.transactions = new TransactionCalls(this.open)
+    super(open)
+    this.rules = rules
+    this.#open = open
+    this.#outside = outside
+    this.#replication = new Replication(open)
+    this.#writes = new Writes(open)
+    this.#transactions = new TransactionCalls(open)
+    this.#groups = new GroupCalls(open, {
+      rules: rules.group,
+      codec: outside.codec,
+      metadataAt: (broker) => this.metadataAt(broker),
+      appended: () => this.#appended(offsetsLog),
+    })
+    this.#control = new Control(open, outside.fencesAtOnce, () => {
+      this.#transactions.followLeaders()
+      this.#groups.followLeaders()
+      outside.changed(null)
+    })
     this.#settledMetadata = this.metadata
   }
 
-  get brokers(): readonly BrokerId[] {
-    return this.open.kraft.kafka.brokers
+  // OLD ACCESS, to be removed
+  get open(): OpenCluster {
+    return this.#open
+  }
+  get replication(): Replication {
+    return this.#replication
+  }
+  get shards(): GroupCalls["shards"] {
+    return this.#groups.shards
+  }
+  askGroup: GroupCalls["submit"] = (...all) => this.#groups.submit(...all)
+  disturb(partition?: PartitionName): void {
+    this.#disturb(partition)
+  }
+  // END
+
+  get transactions(): Omit<TransactionCalls, Scheduling> {
+    return this.#transactions
   }
 
-  /** What the controller knows. */
-  get metadata(): Metadata {
-    return newestVersion(this.open.state).metadata
+  get groups(): Omit<GroupCalls, Scheduling> {
+    return this.#groups
   }
 
-  /** What a broker has read of it. */
-  metadataAt(broker: BrokerId): Metadata {
-    const { metadataLog, followers } = this.open.state
-    const position = followers[broker]?.position
-    return metadataLog.versions.find(({ offset }) => offset === position)?.metadata ?? this.metadata
-  }
-
-  replica(broker: BrokerId, partition: PartitionName): Draft<Replica> | null {
-    return this.open.state.replicas[replicaName(broker, partition)] ?? null
+  /** The members of an ISR that are behind their leader, and cannot catch up now. */
+  get lagging(): readonly ReplicaPair[] {
+    return [...this.#replication.lagging.values()].flat()
   }
 
   /** Takes the step of a fault or a timer, if it is possible. */
-  happen(action: string, choice: { readonly broker?: BrokerId; readonly partition?: PartitionName }): boolean {
-    if (!this.#control(action, choice)) return false
-    this.disturb(choice.partition)
+  happen<Name extends keyof Events>(name: Name, choice: Events[Name]): boolean {
+    if (!this.#control.take(name, choice as never)) return false
+    this.#disturb("partition" in choice ? choice.partition : undefined)
     return true
   }
 
-  /** Says that steps may have become possible for a partition, or for all. */
-  disturb(partition?: PartitionName): void {
-    this.#isControlUnsettled = true
-    for (const one of partition === undefined ? this.open.kraft.kafka.partitions : [partition])
-      this.#unsettled.set(one, true)
+  /** Cuts or repairs the link between two processes, in both directions. */
+  setLink(one: ProcessName, other: ProcessName, isUp: boolean): void {
+    for (const link of [linkName(one, other), linkName(other, one)]) this.#open.state.links[link] = isUp
+    this.#disturb()
   }
 
-  /** The controller carries out what it has decided about an administrator's request. */
-  administer(decision: Metadata | Refusal): Refusal | null {
+  /** Holds or releases the fetches in which a broker has a role. */
+  setHeld(role: "follower" | "leader", broker: BrokerId, isHeld: boolean): void {
+    const held = role === "follower" ? this.#replication.heldBack : this.#replication.unheard
+    if (isHeld) held.add(broker)
+    else if (held.delete(broker)) this.#disturb()
+  }
+
+  /** A broker writes its high watermarks to disk. */
+  checkpoint(broker: BrokerId): void {
+    attempt(this.#open, "CheckpointHighWatermarks", { broker })
+  }
+
+  /** The controller carries out what it has decided about an administrator's request. That needs a majority of the quorum. */
+  administer(decision: Decision): Refusal | "REQUEST_TIMED_OUT" | null {
+    if (!this.kraft.isActive(this.#open.state)) return "REQUEST_TIMED_OUT"
     if (typeof decision === "string") return decision
-    const before = this.metadata
-    if (decision === before) return null
-    for (const partition in decision.partitions) if (!(partition in before.partitions)) this.open.admit(partition)
-    append(this.open.state, decision)
-    Object.freeze(newestVersion(this.open.state))
+    if (decision === this.metadata) return null
+    this.#open.admit(decision)
     this.#isControlUnsettled = true
-    return null
+    return this.#control.commit(decision) ? null : "REQUEST_TIMED_OUT"
   }
 
   /** A batch outside transactions arrives. The result is its first offset, or an error. */
-  async produce(
-    broker: BrokerId,
-    request: Extract<ClientMessage, { kind: "Produce" }>,
-  ): Promise<number | ProduceError> {
-    const result = appendAsLeader(this.open.kraft.kafka, this.open.state, broker, outsideClient, request)
-    if (typeof result === "string") return result
+  produce(broker: BrokerId, request: Write): Promise<number | WriteError> {
     this.#appended(request.partition)
-    return (request.acks === "all" && (await this.#writes.wait(request.value, broker))) || result
+    return this.#writes.submit(broker, request)
   }
 
-  /** A request of a group arrives. */
-  askGroup(broker: BrokerId, groupId: string, input: GroupInput, more: Partial<GroupContext>): Promise<GroupResponse> {
-    const shard = this.shards.get(broker)
-    if (shard === undefined) return Promise.resolve({ error: "NOT_COORDINATOR" })
-    this.#tickets += 1
-    const ticket = `${this.#tickets}`
-    const response = this.#groupRequests.wait(ticket, broker)
-    shard.execute(groupId, input, { ...more, ticket })
-    return response
+  /** A leader deletes the records below an offset that it has accepted. */
+  deleteRecords(broker: BrokerId, partition: PartitionName, offset: number): void {
+    const replica = this.#open.state.replicas[replicaName(broker, partition)]
+    if (replica?.leadership) startLogAt(this.kraft.kafka.behaviour, replica, offset)
+    this.#disturb(partition)
   }
 
   /** Runs the protocol until it is at rest, and responds to the requests that have ended. With `only`, no other partition is replicated. */
   settle(only?: PartitionName): void {
-    const { state, kraft } = this.open
+    const { state } = this.#open
     const round = (): boolean => {
       if (this.#isControlUnsettled) this.#settleControl()
       for (const [partition, isDisturbed] of this.#unsettled)
         if ((only ?? partition) === partition) this.#replicate(partition, isDisturbed)
-      for (const shard of this.shards.values()) shard.advance()
-      this.#isControlUnsettled = this.brokers.some((broker) =>
-        arriving(state.controllerChannels, state.links, brokerProcess(broker), controllerProcess),
+      this.#groups.advance()
+      this.#isControlUnsettled = this.#control.hasRequests
+      return (
+        this.#transactions.advance() || this.#isControlUnsettled || (only === undefined && this.#unsettled.size > 0)
       )
-      return this.transactions.advance() || this.#isControlUnsettled || (only === undefined && this.#unsettled.size > 0)
     }
-    untilIdle(round, roundsMax + 4 * kraft.kafka.partitions.length)
-    this.transactions.collect()
-    for (const broker of this.brokers) {
-      for (const message of state.clientChannels[linkName(brokerProcess(broker), outsideClient)]?.splice(0) ?? [])
-        if (message.kind === "ProduceResponse") this.#writes.answer(message.value, message.error)
-      if (!isServing(state, broker)) this.#writes.answerAllAt(broker, "NOT_LEADER")
-    }
+    this.#report(runRounds(round, () => state, 4 * this.kraft.kafka.partitions.length))
+    this.#transactions.collect()
+    this.#writes.collect()
     // Only properties read the history, and it would grow forever.
     this.#settlings += 1
     if (this.#settlings % 1000 === 0) state.history = emptyHistory()
+  }
+
+  #report(outcome: Outcome): void {
+    if (outcome === "retrying") this.#outside.retrying()
   }
 
   #appended(partition: PartitionName): void {
     if (!this.#unsettled.has(partition)) this.#unsettled.set(partition, false)
   }
 
-  #replicate(partition: PartitionName, isDisturbed: boolean): void {
-    this.#unsettled.delete(partition)
-    this.replication.settle(partition, isDisturbed)
-    if (isDisturbed && !(partition in this.metadata.partitions)) this.open.release(partition)
-    this.#outside.changed(partition)
+  /** Steps may have become possible for a partition, or for all. */
+  #disturb(partition?: PartitionName): void {
+    this.#isControlUnsettled = true
+    for (const one of partition === undefined ? this.kraft.kafka.partitions : [partition])
+      this.#unsettled.set(one, true)
   }
 
-  /** A step that may change the metadata or end a leadership. */
-  #control(action: string, choice: object): boolean {
-    if (!attempt(this.open, action, choice)) return false
-    // `current` would copy a version that is not frozen.
-    for (const version of this.open.state.metadataLog.versions.slice(-2)) Object.freeze(version)
-    this.transactions.followLeaders()
-    for (const broker of this.brokers) this.#followOffsetsLog(broker)
-    this.#outside.changed(null)
-    return true
+  #replicate(partition: PartitionName, isDisturbed: boolean): void {
+    this.#unsettled.delete(partition)
+    this.#report(this.#replication.settle(partition, isDisturbed))
+    if (isDisturbed && !(partition in this.metadata.partitions)) this.#open.release(partition)
+    this.#outside.changed(partition)
   }
 
   #settleControl(): void {
     // Also a rejected change of an ISR lets its leader go on.
-    for (const { partition } of Object.values(this.open.state.controllerChannels).flat())
-      this.#unsettled.set(partition, true)
-    const actions = controlActions.filter((name) => name !== "ExpireLostSession" || this.#outside.fencesAtOnce)
-    untilIdle(() => {
-      let hasMoved = false
-      for (const action of actions)
-        for (const broker of this.brokers) while (this.#control(action, { broker, upTo: "newest" })) hasMoved = true
-      return hasMoved
-    })
+    for (const { partition } of Object.values(this.#open.state.controllerChannels).flat()) this.#disturb(partition)
+    this.#report(this.#control.settle())
     const [before, after] = [this.#settledMetadata, this.metadata]
     this.#settledMetadata = after
-    for (const one of this.open.kraft.kafka.partitions)
+    for (const one of this.kraft.kafka.partitions)
       if (
         before.brokers !== after.brokers ||
         before.partitions[one] !== after.partitions[one] ||
         before.topics[topicOf(one)] !== after.topics[topicOf(one)]
       )
-        this.#unsettled.set(one, true)
-  }
-
-  /** A group coordinator resigns or loads. */
-  #followOffsetsLog(broker: BrokerId): void {
-    const log = this.open.transactions.logs.leader(this.open.state, broker, offsetsLog)
-    if (log?.leaderEpoch === this.shards.get(broker)?.leaderEpoch) return
-    this.shards.delete(broker)
-    this.#groupRequests.answerAllAt(broker, { error: "NOT_COORDINATOR" })
-    if (log === null) return
-    const context: ShardContext = {
-      rules: this.rules.group,
-      codec: this.#outside.codec,
-      partitions: () =>
-        cached(partitionLists, this.metadataAt(broker), () => Object.keys(this.metadataAt(broker).partitions)),
-      send: (answer) => this.#groupRequests.answer(answer.to, answer),
-      appended: () => this.#appended(offsetsLog),
-    }
-    this.shards.set(broker, new GroupShard(this.open, broker, log, context))
+        this.#disturb(one)
   }
 }

@@ -1,12 +1,15 @@
 import type { ReplicaPair } from "../../model/broker/actions/participants.ts"
 import type { BrokerId, PartitionName } from "../../model/broker/ids.ts"
+import type { FetchMessage } from "../../model/broker/messages.ts"
 import { brokerProcess, replicaName } from "../../model/broker/names.ts"
+import { postponesTruncation } from "../../model/broker/replica/fetch-result.variants.ts"
 import { memoizeOne } from "../../model/memoized.ts"
 import { type LinkName, linkName } from "../../model/network/state.ts"
 import type { OpenCluster } from "../../model/open/cluster.ts"
-import { attempt, roundsMax, untilIdle } from "./steps.ts"
+import { type Outcome, runRounds } from "./rounds.ts"
+import { attempt } from "./steps.ts"
 
-const handlerOf = memoizeOne((kind: string) => `Handle${kind}`)
+const handlerOf = memoizeOne((kind: FetchMessage["kind"]) => `Handle${kind}` as const)
 
 /** Takes the steps between leaders and followers, for one partition at a time. */
 export class Replication {
@@ -30,15 +33,16 @@ export class Replication {
   }
 
   /** After an append, only messages need to move. After any other change, brokers may also have to send a request again. */
-  settle(partition: PartitionName, isDisturbed: boolean): void {
+  settle(partition: PartitionName, isDisturbed: boolean): Outcome {
     const { state, kraft } = this.#open
     const lagging: ReplicaPair[] = []
     let longest = 0
     for (const broker of kraft.kafka.brokers)
       longest = Math.max(longest, state.replicas[replicaName(broker, partition)]?.log.length ?? 0)
-    untilIdle(
+    const outcome = runRounds(
       () => this.#deliver(partition) || (isDisturbed && this.#retry(partition)),
-      2 * longest * kraft.kafka.brokers.length + roundsMax,
+      () => this.#stateOf(partition),
+      2 * longest * kraft.kafka.brokers.length,
     )
     for (const leader of kraft.kafka.brokers) {
       const replica = state.replicas[replicaName(leader, partition)]
@@ -48,6 +52,15 @@ export class Replication {
     }
     if (lagging.length > 0) this.lagging.set(partition, lagging)
     else this.lagging.delete(partition)
+    return outcome
+  }
+
+  #stateOf(partition: PartitionName): unknown {
+    const { state, kraft } = this.#open
+    return [
+      kraft.kafka.brokers.map((broker) => state.replicas[replicaName(broker, partition)]),
+      Object.values(state.fetchChannels).map((channel) => channel.filter((one) => one.partition === partition)),
+    ]
   }
 
   #deliver(partition: PartitionName): boolean {
@@ -72,10 +85,13 @@ export class Replication {
   }
 
   #retry(partition: PartitionName): boolean {
-    return this.#open.kraft.kafka.brokers.some((broker) =>
-      ["TruncateDiverged", "RetryFetch", "RetryAlterPartition"].some((name) =>
-        attempt(this.#open, name, { broker, follower: broker, partition }),
-      ),
+    const open = this.#open
+    const { brokers, behaviour } = open.kraft.kafka
+    return brokers.some(
+      (broker) =>
+        (postponesTruncation(behaviour) && attempt(open, "TruncateDiverged", { follower: broker, partition })) ||
+        attempt(open, "RetryFetch", { follower: broker, partition }) ||
+        attempt(open, "RetryAlterPartition", { broker, partition }),
     )
   }
 }

@@ -9,7 +9,7 @@ import type { CoordinatorRequest, Produce, TransactionError } from "../../model/
 import { forgetEndedLeaderships } from "../../model/transactions/resignations.ts"
 import type { CallName } from "../../model/transactions/state.ts"
 import { outsideCall } from "../../model/transactions/transactions.ts"
-import { attempt } from "./steps.ts"
+import { attempt, type Steps } from "./steps.ts"
 import { Tickets } from "./tickets.ts"
 
 export interface TransactionResult {
@@ -24,7 +24,7 @@ const handlers = {
   AddPartitionsToTxn: "HandleAddPartitions",
   EndTxn: "HandleEndTxn",
   Produce: "ReceiveRecord",
-}
+} as const
 
 /** Takes the steps of transactions, for the requests and ids that have something in flight. */
 export class TransactionCalls {
@@ -48,6 +48,13 @@ export class TransactionCalls {
     return this.#tickets.wait(call, broker)
   }
 
+  /** The id of a producer that is only idempotent. */
+  newProducerId(): number {
+    const { issued } = this.#open.state
+    issued.producerIds += 1
+    return issued.producerIds
+  }
+
   timeOut(place: Place): void {
     this.#busy.add(place.id)
     attempt(this.#open, "TimeOutTransaction", place)
@@ -68,7 +75,7 @@ export class TransactionCalls {
     const { state } = this.#open
     const { brokers } = this.#open.kraft.kafka
     let hasMoved = false
-    const take = (actions: readonly string[], choice: object): void => {
+    const take = <Name extends keyof Steps>(actions: readonly Name[], choice: Steps[Name]): void => {
       for (const action of actions) if (attempt(this.#open, action, choice)) hasMoved = true
     }
     for (const call of Object.keys(state.calls)) {

@@ -13,7 +13,8 @@ import type { KraftClusterConfig } from "../kraft/config.ts"
 import { type Kraft, kraftFrom } from "../kraft/kraft.ts"
 import { metadataInLog } from "../kraft/metadata-in-log.ts"
 import { coldStart } from "../kraft/model.ts"
-import type { KraftCluster } from "../kraft/state.ts"
+import type { VoterId } from "../kraft/quorum/voters.ts"
+import type { KraftCluster, Metadata } from "../kraft/state.ts"
 import { words } from "../schedule.ts"
 import type { Rules } from "../transactions/config.ts"
 import { coordinatorActions } from "../transactions/coordinator/actions.ts"
@@ -25,6 +26,7 @@ import { deletedTopicActions } from "../transactions/replicated/deleted-topics.t
 import { replicaLogs } from "../transactions/replicated/logs.ts"
 import type { Transactional } from "../transactions/state.ts"
 import { isOutsideCall, type Transactions, transactionsFrom } from "../transactions/transactions.ts"
+import { upTo } from "../up-to.ts"
 
 /*
  * An open cluster has the state and the actions of the model `kraft` with transactions. But its clients are outside the model, so
@@ -44,14 +46,17 @@ export function openRules(cluster: KraftClusterConfig, group: CoordinatorRules):
 
 export type OpenState = KraftCluster & Transactional
 
+export type Sizes = Readonly<Record<"brokers" | "controllers", number>>
+
 export interface OpenCluster {
+  readonly voters: readonly VoterId[]
   readonly kraft: Kraft
   readonly transactions: Transactions
   readonly actions: ReadonlyMap<string, Action<OpenState>>
   /** Plain data, which the effects change in place. A draft would copy a whole log for each batch. */
   readonly state: Draft<OpenState>
-  /** Makes room for a partition before the controller creates it. */
-  admit(partition: PartitionName): void
+  /** Makes room for the partitions of a decision, and uses up its topic ids, before the controller appends it. */
+  admit(decision: Metadata): void
   /** Forgets a deleted partition, once no broker has a replica of it. */
   release(partition: PartitionName): void
 }
@@ -64,14 +69,22 @@ interface Hooks extends Required<Pick<Transactions, "checkOffsets">> {
 /** All plain producers share this client's channels. */
 export const outsideClient = clientProcess(1)
 
-const unlimited = words("brokerCrashes controlledShutdowns lostDisks sessionExpiries slowFollowers transactionTimeouts")
+const unlimited = words(
+  "brokerCrashes controllerCrashes controlledShutdowns lostDisks sessionExpiries slowFollowers transactionTimeouts",
+)
 
 export const emptyHistory = (): Draft<OpenState["history"]> =>
   JSON.parse(JSON.stringify({ ...noKafkaHistory, ...noTransactionHistory }))
 
-/** Brokers that have just been started, without any topic. */
-export function openCluster(rules: OpenRules, brokers: number, hooks: Hooks): OpenCluster {
-  const config = { ...rules.cluster, kafka: { ...rules.cluster.kafka, brokers, topics: {} }, transactions: undefined }
+/** Brokers and controllers that have just been started, without any topic. */
+export function openCluster(rules: OpenRules, { brokers, controllers }: Sizes, hooks: Hooks): OpenCluster {
+  const voters = upTo(controllers)
+  const config: KraftClusterConfig = {
+    ...rules.cluster,
+    kraft: { ...rules.cluster.kraft, grain: "raft", controllers },
+    kafka: { ...rules.cluster.kafka, brokers, topics: {} },
+    transactions: undefined,
+  }
   const fixed = kraftFrom(config)
   const partitions: PartitionName[] = []
   const topicConfigs: Record<TopicName, TopicConfig> = {}
@@ -79,7 +92,7 @@ export function openCluster(rules: OpenRules, brokers: number, hooks: Hooks): Op
   const kraft = { ...fixed, kafka }
   const state: Draft<OpenState> = {
     // No object may stand in two places.
-    ...JSON.parse(JSON.stringify(coldStart(config, kafka, []))),
+    ...JSON.parse(JSON.stringify(coldStart(config, kafka, voters))),
     ...{ producers: {}, members: {}, coordinators: {}, calls: {}, slowReads: {}, outbox: [] },
     issued: { transactions: 0, producerIds: 0 },
     budgets: Object.fromEntries(unlimited.map((name) => [name, Number.POSITIVE_INFINITY])),
@@ -87,7 +100,7 @@ export function openCluster(rules: OpenRules, brokers: number, hooks: Hooks): Op
   }
   const transactions = openTransactions(kafka, rules.transactions, state, hooks)
   const actions = [
-    ...kraftActions(kraft, {}, []),
+    ...kraftActions(kraft, {}, voters),
     ...coordinatorActions(transactions),
     ...partitionActions(transactions),
     ...deletedTopicActions(transactions, kafka, exists),
@@ -95,16 +108,21 @@ export function openCluster(rules: OpenRules, brokers: number, hooks: Hooks): Op
   const replicasOf = (partition: PartitionName): readonly ReplicaName[] =>
     kafka.brokers.map((broker) => replicaName(broker, partition))
   return {
+    voters,
     kraft,
     transactions,
     state,
     actions: new Map(actions.map((one) => [one.name, one])),
-    admit(partition) {
-      if (replicaName(1, partition) in state.replicas) return
-      partitions.push(partition)
-      // Brokers take the real values from the metadata.
-      topicConfigs[topicOf(partition)] = { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, exists: false }
-      for (const name of replicasOf(partition)) state.replicas[name] = null
+    admit(decision) {
+      for (const { topicId } of Object.values(decision.topics))
+        state.counters.topicIds = Math.max(state.counters.topicIds, topicId)
+      for (const partition in decision.partitions) {
+        if (replicaName(1, partition) in state.replicas) continue
+        partitions.push(partition)
+        // Brokers take the real values from the metadata.
+        topicConfigs[topicOf(partition)] = { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, exists: false }
+        for (const name of replicasOf(partition)) state.replicas[name] = null
+      }
     },
     release(partition) {
       if (!replicasOf(partition).every((name) => state.replicas[name] === null)) return

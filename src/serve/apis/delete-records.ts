@@ -1,4 +1,3 @@
-import { startLogAt } from "../../model/broker/replica/log.ts"
 import { type AnyError, type Arrived, code, type FoundPartition, findPartition, liveBrokers, serves } from "../api.ts"
 import { isInternal } from "../topics.ts"
 
@@ -33,8 +32,7 @@ async function deleteBelow(
   if (!at.server.topicSetting(topic.id, "cleanup.policy").includes("delete")) return "POLICY_VIOLATION"
   const offset = asked === -1 ? replica.highWatermark : asked
   if (offset < 0 || offset > replica.highWatermark) return "OFFSET_OUT_OF_RANGE"
-  startLogAt(driver.open.kraft.kafka.behaviour, replica, offset)
-  driver.disturb(partition)
+  driver.deleteRecords(at.broker, partition, offset)
   store.noteGarbage()
   for (let wait = 0; performance.now() < deadline && at.isOpen(); wait = 50) {
     await clock.sleep(wait)

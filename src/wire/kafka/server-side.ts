@@ -1,6 +1,7 @@
 import { ByteReader, ByteWriter } from "../bytes.ts"
 import { Garbled } from "../garbled.ts"
 import { headerTags, readStruct, type Struct, writeStruct } from "./codec.ts"
+import { errorCode } from "./errors.ts"
 import { type Api, apis, encodingOf, readingOf } from "./messages.ts"
 
 export interface Received {
@@ -35,7 +36,7 @@ export function readRequest(message: Buffer): Received & { readonly clientId: st
 /** Writes the length, the id, and what `readAnswer` reads. */
 export function writeAnswer({ api, version, id }: Omit<Received, "request">, answer: Struct): Buffer {
   const isHandshake = api === "ApiVersions"
-  const encoding = encodingOf(api, isHandshake && answer.errorCode ? 0 : version)
+  const encoding = encodingOf(api, isHandshake && answer.errorCode === errorCode("UNSUPPORTED_VERSION") ? 0 : version)
   const to = new ByteWriter().number("int32", 0).number("int32", id)
   if (!isHandshake) writeStruct(to, headerTags, {}, encoding)
   writeStruct(to, apis[api].answer, answer, encoding)

@@ -1,0 +1,70 @@
+import type { BrokerId, PartitionName } from "../../model/broker/ids.ts"
+import type { CoordinatorRules } from "../../model/groups/coordinator/behaviour.ts"
+import type { Ticket } from "../../model/groups/coordinator/group.ts"
+import type { ConsumerCodec, GroupContext } from "../../model/groups/coordinator/operation.ts"
+import type { GroupInput, GroupResponse } from "../../model/groups/coordinator/requests.ts"
+import type { Metadata } from "../../model/kraft/state.ts"
+import type { OpenCluster } from "../../model/open/cluster.ts"
+import { GroupShard, type ShardContext } from "../../model/open/group-shard.ts"
+import { offsetsLog } from "../../model/transactions/entries.ts"
+import { cached } from "../../support/collections.ts"
+import { Tickets } from "./tickets.ts"
+
+interface Host {
+  readonly rules: CoordinatorRules
+  readonly codec: ConsumerCodec
+  metadataAt(broker: BrokerId): Metadata
+  appended(): void
+}
+
+const partitionLists = new WeakMap<Metadata, readonly PartitionName[]>()
+
+/** Runs a group coordinator on each broker that leads the offsets log, and hands requests to it. */
+export class GroupCalls {
+  readonly shards = new Map<BrokerId, GroupShard>()
+  readonly #open: OpenCluster
+  readonly #host: Host
+  readonly #tickets = new Tickets<Ticket, GroupResponse>()
+  #count = 0
+
+  constructor(open: OpenCluster, host: Host) {
+    this.#open = open
+    this.#host = host
+  }
+
+  /** A request arrives at a broker. The response comes while the cluster settles. */
+  submit(broker: BrokerId, groupId: string, input: GroupInput, more: Partial<GroupContext>): Promise<GroupResponse> {
+    const shard = this.shards.get(broker)
+    if (shard === undefined) return Promise.resolve({ error: "NOT_COORDINATOR" })
+    this.#count += 1
+    const ticket = `${this.#count}`
+    const response = this.#tickets.wait(ticket, broker)
+    shard.execute(groupId, input, { ...more, ticket })
+    return response
+  }
+
+  /** Acts on what has been committed. */
+  advance(): void {
+    for (const shard of this.shards.values()) shard.advance()
+  }
+
+  /** Coordinators resign and load. */
+  followLeaders(): void {
+    for (const broker of this.#open.kraft.kafka.brokers) this.#follow(broker)
+  }
+
+  #follow(broker: BrokerId): void {
+    const log = this.#open.transactions.logs.leader(this.#open.state, broker, offsetsLog)
+    if (log?.leaderEpoch === this.shards.get(broker)?.leaderEpoch) return
+    this.shards.delete(broker)
+    this.#tickets.answerAllAt(broker, { error: "NOT_COORDINATOR" })
+    if (log === null) return
+    const { metadataAt, ...host } = this.#host
+    const context: ShardContext = {
+      ...host,
+      partitions: () => cached(partitionLists, metadataAt(broker), () => Object.keys(metadataAt(broker).partitions)),
+      send: (answer) => this.#tickets.answer(answer.to, answer),
+    }
+    this.shards.set(broker, new GroupShard(this.#open, broker, log, context))
+  }
+}

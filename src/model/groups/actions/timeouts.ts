@@ -17,6 +17,7 @@ import {
   without,
 } from "../state.ts"
 import { execute, isServing } from "./runtime.ts"
+import { joinsInVain } from "./timeouts.variants.ts"
 
 /** Whether a process has a member id, or will get it from a response that is on its way. */
 function isInUse(state: GroupView, broker: BrokerId, id: string): boolean {
@@ -45,17 +46,6 @@ function isSilent(state: GroupView, broker: BrokerId, id: string): boolean {
     (connection?.broker ?? broker) !== broker ||
     !isInUse(state, broker, id)
   )
-}
-
-/** KAFKA-19233. A heartbeat that is fenced does not renew its session. */
-function joinsInVain({ config }: GroupWorld, state: GroupView, broker: BrokerId, id: string): boolean {
-  const { group } = groupAt(state, broker)
-  if (group?.type !== "consumer" || config.group.epochZero !== "fenced") return false
-  const isKnown = group.members.some((one) => one.memberId === id && one.protocols === null && one.previousEpoch > 0)
-  const isRefused = ({ response }: GroupCall): boolean =>
-    typeof response === "string" ? response === "sent" : response.error !== "NONE"
-  const [own, connection] = [state.consumers[consumerOf(id)], state.connections[consumerOf(id)]]
-  return isKnown && own?.phase !== "stable" && (connection?.calls.every(isRefused) ?? true)
 }
 
 interface Due {

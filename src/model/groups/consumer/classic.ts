@@ -8,8 +8,16 @@ import type { GroupResponse, Heartbeat, JoinGroup, OffsetCommit, SyncGroup } fro
 import { beginExemption } from "../faults.ts"
 import { noteFreshJoin } from "../history.ts"
 import { without } from "../state.ts"
+import {
+  claimsLastAssignedGeneration,
+  dropRevokedPositions,
+  heartbeatsWhileJoining,
+  obeysOutdated,
+  resetsAtRebalance,
+  stopsRejoiningAtJoin,
+} from "./classic.variants.ts"
 import { assignAsLeader, protocolsOf, seesNewPartitions } from "./leader.ts"
-import { dropPositions, loseAll } from "./positions.ts"
+import { loseAll } from "./positions.ts"
 import { awaits, doFirst, fail, identityOf, lastCommit, type Process, revoke, type Seen, send } from "./process.ts"
 
 /** Whether the next poll of a classic consumer joins the group, or applies an assignment (rejoinNeededOrPending). */
@@ -20,7 +28,7 @@ export function classicMustRebalance(it: Seen): boolean {
 }
 
 export function classicRebalance(it: Process): void {
-  const { own, rules } = it
+  const { own } = it
   const { received } = own
   if (received === null) {
     own.rejoinNeeded = true
@@ -34,8 +42,8 @@ export function classicRebalance(it: Process): void {
   const isOutdated = subscribedAmong(received, [own]).length < received.length
   own.rejoinNeeded ||= isOutdated || revoked.length > 0
   if (isOutdated) return
-  if (rules.rejoinEnds === "atJoin") dropPositions(it, without(partitionsIn(own.positions), own.owned))
-  if (assignorsOf(it.settings).includes("sticky") || rules.oldClaims === "fatal")
+  dropRevokedPositions(it)
+  if (assignorsOf(it.settings).includes("sticky") || claimsLastAssignedGeneration(it))
     Object.assign(own, { applied: received, appliedIn: own.epoch })
   own.tasks = [...revoke(it, revoked), { does: "assigned", partitions: without(received, own.owned) }]
 }
@@ -60,8 +68,8 @@ export function sendJoin(it: Process): void {
 
 /** Null while it sends none. kafkajs has no thread for heartbeats. */
 export function classicHeartbeat(it: Seen): Heartbeat | null {
-  const { own, settings, rules } = it
-  const isOn = own.phase === "stable" || (own.phase === "joining" && own.epoch >= 0 && rules.oldErrors === "obeyed")
+  const { own, settings } = it
+  const isOn = own.phase === "stable" || heartbeatsWhileJoining(it)
   return isOn && (settings.client !== "kafkajs" || own.tasks.length === 0)
     ? { kind: "Heartbeat", ...identityOf(it), generation: own.epoch }
     : null
@@ -85,12 +93,12 @@ export function classicAnswer(
   request: JoinGroup | SyncGroup | Heartbeat | OffsetCommit,
   response: GroupResponse,
 ): void {
-  const { own, rules } = it
+  const { own } = it
   const isOutdated =
     request.kind === "JoinGroup"
       ? own.phase !== "joining"
       : request.generation !== own.epoch || request.memberId !== own.memberId
-  if (isOutdated && !(request.kind === "Heartbeat" && rules.oldErrors === "obeyed")) return
+  if (isOutdated && !obeysOutdated(it, request)) return
   switch (response.error) {
     case "NONE":
       if (request.kind === "JoinGroup") sendSync(it, response)
@@ -106,8 +114,7 @@ export function classicAnswer(
       break
     case "REBALANCE_IN_PROGRESS":
       own.rejoinNeeded = true
-      if (request.kind === "SyncGroup" && rules.refusedSync === "resets") resetGeneration(it, false)
-      if (request.kind === "OffsetCommit" && rules.refusedCommit === "resets") resetGeneration(it, true)
+      if (resetsAtRebalance(it, request)) resetGeneration(it, request.kind === "OffsetCommit")
       break
     case "ILLEGAL_GENERATION":
     case "UNKNOWN_MEMBER_ID":
@@ -132,7 +139,7 @@ function assignmentIn({ own, settings }: Seen, { assignment = "" }: GroupRespons
 function sendSync(it: Process, response: GroupResponse): void {
   const { own } = it
   Object.assign(own, { phase: "syncing", memberId: response.memberId, epoch: response.generation, watched: [] })
-  if (it.rules.rejoinEnds === "atJoin") own.rejoinNeeded = false
+  if (stopsRejoiningAtJoin(it)) own.rejoinNeeded = false
   // Each kafkajs member watches its own topics (ConsumerGroup.checkForStaleAssignment).
   if (it.settings.client === "kafkajs") own.watched = subscribedAmong(partitionsIn(it.state.ends), [own])
   const assignments = response.leader === own.memberId ? assignAsLeader(it, response) : []

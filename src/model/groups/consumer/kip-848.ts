@@ -18,8 +18,7 @@ export function modernMustRebalance(it: Seen): boolean {
   if (own.phase === "unjoined") return isInPoll && (own.owned.length > 0 || !awaits(it, "ConsumerGroupHeartbeat"))
   if (own.received === null || inProgress(own) !== undefined || own.tasks.at(-1)?.does === "leave") return false
   return (
-    isInPoll ||
-    (!settings.autoCommit && (without(own.owned, own.received).length === 0 || own.tasks[0]?.does === "collected"))
+    isInPoll || (!settings.autoCommit && (without(own.owned, own.received).length === 0 || revokesInBackground(own)))
   )
 }
 
@@ -32,7 +31,7 @@ export function modernRebalance(it: Process): void {
     return
   }
   own.received = null
-  if (own.tasks[0]?.does === "collected") giveUp(it, without(own.owned, partitions))
+  if (revokesInBackground(own)) giveUp(it, without(own.owned, partitions))
   const changes: Task[] = [
     ...lastCommit(it),
     ...revoke(it, without(own.owned, partitions)),
@@ -43,17 +42,16 @@ export function modernRebalance(it: Process): void {
 
 function joinWithEpochZero(it: Process): void {
   const { own, connection } = it
-  if (own.memberId === "" && it.rules.memberId === "ofClient") own.memberId = `${it.name}.${++connection.ids}`
+  if (own.memberId === "" && !waitsForMemberId(it)) own.memberId = `${it.name}.${++connection.ids}`
   Object.assign(own, { phase: "joining", epoch: 0, owes: "everything" })
   noteFreshJoin(it.draft, it.name)
 }
 
 /** It lists its partitions only when it has finished an assignment, and after a failure (HeartbeatState.buildRequestData). */
 export function modernHeartbeat(it: Seen): ConsumerGroupHeartbeat | null {
-  const { own, rules } = it
+  const { own } = it
   if (own.phase === "unjoined") return null
-  const coming = union(inProgress(own) ?? [], own.received ?? [])
-  const listed = union(own.applied ?? [], coming.length > 0 && rules.reportedPartitions === "granted" ? coming : [])
+  const listed = union(own.applied ?? [], reportedInAdvance(it))
   const isFull = own.owes === "everything"
   const topics = isFull || !sameData(own.topics, own.sentTopics) ? own.topics : null
   return {
@@ -68,7 +66,7 @@ export function modernHeartbeat(it: Seen): ConsumerGroupHeartbeat | null {
 
 export function modernLeave(it: Process): void {
   const memberEpoch = it.settings.instanceId === undefined ? -1 : -2
-  if (it.own.phase !== "unjoined" || (it.own.memberId !== "" && it.rules.fencedLeave === "sent"))
+  if (it.own.phase !== "unjoined" || leavesWhileFenced(it))
     send(it, {
       kind: "ConsumerGroupHeartbeat",
       ...identityOf(it),
@@ -97,4 +95,21 @@ export function modernAnswer(it: Process, { error, memberId, generation, partiti
   } else if (error === "NOT_COORDINATOR") own.owes = "everything"
   else if (error === "FENCED_MEMBER_EPOCH" || error === "UNKNOWN_MEMBER_ID") becomeFenced(it)
   else fail(it, error)
+}
+
+// Variants of these rules.
+
+/** An older rule: partitions were revoked while a poll had collected their records. Only `revocation: inBackground` has that task. */
+const revokesInBackground = ({ tasks }: Consumer): boolean => tasks[0]?.does === "collected"
+
+/** A mutant: the coordinator generates the member id. */
+const waitsForMemberId = ({ rules }: Seen): boolean => rules.memberId === "ofCoordinator"
+
+/** An unreleased fix: a fenced consumer sends a leave heartbeat too. */
+const leavesWhileFenced = ({ own, rules }: Seen): boolean => own.memberId !== "" && rules.fencedLeave === "sent"
+
+/** An unreleased fix: a heartbeat also lists the partitions that the consumer has yet to add. */
+function reportedInAdvance({ own, rules }: Seen): readonly PartitionName[] {
+  const coming = union(inProgress(own) ?? [], own.received ?? [])
+  return coming.length > 0 && rules.reportedPartitions === "granted" ? coming : []
 }

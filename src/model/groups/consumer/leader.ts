@@ -6,13 +6,15 @@ import { assignorsOf } from "../config.ts"
 import { type Protocol, partitionsIn } from "../coordinator/group.ts"
 import type { GroupResponse, SyncGroup } from "../coordinator/requests.ts"
 import { without } from "../state.ts"
+import { claimsLastAssignedGeneration, failsAtOldClaim, keepsRivalClaims } from "./classic.variants.ts"
 import type { Process, Seen } from "./process.ts"
 
 /** What a classic member claims in its JoinGroup. A sticky one names its last assignment, although it has given that up. */
-export function protocolsOf({ own, settings, rules }: Seen): readonly Protocol[] {
+export function protocolsOf(it: Seen): readonly Protocol[] {
+  const { own, settings } = it
   return assignorsOf(settings).map((name) => {
     const claims = name === "sticky" ? (own.applied ?? []) : own.owned
-    const generation = name === "sticky" || rules.oldClaims === "fatal" ? own.appliedIn : own.epoch
+    const generation = name === "sticky" || claimsLastAssignedGeneration(it) ? own.appliedIn : own.epoch
     // kafkajs sends the same metadata in every round.
     return {
       name,
@@ -23,9 +25,10 @@ export function protocolsOf({ own, settings, rules }: Seen): readonly Protocol[]
 
 /** The leader computes everybody's assignment, and from now on watches the topics. Null if it throws (ConsumerCoordinator.onLeaderElected). */
 export function assignAsLeader(
-  { own, state, rules, settings }: Process,
+  it: Process,
   { members = [], protocolName, skipAssignment }: GroupResponse,
 ): SyncGroup["assignments"] | null {
+  const { own, state, settings } = it
   const all = members
     .map(({ memberId, metadata }) => ({ memberId, ...readMetadata(metadata) }))
     .sort((a, b) => (a.memberId < b.memberId ? -1 : 1))
@@ -40,18 +43,11 @@ export function assignAsLeader(
   const wins = (member: (typeof all)[number], partition: PartitionName): boolean =>
     all.every(
       (one) =>
-        one === member ||
-        !one.claims.includes(partition) ||
-        one.generation < member.generation ||
-        rules.rivalClaims === "bothKept",
+        one === member || !one.claims.includes(partition) || one.generation < member.generation || keepsRivalClaims(it),
     )
   const claims = all.map((member) => ({ ...member, owned: member.claims.filter((one) => wins(member, one)) }))
   const shares = (protocolName === "range" ? assignRanges : assignSticky)(own.watched, claims)
-  const movesOldClaim = all.some(
-    ({ generation, owned }, at) =>
-      all.some((one) => one.generation > generation) && without(owned, shares[at] ?? []).length > 0,
-  )
-  if (movesOldClaim && rules.oldClaims === "fatal") return null
+  if (failsAtOldClaim(it, all, shares)) return null
   // A partition that changes hands goes to nobody. Its owner gives it up and joins again (CooperativeStickyAssignor.adjustAssignment).
   const busy = all.flatMap(({ owned }) => owned)
   return claims.map(({ memberId, owned }, at) => ({

@@ -1,4 +1,5 @@
 import { sameData } from "../../../engine/data.ts"
+import { acceptsRepeatedJoin, assignsAtOnce, fencesEpochZero } from "./consumer-group.variants.ts"
 import {
   type ClassicGroup,
   type ConsumerGroup,
@@ -10,6 +11,7 @@ import {
   validateMember,
 } from "./group.ts"
 import { upgrade } from "./migration.ts"
+import { asksToRejoin } from "./migration.variants.ts"
 import type { Operation, Reply } from "./operation.ts"
 import { admit, isFullFor, reconcile, updateSubscription, updateTarget } from "./reconcile.ts"
 import { fenceMembers } from "./removal.ts"
@@ -33,7 +35,7 @@ export function consumerGroupHeartbeat(op: Operation, request: ConsumerGroupHear
   const missedAnswer =
     memberEpoch < member.epoch && memberEpoch === member.previousEpoch && owned?.every((one) => one in member.assigned)
   const isKnownEpoch = memberEpoch === member.epoch || missedAnswer
-  if (!isKnownEpoch && (memberEpoch !== 0 || op.rules.epochZero === "fenced")) return "FENCED_MEMBER_EPOCH"
+  if (!isKnownEpoch && (memberEpoch !== 0 || fencesEpochZero(op.rules))) return "FENCED_MEMBER_EPOCH"
 
   const before = member.assigned
   member.protocols = null
@@ -54,10 +56,9 @@ function newGroupFor(
   classic: ClassicGroup | null,
   { memberEpoch }: ConsumerGroupHeartbeat,
 ): ConsumerGroup | GroupError {
-  if (memberEpoch !== 0)
-    return op.rules.heartbeatAfterDowngrade === "fatal" ? "GROUP_ID_NOT_FOUND" : "UNKNOWN_MEMBER_ID"
+  if (memberEpoch !== 0) return asksToRejoin(op.rules) ? "UNKNOWN_MEMBER_ID" : "GROUP_ID_NOT_FOUND"
   return classic === null || classic.state === "Empty"
-    ? emptyConsumerGroup(op.rules.targets === "batched" ? 1 : 0)
+    ? emptyConsumerGroup(assignsAtOnce(op.rules) ? 0 : 1)
     : upgrade(op, classic)
 }
 
@@ -68,7 +69,7 @@ function joiningMember(
   request: ConsumerGroupHeartbeat,
 ): ConsumerMember | GroupError {
   const holder = staticMember(group.members, request)
-  const isRetry = holder?.memberId === request.memberId && op.rules.repeatedStaticJoin === "accepted"
-  if (holder?.protocols === null && holder.epoch !== -2 && !isRetry) return "UNRELEASED_INSTANCE_ID"
+  if (holder?.protocols === null && holder.epoch !== -2 && !acceptsRepeatedJoin(op.rules, holder, request))
+    return "UNRELEASED_INSTANCE_ID"
   return admit(group, { ...request, memberId: request.memberId || op.newMemberId })
 }

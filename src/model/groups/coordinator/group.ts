@@ -1,4 +1,5 @@
 import type { PartitionName, TopicName } from "../../broker/ids.ts"
+import { type FixNotes, fixNotesOf, isKnownOnlyFromLog } from "./group.variants.ts"
 
 /** Names the connection of a request, so that its response can come later. The caller makes it up. */
 export type Ticket = string
@@ -9,14 +10,10 @@ export interface Protocol {
   readonly metadata: string
 }
 
-export interface Identity {
+export interface Identity extends FixNotes {
   memberId: string
   /** `group.instance.id`. Null in a dynamic member. */
   instanceId: string | null
-  /** Only with `unwrittenSuccessor: rejoins`: its id as a record of a classic group had it. A later one may have been lost. */
-  storedId?: string
-  /** Only with `absentMember: refused`: its id when a rebalance ended without it. */
-  absentId?: string
 }
 
 export interface ClassicMember extends Identity {
@@ -96,26 +93,22 @@ export const emptyConsumerGroup = (epoch: number): ConsumerGroup => ({
   members: [],
 })
 
-export const newClassicMember = (
-  { memberId, instanceId, storedId, absentId }: Identity,
-  protocols: readonly Protocol[],
-  assignment = "",
-): ClassicMember => ({
-  ...(storedId && { storedId }),
-  ...(absentId && { absentId }),
-  memberId,
-  instanceId,
+const identityIn = (from: Identity): Identity => ({
+  ...fixNotesOf(from),
+  memberId: from.memberId,
+  instanceId: from.instanceId,
+})
+
+export const newClassicMember = (from: Identity, protocols: readonly Protocol[], assignment = ""): ClassicMember => ({
+  ...identityIn(from),
   protocols,
   assignment,
   awaitingJoin: null,
   awaitingSync: null,
 })
 
-export const newConsumerMember = ({ memberId, instanceId, storedId, absentId }: Identity): ConsumerMember => ({
-  ...(storedId && { storedId }),
-  ...(absentId && { absentId }),
-  memberId,
-  instanceId,
+export const newConsumerMember = (from: Identity): ConsumerMember => ({
+  ...identityIn(from),
   epoch: 0,
   previousEpoch: -1,
   state: "STABLE",
@@ -130,6 +123,13 @@ export const partitionsIn = (held: Held): PartitionName[] => Object.keys(held).s
 export const heldSince = (epoch: number, partitions: readonly PartitionName[]): Held =>
   Object.fromEntries(partitions.map((partition) => [partition, epoch]))
 
+/** A member holds a partition until it has reported the revocation. */
+export const heldBy = ({ assigned, revoking }: ConsumerMember): PartitionName[] =>
+  partitionsIn({ ...assigned, ...revoking })
+
+export const isHeldByOther = ({ members }: ConsumerGroup, member: ConsumerMember, partition: PartitionName): boolean =>
+  members.some((one) => one !== member && (partition in one.assigned || partition in one.revoking))
+
 export const staticMember = <M extends Identity>(members: readonly M[], { instanceId }: Identity): M | undefined =>
   instanceId === null ? undefined : members.find((one) => one.instanceId === instanceId)
 
@@ -142,7 +142,7 @@ export function validateMember<M extends Identity>(
     from.instanceId === null ? members.find(({ memberId }) => memberId === from.memberId) : staticMember(members, from)
   if (member === undefined) return "UNKNOWN_MEMBER_ID"
   if (member.memberId === from.memberId) return member
-  return member.storedId === member.memberId ? "UNKNOWN_MEMBER_ID" : "FENCED_INSTANCE_ID"
+  return isKnownOnlyFromLog(member) ? "UNKNOWN_MEMBER_ID" : "FENCED_INSTANCE_ID"
 }
 
 export const isSupported = (members: readonly Pick<ConsumerMember, "protocols">[], { name }: Protocol): boolean =>

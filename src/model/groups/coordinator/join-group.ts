@@ -1,12 +1,17 @@
 import { sameData } from "../../../engine/data.ts"
-import { topicOf } from "../../broker/names.ts"
-import { subscribedAmong } from "../assignors.ts"
+import {
+  admitsWhileCompleting,
+  admitsWithoutId,
+  forgetReplacedSync,
+  keepsPredecessor,
+  overlooksPendingMember,
+  rebalancesAtReturn,
+} from "./classic.variants.ts"
 import {
   type ClassicGroup,
   type ClassicMember,
   emptyClassicGroup,
   isSupported,
-  metadataOf,
   newClassicMember,
   selectProtocol,
   staticMember,
@@ -56,19 +61,18 @@ function hasRoom({ rules }: Operation, { state, members }: ClassicGroup, { membe
 
 function joinAsNewcomer(op: Operation, group: ClassicGroup, request: JoinGroup): Reply {
   const predecessor = staticMember(group.members, request)
-  if (predecessor !== undefined && op.rules.predecessor === "replaced")
-    return replaceMember(op, group, predecessor, request)
-  if (request.instanceId !== null || op.rules.newcomer === "admitted") return addMember(op, group, request)
+  if (predecessor !== undefined && !keepsPredecessor(op.rules)) return replaceMember(op, group, predecessor, request)
+  if (request.instanceId !== null || admitsWithoutId(op.rules)) return addMember(op, group, request)
   group.pendingMembers = [...group.pendingMembers, request.memberId]
   return { error: "MEMBER_ID_REQUIRED", memberId: request.memberId }
 }
 
 function addMember(op: Operation, group: ClassicGroup, request: JoinGroup): null {
-  const wasAwaited = group.state === "PreparingRebalance" && group.pendingMembers.includes(request.memberId)
+  const isOverlooked = overlooksPendingMember(op.rules, group, request.memberId)
   group.pendingMembers = group.pendingMembers.filter((id) => id !== request.memberId)
   group.members.push({ ...newClassicMember(request, request.protocols), awaitingJoin: op.ticket })
   group.protocolType = request.protocolType
-  if (!wasAwaited || op.rules.lastPendingId === "endsJoining") rebalance(op, group)
+  if (!isOverlooked) rebalance(op, group)
   return null
 }
 
@@ -78,40 +82,14 @@ function replaceMember(op: Operation, group: ClassicGroup, member: ClassicMember
   const { memberId, protocols } = request
   release(op, member, "awaitingJoin", "FENCED_INSTANCE_ID")
   release(op, member, "awaitingSync", "FENCED_INSTANCE_ID")
-  if (op.rules.replacedSync === "forgotten") group.pendingSync = group.pendingSync.filter((id) => id !== old.memberId)
+  forgetReplacedSync(op.rules, group, old.memberId)
   if (group.leader === old.memberId) group.leader = memberId
   Object.assign(member, { memberId, protocols, awaitingJoin: op.ticket })
-  if (
-    group.state === "Stable" &&
-    selectProtocol(group.members) === group.protocolName &&
-    !seesNewTopics(op, old, member) &&
-    !seesUnassigned(op, group, [old])
-  ) {
+  const staysStable = group.state === "Stable" && selectProtocol(group.members) === group.protocolName
+  if (staysStable && !rebalancesAtReturn(op, group, old, member)) {
     writeGroup(op, asWritten(op.rules, group))
     op.deferred.push({ kind: "ReplacementStored", memberId })
-  } else if (group.state === "CompletingRebalance" && op.rules.returnWhileCompleting === "answered") {
-    group.pendingSync = group.pendingSync.filter((id) => id !== old.memberId)
-    release(op, member, "awaitingJoin", joinResponse(group, member))
-  } else rebalance(op, group)
+  } else if (admitsWhileCompleting(op.rules, group)) release(op, member, "awaitingJoin", joinResponse(group, member))
+  else rebalance(op, group)
   return null
-}
-
-const topicsOf = ({ codec }: Operation, member: ClassicMember): readonly string[] =>
-  codec.subscriptionOf(metadataOf(member, null)).topics
-
-/** The fix of KAFKA-12759. */
-const seesNewTopics = (op: Operation, old: ClassicMember, member: ClassicMember): boolean =>
-  op.rules.staticSubscription === "compared" && !sameData(topicsOf(op, old), topicsOf(op, member))
-
-/** The fix of `unwatched-partition`. A cooperative member may have revoked all partitions of a topic before it left. */
-export function seesUnassigned(
-  op: Operation,
-  { members }: ClassicGroup,
-  replaced: readonly ClassicMember[] = [],
-): boolean {
-  const { rules, codec, partitions } = op
-  if (rules.partitionsWhileAway !== "noticed") return false
-  const assigned = members.flatMap(({ assignment }) => codec.partitionsOf(assignment))
-  const topics = [...assigned.map(topicOf), ...replaced.flatMap((old) => topicsOf(op, old))]
-  return subscribedAmong(partitions, [{ topics }]).length > assigned.length
 }

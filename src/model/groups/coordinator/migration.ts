@@ -9,12 +9,18 @@ import {
   metadataOf,
   newClassicMember,
   newConsumerMember,
-  partitionsIn,
   selectProtocol,
 } from "./group.ts"
+import { generationOf } from "./group.variants.ts"
+import {
+  forgetPartitions,
+  keepClaims,
+  keptAtDowngrade,
+  storedRebalance,
+  upgradesWithoutAssignor,
+} from "./migration.variants.ts"
 import { type Operation, release, writeGroup } from "./operation.ts"
 import { rebalance } from "./rebalance.ts"
-import { isHeldByOther } from "./reconcile.ts"
 import { asWritten } from "./records.ts"
 import type { GroupError } from "./requests.ts"
 
@@ -27,12 +33,12 @@ export function upgrade(op: Operation, classic: ClassicGroup): ConsumerGroup | G
     release(op, member, "awaitingJoin", "REBALANCE_IN_PROGRESS")
     release(op, member, "awaitingSync", "REBALANCE_IN_PROGRESS")
   }
-  if (protocolName === null && classic.members.length > 0 && rules.earlyUpgrade === "fails")
+  if (protocolName === null && classic.members.length > 0 && !upgradesWithoutAssignor(rules))
     return "UNKNOWN_SERVER_ERROR"
   const members = classic.members.map((member): ConsumerMember => {
     const target = codec.partitionsOf(member.assignment)
     const topics = codec.subscriptionOf(metadataOf(member, protocolName)).topics.toSorted()
-    const { protocols, epoch = generation } = member
+    const epoch = generationOf(classic, member)
     return {
       ...newConsumerMember(member),
       epoch,
@@ -40,7 +46,7 @@ export function upgrade(op: Operation, classic: ClassicGroup): ConsumerGroup | G
       topics,
       target,
       assigned: heldSince(epoch, target),
-      protocols,
+      protocols: member.protocols,
     }
   })
   const partitions = subscribedAmong(op.partitions, members)
@@ -51,8 +57,8 @@ export function upgrade(op: Operation, classic: ClassicGroup): ConsumerGroup | G
     partitions,
     members,
   }
-  if (rules.upgradeClaims === "kept") keepClaims(op, group)
-  if (rules.upgradeTarget === "computed") group.partitions = []
+  keepClaims(op, group)
+  forgetPartitions(rules, group)
   return group
 }
 
@@ -61,11 +67,12 @@ export const hasOnlyClassicMembers = ({ members }: ConsumerGroup): boolean =>
 
 /** Converts a group to a classic one. Each member is taken to have its target already (ClassicGroup.fromConsumerGroup). */
 export function downgrade(op: Operation, group: ConsumerGroup, rebalances: boolean): void {
-  const members = group.members.map((one): ClassicMember => {
-    const keeps = rebalances && op.rules.downgradeEpochs === "kept"
-    const assignment = op.codec.assignmentOf(keeps ? partitionsIn({ ...one.assigned, ...one.revoking }) : one.target)
-    return { ...newClassicMember(one, one.protocols ?? [], assignment), ...(keeps && { epoch: one.epoch }) }
-  })
+  const members = group.members.map(
+    (one): ClassicMember => ({
+      ...newClassicMember(one, one.protocols ?? [], op.codec.assignmentOf(one.target)),
+      ...(rebalances && keptAtDowngrade(op, one)),
+    }),
+  )
   const classic: ClassicGroup = {
     ...emptyClassicGroup(),
     state: "Stable",
@@ -76,17 +83,6 @@ export function downgrade(op: Operation, group: ConsumerGroup, rebalances: boole
     members,
   }
   op.group = classic
-  const isRemembered = rebalances && op.rules.downgradeRecord === "rebalancing"
-  writeGroup(op, { ...asWritten(op.rules, classic), ...(isRemembered && { state: "PreparingRebalance" }) })
+  writeGroup(op, { ...asWritten(op.rules, classic), ...(rebalances && storedRebalance(op.rules)) })
   if (rebalances) rebalance(op, classic)
-}
-
-/** The fix of `upgrade-overlap`: a member must first give up what its last JoinGroup has claimed. */
-function keepClaims({ codec }: Operation, group: ConsumerGroup): void {
-  for (const member of group.members) {
-    const { owned } = codec.subscriptionOf(member.protocols?.[0]?.metadata ?? "")
-    const revoking = owned.filter((one) => !(one in member.assigned) && !isHeldByOther(group, member, one))
-    if (revoking.length > 0)
-      Object.assign(member, { state: "UNREVOKED_PARTITIONS", revoking: heldSince(member.epoch, revoking) })
-  }
 }

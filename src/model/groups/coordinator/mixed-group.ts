@@ -1,8 +1,16 @@
-import { sameData } from "../../../engine/data.ts"
-import { type ConsumerGroup, type ConsumerMember, isSupported, partitionsIn, validateMember } from "./group.ts"
+import { isBehindGroupEpoch } from "./consumer-group.variants.ts"
+import {
+  type ConsumerGroup,
+  type ConsumerMember,
+  isHeldByOther,
+  isSupported,
+  partitionsIn,
+  validateMember,
+} from "./group.ts"
 import { downgrade, hasOnlyClassicMembers } from "./migration.ts"
+import { checksClaimant, otherDowngradeRule } from "./migration.variants.ts"
 import type { Operation, Reply } from "./operation.ts"
-import { admit, isFullFor, isHeldByOther, reconcile, updateSubscription, updateTarget } from "./reconcile.ts"
+import { admit, isFullFor, reconcile, updateSubscription, updateTarget } from "./reconcile.ts"
 import type { GroupError, Heartbeat, JoinGroup, SyncGroup } from "./requests.ts"
 
 /** A classic member joins a group of KIP-848. Nobody leads, and its member epoch is its generation (classicGroupJoinToConsumerGroup). */
@@ -20,27 +28,17 @@ export function joinConsumerGroup(op: Operation, group: ConsumerGroup, request: 
     return "INCONSISTENT_GROUP_PROTOCOL"
   if (isNew && instanceId === null) return { error: "MEMBER_ID_REQUIRED", memberId }
   const { topics, owned } = op.codec.subscriptionOf(first.metadata)
-  const mustBeKnown = instanceId !== null || (owned.length > 0 && op.rules.removedClaimant === "refused")
+  const mustBeKnown = instanceId !== null || checksClaimant(op.rules, owned)
   const member = mustBeKnown && !isNew ? validateMember(group.members, request) : admit(group, { memberId, instanceId })
   if (typeof member === "string") return member
 
   const { groupEpoch } = group
-  const hasOtherTopics = !sameData(member.topics, topics.toSorted())
+  const old = { ...member }
   member.protocols = protocols
   updateSubscription(op, group, member, topics)
   if (hasOnlyClassicMembers(group)) {
-    const byRule = {
-      ifTargetIsOld: group.assignmentEpoch < group.groupEpoch,
-      ifTopicsChange: hasOtherTopics,
-      never: false,
-      always: true,
-    }
-    const mustRevoke = (one: ConsumerMember): boolean =>
-      one !== member && partitionsIn({ ...one.assigned, ...one.revoking }).some((held) => !one.target.includes(held))
-    const rebalances =
-      byRule[op.rules.rebalanceAtDowngrade] ||
-      (!byRule.ifTargetIsOld && op.rules.currentTargetAtDowngrade === "rebalances") ||
-      (op.rules.unrevokedAtDowngrade === "rebalances" && group.members.some(mustRevoke))
+    const isTargetOld = group.assignmentEpoch < group.groupEpoch
+    const rebalances = otherDowngradeRule(op.rules, group, old, member) ?? isTargetOld
     if (!rebalances) reconcile(op, group, member, owned)
     downgrade(op, { ...group, groupEpoch }, rebalances)
   } else {
@@ -57,8 +55,8 @@ function classicMemberOf(group: ConsumerGroup, request: SyncGroup | Heartbeat): 
   return member.epoch === request.generation ? member : "ILLEGAL_GENERATION"
 }
 
-const isBehind = ({ rules }: Operation, group: ConsumerGroup, { epoch }: ConsumerMember): boolean =>
-  epoch < group.assignmentEpoch || (epoch < group.groupEpoch && rules.targets === "atOnce")
+const isBehind = ({ rules }: Operation, group: ConsumerGroup, member: ConsumerMember): boolean =>
+  member.epoch < group.assignmentEpoch || isBehindGroupEpoch(rules, group, member)
 
 export function syncConsumerGroup(op: Operation, group: ConsumerGroup, request: SyncGroup): Reply {
   const member = classicMemberOf(group, request)

@@ -1,4 +1,6 @@
+import { keepsGeneration } from "./classic.variants.ts"
 import { type ClassicGroup, type ClassicMember, metadataOf, selectProtocol } from "./group.ts"
+import { updateFixNotes } from "./group.variants.ts"
 import { type Operation, release, writeGroup } from "./operation.ts"
 import { asWritten } from "./records.ts"
 import type { GroupResponse } from "./requests.ts"
@@ -28,11 +30,8 @@ export function completeJoin(op: Operation, group: ClassicGroup): void {
   const leader = joined.find(({ memberId }) => memberId === group.leader) ?? joined[0]
   if (leader === undefined && group.members.length > 0) return
   group.leader = leader?.memberId ?? null
-  group.generation += op.rules.generation === "kept" && group.generation > 0 ? 0 : 1
-  for (const member of group.members) {
-    delete member.epoch
-    if (member.awaitingJoin === null && op.rules.absentMember === "refused") member.absentId = member.memberId
-  }
+  if (!keepsGeneration(op.rules, group)) group.generation += 1
+  updateFixNotes(op.rules, group)
   group.protocolName = selectProtocol(group.members)
   group.state = leader === undefined ? "Empty" : "CompletingRebalance"
   group.pendingSync = group.members.map(({ memberId }) => memberId)

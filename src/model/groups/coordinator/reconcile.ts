@@ -3,11 +3,21 @@ import type { PartitionName, TopicName } from "../../broker/ids.ts"
 import { topicOf } from "../../broker/names.ts"
 import { assignRanges, assignSticky, subscribedAmong } from "../assignors.ts"
 import {
+  assignsAtOnce,
+  assignsHeldPartitions,
+  keepsUnsubscribedTopics,
+  raiseEpochAtSecondRevocation,
+  refusesSuccessorWhenFull,
+  skipsPreviousEpoch,
+  waitsForItself,
+} from "./consumer-group.variants.ts"
+import {
   type ConsumerGroup,
   type ConsumerMember,
   type Held,
   heldSince,
   type Identity,
+  isHeldByOther,
   newConsumerMember,
   partitionsIn,
   staticMember,
@@ -29,7 +39,7 @@ export function updateSubscription(
 }
 
 export function updateTarget({ mayAssign, assignor, rules }: Operation, group: ConsumerGroup): void {
-  if (group.assignmentEpoch >= group.groupEpoch || (!mayAssign && rules.targets === "batched")) return
+  if (group.assignmentEpoch >= group.groupEpoch || (!mayAssign && !assignsAtOnce(rules))) return
   const shares = (assignor === "range" ? assignRanges : assignSticky)(
     group.partitions,
     group.members.map(({ topics, target }) => ({ topics, owned: target })),
@@ -37,9 +47,6 @@ export function updateTarget({ mayAssign, assignor, rules }: Operation, group: C
   for (const [at, member] of group.members.entries()) member.target = shares[at] ?? []
   group.assignmentEpoch = group.groupEpoch
 }
-
-export const isHeldByOther = ({ members }: ConsumerGroup, member: ConsumerMember, partition: PartitionName): boolean =>
-  members.some((one) => one !== member && (partition in one.assigned || partition in one.revoking))
 
 const only = (held: Held, isKept: (partition: PartitionName) => boolean): Held =>
   Object.fromEntries(Object.entries(held).filter(([partition]) => isKept(partition)))
@@ -57,24 +64,24 @@ export function reconcile(
   const claimsAny = (held: Held): boolean =>
     owned === null ? partitionsIn(held).length > 0 : owned.some((one) => one in held)
   const isSubscribed = (partition: PartitionName): boolean =>
-    member.topics.includes(topicOf(partition)) || rules.unsubscribedTopics === "stayAssigned"
+    member.topics.includes(topicOf(partition)) || keepsUnsubscribedTopics(rules)
   const stays = member.state === "STABLE" ? member.epoch === group.assignmentEpoch : claimsAny(member.revoking)
   const wanted = (stays ? partitionsIn(member.assigned) : member.target).filter(isSubscribed)
   const leaving = only(member.assigned, (one) => !wanted.includes(one))
   if (stays && partitionsIn(leaving).length === 0) return
 
   const revoking = { ...(stays && member.revoking), ...leaving }
-  if (!stays || rules.epochAtUnsubscribing === "noted") member.previousEpoch = member.epoch
+  if (!stays || !skipsPreviousEpoch(rules)) member.previousEpoch = member.epoch
   member.assigned = only(member.assigned, (one) => wanted.includes(one))
   if (claimsAny(revoking)) {
-    if (!stays && member.state === "UNREVOKED_PARTITIONS" && rules.secondRevocation === "raisesEpoch") member.epoch += 1
+    if (!stays) raiseEpochAtSecondRevocation(rules, member)
     member.state = "UNREVOKED_PARTITIONS"
     member.revoking = revoking
   } else if (!stays) {
     const missing = wanted.filter((one) => !(one in member.assigned))
     const isHeld = (one: PartitionName): boolean =>
-      isHeldByOther(group, member, one) || (one in member.revoking && rules.revokedAndWanted === "awaited")
-    const free = missing.filter((one) => !isHeld(one) || rules.heldPartitions === "assigned")
+      isHeldByOther(group, member, one) || waitsForItself(rules, member, one)
+    const free = missing.filter((one) => !isHeld(one) || assignsHeldPartitions(rules))
     member.epoch = group.assignmentEpoch
     member.assigned = { ...member.assigned, ...heldSince(member.epoch, free) }
     member.revoking = {}
@@ -95,5 +102,5 @@ export function admit(group: ConsumerGroup, from: Identity): ConsumerMember {
 export function isFullFor({ rules }: Operation, members: readonly Identity[], from: Identity): boolean {
   if (members.length < (rules.maxSize ?? Number.POSITIVE_INFINITY)) return false
   const member = validateMember(members, from)
-  return member === "UNKNOWN_MEMBER_ID" || (member === "FENCED_INSTANCE_ID" && rules.staticInFullGroup === "refused")
+  return member === "UNKNOWN_MEMBER_ID" || (member === "FENCED_INSTANCE_ID" && refusesSuccessorWhenFull(rules))
 }

@@ -1,4 +1,5 @@
 import { subscribedAmong } from "../assignors.ts"
+import { keepsStaleTarget } from "./consumer-group.variants.ts"
 import { type ConsumerGroup, type Group, type Identity, staticMember, validateMember } from "./group.ts"
 import { downgrade, hasOnlyClassicMembers } from "./migration.ts"
 import type { Operation, Reply } from "./operation.ts"
@@ -28,7 +29,7 @@ export function fenceMembers(op: Operation, group: ConsumerGroup, memberIds: rea
   else {
     group.groupEpoch += 1
     group.partitions = subscribedAmong(op.partitions, group.members)
-    if (group.members.length === 0 && op.rules.emptyTarget === "updated") group.assignmentEpoch = group.groupEpoch
+    if (group.members.length === 0 && !keepsStaleTarget(op.rules)) group.assignmentEpoch = group.groupEpoch
   }
 }
 

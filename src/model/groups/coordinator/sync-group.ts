@@ -1,5 +1,6 @@
+import { hidesLeadership, rebalancesAtSync } from "./classic.variants.ts"
 import { type ClassicGroup, type ClassicMember, validateMember } from "./group.ts"
-import { seesUnassigned } from "./join-group.ts"
+import { generationOf } from "./group.variants.ts"
 import { type Operation, type Reply, release, writeGroup } from "./operation.ts"
 import { joinResponse, rebalance } from "./rebalance.ts"
 import { asWritten } from "./records.ts"
@@ -8,7 +9,7 @@ import type { GroupError, Heartbeat, Stored, SyncGroup } from "./requests.ts"
 function memberOfGeneration(group: ClassicGroup, request: SyncGroup | Heartbeat): ClassicMember | GroupError {
   const member = validateMember(group.members, request)
   if (typeof member === "string") return member
-  if (request.generation !== (member.epoch ?? group.generation)) return "ILLEGAL_GENERATION"
+  if (request.generation !== generationOf(group, member)) return "ILLEGAL_GENERATION"
   return group.state === "PreparingRebalance" ? "REBALANCE_IN_PROGRESS" : member
 }
 
@@ -25,9 +26,7 @@ export function syncClassicGroup(op: Operation, group: ClassicGroup, request: Sy
   const member = memberOfGeneration(group, request)
   if (typeof member === "string") return member
   group.pendingSync = group.pendingSync.filter((id) => id !== member.memberId)
-  // A returning leader assigns nothing, and watches its topics only from the JoinGroup response on.
-  const hasSkipped = group.state === "Stable" && member.memberId === group.leader && request.assignments.length === 0
-  if (hasSkipped && seesUnassigned(op, group)) {
+  if (rebalancesAtSync(op, group, request)) {
     rebalance(op, group)
     return "REBALANCE_IN_PROGRESS"
   }
@@ -48,7 +47,7 @@ export function afterStoring(op: Operation, group: ClassicGroup, stored: Stored)
   if (stored.kind === "ReplacementStored") {
     const member = group.members.find(({ memberId }) => memberId === stored.memberId)
     // A returning leader must watch the topics again, but assigns nothing (KIP-814).
-    const role = op.rules.returningLeader === "told" ? { skipAssignment: true } : { leader: null, members: [] }
+    const role = hidesLeadership(op.rules) ? { leader: null, members: [] } : { skipAssignment: true }
     if (member)
       release(op, member, "awaitingJoin", {
         ...joinResponse(group, member),

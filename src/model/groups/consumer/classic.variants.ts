@@ -1,0 +1,46 @@
+import type { PartitionName } from "../../broker/ids.ts"
+import { partitionsIn } from "../coordinator/group.ts"
+import type { GroupRequest } from "../coordinator/requests.ts"
+import { without } from "../state.ts"
+import { dropPositions } from "./positions.ts"
+import type { Process, Seen } from "./process.ts"
+
+/** An older rule: the JoinGroup response ended the attempts to join, even if SyncGroup then failed. */
+export const stopsRejoiningAtJoin = ({ rules }: Seen): boolean => rules.rejoinEnds === "atJoin"
+
+/** An older rule: a sticky assignor left a partition with both members that claimed it. */
+export const keepsRivalClaims = ({ rules }: Seen): boolean => rules.rivalClaims === "bothKept"
+
+/** An older rule: a cooperative member named the generation of its last assignment, as a sticky one does. */
+export const claimsLastAssignedGeneration = ({ rules }: Seen): boolean => rules.oldClaims === "fatal"
+
+/** The consumers of `stopsRejoiningAtJoin` dropped the positions of revoked partitions at each assignment. */
+export function dropRevokedPositions(it: Process): void {
+  if (stopsRejoiningAtJoin(it)) dropPositions(it, without(partitionsIn(it.own.positions), it.own.owned))
+}
+
+/** An older rule: the heartbeats of the last generation went on during a join. */
+export const heartbeatsWhileJoining = ({ own, rules }: Seen): boolean =>
+  own.phase === "joining" && own.epoch >= 0 && rules.oldErrors === "obeyed"
+
+/** An older rule: the error of a heartbeat counted even in a later generation. */
+export const obeysOutdated = ({ rules }: Seen, { kind }: GroupRequest): boolean =>
+  kind === "Heartbeat" && rules.oldErrors === "obeyed"
+
+/** Older rules: REBALANCE_IN_PROGRESS for SyncGroup or a commit made a consumer forget its generation. */
+export const resetsAtRebalance = ({ rules }: Seen, { kind }: GroupRequest): boolean =>
+  (kind === "SyncGroup" && rules.refusedSync === "resets") ||
+  (kind === "OffsetCommit" && rules.refusedCommit === "resets")
+
+/** An older rule: the leader threw when it moved a partition that a member claimed from an earlier generation. */
+export function failsAtOldClaim(
+  { rules }: Seen,
+  members: readonly { readonly generation: number; readonly owned: readonly PartitionName[] }[],
+  shares: readonly (readonly PartitionName[])[],
+): boolean {
+  const movesOldClaim = members.some(
+    ({ generation, owned }, at) =>
+      members.some((one) => one.generation > generation) && without(owned, shares[at] ?? []).length > 0,
+  )
+  return movesOldClaim && rules.oldClaims === "fatal"
+}

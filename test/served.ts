@@ -6,7 +6,8 @@ import type { ClusterOptions } from "../src/serve/types.ts"
 import { errorName } from "../src/wire/kafka/errors.ts"
 import { type Api, namedVersions, type Requests, readAnswer, writeRequest } from "../src/wire/kafka/messages.ts"
 import { type Sequence, writeBatch } from "../src/wire/kafka/records.ts"
-import { messagesOf } from "../src/wire/message-socket.ts"
+import { framed, messagesOf } from "../src/wire/message-socket.ts"
+import { parseUrl } from "../src/wire/url.ts"
 
 /** A served cluster that ends with its test, and single requests to it. Broker 1 leads `orders-0`, 2 has the groups, and 3 the transactions. */
 export async function served(options: ClusterOptions = {}) {
@@ -14,11 +15,12 @@ export async function served(options: ClusterOptions = {}) {
   const started = await startServer({ topics: { orders: 1 }, log: (line) => lines.push(line), ...options })
   const { cluster, ports } = started
   onTestFinished(cluster.stop)
-  const dial = (broker = 1) => connect(ports.addresses.get(broker) ?? { port: 0 }).on("error", () => {})
+  const { addresses } = parseUrl(cluster.url)
+  const dial = (broker = 1) => connect(addresses[broker - 1] ?? { port: 0 }).on("error", () => {})
   /** Undefined if the connection closes. */
   async function exchange(broker: number, message: Buffer) {
     const socket = dial(broker)
-    socket.write(Buffer.concat([Buffer.from(message.length.toString(16).padStart(8, "0"), "hex"), message]))
+    socket.write(framed(message))
     const answer = await messagesOf(socket)
       .next()
       .catch(() => undefined)
@@ -54,5 +56,5 @@ export async function served(options: ClusterOptions = {}) {
     return answer.errorCode === 0 ? answer.baseOffset : errorName(answer.errorCode)
   }
   const values = () => cluster.records("orders").map(({ value }) => value)
-  return { ...started, lines, dial, exchange, call, write, values }
+  return { ...started, addresses, lines, dial, exchange, call, write, values }
 }

@@ -152,6 +152,6 @@ test.each([
 ])("the options %j are refused", (options, message) => expect(startCluster(options as never)).rejects.toThrow(message))
 
 test("a port that is taken is named", async () => {
-  const port = (await served()).ports.addresses.get(1)?.port
+  const port = (await served()).addresses[0]?.port
   await expect(startCluster({ port })).rejects.toThrow(`${port}: another program has that port`)
 })

@@ -1,17 +1,23 @@
 import { z } from "zod"
-import { QuorateError } from "../support/errors.ts"
-import { check } from "../support/validate.ts"
 
 const values = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]))
 const [port, count, name] = [z.int().min(0).max(65535), z.int().min(1), z.string().min(1)]
 const topic = z.strictObject({ partitions: count, replicationFactor: count, settings: values }).partial()
 
-export const clusterSchema = z
-  .strictObject({
+export const securityProtocols = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"] as const
+
+export const listenerSchema = z
+  .strictObject({ port, host: name, advertise: name, protocol: z.enum(securityProtocols) })
+  .partial()
+
+export const clusterSchema = listenerSchema
+  .extend({
     brokers: count.max(7),
-    port,
-    host: name,
-    advertise: name,
+    controllers: count.max(5),
+    listeners: z.record(name, listenerSchema),
+    tls: z.union([z.boolean(), z.strictObject({ cert: name, key: name })]),
+    users: z.record(name, name),
+    settings: z.string(),
     topics: z.record(z.string(), z.union([count, topic])),
     kafka: name,
     set: values,
@@ -20,9 +26,3 @@ export const clusterSchema = z
     log: z.unknown(),
   })
   .partial()
-
-export function checkOptions(schema: z.ZodType, options: unknown): void {
-  const checked = check(schema, options)
-  if (!checked.ok)
-    throw new QuorateError("USAGE", checked.mistakes.map(({ path, says }) => `${path.join(".")}: ${says}`).join("\n"))
-}

@@ -1,23 +1,18 @@
 import type { Socket } from "node:net"
+import { TLSSocket } from "node:tls"
 import type { BrokerId } from "../model/broker/ids.ts"
-import { isServing } from "../model/broker/liveness.ts"
-import { brokerProcess } from "../model/broker/names.ts"
-import { connected } from "../model/network/channels.ts"
-import { outsideClient } from "../model/open/cluster.ts"
-import { transactionLog } from "../model/transactions/entries.ts"
-import type { Address } from "../wire/dial.ts"
 import { Garbled } from "../wire/garbled.ts"
 import type { Api } from "../wire/kafka/messages.ts"
 import { readRequest, writeAnswer } from "../wire/kafka/server-side.ts"
-import type { Listener } from "../wire/listen.ts"
-import { listen } from "../wire/listen.ts"
-import { Frames } from "../wire/message-socket.ts"
+import { Frames, framed } from "../wire/message-socket.ts"
 import { Trouble } from "../wire/trouble.ts"
 import type { Arrived, ServedApi } from "./api.ts"
 import { offeredApis } from "./apis/index.ts"
+import { Exchange, type Watcher } from "./exchange.ts"
+import type { Undo } from "./faults/types.ts"
+import { Login } from "./login.ts"
+import type { Security } from "./security.ts"
 import type { Server } from "./server.ts"
-import type { Exchange, Watcher } from "./triggers.ts"
-import type { Moment } from "./types.ts"
 
 /** The bytes of all requests that have arrived in part, or wait for their turn. */
 const bufferedMax = 256 * 2 ** 20
@@ -25,62 +20,75 @@ const bufferedMax = 256 * 2 ** 20
 /** A connection with so many bytes behind the request that is being handled is not read. */
 const queuedMax = 2 ** 20
 
-interface Line {
-  readonly socket: Socket
-  readonly broker: BrokerId
-  readonly clientHost: string
-  readonly frames: Frames
-  isBusy: boolean
+/** A listener, as its connections need it. */
+interface Endpoint extends Security, Pick<Arrived, "addresses"> {
+  readonly name: string
 }
 
-/** The ports of the brokers, and their connections. */
+interface Line extends Pick<Arrived, "addresses" | "broker" | "clientHost" | "isOpen"> {
+  readonly socket: Socket
+  readonly listener: string
+  readonly frames: Frames
+  /** Until the client has authenticated. */
+  login: Login | undefined
+  isBusy: boolean
+  lose(): void
+}
+
+/** The connections to the ports of all listeners. */
 export class Ports {
   readonly offered: ReadonlyMap<Api, ServedApi>
-  /** What clients of these ports connect to. */
-  readonly addresses = new Map<BrokerId, Address>()
-  readonly watchers = new Set<Watcher>()
+  readonly #watchers = new Set<Watcher>()
   readonly #server: Server
-  readonly #listeners: Listener[] = []
   readonly #lines = new Set<Line>()
   #buffered = 0
 
   constructor(server: Server) {
     this.#server = server
     this.offered = offeredApis(server.plan)
-    server.ports.add(this)
   }
 
-  /** A broker that is down keeps its port, so that nothing else can take it. It resets each connection at once. */
-  async open(broker: BrokerId, address: Partial<Address> = {}, advertise?: string): Promise<void> {
-    const listener = await listen((socket) => this.#accept(broker, socket), address)
-    this.#listeners.push(listener)
-    this.addresses.set(broker, { port: listener.address.port, host: advertise ?? listener.address.host })
+  watch(watcher: Watcher): Undo {
+    this.#watchers.add(watcher)
+    return () => void this.#watchers.delete(watcher)
   }
 
   /** Ends the connections to brokers that have stopped, or that clients cannot reach. */
   dropUnreachable(): void {
-    for (const { broker, socket } of this.#lines) if (!this.#isReachable(broker)) socket.destroy()
+    for (const { broker, lose } of this.#lines) if (!this.#server.driver.isReachable(broker)) lose()
   }
 
-  async close(): Promise<void> {
-    await Promise.all(this.#listeners.splice(0).map((one) => one.close()))
-  }
-
-  #isReachable(broker: BrokerId): boolean {
-    const { state } = this.#server.driver.open
-    return isServing(state, broker) && connected(state.links, outsideClient, brokerProcess(broker))
-  }
-
-  #accept(broker: BrokerId, socket: Socket): void {
+  /** A broker that is down resets each connection at once. */
+  accept({ name, addresses, tls, mechanisms }: Endpoint, broker: BrokerId, plain: Socket): void {
     const isFull =
       [...this.#lines].filter((one) => one.broker === broker).length >= this.#server.number("max.connections")
     if (isFull) this.#server.warn(`Broker ${broker} has reached max.connections, and closes new connections.`)
-    if (isFull || !this.#isReachable(broker)) {
-      socket.resetAndDestroy()
+    if (isFull || !this.#server.driver.isReachable(broker)) {
+      plain.resetAndDestroy()
       return
     }
-    const line: Line = { socket, broker, clientHost: `/${socket.remoteAddress}`, frames: new Frames(), isBusy: false }
+    const socket = tls ? new TLSSocket(plain, { isServer: true, secureContext: tls }) : plain
+    this.#read({
+      socket,
+      broker,
+      addresses,
+      listener: name,
+      clientHost: `/${plain.remoteAddress}`,
+      frames: new Frames(),
+      login: mechanisms && new Login(mechanisms),
+      isBusy: false,
+      isOpen: () => !socket.destroyed,
+      lose: () => socket.destroy(),
+    })
+  }
+
+  #read(line: Line): void {
+    const { socket } = line
     this.#lines.add(line)
+    socket.on("error", ({ code }: NodeJS.ErrnoException) => {
+      if (code?.startsWith("ERR_SSL"))
+        this.#refuse(line, `TLS failed with ${code}. Check the client's security.protocol and CA`)
+    })
     socket.on("close", () => {
       this.#lines.delete(line)
       this.#buffered -= line.frames.size
@@ -94,9 +102,9 @@ export class Ports {
     })
   }
 
-  #refuse({ broker, socket }: Line, reason: string): void {
+  #refuse({ broker, socket }: Line, reason: string, how: "destroy" | "destroySoon" = "destroy"): void {
     this.#server.warn(`Broker ${broker} closed a connection: ${reason}.`)
-    socket.destroy()
+    socket[how]()
   }
 
   /** Like Kafka, it handles one request of a connection at a time. */
@@ -104,11 +112,11 @@ export class Ports {
     const { socket, frames } = line
     line.isBusy = true
     try {
-      while (!socket.destroyed) {
+      while (!socket.destroyed && !line.login?.failure) {
         const message = frames.next()
         if (message === undefined) break
         this.#buffered -= 4 + message.length
-        await this.#exchange(line, readRequest(message))
+        await (line.login ? this.#logIn(line, line.login, message) : this.#respond(line, message))
         if (socket.writableNeedDrain) await new Promise((resolve) => socket.once("drain", resolve))
       }
     } catch (error) {
@@ -124,72 +132,35 @@ export class Ports {
     if (socket.isPaused()) socket.resume()
   }
 
-  async #exchange(
-    { socket, broker, clientHost, frames }: Line,
-    received: ReturnType<typeof readRequest>,
-  ): Promise<void> {
-    const { api, version, clientId, request } = received
+  async #logIn(line: Line, login: Login, message: Buffer): Promise<void> {
+    if (login.isBare) {
+      const token = login.reply(message)
+      if (token) line.socket.write(framed(token))
+    } else await this.#respond(line, message)
+    if (login.isDone) line.login = undefined
+    if (login.failure) this.#refuse(line, login.failure, "destroySoon")
+  }
+
+  async #respond(line: Line, message: Buffer): Promise<void> {
+    const { socket, broker, addresses, clientHost, isOpen, frames, login } = line
+    const received = readRequest(message)
+    const { api, version, clientId } = received
     const served = this.offered.get(api)
     if (
       served === undefined ||
       (api !== "ApiVersions" && (version < served.versions[0] || version > served.versions[1]))
     )
       throw new Garbled(`${api} is not served in version ${version}`)
-    const server = this.#server
-    const at: Arrived = {
-      server,
-      addresses: this.addresses,
-      broker,
-      version,
-      clientId,
-      clientHost,
-      isOpen: () => !socket.destroyed,
-    }
-    const delays: Promise<unknown>[] = []
-    const exchange: Exchange = {
-      api,
-      broker,
-      clientId,
-      at,
-      request,
-      lose: () => socket.destroy(),
-      delay: (ms) => delays.push(server.clock.sleep(ms)),
-      hold: (until) => delays.push(until),
-    }
-    const life = server.driver.open.state.brokers[broker]
-    this.#announce(exchange, "received")
-    if (socket.destroyed && delays.length === 0) return
-    for (const delay of delays.splice(0)) await delay
-    // A delayed request does not outlive the process of its broker.
-    if (life !== server.driver.open.state.brokers[broker]) return
-    const outcome = served.handle(request as never, at)
-    if (this.watchers.size > 0) {
-      // A leader appends the first write of a transaction only after it has asked the coordinator.
-      if (api === "Produce" || api === "TxnOffsetCommit") server.driver.settle(transactionLog)
-      this.#announce(exchange, "appended")
-    }
-    server.driver.settle()
-    const answer = await outcome
-    if (typeof answer !== "string") exchange.answer = answer
+    const at: Arrived = { server: this.#server, addresses, broker, version, clientId, clientHost, isOpen }
+    const handle = login?.handlerOf(api, served.handle) ?? served.handle
+    const answer = await new Exchange(received, at, line, this.#watchers).run(handle)
     if (answer === "close") socket.destroy()
-    if (!socket.destroyed) this.#announce(exchange, "done")
-    for (const delay of delays) await delay
     if (!socket.writable || typeof answer === "string") return
     // Responses that are ready together leave in one write. A fault at a later request must not take the earlier ones back.
-    if (frames.size > 0 && this.watchers.size === 0) {
+    if (frames.size > 0 && this.#watchers.size === 0) {
       socket.cork()
       process.nextTick(() => socket.uncork())
     }
     socket.write(writeAnswer(received, answer))
-  }
-
-  #announce(exchange: Exchange, moment: Moment): void {
-    if (this.watchers.size === 0) return
-    for (const watcher of [...this.watchers])
-      try {
-        watcher(exchange, moment)
-      } catch (error) {
-        this.#server.fail(error)
-      }
   }
 }

@@ -1,87 +1,61 @@
-import { QuorateError } from "../support/errors.ts"
-import type { Address } from "../wire/dial.ts"
-import type { Listener } from "../wire/listen.ts"
+import { checkOptions } from "../support/validate.ts"
 import { addressText } from "../wire/url.ts"
-import { runFaultCommand } from "./commands.ts"
-import { clusterStatus, committedOffsets, partitionNamed, runningLeader, storedRecords } from "./contents.ts"
-import { faultsOf } from "./faults.ts"
+import { controlsOf } from "./controls.ts"
 import type { ServedCluster } from "./library.ts"
-import { checkOptions, clusterSchema } from "./options.ts"
+import { advertisedBy, Listeners, loopback } from "./listeners.ts"
+import { clusterSchema } from "./options.ts"
 import { addFirstTopics, planOf } from "./plan.ts"
 import { Ports } from "./ports.ts"
 import { Server } from "./server.ts"
 import { startTimers } from "./timers.ts"
-import { armTrigger } from "./triggers.ts"
 import type { ClusterOptions } from "./types.ts"
 
-/** A cluster, with the parts that only Quorate itself uses. */
+/** A cluster, with the parts that only its own tests use. */
 export interface Started {
   readonly cluster: ServedCluster
   readonly server: Server
   readonly ports: Ports
 }
 
-const reasons: Readonly<Record<string, string>> = {
-  EADDRINUSE: "another program has that port. Choose another port, or 0 for a free one",
-  EACCES: "this user may not use that port. Choose one above 1023",
-  ERR_SOCKET_BAD_PORT: "each broker takes the next port, and the last is 65535",
-}
-
-async function listening<T>(address: Address, open: (address: Address) => Promise<T>): Promise<T> {
-  return open(address).catch((cause: NodeJS.ErrnoException) => {
-    throw new QuorateError(
-      "USAGE",
-      `cannot listen on ${addressText(address)}: ${reasons[`${cause.code}`] ?? cause.message}`,
-      { cause },
-    )
-  })
-}
-
+/** If it fails, no port stays open. */
 export async function startServer(options: ClusterOptions): Promise<Started> {
   checkOptions(clusterSchema, options)
   const server = new Server(await planOf(options))
-  const { port = 0, host = "127.0.0.1", advertise = host } = options
-  if (advertise === "0.0.0.0" || advertise === "::")
-    throw new QuorateError(
-      "USAGE",
-      `clients cannot connect to ${advertise}. Set the option advertise to the host that they should use`,
-    )
   addFirstTopics(server, options)
   const ports = new Ports(server)
-  let http: Listener | undefined
-  async function stop(): Promise<void> {
+  const listeners = new Listeners(ports, server.driver.brokers, options)
+  let requestStop = (): void => {}
+  const stopped = new Promise<void>((resolve) => {
+    requestStop = resolve
+  }).then(() => {
     server.clock.stop()
-    await Promise.all([ports.close(), http?.close()])
+    return listeners.close()
+  })
+  async function stop(): Promise<void> {
+    requestStop()
+    await stopped
     if (server.errors.length > 0) throw server.errors.pop()
   }
   try {
-    for (const broker of server.driver.brokers) {
-      await listening({ host, port: port && port + broker - 1 }, (wanted) => ports.open(broker, wanted, advertise))
-    }
-    const brokers = [...ports.addresses.values()].map(addressText)
+    const { host = loopback, port, advertise, protocol, http } = options
+    const { close: _, ...main } = await listeners.open("main", { host, port, advertise, protocol })
+    for (const [name, wanted] of Object.entries(options.listeners ?? {})) await listeners.open(name, wanted)
     const cluster: Omit<ServedCluster, "httpUrl"> = {
-      brokers,
-      bootstrapServers: brokers.join(),
-      url: `kafka://${brokers.join()}`,
-      ...faultsOf(server),
-      at: (trigger, act) => armTrigger(ports, trigger, act),
-      run: (command) => runFaultCommand(cluster, command, server.plan),
-      status: () => clusterStatus(server),
-      leaderOf: (topic, partition) => runningLeader(server, partitionNamed(server, topic, partition)),
-      records: (topic, how) => storedRecords(server, topic, how),
-      committedOffsets: (group) => committedOffsets(server, group),
+      ...main,
+      ...controlsOf(server, ports),
+      listeners: listeners.byName,
+      listen: (name, wanted) => listeners.open(name, wanted),
+      stopped,
       stop,
     }
-    if (options.http !== undefined) {
-      const { listenForHttp } = await import("./http.ts")
-      http = await listening({ host, port: options.http }, (wanted) => listenForHttp(cluster, wanted, advertise))
+    let httpUrl: string | undefined
+    if (http !== undefined) {
+      const { httpInterface } = await import("./http.ts")
+      const { address } = await listeners.bind({ host, port: http }, httpInterface(cluster, requestStop))
+      httpUrl = `http://${addressText({ ...address, host: advertisedBy(options).host })}`
     }
     startTimers(server)
-    return {
-      server,
-      ports,
-      cluster: { ...cluster, httpUrl: http && `http://${addressText({ ...http.address, host: advertise })}` },
-    }
+    return { server, ports, cluster: { ...cluster, httpUrl } }
   } catch (error) {
     await stop()
     throw error

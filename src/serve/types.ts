@@ -10,7 +10,18 @@ export interface StoredRecord {
   readonly headers: readonly (readonly [key: string, value: string | null])[]
 }
 
+/** A record for `produce`. */
+export interface NewRecord {
+  /** Default: 0. */
+  readonly partition?: number | undefined
+  readonly key?: string | null | undefined
+  readonly value: string | null
+  readonly headers?: Readonly<Record<string, string>> | undefined
+}
+
 export interface RecordOptions {
+  /** For each partition, the offset to start at. Default: 0. */
+  readonly from?: readonly number[]
   /** Default: `read_committed`. */
   readonly isolation?: "read_committed" | "read_uncommitted"
   /** How keys and values become text. Default: `utf8`. */
@@ -45,68 +56,21 @@ export interface ClusterStatus {
   readonly coordinators: Readonly<Record<"groups" | "transactions", number | null>>
   readonly partitions: Readonly<Record<string, PartitionStatus>>
   readonly groups: Readonly<Record<string, GroupStatus>>
+  /** The faults that last until they are undone, as commands such as `crash 2`. */
+  readonly faults: readonly string[]
+  /** The last 1,000 triggers, oldest first. */
+  readonly triggers: readonly TriggerStatus[]
 }
 
-/** The other side of a network partition: a broker id, the controller, or all clients. */
-export type LinkEnd = number | "controller" | "clients"
-
-/** Fault injection. Each method returns when the cluster has settled, and throws if the fault is not possible now. */
-export interface Faults {
-  /** Kills a broker's process. Its data is kept. */
-  crash(broker: number): void
-  /** Stops a broker with a controlled shutdown, which first moves leadership to other brokers. */
-  shutDown(broker: number): void
-  /** Restarts a broker. A running broker is shut down first. */
-  restart(broker: number): void
-  /** Restarts a broker with an empty disk. A running broker crashes first. */
-  loseDisk(broker: number): void
-  /** Moves leadership to another ISR member, which also becomes the preferred replica: 1,2,3 becomes 3,1,2 if `to` is 3. */
-  moveLeader(topic: string, partition: number, to?: number): void
-  /** Moves the group or transaction coordinator to another broker. */
-  moveCoordinator(of: "groups" | "transactions", to?: number): void
-  /** Elects a replica outside the ISR for a leaderless partition. */
-  electUnclean(topic: string, partition: number): void
-  /** Pauses replication to a broker. */
-  holdBack(broker: number): void
-  /** Resumes replication after `holdBack`. */
-  release(broker: number): void
-  /** Creates a network partition between `broker` and `from`, in both directions. */
-  cut(broker: number, from: LinkEnd): void
-  /** Ends all network partitions, and resumes all replication. */
-  heal(): void
-  /** The controller fences a broker. A running broker is unfenced at its next heartbeat. */
-  expireBroker(broker: number): void
-  /** Expires the session of a group member, given by member id or client id. Default: all members. */
-  expireMember(group: string, member?: string): void
-  /** The coordinator aborts an open transaction, as after its timeout. */
-  expireTransaction(transactionalId: string): void
-}
-
-/**
- * A point in the handling of a request. `received`: not handled yet. `appended`: handled, but not replicated.
- * `done`: the response is ready.
- */
-export type Moment = "received" | "appended" | "done"
-
-/** The request at which to inject a fault. */
-export interface Trigger {
-  /** The Kafka API name, such as `Produce`. */
-  readonly api: string
-  /** 2 is the second such request from now on. Default: 1. */
-  readonly count?: number
-  /** Default: `done`. */
-  readonly moment?: Moment
-}
-
-/** The request that matched a trigger. */
-export interface CaughtRequest {
-  readonly api: string
-  readonly broker: number
-  readonly clientId: string
-  /** Closes the connection. This loses the request at `received`, and the response at later moments. */
-  lose(): void
-  /** Delays the request at `received`, and the response at later moments. A delayed request is handled even if its client has given up. */
-  delay(ms: number): void
+export interface TriggerStatus {
+  /** Such as `at Produce 2 crash it`. */
+  readonly command: string
+  /** With `not possible`, the request came but the fault failed. */
+  readonly state: "waiting" | "fired" | "not possible"
+  /** The broker that received the request. */
+  readonly broker?: number
+  /** Why the fault was not possible. */
+  readonly reason?: string
 }
 
 export interface TopicOptions {
@@ -116,25 +80,44 @@ export interface TopicOptions {
   readonly settings?: Readonly<Record<string, string | number | boolean>> | undefined
 }
 
-export interface ClusterOptions {
-  /** From 1 to 7. Default: 3. */
-  readonly brokers?: number | undefined
+export type SecurityProtocol = "PLAINTEXT" | "SSL" | "SASL_PLAINTEXT" | "SASL_SSL"
+
+/** One port on each broker. Clients get the addresses of the listener that they are connected to. */
+export interface ListenerOptions {
   /** The port of broker 1. The other brokers use the next ports. Default: 0, which picks free ports. */
   readonly port?: number | undefined
   /** The address to listen on. Default: 127.0.0.1. */
   readonly host?: string | undefined
-  /** The host that clients connect to. Default: `host`. */
+  /** The `HOST` that clients connect to, or `HOST:PORT` if broker 1's port is mapped to another. Default: `host`. */
   readonly advertise?: string | undefined
+  /** Default: the listener's name if that is a protocol, or else what the cluster's `tls` and `users` imply. */
+  readonly protocol?: SecurityProtocol | undefined
+}
+
+/** Its listener options describe the listener `main`. */
+export interface ClusterOptions extends ListenerOptions {
+  /** From 1 to 7. Default: 3. */
+  readonly brokers?: number | undefined
+  /** The size of the KRaft quorum, from 1 to 5. Default: 3. */
+  readonly controllers?: number | undefined
+  /** More listeners by name, such as one for clients in containers. */
+  readonly listeners?: Readonly<Record<string, ListenerOptions>> | undefined
+  /** Enables TLS, with your certificate and key as PEM text. `true` generates them: clients then trust `cluster.ca`. */
+  readonly tls?: boolean | { readonly cert: string; readonly key: string } | undefined
+  /** Passwords by user name. Enables SASL with PLAIN, SCRAM-SHA-256 and SCRAM-SHA-512. */
+  readonly users?: Readonly<Record<string, string>> | undefined
   /** The topics to create, each with its number of partitions or with more options. */
   readonly topics?: Readonly<Record<string, number | TopicOptions>> | undefined
   /** The Kafka release to behave like, such as "3.9". Default: the newest. */
   readonly kafka?: string | undefined
-  /** Broker settings, such as `num.partitions`, and model rules, such as `kafka.truncation`. */
+  /** Broker settings, such as `num.partitions` or `KAFKA_NUM_PARTITIONS`, and model rules, such as `kafka.truncation`. */
   readonly set?: Readonly<Record<string, string | number | boolean>> | undefined
+  /** Broker settings as text: a Compose file, lines of its `environment`, or a server.properties. `set` takes precedence. */
+  readonly settings?: string | undefined
   /** The port of the HTTP API. 0 picks a free port. Default: off. */
   readonly http?: number | undefined
   /** The memory limit for records, in bytes. Groups and transactions share a second limit of this size. Default: 512 MiB. */
   readonly memory?: number | undefined
-  /** Called with a message when an `at` command fires, a limit is reached, or the cluster closes a connection. */
+  /** Called with a message when settings have no effect, an `at` command fires, a limit is reached, or the cluster closes a connection. */
   readonly log?: ((line: string) => void) | undefined
 }

@@ -55,3 +55,9 @@ const unescaped = (text: string): string =>
   text.replaceAll(/\\(?:u([\da-fA-F]{4})|(.))/g, (_, code?: string, sign = "") =>
     code === undefined ? (escapes[sign] ?? sign) : String.fromCharCode(Number.parseInt(code, 16)),
   )
+
+const signs: Readonly<Record<string, string>> = { _: ".", __: "_", ___: "-" }
+
+/** The property that Kafka's images make of a variable after its prefix. One underscore is a dot, two are an underscore, and three a hyphen. */
+export const propertyName = (variable: string): string =>
+  variable.toLowerCase().replaceAll(/_{1,3}/g, (sign) => signs[sign] ?? sign)

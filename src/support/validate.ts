@@ -1,5 +1,5 @@
 import type { z } from "zod"
-import type { ErrorCode } from "./errors.ts"
+import { type ErrorCode, QuorateError } from "./errors.ts"
 import { nearest, suggestion } from "./nearest.ts"
 import { dotted, type Path, type Problem, refusal } from "./problem.ts"
 import { choicesAt, expectation, finding, keysAt, type Shape, shapeOf, shapesAt } from "./shape.ts"
@@ -28,6 +28,13 @@ export function check<T>(schema: z.ZodType<T>, data: unknown, hint: KeyHint = ()
   const given = { shape: shapeOf(schema), data, hint }
   const issues = result.error.issues.slice(0, most)
   return { ok: false, mistakes: eachOnce(issues.flatMap((issue) => mistakes(issue, [], given))) }
+}
+
+/** Throws all that is wrong with the options of a library function. */
+export function checkOptions(schema: z.ZodType, options: unknown): void {
+  const checked = check(schema, options)
+  if (!checked.ok)
+    throw new QuorateError("USAGE", checked.mistakes.map(({ path, says }) => `${path.join(".")}: ${says}`).join("\n"))
 }
 
 /** What was checked: the data, the shape that it should have, and what is known of keys that are not valid. */

@@ -40,9 +40,7 @@ export class MessageSocket {
   }
 
   send(message: Buffer): void {
-    const length = Buffer.alloc(4)
-    length.writeInt32BE(message.length)
-    if (this.#socket.writable) this.#socket.write(Buffer.concat([length, message]))
+    if (this.#socket.writable) this.#socket.write(framed(message))
   }
 
   close(trouble = new Trouble("closedByUs", "the client closed the connection")): void {
@@ -79,6 +77,13 @@ export class MessageSocket {
 function brokenBy(error: NodeJS.ErrnoException): Trouble {
   if (error.code?.startsWith("ERR_SSL")) return tlsTrouble(error)
   return new Trouble("closedByServer", "the server closed the connection")
+}
+
+/** A message with its length before it. */
+export function framed(message: Buffer): Buffer {
+  const length = Buffer.alloc(4)
+  length.writeInt32BE(message.length)
+  return Buffer.concat([length, message])
 }
 
 /** Cuts a stream into messages. It joins chunks only when a length or a message is complete, so the time is linear. */

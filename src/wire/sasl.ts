@@ -25,31 +25,44 @@ function plain({ username, password }: Credentials): Sasl["logIn"] {
 /** Fewer would make the password easy to guess from the proof. More would let a server keep us busy. */
 const iterationsAllowed = { least: 4096, most: 100_000 } as const
 
-/** RFC 5802. As in Kafka, the password is not normalized. */
-function scram(hash: "sha256" | "sha512", { username, password }: Credentials): Sasl["logIn"] {
+export type ScramHash = "sha256" | "sha512"
+
+/** As in Kafka, the password is not normalized. */
+export const saltedPassword = (
+  hash: ScramHash,
+  password: string,
+  { salt, iterations }: Omit<Challenge, "nonce">,
+): Buffer => pbkdf2Sync(password, Buffer.from(salt, "base64"), iterations, hash === "sha256" ? 32 : 64, hash)
+
+/** What each side sends to show that it knows the salted password, in base64. */
+export function scramProofs(hash: ScramHash, salted: Buffer, dialogue: string): Record<"client" | "server", string> {
   const sign = (key: Buffer, text: string): Buffer => createHmac(hash, key).update(text).digest()
-  const digest = (bytes: Buffer): Buffer => createHash(hash).update(bytes).digest()
+  const clientKey = sign(salted, "Client Key")
+  const signature = sign(createHash(hash).update(clientKey).digest(), dialogue)
+  return {
+    client: Buffer.from(clientKey.map((byte, at) => byte ^ signature.readUInt8(at))).toString("base64"),
+    server: sign(sign(salted, "Server Key"), dialogue).toString("base64"),
+  }
+}
+
+/** RFC 5802. */
+function scram(hash: ScramHash, { username, password }: Credentials): Sasl["logIn"] {
   // A test opens thousands of connections, and the salt stays the same.
   const keys = new Map<string, Buffer>()
-  const keyFor = ({ salt, iterations }: Challenge): Buffer =>
-    cached(keys, `${iterations} ${salt}`, () =>
-      pbkdf2Sync(password, Buffer.from(salt, "base64"), iterations, hash === "sha256" ? 32 : 64, hash),
-    )
   return async (exchange) => {
     const say = async (text: string): Promise<string> => (await exchange(Buffer.from(text))).toString()
     const ownNonce = randomBytes(18).toString("hex")
     const first = `n=${username.replaceAll("=", "=3D").replaceAll(",", "=2C")},r=${ownNonce}`
     const reply = await say(`n,,${first}`)
     const challenge = challengeIn(reply, ownNonce)
-    const key = keyFor(challenge)
+    const key = cached(keys, `${challenge.iterations} ${challenge.salt}`, () =>
+      saltedPassword(hash, password, challenge),
+    )
     const last = `c=biws,r=${challenge.nonce}`
-    const dialogue = `${first},${reply},${last}`
-    const clientKey = sign(key, "Client Key")
-    const signature = sign(digest(clientKey), dialogue)
-    const proof = Buffer.from(clientKey.map((byte, at) => byte ^ signature.readUInt8(at)))
-    const [verdict = ""] = (await say(`${last},p=${proof.toString("base64")}`)).split(",")
+    const proofs = scramProofs(hash, key, `${first},${reply},${last}`)
+    const [verdict = ""] = (await say(`${last},p=${proofs.client}`)).split(",")
     if (verdict.startsWith("e=")) throw wrongPassword()
-    if (verdict !== `v=${sign(sign(key, "Server Key"), dialogue).toString("base64")}`)
+    if (verdict !== `v=${proofs.server}`)
       throw new Trouble("denied", "the server's SCRAM signature is wrong, so it does not know the password")
   }
 }

@@ -12,6 +12,13 @@ export interface ServerUrl {
 
 export const addressText = ({ host, port }: Address): string => `${host.includes(":") ? `[${host}]` : host}:${port}`
 
+/** Reads `HOST` or `HOST:PORT`, with an IPv6 address in brackets. */
+export function splitAddress(text: string): { readonly host: string; readonly port?: number } | undefined {
+  const [, name, ipv6, digits] = /^(?:([\w.-]+)|\[([\da-f:.]+)\])(?::(\d+))?$/i.exec(text.trim()) ?? []
+  const host = name ?? ipv6
+  return host === undefined || Number(digits) > 65535 ? undefined : { host, ...(digits && { port: Number(digits) }) }
+}
+
 /** Reads `kafka://host:port,host:port`, or `zookeeper://host:port/chroot`. */
 export function parseUrl(url: string): ServerUrl {
   // The message must not repeat this URL.
@@ -23,9 +30,8 @@ export function parseUrl(url: string): ServerUrl {
     throw new QuorateError("USAGE", `expected kafka://HOST:PORT or zookeeper://HOST:PORT, found ${url}`)
   const pathAt = system === "zookeeper" ? rest.indexOf("/") : -1
   const addresses = (pathAt < 0 ? rest : rest.slice(0, pathAt)).split(",").map((text): Address => {
-    const [, name, ipv6, digits] = /^(?:([\w.-]+)|\[([\da-f:.]+)\])(?::(\d+))?$/i.exec(text.trim()) ?? []
-    const [host, port] = [name ?? ipv6, Number(digits ?? usualPorts[system])]
-    if (host === undefined || port < 1 || port > 65535)
+    const { host, port = usualPorts[system] } = splitAddress(text) ?? {}
+    if (host === undefined || port < 1)
       throw new QuorateError(
         "USAGE",
         `${url}: expected HOST:PORT with a port from 1 to 65535, found ${text || "nothing"}`,

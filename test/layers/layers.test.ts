@@ -55,6 +55,7 @@ test.each([
   ["src/oracle/history/a.ts", 'import "../strict/kafka/index.ts"'],
   ["src/wire/a.ts", 'const a = await import("../commands/survive/survive.ts")'],
   ["src/commands/check/a.ts", 'import "../../cli/io.ts"'],
+  ["src/commands/chaos/a.ts", 'import "../../serve/server.ts"'],
   ["src/unlisted/a.ts", 'import "../engine/index.ts"'],
   ["examples/a/a.ts", 'import "../../src/index.ts"'],
 ])("%s cannot say %j", (path, text) => {

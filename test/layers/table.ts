@@ -41,12 +41,12 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["formats/trace", "formats/spec", "Traces, and their timelines"],
   ["formats/picture", "formats/trace", "SVG, Mermaid and ITF"],
   ["properties", "engine model oracle/history formats/spec/system support/errors", "Properties and mutants"],
-  ["driver", "engine model properties formats/spec support immer", "Applies an event to a model, and lets it settle"],
+  ["driver", "engine model properties formats/spec support", "Applies an event to a model, and lets it settle"],
   ["wire", "support node node-forge zstddec", "The protocols, the listener and the recording client"],
   ["servers", "wire support node", "Downloads real releases, and starts them"],
   [
     "serve",
-    "driver model engine/data wire support node immer zod re2js",
+    "driver model engine/data wire support node zod yaml re2js",
     "Gives the model sockets, bytes and a clock. It imports no oracle",
   ],
   [
@@ -60,7 +60,7 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["commands/survive", "driver model formats wire", "Reads a cluster, and tries its failures"],
   ["commands/lockstep", "driver model properties formats servers wire", "Recordings, and `replay --real`"],
   ["commands/test", "oracle wire", "Tests a running server"],
-  ["commands/chaos", "serve wire cross-spawn", "Runs an application under random faults"],
+  ["commands/chaos", "serve/index wire cross-spawn", "Runs an application under random faults"],
   ["commands/vectors", "oracle/strict model/zookeeper/data", "Writes test vectors"],
   ["page", "commands/test engine formats oracle properties preact preact-render-to-string zod", "The page of `--html`"],
   [

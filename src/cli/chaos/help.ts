@@ -31,7 +31,7 @@ Options
   --save FILE          where a failure is saved (default: a new file in this folder)
   --replay FILE        run the faults of a saved failure again
   --html FILE, --junit FILE, --json    write the report as HTML, JUnit XML or JSON
-  --brokers, --topic, --kafka, --set   as in quorate serve
+  --brokers, --topic, --kafka, --set, --set-file   as in quorate serve
 
 Default properties
 ${rows(properties.filter(([, { isDefault }]) => isDefault))}

@@ -4,7 +4,9 @@ import { testApplication } from "../../commands/chaos/library.ts"
 import { readInputs, readSaved, savedText } from "../../commands/chaos/options.ts"
 import type { ChaosOptions, ChaosReport } from "../../commands/chaos/types.ts"
 import { chaosLines, chaosWords } from "../../commands/chaos/words.ts"
+import { startCluster } from "../../serve/index.ts"
 import { QuorateError } from "../../support/errors.ts"
+import { printable } from "../../support/printable.ts"
 import { exitCodes, exitInterrupted, exitUnwritable } from "../exit.ts"
 import { duration, namesIn, oneOf, seedNumber, wholeNumber } from "../input/arguments.ts"
 import type { Io } from "../io.ts"
@@ -27,7 +29,7 @@ export function chaosOptionsIn(values: ChaosValues): ChaosOptions {
   const given: ChaosOptions = {
     ...cluster,
     topics: values.topic && topics,
-    set: values.set && set,
+    set: (values.set ?? values["set-file"]) && set,
     input,
     output: namesIn(values.output),
     records: values.records === undefined ? undefined : readInputs(values.records),
@@ -84,6 +86,9 @@ async function withProgress(command: readonly string[], options: ChaosOptions, i
 export async function runChaos(command: readonly string[], values: ChaosValues, io: Io): Promise<number> {
   checkOutputFiles(values)
   const options = chaosOptionsIn(values)
+  const { brokers, kafka, set } = options
+  // The runs have a cluster each, and would repeat the note about settings without effect.
+  if (set) await (await startCluster({ brokers, kafka, set, log: (line) => io.err(printable(line)) })).stop()
   const report = await withProgress(command, options, io)
   const { failure, verdict } = report
   const source = commandLine("quorate chaos --", ...command)

@@ -2,8 +2,14 @@ import type { ClusterStatus, GroupStatus } from "../../serve/types.ts"
 import { list } from "../../support/nearest.ts"
 import { printable } from "../../support/printable.ts"
 
-/** One line for each broker, coordinator, partition and group, by its subject. */
-export function statusLines({ brokers, coordinators, partitions, groups }: ClusterStatus): ReadonlyMap<string, string> {
+/** One line for each broker, controller, coordinator, partition and group, by its subject. */
+export function statusLines({
+  brokers,
+  controllers,
+  coordinators,
+  partitions,
+  groups,
+}: ClusterStatus): ReadonlyMap<string, string> {
   const groupLine = ({ state, protocol, generation, members }: GroupStatus): string =>
     [
       `${state}, ${protocol === "classic" ? "generation" : "epoch"} ${generation}`,
@@ -11,6 +17,7 @@ export function statusLines({ brokers, coordinators, partitions, groups }: Clust
     ].join("; ")
   return new Map([
     ...Object.entries(brokers).map(([id, status]) => [`broker ${id}`, status] as const),
+    ...Object.entries(controllers).map(([id, status]) => [`controller ${id}`, status] as const),
     ...Object.entries(coordinators).map(
       ([of, broker]) =>
         [
@@ -25,11 +32,22 @@ export function statusLines({ brokers, coordinators, partitions, groups }: Clust
   ])
 }
 
-/** What differs between two such lists. */
+/** The whole status, with the active faults and the triggers. */
+export const statusText = (status: ClusterStatus): string =>
+  [
+    ...statusLines(status),
+    ...status.faults.map((command) => ["fault", command]),
+    ...status.triggers.map(({ command, state, reason }) => [command, reason ? `${state}: ${reason}` : state]),
+  ]
+    .map(([subject, says]) => printable(`  ${subject}: ${says}`))
+    .join("\n")
+
+const most = 20
+
+/** What differs between two results of `statusLines`. */
 export function changeLines(
   before: ReadonlyMap<string, string>,
   after: ReadonlyMap<string, string>,
-  most = 20,
 ): readonly string[] {
   const lines = [...new Set([...after.keys(), ...before.keys()])]
     .filter((subject) => before.get(subject) !== after.get(subject))

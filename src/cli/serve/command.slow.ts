@@ -14,9 +14,7 @@ test("a person types a fault, and sees what changes", async () => {
   child.stdin.write("crash 2\r\n\u001b[2J\nquit\n")
   const [out, err, [code]] = await ends
   expect([code, out]).toEqual([0, expect.stringMatching(/^kafka:\/\/127.0.0.1:\d+\n$/)])
-  expect(err).toMatch(
-    /for tests.*broker 2: down.*group coordinator: broker 3.*orders-1: leader 3, ISR 3,1.*expected a fault/s,
-  )
+  expect(err).toMatch(/for tests.*broker 2: down.*orders-1: leader 3, ISR 3,1.*expected a fault/s)
   expect(err).not.toContain("\u001b")
 })
 
@@ -28,6 +26,21 @@ test("it runs without input until a signal comes", async () => {
   child.kill("SIGTERM")
   const [code, signal] = await once(child, "close")
   expect(exitCodeOf(code, signal)).toBe(143)
+})
+
+test("it takes listeners, users and pasted settings, and stops over HTTP", async () => {
+  const flags = "--json --http 0 --advertise localhost:22555 --user a:b --listener SSL://:0 --advertise SSL://kafka"
+  const child = serve(...flags.split(" "), "--set", "- KAFKA_CFG_NODE_ID=0")
+  const ends = Promise.all([text(child.stderr), once(child, "close")])
+  const { httpUrl, brokers, listeners } = JSON.parse(`${await once(child.stdout, "data")}`)
+  const ca = await (await fetch(`${httpUrl}/ca.pem`)).text()
+  await fetch(`${httpUrl}/stop`, { method: "POST" })
+  expect(brokers).toEqual(["localhost:22555", "localhost:22556", "localhost:22557"])
+  expect(listeners).toMatchObject({
+    main: { protocol: "SASL_PLAINTEXT" },
+    SSL: { ca, url: expect.stringContaining("//kafka:") },
+  })
+  expect(await ends).toEqual([expect.stringMatching(/no effect.*KAFKA_CFG_NODE_ID/), [0, null]])
 })
 
 test("stopped clusters leave no handle open", () => {

@@ -7,53 +7,81 @@ import { QuorateError } from "../../support/errors.ts"
 import { printable } from "../../support/printable.ts"
 import { counted } from "../../support/text.ts"
 import type { Context } from "../context.ts"
-import { type Exit, exitInterrupted } from "../exit.ts"
+import { type Exit, exitInterrupted, exitUnwritable } from "../exit.ts"
 import { memorySize, parse, wholeNumber } from "../input/arguments.ts"
 import type { Io } from "../io.ts"
+import { checkOutputFiles, writeOutput } from "../print/output-files.ts"
 import { noteRelease } from "../print/release-note.ts"
-import { changeLines, statusLines } from "./changes.ts"
+import { changeLines, statusLines, statusText } from "./changes.ts"
 import { consoleHelp, serveHelp } from "./help.ts"
+import { listenerFlags, listenerLines, listenerOptionsIn } from "./listeners.ts"
 import { clusterFlags, clusterOptionsIn } from "./options.ts"
 
-/** `quorate serve`: a cluster for real clients, until `quit` or a signal. */
+/** `quorate serve`: a cluster for real clients, until `quit`, `POST /stop` or a signal. */
 export function serve(args: readonly string[], { io, help }: Pick<Context, "io" | "help">): Exit {
   const text = { type: "string" } as const
   const { values, positionals } = parse("serve", args, {
     ...clusterFlags,
     http: text,
     memory: text,
-    host: text,
-    advertise: text,
+    ...listenerFlags,
+    "write-ca": text,
+    controllers: text,
   })
   if (values.help === true) return help(serveHelp)
   if (positionals.length > 0) throw new QuorateError("USAGE", `serve: expected only options, found ${positionals[0]}`)
   const options: ClusterOptions = {
     ...clusterOptionsIn({ port: "9092", ...values }),
-    host: values.host,
-    advertise: values.advertise,
+    ...listenerOptionsIn(values),
+    controllers: wholeNumber("controllers", values.controllers, 1, 5),
     http: wholeNumber("http", values.http, 0, 65535),
     memory: memorySize("memory", values.memory),
     log: (line) => io.err(printable(line)),
   }
-  return startCluster(options).then((cluster) => {
-    const { url, brokers, bootstrapServers, httpUrl } = cluster
-    io.out(values.json === true ? JSON.stringify({ url, brokers, bootstrapServers, httpUrl }) : `kafka://${brokers[0]}`)
-    if (httpUrl !== undefined && values.json !== true) io.out(httpUrl)
-    noteRelease(values.kafka, io)
-    io.err(
-      `${counted(brokers.length, "broker")} with the rules of ${values.kafka === undefined ? "the newest Kafka" : `Kafka ${releaseNamed(values.kafka)?.version}`}: bootstrap.servers=${bootstrapServers}`,
-    )
-    io.err(
-      "This cluster is for tests: it keeps everything in memory, and has no authentication. Type crash 1, help or quit.",
-    )
-    return runConsole(cluster, io).finally(cluster.stop)
+  checkOutputFiles(values)
+  return startCluster(options).then(async (cluster) => {
+    try {
+      if (!writeCa(cluster, values["write-ca"], io)) return exitUnwritable
+      announce(cluster, values.kafka, values.json === true, io)
+      return await runConsole(cluster, io)
+    } finally {
+      await cluster.stop()
+    }
   })
+}
+
+/** Returns false if the file cannot be written. */
+function writeCa({ listeners }: ServedCluster, file: string | undefined, io: Io): boolean {
+  const ca = Object.values(listeners).find((one) => one.ca)?.ca
+  if (file === undefined) {
+    if (ca)
+      io.err("Clients must trust the generated certificate. Get its CA with --write-ca FILE, --json or GET /ca.pem.")
+    return true
+  }
+  if (ca) return writeOutput(file, ca, io)
+  throw new QuorateError("USAGE", "--write-ca: no certificate is generated. Pass --tls, without --tls-cert")
+}
+
+/** Scripts wait for the first line on stdout. */
+function announce(cluster: ServedCluster, kafka: string | undefined, isJson: boolean, io: Io): void {
+  const { url, brokers, bootstrapServers, httpUrl, ca, listeners } = cluster
+  io.out(isJson ? JSON.stringify({ url, brokers, bootstrapServers, httpUrl, ca, listeners }) : `kafka://${brokers[0]}`)
+  if (httpUrl !== undefined && !isJson) io.out(httpUrl)
+  noteRelease(kafka, io)
+  const release = kafka === undefined ? "the newest Kafka" : `Kafka ${releaseNamed(kafka)?.version}`
+  io.err(`${counted(brokers.length, "broker")} with the rules of ${release}: bootstrap.servers=${bootstrapServers}`)
+  for (const line of listenerLines(cluster)) io.err(line)
+  const lacks = cluster.protocol.startsWith("SASL") ? "ACLs" : "authentication"
+  io.err(`This cluster is for tests: it keeps everything in memory, and has no ${lacks}. Type crash 1, help or quit.`)
 }
 
 /** The end of standard input does not end the cluster, because a script may give it none. */
 async function runConsole(cluster: ServedCluster, io: Io): Promise<number> {
   let shown = statusLines(cluster.status())
   let hasQuit = false
+  void cluster.stopped.then(() => {
+    hasQuit = true
+  })
   function showChanges(): number {
     const before = shown
     shown = statusLines(cluster.status())
@@ -63,8 +91,7 @@ async function runConsole(cluster: ServedCluster, io: Io): Promise<number> {
     const word = line.trim().toLowerCase()
     if (word === "quit" || word === "exit") hasQuit = true
     else if (word === "help" || word === "?") io.err(consoleHelp)
-    else if (word === "status")
-      io.err(changeLines(new Map(), statusLines(cluster.status()), Number.POSITIVE_INFINITY).join("\n"))
+    else if (word === "status") io.err(statusText(cluster.status()))
     else if (word !== "") {
       cluster.run(line)
       if (showChanges() === 0) io.err("  ok")

@@ -1,14 +1,14 @@
-import { faultCommands } from "../../serve/commands.ts"
+import { faultCommands } from "../../serve/faults/commands.ts"
 
 export const consoleHelp = [
   ...faultCommands,
   ["at API [N] [MOMENT] FAULT", "inject a fault at the Nth request from now: at Produce 2 appended crash it"],
-  ["", "MOMENT is received, appended or done (default)"],
+  ["", "MOMENT is received, appended or done (default: done, or received for error)"],
   ["", 'as BROKER, write "it" for the broker that received the request'],
-  ["status", "show all brokers, partitions and groups"],
+  ["status", "show all brokers, controllers, partitions, groups, active faults and triggers"],
   ["quit", "stop the cluster"],
 ]
-  .map(([usage, about]) => `  ${usage?.padEnd(31)}${about}`)
+  .map(([usage, about]) => `  ${usage?.padEnd(33)}${about}`)
   .join("\n")
 
 export const serveHelp = `quorate serve [OPTIONS]
@@ -19,14 +19,26 @@ of Kafka computes the responses. The command prints the cluster's URL on stdout 
 Options
   --port N               the port of broker 1; the other brokers use the next ports. 0 picks free ports (default 9092)
   --brokers N            from 1 to 7 (default 3)
+  --controllers N        from 1 to 5 (default 3)
   --topic NAME[:P[:R]]   create a topic with P partitions and replication factor R; may be repeated
   --kafka RELEASE        behave like this Kafka release, such as 3.9 (default: the newest)
-  --set KEY=VALUE        a broker setting, or a model rule (see quorate rules); may be repeated
-  --http PORT            serve an HTTP API to inject faults and read records. 0 picks a free port (default: off)
+  --set KEY=VALUE        a broker setting, also as KAFKA_NAME=VALUE, or a model rule (see quorate rules); may be repeated
+  --set-file FILE        read broker settings from a Compose file, an env file or a server.properties
+  --http PORT            serve an HTTP API to inject faults, read records and stop. 0 picks a free port (default: off)
   --memory SIZE          the memory limit for records (default 512m)
-  --host ADDRESS         the listen address (default 127.0.0.1). No authentication: anyone who reaches it can use it
-  --advertise HOST       the host that clients connect to (default: --host)
   --json                 print the addresses as one line of JSON
+
+Listeners and security
+  --host ADDRESS         the listen address (default 127.0.0.1), also of the HTTP API, which has no authentication
+  --advertise ADDRESS    the HOST that clients connect to (default: --host), or HOST:PORT if broker 1's port is mapped.
+                         NAME://HOST[:PORT] is for that --listener; may be repeated
+  --listener LISTENER    another listener, as NAME://HOST:PORT; may be repeated. The names PLAINTEXT, SSL,
+                         SASL_PLAINTEXT and SASL_SSL also choose its security protocol
+  --tls                  require TLS, with a generated certificate
+  --write-ca FILE        write that certificate's CA to FILE, for clients to trust
+  --tls-cert FILE        require TLS, with your PEM certificate
+  --tls-key FILE         its unencrypted PEM key (default: in the same file)
+  --user NAME:PASSWORD   require SASL with PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512; may be repeated
 
 Commands to type while the cluster runs
 ${consoleHelp}

@@ -1,6 +1,8 @@
+import { settingsIn } from "../../serve/pasted-settings.ts"
 import type { ClusterOptions, TopicOptions } from "../../serve/types.ts"
 import { groupedBy } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
+import { readText } from "../../support/file.ts"
 import { type parse, wholeNumber } from "../input/arguments.ts"
 
 /** The options that describe a served cluster. */
@@ -10,6 +12,7 @@ export const clusterFlags = {
   topic: { type: "string", multiple: true },
   kafka: { type: "string" },
   set: { type: "string", multiple: true },
+  "set-file": { type: "string", multiple: true },
 } as const
 
 function topicIn(text: string): readonly [string, TopicOptions] {
@@ -22,19 +25,13 @@ function topicIn(text: string): readonly [string, TopicOptions] {
   ]
 }
 
-function settingIn(text: string): readonly [string, string] {
-  const [, key, value = ""] = /^([^=]+)=(.*)$/s.exec(text) ?? []
-  if (key === undefined)
-    throw new QuorateError("USAGE", `--set: expected KEY=VALUE, such as num.partitions=3, found ${text}`)
-  return [key.trim(), value.trim()]
-}
-
 export function clusterOptionsIn({
   port,
   brokers,
   topic = [],
   kafka,
   set = [],
+  "set-file": files = [],
 }: ReturnType<typeof parse<typeof clusterFlags>>["values"]): ClusterOptions {
   const topics = topic.flatMap((text) => text.split(",")).map(topicIn)
   for (const [name, same] of groupedBy(topics, ([one]) => one))
@@ -44,6 +41,10 @@ export function clusterOptionsIn({
     brokers: wholeNumber("brokers", brokers, 1, 7),
     topics: Object.fromEntries(topics),
     kafka,
-    set: Object.fromEntries(set.map(settingIn)),
+    set: Object.assign(
+      {},
+      ...files.map((file) => settingsIn(readText(file), file)),
+      ...set.map((text) => settingsIn(text, "--set")),
+    ),
   }
 }

@@ -1,6 +1,6 @@
-import type { Exchange } from "../../serve/triggers.ts"
-import type { PartitionStatus } from "../../serve/types.ts"
+import type { CaughtRequest } from "../../serve/index.ts"
 import type { Instance } from "./instances/fleet.ts"
+import { partitionsOf } from "./partitions.ts"
 import type { Run } from "./run.ts"
 import type { FaultKind } from "./types.ts"
 
@@ -9,7 +9,7 @@ export interface Strike {
   readonly run: Run
   readonly instance: Instance | undefined
   readonly broker: number
-  readonly exchange: Exchange | undefined
+  readonly request: CaughtRequest | undefined
 }
 
 /** What the timeline says of a fault, and the work that does and undoes it. False if it is not possible now. */
@@ -20,7 +20,7 @@ const downMs = 1000
 /** How long a fault waits for a new instance to begin its work. */
 const startSeconds = 15
 
-const sleep = ({ server }: Run, ms: number): Promise<void> => server.clock.sleep(ms)
+const sleep = ({ clock }: Run, ms: number): Promise<void> => clock.sleep(ms)
 
 async function startOne(run: Run, delay: number): Promise<void> {
   const next = await run.fleet.start(delay)
@@ -33,14 +33,11 @@ const restarting =
     instance && [`${instance.name} ${says}`, () => run.fleet[how](instance).then(() => startOne(run, 200))]
 
 /** Kafka is built to survive one failure at a time, and only with a replica to spare. */
-function canSpareBroker({ server: { driver }, injector }: Run): boolean {
-  if (injector.underWay.includes("unclean-election")) return false
-  const { partitions, topics } = driver.metadata
+function canSpareBroker({ cluster }: Run): boolean {
+  const { partitions, faults } = cluster.status({ internal: true })
   return (
-    driver.replication.heldBack.size + driver.replication.unheard.size === 0 &&
-    Object.entries(partitions).every(
-      ([name, { isr }]) => isr.length > (topics[name.replace(/-\d+$/, "")]?.minInsyncReplicas ?? 0),
-    )
+    !faults.some((command) => command.startsWith("hold")) &&
+    Object.values(partitions).every(({ isr, minInsyncReplicas }) => isr.length > minInsyncReplicas)
   )
 }
 
@@ -49,17 +46,9 @@ const onBroker =
   ({ run, broker }) =>
     canSpareBroker(run) && [`broker ${broker} ${says}`, () => act(run, broker)]
 
-async function holding(run: Run, brokers: readonly number[], ms: number, then?: () => void): Promise<void> {
-  brokers.forEach(run.cluster.holdBack)
-  await sleep(run, ms)
-  then?.()
-  run.cluster.heal()
-}
+const brokersOf = ({ cluster }: Run): readonly number[] => cluster.brokers.map((_, index) => index + 1)
 
-const partitionsOf = ({ cluster }: Run, isWanted: (status: PartitionStatus) => boolean): readonly string[] =>
-  Object.entries(cluster.status().partitions).flatMap(([name, status]) => (isWanted(status) ? name : []))
-
-/** The faults of single records are in `injector.ts`. */
+/** The faults of the cluster are timed rows of its own table. Those of single records are in `injector.ts`. */
 export const effects: Readonly<Partial<Record<FaultKind, Effect>>> = {
   kill: restarting("kill", "is killed"),
   stop: restarting("stop", "gets a stop signal"),
@@ -88,45 +77,44 @@ export const effects: Readonly<Partial<Record<FaultKind, Effect>>> = {
       },
     ],
   "expire-member": ({ run }) =>
-    run.traffic.fire(({ kind }) => kind === "session") > 0 && [
+    run.cluster.expire(({ kind }) => kind === "session") > 0 && [
       "the consumers' sessions expire",
       () => sleep(run, downMs),
     ],
   "expire-transaction": ({ run }) =>
-    run.traffic.fire(({ kind }) => kind === "transaction") > 0 && ["the open transaction times out", () => {}],
-  "lose-request": ({ exchange }) => exchange && ["the connection closes before the broker gets it", exchange.lose],
-  "lose-answer": ({ exchange }) => exchange && ["the broker handles it, and the response is lost", exchange.lose],
-  "delay-request": ({ run, exchange }) =>
-    exchange && [`the request takes ${delayMs} ms`, () => Promise.all([exchange.delay(delayMs), sleep(run, delayMs)])],
-  "delay-answer": ({ run, exchange }) =>
-    exchange && [`the response takes ${delayMs} ms`, () => Promise.all([exchange.delay(delayMs), sleep(run, delayMs)])],
+    run.cluster.expire(({ kind }) => kind === "transaction") > 0 && ["the open transaction times out", () => {}],
+  "lose-request": ({ request }) => request && ["the connection closes before the broker gets it", request.lose],
+  "lose-answer": ({ request }) => request && ["the broker handles it, and the response is lost", request.lose],
+  "delay-request": ({ run, request }) =>
+    request && [`the request takes ${delayMs} ms`, () => Promise.all([request.delay(delayMs), sleep(run, delayMs)])],
+  "delay-answer": ({ run, request }) =>
+    request && [`the response takes ${delayMs} ms`, () => Promise.all([request.delay(delayMs), sleep(run, delayMs)])],
   "move-leaders": ({ run }) => {
-    const movable = partitionsOf(run, ({ isr }) => isr.length > 1)
+    const movable = partitionsOf(run.cluster).filter(({ isr }) => isr.length > 1)
     return (
       movable.length > 0 && [
         "the partitions get new leaders",
-        () => movable.map((name) => run.cluster.run(`move ${name}`)),
+        () => movable.map(({ topic, index }) => run.cluster.moveLeader(topic, index)),
       ]
     )
   },
   "move-coordinators": ({ run }) =>
     canSpareBroker(run) && [
       "the coordinators move to other brokers",
-      () => ["move groups", "move transactions"].map((line) => run.cluster.run(line)),
+      () => (["groups", "transactions"] as const).map((of) => run.cluster.moveCoordinator(of)),
     ],
-  "crash-broker": onBroker("crashes before its last writes are replicated, and restarts", async (run, broker) => {
-    // Other leaders go on, so that a commit can still cover a write that is about to be lost.
-    run.server.driver.replication.unheard.add(broker)
-    await holding(run, [], 250, () => run.cluster.crash(broker))
-    run.server.driver.replication.unheard.delete(broker)
-    await sleep(run, downMs)
-    run.cluster.restart(broker)
-  }),
-  "restart-broker": onBroker("restarts after a controlled shutdown", async (run, broker) => {
-    run.cluster.shutDown(broker)
-    await sleep(run, downMs)
-    run.cluster.restart(broker)
-  }),
+  "crash-broker": onBroker(
+    "crashes before its last writes are replicated, and restarts",
+    async ({ cluster, injector }, broker) => {
+      // Other leaders go on, so that a commit can still cover a write that is about to be lost.
+      await injector.keep(250, [cluster.inject("holdLeader", broker)], () =>
+        injector.keep(downMs, [cluster.inject("crash", broker)]),
+      )
+    },
+  ),
+  "restart-broker": onBroker("restarts after a controlled shutdown", ({ cluster, injector }, broker) =>
+    injector.keep(downMs, [cluster.inject("shutDown", broker)]),
+  ),
   // With a fixed port, the application may know no other broker than the first.
   "broker-down": (strike) =>
     !(strike.run.setup.port && strike.broker === 1) &&
@@ -135,30 +123,33 @@ export const effects: Readonly<Partial<Record<FaultKind, Effect>>> = {
   "hold-followers": ({ run }) =>
     canSpareBroker(run) && [
       `followers stop replicating for ${run.setup.outage} s`,
-      () => holding(run, run.server.driver.brokers, 1000 * run.setup.outage),
+      () =>
+        run.injector.keep(
+          1000 * run.setup.outage,
+          brokersOf(run).map((one) => run.cluster.inject("holdBack", one)),
+        ),
     ],
   outage: ({ run }) => [
     `no broker can be reached for ${run.setup.outage} s`,
-    async () => {
-      // Another fault may heal the links meanwhile.
-      for (let ms = 0; ms < 1000 * run.setup.outage && !run.isOver; ms += 100) {
-        for (const broker of run.server.driver.brokers) run.cluster.cut(broker, "clients")
-        await sleep(run, 100)
-      }
-      run.cluster.heal()
-    },
+    () =>
+      run.injector.keep(
+        1000 * run.setup.outage,
+        brokersOf(run).map((one) => run.cluster.inject("cut", one, "clients")),
+      ),
   ],
-  "isolate-broker": onBroker("is partitioned from the controller for a while", (run, broker) => {
-    run.cluster.cut(broker, "controller")
-    return holding(run, [], delayMs)
-  }),
-  "unclean-election": onBroker("falls behind, and becomes leader after the others have crashed", (run, broker) =>
-    holding(run, [broker], delayMs, () => {
-      const others = run.server.driver.brokers.filter((one) => one !== broker)
-      others.forEach(run.cluster.crash)
-      for (const name of partitionsOf(run, ({ leader, replicas }) => leader === null && replicas.includes(broker)))
-        run.cluster.run(`elect-unclean ${name}`)
-      others.forEach(run.cluster.restart)
-    }),
+  "isolate-broker": onBroker("is partitioned from the controller for a while", ({ cluster, injector }, broker) =>
+    injector.keep(delayMs, [cluster.inject("cut", broker, "controller")]),
   ),
+  "unclean-election": onBroker("falls behind, and becomes leader after the others have crashed", (run, broker) =>
+    run.injector.keep(delayMs, [run.cluster.inject("holdBack", broker)], () => electAlone(run, broker)),
+  ),
+}
+
+function electAlone(run: Run, broker: number): void {
+  const { cluster } = run
+  const others = brokersOf(run).filter((one) => one !== broker && cluster.status().brokers[one] !== "down")
+  const restarts = others.map((one) => cluster.inject("crash", one))
+  for (const { topic, index, leader, replicas } of partitionsOf(cluster))
+    if (leader === null && replicas.includes(broker)) cluster.electUnclean(topic, index)
+  for (const restart of restarts) restart()
 }

@@ -1,12 +1,6 @@
-import type { AnswerOf } from "../../serve/api.ts"
-import { serveProduce } from "../../serve/apis/produce.ts"
-import { topicsAt } from "../../serve/topics.ts"
 import { cached } from "../../support/collections.ts"
-import { QuorateError } from "../../support/errors.ts"
-import { errorCode } from "../../wire/kafka/errors.ts"
-import { newBatch } from "../../wire/kafka/records/batch.ts"
-import { writeBatches } from "../../wire/kafka/records.ts"
 import type { Setup } from "./options.ts"
+import { partitionsOf } from "./partitions.ts"
 import type { Run } from "./run.ts"
 import type { InputRecord } from "./types.ts"
 
@@ -18,9 +12,6 @@ export const recordsMin = 18
 /** A slow application gets no more inputs while so many wait. */
 const backlogMax = 18
 
-/** No id that the cluster hands out is so large. */
-const producerId = 2n ** 40n
-
 function inputAt({ input = "", records, properties }: Setup, index: number): InputRecord | undefined {
   if (records) return records[index]
   const id = `${input.replaceAll(".", "-").replace(/(?<=[^s])s$/, "")}-${index + 1}`
@@ -31,55 +22,23 @@ function inputAt({ input = "", records, properties }: Setup, index: number): Inp
   }
 }
 
-/** Writes as an idempotent producer does, so each input is stored once whatever fails. */
-async function write(
-  run: Run,
-  { key, value, id = key, headers = {} }: InputRecord,
-  index: number,
-  sequence: number,
-): Promise<void> {
-  const { server, ledger, setup } = run
-  const [item, partition] = [Object.assign(ledger.item(id), { key }), `${setup.input}-${index}`]
-  const records = writeBatches([
-    newBatch([{ timestamp: Date.now(), key, value, headers: Object.entries(headers) }], {
-      producer: { id: producerId, epoch: 0, sequence },
-    }),
-  ])
-  const request = {
-    acks: -1,
-    timeoutMs: 500,
-    transactionalId: null,
-    topicData: [{ name: setup.input, partitionData: [{ index, records }] }],
-  }
+async function write(run: Run, { id, ...record }: InputRecord, partition: number): Promise<void> {
+  const {
+    cluster,
+    ledger,
+    setup: { input = "" },
+  } = run
+  const item = Object.assign(ledger.item(id ?? record.key), { key: record.key })
   ledger.inputs.push(item)
-  while (!run.isOver) {
-    const broker = server.driver.metadata.partitions[partition]?.leader ?? 1
-    const asked = serveProduce.handle(request as never, {
-      server,
-      broker,
-      addresses: new Map(),
-      version: 8,
-      clientId: "",
-      clientHost: "",
-      isOpen: () => true,
-    })
-    server.driver.settle()
-    const { errorCode: error, baseOffset: offset = 0 } =
-      ((await asked) as AnswerOf<"Produce">).responses?.[0]?.partitionResponses?.[0] ?? {}
-    if (!error) item.place = { partition, offset }
-    // After an unclean election, the leader lacks earlier inputs.
-    if (!error || error === errorCode("OUT_OF_ORDER_SEQUENCE_NUMBER")) return
-    if (error === errorCode("MESSAGE_TOO_LARGE"))
-      throw new QuorateError("USAGE", `the input ${id} is larger than message.max.bytes`)
-    await server.clock.sleep(50)
-  }
+  const offset = await cluster.produce(input, { ...record, partition }, Number.POSITIVE_INFINITY)
+  if (!run.isOver) item.place = { partition: `${input}-${partition}`, offset }
 }
 
 /** Writes inputs as long as faults continue, and some more after them. */
 export async function feed(run: Run): Promise<void> {
-  const { setup, ledger, traffic, injector, server } = run
-  const count = topicsAt(server).byName.get(setup.input ?? "")?.partitions.length ?? 1
-  const [partitions, sequences] = [new Map<string, number>(), Array<number>(count).fill(0)]
+  const { setup, ledger, traffic, injector, cluster, clock } = run
+  const count = partitionsOf(cluster).filter(({ topic }) => topic === setup.input).length
+  const partitions = new Map<string, number>()
   async function writeUpTo(end: number): Promise<void> {
     for (
       let next = inputAt(setup, ledger.inputs.length);
@@ -87,9 +46,7 @@ export async function feed(run: Run): Promise<void> {
       next = inputAt(setup, ledger.inputs.length)
     ) {
       const index = cached(partitions, next.key, () => Math.floor(ledger.inputs.length / 2) % count)
-      const sequence = sequences[index] ?? 0
-      sequences[index] = sequence + 1
-      await write(run, next, index, sequence)
+      await write(run, next, index)
     }
   }
   // A consumer that starts at `latest` must have its positions first.
@@ -98,7 +55,7 @@ export async function feed(run: Run): Promise<void> {
   const body = setup.records ? Math.ceil(0.75 * setup.records.length) : Number.POSITIVE_INFINITY
   while (!run.isOver && (!injector.isCalm || ledger.inputs.length < Math.min(recordsMin, body))) {
     if (ledger.missing.length < backlogMax) await writeUpTo(Math.min(ledger.inputs.length + burst, body))
-    await server.clock.sleep(burstMs)
+    await clock.sleep(burstMs)
   }
   await writeUpTo(setup.records?.length ?? ledger.inputs.length + burst)
 }

@@ -1,13 +1,9 @@
-import type { RequestOf } from "../../serve/api.ts"
-import { topicsAt } from "../../serve/topics.ts"
-import type { Exchange } from "../../serve/triggers.ts"
-import type { Moment } from "../../serve/types.ts"
+import type { CaughtRequest, MessageFields, Moment, Undo } from "../../serve/index.ts"
 import { faultKinds } from "./catalogue.ts"
 import { effects } from "./effects.ts"
 import type { Instance } from "./instances/fleet.ts"
 import { isOfRecord } from "./plans.ts"
 import type { Run } from "./run.ts"
-import { nameOf } from "./traffic.ts"
 import type { FaultKind, FaultPlan, PlannedFault } from "./types.ts"
 
 /** Longer than the usual intervals of heartbeats and automatic commits. */
@@ -28,9 +24,9 @@ export class Injector {
   readonly #run: Run
   readonly #left: PlannedFault[]
   readonly #victims = new Map<string, FaultKind>()
+  readonly #undos: Undo[] = []
   #seen = 0
   #waited = 0
-  #restore: (() => void) | undefined
 
   constructor(run: Run, plan: FaultPlan) {
     this.#run = run
@@ -39,6 +35,20 @@ export class Injector {
 
   get isCalm(): boolean {
     return this.#left.length === 0 && this.underWay.length === 0
+  }
+
+  /** Keeps faults of the cluster for some time, and then undoes just these. `next` begins right before that. */
+  async keep(ms: number, undos: readonly Undo[], next?: () => unknown): Promise<void> {
+    this.#undos.push(...undos)
+    await this.#run.clock.sleep(ms)
+    const following = next?.()
+    for (const undo of undos) undo()
+    await following
+  }
+
+  /** Ends early what `keep` still holds, so that all records can be read. */
+  undoAll(): void {
+    for (const undo of this.#undos) undo()
   }
 
   /** A fault whose request does not come strikes without it, if it can. */
@@ -50,17 +60,16 @@ export class Injector {
   }
 
   /** A request has come, or a record is finished. */
-  reach(at: string, instance?: Instance, exchange?: Exchange): void {
+  reach(at: string, instance?: Instance, request?: CaughtRequest): void {
     const [next] = this.#left
-    if (next?.at === at && !isOfRecord(next.kind) && this.#isDue(next)) this.#strike(instance, exchange)
+    if (next?.at === at && !isOfRecord(next.kind) && this.#isDue(next)) this.#strike(instance, request)
   }
 
-  see(instance: Instance, exchange: Exchange, moment: Moment): void {
-    this.#restore?.()
+  see(instance: Instance, request: CaughtRequest, moment: Moment): void {
     const [next] = this.#left
     if (next === undefined || moment !== (afterHandling.includes(next.kind) ? "done" : "received")) return
-    if (exchange.api === "Produce" && !this.callsWork && isOfRecord(next.kind)) this.#atWrite(next, instance, exchange)
-    else this.reach(exchange.api, instance, exchange)
+    if (request.api === "Produce" && !this.callsWork && isOfRecord(next.kind)) this.#atWrite(next, instance, request)
+    else this.reach(request.api, instance, request)
   }
 
   /** The application works on a record. A slow one is slow each time. */
@@ -84,32 +93,25 @@ export class Injector {
   }
 
   /** In an application that never calls `work`, a record is slow or fails where it is written. */
-  #atWrite(next: PlannedFault, { name }: Instance, exchange: Exchange): void {
-    const { server, setup } = this.#run
-    const topic = topicsAt(server).byName.get(
-      nameOf(exchange.at, (exchange.request as RequestOf<"Produce">).topicData[0] ?? { name: "" }),
-    )
+  #atWrite(next: PlannedFault, { name }: Instance, request: CaughtRequest): void {
+    const { setup } = this.#run
+    const [topic] = (request.body.topicData as MessageFields[]).map(request.topicName)
     if (topic === undefined || next.kind === "poison" || !this.#isDue(next)) return
     if (next.kind === "slow") {
       const delay = this.#slowness()
-      exchange.hold(delay)
-      this.#fire(this.#take(), `a write by ${name} to ${topic.name} takes ${setup.slow} s`, () => delay)
+      request.hold(delay)
+      this.#fire(this.#take(), `a write by ${name} to ${topic} takes ${setup.slow} s`, () => delay)
       return
     }
-    // For this one request, as if an administrator had lowered the limit by mistake.
-    const own = server.ownSettings.get(topic.id) ?? new Map()
-    server.ownSettings.set(topic.id, new Map([...own, ["max.message.bytes", "0"]]))
-    this.#restore = () => {
-      server.ownSettings.set(topic.id, own)
-      this.#restore = undefined
-    }
-    this.#fire(this.#take(), `a write by ${name} to ${topic.name} fails with a non-retriable error`, () => {})
+    this.#fire(this.#take(), `a write by ${name} to ${topic} fails with a non-retriable error`, () =>
+      request.fail("MESSAGE_TOO_LARGE"),
+    )
   }
 
   /** If a kill comes next, a slow record waits for it. Automatic commits are rarer than the usual slow record is long. */
   async #slowness(): Promise<void> {
     const [next] = this.#left
-    await this.#run.server.clock.sleep(1000 * this.#run.setup.slow)
+    await this.#run.clock.sleep(1000 * this.#run.setup.slow)
     if (next?.kind === "kill") await this.#run.until(() => this.#left[0] !== next, triggerSeconds)
   }
 
@@ -124,7 +126,7 @@ export class Injector {
     return this.#left.shift()
   }
 
-  #strike(sender?: Instance, exchange?: Exchange): void {
+  #strike(sender?: Instance, request?: CaughtRequest): void {
     const run = this.#run
     const fault = this.#take()
     if (fault === undefined) return
@@ -132,11 +134,10 @@ export class Injector {
     const effect = effects[fault.kind]?.({
       run,
       instance,
-      exchange,
-      broker: exchange?.broker ?? 1 + (fault.count % run.server.plan.brokers),
+      request,
+      broker: request?.broker ?? 1 + (fault.count % run.cluster.brokers.length),
     })
-    if (effect)
-      this.#fire(fault, exchange ? `${sender?.name} sends ${exchange.api}: ${effect[0]}` : effect[0], effect[1])
+    if (effect) this.#fire(fault, request ? `${sender?.name} sends ${request.api}: ${effect[0]}` : effect[0], effect[1])
   }
 
   #fire(fault: PlannedFault | undefined, says: string | undefined, act: () => unknown): void {
@@ -148,7 +149,7 @@ export class Injector {
     if (says !== undefined) run.tell(says)
     this.underWay.push(fault.kind)
     void new Promise((resolve) => resolve(act()))
-      .catch((error) => run.server.fail(error))
+      .catch((error) => run.fail(error))
       .finally(() => {
         this.underWay.splice(this.underWay.indexOf(fault.kind), 1)
       })

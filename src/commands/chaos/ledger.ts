@@ -1,9 +1,8 @@
-import { storedRecords } from "../../serve/contents.ts"
-import type { StoredRecord } from "../../serve/types.ts"
+import type { StoredRecord } from "../../serve/index.ts"
 import { cached } from "../../support/collections.ts"
-import { QuorateError } from "../../support/errors.ts"
 import { cut } from "../../support/text.ts"
 import type { Instance } from "./instances/fleet.ts"
+import { unlessLeaderless } from "./partitions.ts"
 import type { Run } from "./run.ts"
 import type { ApplicationProperty } from "./types.ts"
 
@@ -87,7 +86,7 @@ export class Ledger {
   readOutputs(): void {
     for (const topic of this.#run.setup.output) {
       const ends = cached(this.#ends, topic, () => [])
-      for (const record of this.#stored(topic, ends)) {
+      for (const record of unlessLeaderless(() => this.#run.cluster.records(topic, { from: ends }))) {
         const item = this.itemOf(record)
         ends[record.partition] = record.offset + 1
         this.#appeared(item, topic, `${item?.id} appears in ${topic}-${record.partition} at offset ${record.offset}`)
@@ -117,16 +116,6 @@ export class Ledger {
         says: `the application has processed ${id}`,
       })),
     ]
-  }
-
-  #stored(topic: string, starts: readonly number[]): readonly StoredRecord[] {
-    try {
-      return storedRecords(this.#run.server, topic, {}, starts)
-    } catch (error) {
-      // A partition has no leader just now.
-      if (error instanceof QuorateError) return []
-      throw error
-    }
   }
 
   #appeared(item: Item | undefined, where: string, says: string): void {

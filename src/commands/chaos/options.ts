@@ -1,11 +1,10 @@
 import { z } from "zod"
-import { checkOptions, clusterSchema } from "../../serve/options.ts"
 import { groupedBy } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { readText } from "../../support/file.ts"
 import { refusal } from "../../support/problem.ts"
 import { isMap } from "../../support/text.ts"
-import { check, checkDocument } from "../../support/validate.ts"
+import { check, checkDocument, checkOptions } from "../../support/validate.ts"
 import { parseText } from "../../support/yaml/document.ts"
 import { apis } from "../../wire/kafka/messages.ts"
 import { applicationProperties, faultId, faultLabel, faultNames, propertyNames } from "./catalogue.ts"
@@ -33,9 +32,13 @@ const inputRecord = z.strictObject({
 })
 
 /** What a saved failure holds. The command is no part of it, so that a file never starts a program. */
-const saved = clusterSchema
-  .pick({ brokers: true, topics: true, kafka: true, set: true })
-  .extend({
+const saved = z
+  .strictObject({
+    // `startCluster` checks the values of its own options.
+    brokers: z.int(),
+    topics: z.record(z.string(), z.any()),
+    kafka: name,
+    set: z.record(z.string(), z.any()),
     input: name,
     output: z.union([name, z.array(name)]),
     records: z.array(inputRecord).min(1).max(recordsMax),
@@ -57,7 +60,7 @@ const saved = clusterSchema
 
 const schema = saved
   .extend({
-    port: clusterSchema.shape.port,
+    port: z.int(),
     faults: z.array(z.enum(["default", ...faultSpellings])).min(1),
     properties: saved.shape.promises,
     timeout: seconds,

@@ -1,4 +1,4 @@
-import { startServer } from "../../serve/start.ts"
+import { startCluster } from "../../serve/index.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { printable } from "../../support/printable.ts"
 import { listed } from "../../support/text.ts"
@@ -41,21 +41,23 @@ function obstacleIn({ setup: { input, output }, traffic, fleet, ledger }: Run, h
 }
 
 async function playOn(run: Run, hasFaults: boolean): Promise<Played> {
-  const { setup, fleet, ledger, traffic, injector, server } = run
+  const { setup, fleet, ledger, traffic, injector, cluster } = run
+  // An internal topic could not be created while a broker is down, which is no fault of the application.
+  for (const of of ["groups", "transactions"] as const) cluster.coordinatorOf(of)
   await fleet.start()
   if (setup.input !== undefined)
     feed(run).then(
       () => Object.assign(run, { isFed: !run.isOver }),
-      (error) => server.fail(error),
+      (error) => run.fail(error),
     )
   const { stuck, isByTime, doubt, longestGap } = await watch(run, hasFaults)
   const [hasEnded, output] = [fleet.living.length === 0, [...fleet.output]]
   run.isOver = true
   // A graceful shutdown gives the application a last chance to write what it holds.
   await fleet.close(!stuck && (setup.input === undefined || ledger.missing.length > 0))
-  await run.until(() => Object.values(server.driver.metadata.partitions).every(({ leader }) => leader), 5)
-  run.cluster.heal()
-  traffic.fire(({ kind }) => kind === "transaction")
+  await run.until(() => Object.values(cluster.status({ internal: true }).partitions).every(({ leader }) => leader), 5)
+  injector.undoAll()
+  cluster.expire(({ kind }) => kind === "transaction")
   const common = {
     fired: injector.fired,
     longestGap,
@@ -91,18 +93,21 @@ export async function play(setup: Setup, plan: FaultPlan): Promise<Played> {
   const topics = { ...Object.fromEntries([input ?? [], output].flat().map((topic) => [topic, 3])), ...setup.topics }
   const run = new Run(
     setup,
-    await startServer({ brokers, port, kafka, topics, set: { ...quickSettings, ...setup.set } }),
+    await startCluster({ brokers, port, kafka, topics, set: { ...quickSettings, ...setup.set } }),
     plan,
   )
-  try {
-    return await playOn(run, plan.length > 0)
-  } finally {
-    run.isOver = true
-    await run.fleet.close(false)
-    // A consumer in a function stops only after its fetch or its join has ended.
-    run.server.endsLongPolls = true
-    for (const wake of run.server.longPolls.keys()) wake()
-    void run.until(() => run.traffic.fire(({ kind }) => kind === "join" || kind === "sync") < 0)
-    await run.fleet.dispose().finally(run.cluster.stop)
-  }
+  return playOn(run, plan.length > 0).finally(() => dispose(run))
+}
+
+/** An error of the run takes precedence over its verdict. */
+async function dispose(run: Run): Promise<void> {
+  const { fleet, cluster, clock, errors } = run
+  run.isOver = true
+  await fleet.close(false)
+  // A consumer in a function stops only after its fetch or its join has ended.
+  cluster.drain()
+  await fleet.dispose().catch((error) => run.fail(error))
+  clock.stop()
+  await cluster.stop()
+  if (errors.length > 0) throw errors[0]
 }

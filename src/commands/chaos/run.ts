@@ -1,10 +1,7 @@
-import type { ServedCluster } from "../../serve/library.ts"
-import type { Server } from "../../serve/server.ts"
-import type { Started } from "../../serve/start.ts"
-import type { Exchange } from "../../serve/triggers.ts"
-import type { Moment } from "../../serve/types.ts"
+import type { CaughtRequest, Moment, ServedCluster } from "../../serve/index.ts"
+import { Clock } from "../../wire/clock.ts"
 import { Injector } from "./injector.ts"
-import { Fleet, type Instance } from "./instances/fleet.ts"
+import { Fleet } from "./instances/fleet.ts"
 import { type Item, Ledger } from "./ledger.ts"
 import type { Setup } from "./options.ts"
 import type { StoryEvent } from "./story.ts"
@@ -19,15 +16,16 @@ const eventsMax = 200_000
 /** One application on one cluster under one plan. */
 export class Run {
   readonly setup: Setup
-  readonly started: Started
-  readonly server: Server
+  /** What has kept the run from reaching a verdict. */
+  readonly errors: unknown[] = []
+  readonly clock = new Clock((error) => this.fail(error))
   readonly cluster: ServedCluster
   readonly fleet: Fleet
   readonly injector: Injector
   readonly ledger: Ledger = new Ledger(this)
   readonly traffic: Traffic = new Traffic(this)
   readonly events: StoryEvent[] = []
-  /** Whether nothing worse tha graceful shutdowns and joins has happened. */
+  /** Whether nothing worse than graceful shutdowns and joins has happened. */
   isClean = true
   /** Whether all inputs are written. */
   isFed = false
@@ -36,13 +34,22 @@ export class Run {
   /** The first input that the committed offsets had not passed when the run was over. */
   uncommitted: Item | undefined
 
-  constructor(setup: Setup, started: Started, plan: FaultPlan) {
+  constructor(setup: Setup, cluster: ServedCluster, plan: FaultPlan) {
     this.setup = setup
-    this.started = started
-    this.server = started.server
-    this.cluster = started.cluster
+    this.cluster = cluster
     this.fleet = new Fleet(this)
     this.injector = new Injector(this, plan)
+    cluster.watch((request, moment) => {
+      try {
+        this.#see(request, moment)
+      } catch (error) {
+        this.fail(error)
+      }
+    })
+  }
+
+  fail(error: unknown): void {
+    if (this.errors.length === 0) this.errors.push(error)
   }
 
   tell(says: string, about: Omit<StoryEvent, "says"> = {}): void {
@@ -52,15 +59,15 @@ export class Run {
   /** Waits for a condition, and returns whether it holds. The time stretches if this thread is busy. */
   async until(holds: () => boolean, seconds = Number.POSITIVE_INFINITY): Promise<boolean> {
     for (let waited = 0; waited < seconds && !holds() && !this.setup.shouldStop?.(); waited += tickSeconds)
-      await this.server.clock.sleep(1000 * tickSeconds)
+      await this.clock.sleep(1000 * tickSeconds)
     return holds()
   }
 
-  see(instance: Instance, exchange: Exchange, moment: Moment): void {
-    if (moment === "received" && exchange.api === "Fetch") instance.steadyFetches += 1
-    if (exchange.api === "Metadata" || !exchange.at.isOpen()) instance.steadyFetches = 0
-    if (moment === "appended" || moment === "done") this.traffic.see(instance, exchange)
-    if (instance.holds.size === 0) this.injector.see(instance, exchange, moment)
-    if (moment === "received" || moment === "done") instance.holds.forEach(exchange.hold)
+  #see(request: CaughtRequest, moment: Moment): void {
+    const instance = this.fleet.senderOf(request)
+    if (instance === undefined) return
+    if (moment === "appended" || moment === "done") this.traffic.see(instance, request)
+    if (instance.holds.size === 0) this.injector.see(instance, request, moment)
+    if (moment === "received" || moment === "done") instance.holds.forEach(request.hold)
   }
 }

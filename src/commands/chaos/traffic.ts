@@ -1,15 +1,21 @@
-import { type AnswerOf, type Arrived, findTopic, type RequestOf, type TopicReference } from "../../serve/api.ts"
-import { modelId } from "../../serve/server.ts"
-import { fireTimers, runningTimers, type Timer } from "../../serve/timers.ts"
-import type { Exchange } from "../../serve/triggers.ts"
+import type { CaughtRequest, RunningTimeout } from "../../serve/index.ts"
 import { groupedBy } from "../../support/collections.ts"
 import { isMap } from "../../support/text.ts"
 import type { Struct } from "../../wire/kafka/codec.ts"
 import { errorName } from "../../wire/kafka/errors.ts"
+import type { StructOf } from "../../wire/kafka/fields.ts"
+import type { Answers, Api, apis, Sparse } from "../../wire/kafka/messages.ts"
 import { readBatches } from "../../wire/kafka/records.ts"
 import type { Instance } from "./instances/fleet.ts"
 import type { Item } from "./ledger.ts"
+import { unlessLeaderless } from "./partitions.ts"
 import type { Run } from "./run.ts"
+
+type RequestOf<A extends Api> = StructOf<(typeof apis)[A]["request"]>
+type AnswerOf<A extends Api> = Sparse<Answers[A]>
+
+/** Who must be heard of before a timeout expires: members, or a transactional id. */
+const awaitedBy = ({ id, memberIds = [id] }: RunningTimeout): readonly string[] => memberIds
 
 /** What the requests of the application show: who is who, what was read, and what was committed. */
 export class Traffic {
@@ -18,7 +24,7 @@ export class Traffic {
   readonly fetched = new Set<number>()
   readonly topics = { read: new Set<string>(), written: new Set<string>() }
   /** The instance behind each member id and transactional id, and when it was last heard of. */
-  readonly #owners = new Map<string | undefined, { readonly instance: Instance; readonly heard: number }>()
+  readonly #owners = new Map<string, { readonly instance: Instance; readonly heard: number }>()
   /** Those that read the input. */
   readonly #groups = new Set<string>()
   readonly #committed = new Map<string, number>()
@@ -39,29 +45,20 @@ export class Traffic {
   }
 
   /** Takes a request that the broker has handled. */
-  see(instance: Instance, { api, request, answer, at }: Exchange): void {
+  see(instance: Instance, caught: CaughtRequest): void {
+    const { api, body: request, response: answer, topicName } = caught
     const { setup, ledger } = this.#run
     this.apis.add(api)
     if (/Offset(Fetch|Commit)$/.test(api))
       for (const { groupId, topics } of [request, ...((request.groups ?? []) as Struct[])])
-        if ((topics as TopicReference[] | null)?.some((one) => nameOf(at, one) === setup.input))
-          this.#groups.add(`${groupId}`)
-    for (const id of [
-      request.memberId,
-      answer?.memberId,
-      request.transactionalId && modelId(`${request.transactionalId}`),
-    ])
+        if ((topics as Struct[] | null)?.some((one) => topicName(one) === setup.input)) this.#groups.add(`${groupId}`)
+    // The response that tells a new member its id may never arrive.
+    const newcomers = api === "JoinGroup" && !request.memberId && !answer ? this.#strangersIn(`${request.groupId}`) : []
+    for (const id of [request.memberId, answer?.memberId, request.transactionalId, ...newcomers])
       if (id) this.#owners.set(`${id}`, { instance, heard: performance.now() })
-    // The coordinator has noted a newcomer last. Its response may never arrive.
-    if (api === "JoinGroup" && !request.memberId && !answer)
-      this.#owners.set(JSON.parse([...at.server.members.keys()].at(-1) ?? "[]")[1], {
-        instance,
-        heard: performance.now(),
-      })
-    if (api === "Fetch")
-      this.#seeFetch(instance, at, request as RequestOf<"Fetch">, answer as AnswerOf<"Fetch"> | undefined)
+    if (api === "Fetch") this.#seeFetch(instance, caught)
     if (api === "Produce")
-      for (const topic of (request as RequestOf<"Produce">).topicData) this.topics.written.add(nameOf(at, topic))
+      for (const topic of (request as RequestOf<"Produce">).topicData) this.topics.written.add(topicName(topic))
     instance.isAtWork ||= api === (setup.input === undefined ? "Produce" : "Fetch")
     if (answer === undefined) return
     if (api === "Produce" || api === "EndTxn") ledger.readOutputs()
@@ -76,9 +73,10 @@ export class Traffic {
 
   /** With several groups, the slowest one counts. */
   readCommits(): void {
-    const { cluster, setup, server } = this.#run
-    if (!server.driver.shards.has(server.driver.metadata.partitions["__consumer_offsets-0"]?.leader ?? 0)) return
-    const all = [...this.#groups].flatMap((group) => Object.entries(cluster.committedOffsets(group)))
+    const { cluster, setup } = this.#run
+    const all = [...this.#groups].flatMap((group) =>
+      unlessLeaderless(() => Object.entries(cluster.committedOffsets(group))),
+    )
     for (const [partition, offsets] of groupedBy(all, ([name]) => name)) {
       if (offsets.length < this.#groups.size) continue
       const [from, to] = [this.#committed.get(partition) ?? 0, Math.min(...offsets.map(([, offset]) => offset))]
@@ -92,38 +90,33 @@ export class Traffic {
 
   /** The cluster would wait up to minutes for an instance that is gone or stands still. Those timeouts fire now. */
   expireAbsent(): void {
-    this.fire(
-      ({ kind, id, memberIds = [id] }) =>
-        ["session", "pendingId", "transaction"].includes(kind) &&
-        /paused|ended/.test(`${this.#owners.get(memberIds[0])?.instance.status}`),
+    const isAbsent = (id: string): boolean => /paused|ended/.test(`${this.#owners.get(id)?.instance.status}`)
+    this.#run.cluster.expire(
+      (one) => ["session", "pendingId", "transaction"].includes(one.kind) && awaitedBy(one).some(isAbsent),
     )
   }
 
   /** The same for all timeouts that wait for somebody who has been silent so long. Returns their number. */
   expireSilent(seconds: number): number {
-    const isSilent = (id: string | undefined): boolean =>
-      id !== undefined && (this.#owners.get(id)?.heard ?? 0) < performance.now() - 1000 * seconds
+    const { cluster } = this.#run
+    const isSilent = (id: string): boolean => (this.#owners.get(id)?.heard ?? 0) < performance.now() - 1000 * seconds
     // Timers that begin because of these get their full time.
-    const due = [...runningTimers(this.#run.server)].filter(
-      ({ kind, id, memberIds = [id] }) => kind === "join" || memberIds.some(isSilent),
-    )
-    return this.fire(({ key }) => due.some((one) => one.key === key))
+    const due = cluster.timeouts().filter((one) => one.kind === "join" || awaitedBy(one).some(isSilent))
+    return cluster.expire(({ key }) => due.some((one) => one.key === key))
   }
 
-  fire(isDue: (timer: Timer) => boolean): number {
-    const count = fireTimers(this.#run.server, isDue)
-    if (count > 0) this.#run.server.driver.settle()
-    return count
+  /** The members of a group, and the ids reserved for new ones, that no request has named yet. */
+  #strangersIn(group: string): readonly string[] {
+    const { cluster } = this.#run
+    const members = cluster.status().groups[group]?.members?.map(({ memberId }) => memberId) ?? []
+    const reserved = cluster.timeouts().flatMap(({ id, memberIds = [] }) => (id === group ? memberIds : []))
+    return [...members, ...reserved].filter((id) => !this.#owners.has(id))
   }
 
-  #seeFetch(
-    { name }: Instance,
-    at: Arrived,
-    { topics }: RequestOf<"Fetch">,
-    answer: AnswerOf<"Fetch"> | undefined,
-  ): void {
+  #seeFetch({ name }: Instance, { body, response, topicName }: CaughtRequest): void {
+    const [{ topics }, answer] = [body as RequestOf<"Fetch">, response as AnswerOf<"Fetch"> | undefined]
     for (const [row, asked] of topics.entries()) {
-      const topic = nameOf(at, { ...asked, name: asked.topic })
+      const topic = topicName(asked)
       this.topics.read.add(topic)
       for (const [column, { partition: index, fetchOffset: from }] of topic === this.#run.setup.input
         ? asked.partitions.entries()
@@ -155,11 +148,6 @@ export class Traffic {
           })
       }
   }
-}
-
-export function nameOf(at: Arrived, reference: TopicReference): string {
-  const topic = findTopic(at, reference)
-  return typeof topic === "string" ? (reference.name ?? "") : topic.name
 }
 
 /** The first error at any depth of a response. */

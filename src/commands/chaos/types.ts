@@ -1,4 +1,4 @@
-import type { ClusterOptions, StoredRecord } from "../../serve/types.ts"
+import type { ClusterOptions, StoredRecord } from "../../serve/index.ts"
 import type { applicationProperties, faultKinds } from "./catalogue.ts"
 
 /** A fault type, as results and saved files name it. `quorate help chaos` describes each. */

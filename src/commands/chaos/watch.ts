@@ -34,12 +34,12 @@ function isCaughtUp(run: Run, idle: number, sinceCalm: number): boolean {
 
 /** Lets a run continue until the application has caught up, or clearly will not. */
 export async function watch(run: Run, hasFaults: boolean): Promise<Ending> {
-  const { setup, ledger, fleet, injector, traffic, server } = run
+  const { setup, ledger, fleet, injector, traffic, clock } = run
   const { timeout } = setup
   let last = { progress: 0, crashes: 0, attempts: 0 }
   let [idle, longestGap, atCalm, hastened] = [0, 0, 0, 0]
-  while (!setup.shouldStop?.() && server.errors.length === 0) {
-    await server.clock.sleep(1000 * tickSeconds)
+  while (!setup.shouldStop?.() && run.errors.length === 0) {
+    await clock.sleep(1000 * tickSeconds)
     injector.tick(tickSeconds)
     traffic.expireAbsent()
     traffic.readCommits()

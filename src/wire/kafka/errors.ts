@@ -142,6 +142,8 @@ const codes = {
 
 export type ErrorName = keyof typeof codes
 
+export const errorNames = Object.keys(codes) as readonly ErrorName[]
+
 const names = new Map<number, string>(Object.entries(codes).map(([name, code]) => [code, name]))
 
 export const errorName = (code: number): string => names.get(code) ?? `ERROR_${code}`

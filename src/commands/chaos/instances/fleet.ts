@@ -1,12 +1,11 @@
-import { Ports } from "../../../serve/ports.ts"
+import type { CaughtRequest, ServedListener } from "../../../serve/index.ts"
 import { QuorateError } from "../../../support/errors.ts"
-import { addressText } from "../../../wire/url.ts"
-import { faultKinds } from "../catalogue.ts"
 import type { Ledger } from "../ledger.ts"
 import type { Run } from "../run.ts"
 import { startFunction } from "./in-function.ts"
 import { startProcess } from "./in-process.ts"
 import type { Host, Running } from "./launch.ts"
+import { untilSteady } from "./steadiness.ts"
 
 export interface Instance {
   readonly name: string
@@ -15,19 +14,16 @@ export interface Instance {
   isAtWork: boolean
   /** Its requests and its work wait for these. */
   readonly holds: Set<Promise<void>>
-  /** Its fetches since it last looked for brokers. */
-  steadyFetches: number
   running?: Running
 }
 
 /** As long as Docker waits before it kills. */
 const stopSeconds = 10
-const steadyMs = 6000
 const restartMs = 500
 const linesKept = 30
 
 /** A client that a function has failed to close keeps dialling its ports. It must not reach a later run. */
-const formerPorts: number[] = []
+const formerPorts: string[] = []
 const formerPortsKept = 2000
 
 /** The instances of the application in one run. Like a supervisor, it starts another one when one ends with an error. */
@@ -39,16 +35,16 @@ export class Fleet {
   /** Instances that are about to start. */
   coming = 0
   readonly #run: Run
-  readonly #ports: Ports[] = []
   #isClosed = false
 
   constructor(run: Run) {
     this.#run = run
-    if (!run.setup.port) void run.started.ports.close()
-    // On a fixed port, nothing tells the instances apart.
-    run.started.ports.watchers.add((exchange, moment) =>
-      run.see(this.living.at(-1) ?? (this.all[0] as Instance), exchange, moment),
-    )
+    if (!run.setup.port) void run.cluster.listeners.main?.close()
+  }
+
+  /** On a fixed port, nothing tells the instances apart. */
+  senderOf({ listener }: CaughtRequest): Instance | undefined {
+    return this.all.find(({ name }) => name === listener) ?? this.living.at(-1) ?? this.all[0]
   }
 
   get living(): readonly Instance[] {
@@ -56,20 +52,19 @@ export class Fleet {
   }
 
   async start(delayMs = 0): Promise<Instance | undefined> {
-    const { setup, server } = this.#run
+    const { setup, clock, cluster } = this.#run
     this.coming += 1
     try {
-      await server.clock.sleep(delayMs)
+      await clock.sleep(delayMs)
       if (this.#isClosed) return undefined
       const instance: Instance = {
         name: `instance ${this.all.length + 1}`,
         status: "running",
         isAtWork: false,
-        steadyFetches: 0,
         holds: new Set(),
       }
       this.all.push(instance)
-      const host = this.#hostOf(instance, setup.port ? this.#run.started.ports : await this.#portsOf(instance))
+      const host = this.#hostOf(instance, setup.port ? cluster : await this.#listenerOf(instance))
       instance.running =
         typeof setup.application === "function"
           ? startFunction(setup.application, host, setup.input !== undefined)
@@ -85,7 +80,7 @@ export class Fleet {
     if (instance.status === "ended" || !instance.running) return
     instance.status = "stopping"
     instance.running.kill()
-    while (this.living.includes(instance)) await this.#run.server.clock.sleep(5)
+    while (this.living.includes(instance)) await this.#run.clock.sleep(5)
   }
 
   async stop(instance: Instance): Promise<void> {
@@ -101,31 +96,26 @@ export class Fleet {
   /** Ends all instances, and starts no more. All their reports have arrived after that. */
   async close(isPolite: boolean): Promise<void> {
     this.#isClosed = true
-    while (this.coming > 0) await this.#run.server.clock.sleep(5)
+    while (this.coming > 0) await this.#run.clock.sleep(5)
     if (isPolite) await Promise.all(this.living.map((one) => this.stop(one)))
     await Promise.all(this.living.map((one) => this.kill(one)))
   }
 
   async dispose(): Promise<void> {
     await Promise.all(this.all.map(({ running }) => running?.dispose()))
-    await Promise.all(this.#ports.map((ports) => ports.close()))
   }
 
   /** Each instance has ports of its own, which tell whose a request is. */
-  async #portsOf(instance: Instance): Promise<Ports> {
-    const ports = new Ports(this.#run.server)
-    this.#ports.push(ports)
-    ports.watchers.add((exchange, moment) => this.#run.see(instance, exchange, moment))
-    for (const broker of this.#run.server.driver.brokers) await ports.open(broker)
-    const numbers = [...ports.addresses.values()].map(({ port }) => port)
-    if (numbers.some((port) => formerPorts.includes(port))) return ports.close().then(() => this.#portsOf(instance))
-    formerPorts.splice(0, formerPorts.push(...numbers) - formerPortsKept)
-    return ports
+  async #listenerOf(instance: Instance): Promise<ServedListener> {
+    const listener = await this.#run.cluster.listen(instance.name)
+    if (listener.brokers.some((one) => formerPorts.includes(one)))
+      return listener.close().then(() => this.#listenerOf(instance))
+    formerPorts.splice(0, formerPorts.push(...listener.brokers) - formerPortsKept)
+    return listener
   }
 
-  #hostOf(instance: Instance, { addresses }: Ports): Host {
+  #hostOf(instance: Instance, { brokers }: Pick<ServedListener, "brokers">): Host {
     const run = this.#run
-    const brokers = [...addresses.values()].map(addressText)
     const report = (what: Parameters<Ledger["report"]>[0]) => (id: string) => run.ledger.report(what, id, instance)
     return {
       brokers,
@@ -136,19 +126,9 @@ export class Fleet {
       processed: report("processed"),
       work: (id) => Promise.all(instance.holds).then(() => run.injector.work(instance, id)),
       print: (line) => this.output.splice(0, this.output.push(line.slice(0, 300)) - linesKept),
-      refuse: (message) => run.server.fail(new QuorateError("USAGE", message)),
+      refuse: (message) => run.fail(new QuorateError("USAGE", message)),
       ended: (error) => this.#ended(instance, error),
-      async untilSteady() {
-        instance.steadyFetches = 0
-        for (let ms = 0; ms < steadyMs && instance.steadyFetches <= brokers.length; ms += 20) {
-          const faults = run.injector.fired.length
-          await run.server.clock.sleep(20)
-          const isDisturbed =
-            run.injector.fired.length > faults ||
-            run.injector.underWay.some((kind) => faultKinds[kind].family === "cluster")
-          if (isDisturbed || instance.holds.size > 0) [ms, instance.steadyFetches] = [0, 0]
-        }
-      },
+      untilSteady: () => untilSteady(run, instance),
       silence() {
         let release = (): void => {}
         const hold = new Promise<void>((resolve) => {
@@ -169,6 +149,6 @@ export class Fleet {
     if (error === undefined) return
     this.crashes.push(says)
     this.#run.isClean = false
-    this.start(restartMs).catch((cause) => this.#run.server.fail(cause))
+    this.start(restartMs).catch((cause) => this.#run.fail(cause))
   }
 }

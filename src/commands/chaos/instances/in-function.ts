@@ -39,7 +39,6 @@ export function startFunction(
       if (isConsumer) host.refuse("the function that starts a consumer must return a function that stops it")
       return end()
     }, crash)
-  // A consumer of kafkajs 2.2.4 that stops while its list of brokers changes loops forever, which would freeze the test runner.
   async function stopWith(own: unknown): Promise<void> {
     if (typeof own !== "function") return
     if (isConsumer) await host.untilSteady()

@@ -7,7 +7,7 @@ export interface Host extends Omit<ApplicationContext, "crash"> {
   ended(error: string | undefined): void
   /** It cannot be tested at all. */
   refuse(message: string): void
-  /** Waits until it has made some fetches in a row without looking for brokers. */
+  /** Waits until a consumer in this thread can be stopped safely. */
   untilSteady(): Promise<void>
   /** Holds its requests back, until the returned function is called. */
   silence(): () => void

@@ -1,5 +1,5 @@
+import { type Interpolated, interpolated, type Scope } from "../../../../support/interpolation.ts"
 import type { Variable } from "../containers/environment.ts"
-import { type Interpolated, interpolated, type Scope } from "./interpolation.ts"
 
 const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t", $: "$$", '"': '"', "\\": "\\" }
 

@@ -1,8 +1,8 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are variables of Compose
 import { expect, test } from "vitest"
 import { cpuSeconds } from "../../../../../test/time.ts"
+import { interpolated, type Scope } from "../../../../support/interpolation.ts"
 import { variablesIn } from "./env-file.ts"
-import { interpolated, type Scope } from "./interpolation.ts"
 
 const scope: Scope = (name) => (name === "A" ? { value: "a" } : name === "EMPTY" ? { value: "" } : undefined)
 

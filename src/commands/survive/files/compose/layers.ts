@@ -1,6 +1,6 @@
+import { type Interpolated, interpolated, type Scope } from "../../../../support/interpolation.ts"
 import type { Place } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
-import { type Interpolated, interpolated, type Scope } from "./interpolation.ts"
 
 /** A part of a Compose file, with the folder of its relative paths and the variables of its project. */
 export interface Layer {

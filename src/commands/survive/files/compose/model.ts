@@ -1,10 +1,10 @@
 import { dirname, join, resolve } from "node:path"
 import { cached } from "../../../../support/collections.ts"
+import type { Scope } from "../../../../support/interpolation.ts"
 import { mistakeAt } from "../mistake.ts"
 import { type YamlPart, yamlDocuments } from "../yaml-part.ts"
 import { type Disk, pathFrom } from "./disk.ts"
 import { variablesIn } from "./env-file.ts"
-import type { Scope } from "./interpolation.ts"
 import { itemsOf, type Layer, layersAt, type Value, valueAt, valueIn, valuesAt } from "./layers.ts"
 
 /** The keys of a service in format 1, which has no `services`. */

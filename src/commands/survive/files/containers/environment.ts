@@ -1,3 +1,4 @@
+import { propertyName } from "../../../../support/java-properties.ts"
 import type { Place, Setting } from "../setting.ts"
 
 /** A variable of a container, with its place. */
@@ -14,15 +15,12 @@ export type Draft = Setting & Variable & { readonly edit?: Edit }
 /** Marks a line that a command wrote. It is `unsure` if that command may not run. */
 export type Edit = "sure" | "unsure"
 
-const signs: Readonly<Record<string, string>> = { _: ".", __: "_", ___: "-" }
-
-/** The property that an image makes of a variable with its prefix. One underscore is a dot, two are an underscore, and three a hyphen. */
+/** The property that an image makes of a variable with its prefix. */
 export function propertyAfter(prefix: string, variable: Variable): Draft | undefined {
   if (!variable.name.startsWith(prefix)) return undefined
   const rest = variable.name.slice(prefix.length)
   if (/^(HEAP_OPTS|OPTS|JMX_|JVM_|LOG4J_|TOOLS_LOG4J_|GC_LOG|VERSION$|HOME$)/.test(rest)) return undefined
-  const name = rest.toLowerCase().replaceAll(/_{1,3}/g, (sign) => signs[sign] ?? sign)
-  return { ...variable, name, written: variable.name }
+  return { ...variable, name: propertyName(rest), written: variable.name }
 }
 
 /** The property that a variable is meant for, whatever the image: `broker.rack` for `KAFKA_BROKER_RACK` and `KAFKA_CFG_BROKER_RACK`. */

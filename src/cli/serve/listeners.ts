@@ -1,0 +1,72 @@
+import type { ClusterOptions, ListenerOptions, ServedCluster } from "../../serve/index.ts"
+import { refuse } from "../../serve/usage.ts"
+import { readText } from "../../support/file.ts"
+import { splitAddress } from "../../wire/url.ts"
+import type { parse } from "../input/arguments.ts"
+
+/** The options that say how clients reach a cluster. */
+export const listenerFlags = {
+  host: { type: "string" },
+  advertise: { type: "string", multiple: true },
+  listener: { type: "string", multiple: true },
+  tls: { type: "boolean" },
+  "tls-cert": { type: "string" },
+  "tls-key": { type: "string" },
+  user: { type: "string", multiple: true },
+} as const
+
+type Values = ReturnType<typeof parse<typeof listenerFlags>>["values"]
+
+export function listenerOptionsIn(values: Values): ClusterOptions {
+  const advertised = new Map(namedAddresses(values.advertise))
+  const listeners = new Map<string, ListenerOptions>()
+  for (const [name, text] of namedAddresses(values.listener)) {
+    // Unlike in Kafka, an empty host means loopback.
+    const address = splitAddress(text.replace(/^:/, "127.0.0.1:"))
+    if (name === "main" || address?.port === undefined)
+      refuse(`--listener: expected NAME://HOST:PORT, such as docker://172.17.0.1:29092, found ${text}`)
+    if (listeners.has(name)) refuse(`--listener: expected each name once, found ${name} twice`)
+    listeners.set(name, { ...address, advertise: advertised.get(name) })
+  }
+  for (const name of advertised.keys())
+    if (name !== "main" && !listeners.has(name))
+      refuse(`--advertise: there is no listener ${name}. Add it with --listener, or leave out ${name}://`)
+  return {
+    host: values.host,
+    advertise: advertised.get("main"),
+    listeners: Object.fromEntries(listeners),
+    tls: tlsIn(values),
+    users: values.user && Object.fromEntries(values.user.map(userIn)),
+  }
+}
+
+/** Reads lists like Kafka's `listeners`. An address without a name is that of the main listener. */
+function namedAddresses(lists: readonly string[] = []): readonly (readonly [name: string, address: string])[] {
+  return lists.flatMap((list) =>
+    list.split(",").map((text, index) => {
+      const [, name, address = text] = /^\s*([\w-]+):\/\/(.*)$/.exec(text) ?? []
+      if (name === undefined && index > 0)
+        refuse(`expected only broker 1's address, found ${list}. The other brokers use the next ports`)
+      return [name ?? "main", address] as const
+    }),
+  )
+}
+
+function tlsIn({ tls, "tls-cert": cert, "tls-key": key }: Values): ClusterOptions["tls"] {
+  if (cert !== undefined) return { cert: readText(cert), key: readText(key ?? cert) }
+  return key === undefined ? tls : refuse("--tls-key: expected --tls-cert too")
+}
+
+function userIn(text: string): readonly [name: string, password: string] {
+  // The message must not repeat what may be a password.
+  const [, name = "", password = ""] = /^([^:]+):(.+)$/s.exec(text) ?? refuse("--user: expected NAME:PASSWORD")
+  return [name, password]
+}
+
+/** One line for each listener about which the cluster's URL does not say everything. */
+export const listenerLines = ({ listeners }: ServedCluster): readonly string[] =>
+  Object.entries(listeners).flatMap(([name, { bootstrapServers, protocol, bound }]) => {
+    const mapping = bound.join() === bootstrapServers ? "" : `, listening on ${bound.join()}`
+    if (name === "main" && protocol === "PLAINTEXT" && mapping === "") return []
+    return `Listener ${name}: bootstrap.servers=${bootstrapServers} security.protocol=${protocol}${mapping}`
+  })

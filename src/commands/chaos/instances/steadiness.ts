@@ -1,0 +1,27 @@
+import { faultKinds } from "../catalogue.ts"
+import type { Run } from "../run.ts"
+import type { Instance } from "./fleet.ts"
+
+const waitMsMax = 6000
+const stepMs = 20
+
+/**
+ * A consumer of kafkajs 2.2.4 that stops while its list of brokers changes loops forever, which would freeze the test runner. So
+ * before a function is stopped, this waits until it has made some fetches in a row, without a fault and without looking for brokers.
+ */
+export async function untilSteady({ cluster, clock, injector }: Run, { name, holds }: Instance): Promise<void> {
+  let fetches = 0
+  const unwatch = cluster.watch(({ api, listener, isOpen }, moment) => {
+    if (listener !== name) return
+    if (api === "Metadata" || !isOpen()) fetches = 0
+    else if (api === "Fetch" && moment === "received") fetches += 1
+  })
+  for (let ms = 0; ms < waitMsMax && fetches <= cluster.brokers.length; ms += stepMs) {
+    const faults = injector.fired.length
+    await clock.sleep(stepMs)
+    const isDisturbed =
+      injector.fired.length > faults || injector.underWay.some((kind) => faultKinds[kind].family === "cluster")
+    if (isDisturbed || holds.size > 0) [ms, fetches] = [0, 0]
+  }
+  unwatch()
+}

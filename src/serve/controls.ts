@@ -1,0 +1,53 @@
+import { clusterStatus, committedOffsets, partitionNamed, runningLeader, storedRecords } from "./contents.ts"
+import { ActiveFaults } from "./faults/active.ts"
+import { runFaultCommand } from "./faults/commands.ts"
+import { coordinatorLog } from "./faults/leaders.ts"
+import type { Scene } from "./faults/scene.ts"
+import { faultMethods, inject } from "./faults/table.ts"
+import { expire, timeouts } from "./faults/timeouts.ts"
+import { Triggers } from "./faults/triggers.ts"
+import type { ServedCluster, ServedListener } from "./library.ts"
+import type { Ports } from "./ports.ts"
+import { Producer } from "./producer.ts"
+import type { Server } from "./server.ts"
+
+type Controls = Omit<ServedCluster, keyof ServedListener | "listeners" | "listen" | "httpUrl" | "stop" | "stopped">
+
+/** The methods with which a test injects faults into a cluster, and looks into it. */
+export function controlsOf(server: Server, ports: Ports): Controls {
+  function settle(): void {
+    server.driver.settle()
+    ports.dropUnreachable()
+  }
+  const scene: Scene = { server, driver: server.driver, active: new ActiveFaults(settle), settle }
+  const triggers = new Triggers(ports)
+  const producer = new Producer(server)
+  return {
+    ...faultMethods(scene),
+    inject: (name, ...args) => inject(scene, name, args),
+    run: (command) => runFaultCommand(scene, triggers, command),
+    at: (trigger, act) => triggers.arm(trigger, act, (error) => server.fail(error)),
+    watch: (watcher) => ports.watch(watcher),
+    timeouts: () => timeouts(scene),
+    expire: (isChosen) => expire(scene, isChosen),
+    drain: () => drain(scene),
+    produce: (topic, record, timeoutMs) => producer.send(topic, record, timeoutMs),
+    status: (options) => ({
+      ...clusterStatus(server, options?.internal),
+      faults: scene.active.commands,
+      triggers: triggers.statuses,
+    }),
+    leaderOf: (topic, partition) => runningLeader(server, partitionNamed(server, topic, partition)),
+    coordinatorOf: (of) => runningLeader(server, coordinatorLog(scene, of)),
+    records: (topic, options) => storedRecords(server, topic, options, options?.from),
+    committedOffsets: (group) => committedOffsets(server, group),
+  }
+}
+
+function drain(scene: Scene): void {
+  const { server } = scene
+  server.endsLongPolls = true
+  for (const wake of server.longPolls.keys()) wake()
+  expire(scene, ({ kind }) => kind === "join" || kind === "sync")
+  server.clock.after(100, () => drain(scene))
+}

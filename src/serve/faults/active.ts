@@ -1,0 +1,47 @@
+import type { Undo } from "./types.ts"
+
+/** What a lasting fault has broken. */
+export interface Damage {
+  /** The command that causes it, such as `hold 3`. */
+  readonly command: string
+  readonly kind: "broker" | "controller" | "link" | "follower" | "leader"
+  /** The id of a broker or controller, or the ends of a link. */
+  readonly id: number | string
+  repair(): void
+}
+
+/** The faults that last. Several can break the same thing, which is repaired when the last of them ends. */
+export class ActiveFaults {
+  #all: readonly Damage[] = []
+  readonly #settle: () => void
+
+  constructor(settle: () => void) {
+    this.#settle = settle
+  }
+
+  get commands(): readonly string[] {
+    return [...new Set(this.#all.map(({ command }) => command))]
+  }
+
+  add(damages: readonly Damage[]): Undo {
+    this.#all = [...this.#all, ...damages]
+    return () => void this.undo((one) => damages.includes(one))
+  }
+
+  /** Ends the chosen faults together, and returns whether there were any. */
+  undo(isChosen: (damage: Damage) => boolean): boolean {
+    const chosen = this.#all.filter(isChosen)
+    for (const damage of chosen) {
+      const others = this.#all.filter((one) => one !== damage)
+      if (!others.some(({ kind, id }) => kind === damage.kind && id === damage.id)) damage.repair()
+      this.#all = others
+    }
+    if (chosen.length > 0) this.#settle()
+    return chosen.length > 0
+  }
+
+  /** A process has been restarted in another way than by its undo. */
+  forget(kind: Damage["kind"], id: number): void {
+    this.#all = this.#all.filter((one) => one.kind !== kind || one.id !== id)
+  }
+}

@@ -1,0 +1,30 @@
+import { suggestion } from "../../support/nearest.ts"
+import type { Struct } from "../../wire/kafka/codec.ts"
+import { errorResponse } from "../../wire/kafka/error-response.ts"
+import { errorCode, errorNames } from "../../wire/kafka/errors.ts"
+import type { Received } from "../../wire/kafka/server-side.ts"
+import { type Arrived, liveBrokers } from "../api.ts"
+import { topicsAt } from "../topics.ts"
+import { refuse } from "../usage.ts"
+
+/** The code of an error that a user has chosen. A number need not be one of Kafka's, since clients must cope with new ones. */
+export function chosenError(given: string | number): number {
+  const name = errorNames.find((one) => one === `${given}`.toUpperCase())
+  const code = name ? errorCode(name) : Number(given)
+  if (Number.isInteger(code) && code !== 0 && Math.abs(code) < 2 ** 15) return code
+  const hint = Number.isNaN(code) ? suggestion(`${given}`, errorNames) : ""
+  return refuse(`expected a Kafka error such as NOT_COORDINATOR or 16, found ${given}${hint}`)
+}
+
+/** How a broker reports that a request has failed. Undefined if the response has no place for the error. */
+export function failureOf(received: Received, at: Arrived, code: number): Struct | "close" | undefined {
+  const { api, version, request } = received
+  if (api === "Produce" && request.acks === 0) return "close"
+  if (api !== "Metadata" && api !== "DescribeTopicPartitions") return errorResponse(received, code)
+  const asked = request.topics as readonly Struct[] | null
+  const isForAll = asked === null || (version === 0 && asked.length === 0)
+  const topics = isForAll ? [...topicsAt(at.server, at.broker).byName.keys()].map((name) => ({ name })) : asked
+  const response = errorResponse({ ...received, request: { topics } }, code)
+  // Clients discard metadata without brokers, and would never see the error.
+  return response && { ...response, brokers: liveBrokers(at), clusterId: at.server.clusterId, controllerId: at.broker }
+}

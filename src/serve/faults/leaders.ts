@@ -1,0 +1,46 @@
+import type { PartitionName } from "../../model/broker/ids.ts"
+import type { PartitionRegistration } from "../../model/kraft/controller/partition.ts"
+import { withReplicas } from "../../model/kraft/controller/reassign.ts"
+import { withElection } from "../../model/kraft/controller/requested-election.ts"
+import { offsetsLog, transactionLog } from "../../model/transactions/entries.ts"
+import { partitionNamed } from "../contents.ts"
+import { refuse } from "../usage.ts"
+import type { Scene } from "./scene.ts"
+
+/* Elections that an administrator asks for. `Faults` describes each. */
+
+export const moveLeader = (scene: Scene, topic: string, partition: number, to?: number): undefined =>
+  move(scene, partitionNamed(scene.server, topic, partition), to)
+
+export const moveCoordinator = (scene: Scene, of: string, to?: number): undefined =>
+  move(scene, coordinatorLog(scene, of), to)
+
+export const electUnclean = (scene: Scene, topic: string, partition: number): undefined =>
+  elect(scene, partitionNamed(scene.server, topic, partition), "unclean")
+
+/** The partition whose leader is a coordinator. It is created if no client has needed it yet. */
+export function coordinatorLog(_scene: Scene, of: string): PartitionName {
+  if (of !== "groups" && of !== "transactions") refuse(`expected groups or transactions, found ${of}`)
+  return of === "groups" ? offsetsLog : transactionLog
+}
+
+/** Kafka elects only the first replica on request, so the replicas are reordered before. */
+function move(scene: Scene, partition: PartitionName, wanted: number | undefined): undefined {
+  const { driver } = scene
+  const { leader, isr, replicas } = driver.metadata.partitions[partition] as PartitionRegistration
+  const others = isr.filter((one) => one !== leader)
+  const to = wanted ?? others.find((one) => one > Number(leader)) ?? others[0]
+  if (to === leader) return
+  if (to === undefined || !others.includes(to))
+    refuse(`${partition} can move only to another member of its ISR, which is ${isr.join(", ") || "empty"}`)
+  driver.administer(
+    withReplicas(driver.kraft.rules, driver.metadata, partition, [to, ...replicas.filter((one) => one !== to)]),
+  )
+  elect(scene, partition, "preferred")
+}
+
+function elect({ driver }: Scene, partition: PartitionName, election: "preferred" | "unclean"): undefined {
+  const error = driver.administer(withElection(driver.kraft.rules, driver.metadata, partition, election))
+  if (error === "REQUEST_TIMED_OUT") refuse("an election needs a majority of the controllers. Restart one")
+  if (error !== null) refuse(`the controller rejected an election for ${partition}: ${error}`)
+}

@@ -1,0 +1,60 @@
+import { brokerProcess } from "../../model/broker/names.ts"
+import { controllerProcess } from "../../model/kraft/names.ts"
+import { controllerName } from "../../model/kraft/quorum/voters.ts"
+import type { ProcessName } from "../../model/network/state.ts"
+import { outsideClient } from "../../model/open/cluster.ts"
+import { refuse } from "../usage.ts"
+import type { Damage } from "./active.ts"
+import { controllerOf, idOf, type Scene } from "./scene.ts"
+import type { LinkEnd } from "./types.ts"
+
+/* Network partitions and paused replication. `Faults` describes each. */
+
+export function cut(scene: Scene, broker: number, from: LinkEnd): Damage {
+  const own = brokerProcess(broker)
+  const other =
+    from === "controller"
+      ? controllerProcess
+      : from === "clients"
+        ? outsideClient
+        : brokerProcess(idOf(scene, "broker", from))
+  if (own === other) refuse("a broker cannot be partitioned from itself")
+  return cutLink(scene, `partition-network ${broker} ${from}`, own, other)
+}
+
+export function isolateController(scene: Scene, controller?: number): readonly Damage[] {
+  const own = controllerOf(scene, controller)
+  const others = scene.driver.controllers.filter((one) => one !== own)
+  if (others.length === 0) refuse("there is no other controller to be isolated from")
+  return others.map((other) => cutLink(scene, `isolate-controller ${own}`, controllerName(own), controllerName(other)))
+}
+
+function cutLink({ driver }: Scene, command: string, one: ProcessName, other: ProcessName): Damage {
+  driver.setLink(one, other, false)
+  return { command, kind: "link", id: [one, other].sort().join(), repair: () => driver.setLink(one, other, true) }
+}
+
+const holding =
+  (command: string, role: "follower" | "leader") =>
+  ({ driver }: Scene, broker: number): Damage => {
+    driver.setHeld(role, broker, true)
+    return {
+      command: `${command} ${broker}`,
+      kind: role,
+      id: broker,
+      repair: () => driver.setHeld(role, broker, false),
+    }
+  }
+
+export const holdBack = holding("hold", "follower")
+export const holdLeader = holding("hold-leader", "leader")
+
+const isHold = ({ kind }: Damage): boolean => kind === "follower" || kind === "leader"
+
+export function release({ active }: Scene, broker: number): undefined {
+  if (!active.undo((one) => isHold(one) && one.id === broker)) refuse(`broker ${broker} is not held back`)
+}
+
+export function heal({ active }: Scene): undefined {
+  active.undo((one) => isHold(one) || one.kind === "link")
+}

@@ -1,0 +1,26 @@
+import { expect, test } from "vitest"
+import { settingsIn } from "./pasted-settings.ts"
+
+const expected = { KAFKA_NUM_PARTITIONS: "4", KAFKA_LISTENERS: "A://:1,B://:2" }
+
+test.each([
+  "KAFKA_NUM_PARTITIONS: 4 # four\r\n      KAFKA_LISTENERS: 'A://:1,B://:2'\r\n",
+  '- KAFKA_NUM_PARTITIONS=4\n   # both\n   - "KAFKA_LISTENERS=A://:1,B://:2"',
+  `export KAFKA_NUM_PARTITIONS="\${N:-4}"\nKAFKA_LISTENERS = A://:1,\\\n  B://:2`,
+  "    environment:\n      KAFKA_NUM_PARTITIONS: 4\n      KAFKA_LISTENERS: >-\n        A://:1,B://:2",
+  `x-common: &common { KAFKA_NUM_PARTITIONS: 4 }
+services:
+  ui: { environment: [KAFKA_CLUSTERS_0_NAME=local] }
+  controller: { environment: { KAFKA_NODE_ID: 1, KAFKA_PROCESS_ROLES: controller } }
+  kafka: { environment: { <<: *common, KAFKA_LISTENERS: "A://:1,B://:2" } }`,
+])("%j is read", (text) => {
+  expect(settingsIn(text, "a.yml")).toEqual(expected)
+})
+
+test.each([
+  ["num.partitions", "a.yml: expected KEY=VALUE"],
+  ["services:\n  a: { image: a }\n  b: { image: b }", "expected a service with a broker's environment"],
+  ["environment:\n  A: [", /^a.yml: .*line 2/],
+])("%j is refused", (text, message) => {
+  expect(() => settingsIn(text, "a.yml")).toThrow(message)
+})

@@ -1,0 +1,61 @@
+import { parse } from "yaml"
+import { interpolated } from "../support/interpolation.ts"
+import { entriesIn } from "../support/java-properties.ts"
+import { cut, isMap } from "../support/text.ts"
+import { refuse } from "./usage.ts"
+
+type Assignment = readonly [name: string, value: string]
+
+/** A heading, an anchor or a value that continues below: lines alone do not show what it means. */
+const needsYaml = /^[ \t]*(?:(?:services|environment|<<):|[\w.-]+:[ \t]+[|>][-+]?[ \t]*$)/m
+
+/**
+ * The settings in a Compose file, in lines of its `environment`, in an env file or in a server.properties. `${NAME:-default}` takes
+ * its default. `source` names the text in errors.
+ */
+export function settingsIn(text: string, source: string): Record<string, string> {
+  const lines = text.replaceAll(/\r\n?/g, "\n")
+  try {
+    const found = needsYaml.test(lines)
+      ? environmentOf(parse(lines, { merge: true, uniqueKeys: false, logLevel: "error" }))
+      : entriesIn(lines).map((entry) => assignmentIn(entry.text))
+    return Object.fromEntries(found.map(([name, value]) => [name, interpolated(value, () => undefined).value.trim()]))
+  } catch (error) {
+    return refuse(`${source}: ${(error as Error).message.replace(/:?\n.*/s, "")}`)
+  }
+}
+
+/** Without its quotes and its comment. */
+const bare = (text: string): string => /^(["'])(.*?)\1(?:\s+#.*)?$/s.exec(text)?.[2] ?? text.replace(/(^|\s)#.*/s, "")
+
+function assignmentIn(line: string): Assignment {
+  const item = line.trim().replace(/^(-|export)\s+/, "")
+  // A variable without a value comes from the shell that runs Compose.
+  if (/^[A-Z][A-Z\d_]*$/.test(item)) return [item, ""]
+  const assignment = /^(["']?)([\w.-]+)\1\s*[=:](.*)$/s
+  const [, , name = "", value = ""] =
+    assignment.exec(item) ??
+    assignment.exec(bare(item)) ??
+    refuse(`expected KEY=VALUE, such as num.partitions=3, found ${cut(line, 60)}`)
+  return [name, bare(value.trim())]
+}
+
+/** Of several services, the first broker counts. */
+function environmentOf(part: unknown): readonly Assignment[] {
+  if (Array.isArray(part)) return part.map((item) => assignmentIn(`${item}`))
+  if (!isMap(part)) return []
+  if ("environment" in part) return environmentOf(part.environment)
+  if (!Object.values(part).some(isMap)) return Object.entries(part).map(([name, value]) => [name, `${value ?? ""}`])
+  const services = Object.values(isMap(part.services) ? part.services : part).filter(isMap)
+  const environments = services.map(({ environment }) => environmentOf(environment))
+  return (
+    environments.find((one) => environments.length === 1 || isOfBroker(one)) ??
+    refuse(
+      "expected a service with a broker's environment, such as KAFKA_LISTENERS. Pass only the lines of its settings",
+    )
+  )
+}
+
+const isOfBroker = (environment: readonly Assignment[]): boolean =>
+  environment.some(([name]) => /^KAFKA_(CFG_)?((NODE|BROKER)_ID|LISTENERS|ADVERTISED_\w+)$/.test(name)) &&
+  !environment.some(([name, value]) => name.endsWith("_PROCESS_ROLES") && value === "controller")

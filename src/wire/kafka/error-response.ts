@@ -1,0 +1,71 @@
+import { isMap } from "../../support/text.ts"
+import type { Struct } from "./codec.ts"
+import { errorName } from "./errors.ts"
+import type { Field, Fields } from "./fields.ts"
+import { type Api, apis } from "./messages.ts"
+import type { Received } from "./server-side.ts"
+
+/** The fields that say which part of the request an entry of the response is about. */
+const identifies =
+  /^(name|key|index|topic(Id|Name)?|partition(Id|Index)?|resource(Type|Name)|(group|groupInstance|member|transactional)Id)$/
+const holdsError = /^(error|partitionError)Code$/
+
+/** Where 0 would look like a result, or null would not be valid in each version. */
+const noResult: Struct = {
+  baseOffset: -1,
+  committedOffset: -1,
+  highWatermark: -1,
+  lowWatermark: -1,
+  nodeId: -1,
+  port: -1,
+  metadata: "",
+  protocolName: "",
+  records: Buffer.alloc(0),
+}
+
+/** Whether clients expect an error for the whole request or group, where its topics and partitions have error fields too. */
+function isOfWhole(api: Api, error: string): boolean {
+  if (api === "Fetch") return error.includes("FETCH_SESSION")
+  if (api === "Metadata") return error === "REBOOTSTRAP_REQUIRED"
+  return !/TOPIC|LEADER|REPLICA|ELECTION|REASSIGNMENT|UNSTABLE_OFFSET/.test(error)
+}
+
+/**
+ * The response that fails all parts of a request with one error. It follows from the API's fields: each list of results mirrors a
+ * list of the request. Undefined if there is no place for the error, as in a Produce without partitions.
+ */
+export function errorResponse({ api, version, request }: Omit<Received, "id">, code: number): Struct | undefined {
+  const present = (fields: Fields) => Object.entries(fields).filter(([, field]) => field.isIn(version))
+  const hasError = (fields: Fields): boolean =>
+    present(fields).some(([name, field]) => holdsError.test(name) || hasError(itemFields(field)))
+  let places = 0
+
+  function mirror(fields: Fields, askedFields: Fields, asked: Struct): Struct {
+    const response: Record<string, unknown> = {}
+    const [askedName = "", askedList] = present(askedFields).find(([, { type }]) => type.kind === "array") ?? []
+    const items = (asked[askedName] ?? []) as readonly unknown[]
+    const [listName, list] = present(fields).find(([, field]) => hasError(itemFields(field))) ?? []
+    const before = places
+    if (listName && list && askedList) {
+      // A request may list plain names or numbers.
+      const [id = ""] = present(itemFields(list)).find(([name]) => identifies.test(name)) ?? []
+      response[listName] = items.map((item) =>
+        mirror(itemFields(list), itemFields(askedList), isMap(item) ? item : { [id]: item }),
+      )
+    }
+    const isInnermost = places === before && !(asked === request && (api === "Fetch" || api === "Metadata"))
+    const known: Struct = { partitionIndex: asked.partition, ...asked }
+    for (const [name] of present(fields))
+      if (holdsError.test(name) && (isInnermost || isOfWhole(api, errorName(code)))) {
+        response[name] = code
+        places += 1
+      } else response[name] ??= identifies.test(name) ? known[name] : noResult[name]
+    return response
+  }
+
+  const response = mirror(apis[api].answer, apis[api].request, request)
+  return places > 0 ? response : undefined
+}
+
+const itemFields = ({ type }: Field<unknown>): Fields =>
+  type.kind === "array" && type.items.type.kind === "struct" ? type.items.type.fields : {}

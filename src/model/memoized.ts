@@ -1,7 +1,9 @@
+/** Far more names than a search uses. A served cluster can see any number of topics in its life. */
+const entriesMax = 8192
+
 /**
- * Remembers the result for each argument, so that the same name always gives the same string object. Guards need such
- * strings all the time, and look-ups by a newly built string are slow. Entries are never dropped, so use it only where
- * there are few arguments.
+ * Remembers the result for each argument, so that the same name gives the same string object. Guards need such strings all the
+ * time, and look-ups by a newly built string are slow. A full table starts again.
  */
 export function memoizeOne<A, N>(make: (a: A) => N): (a: A) => N {
   const known = new Map<A, N>()
@@ -9,6 +11,7 @@ export function memoizeOne<A, N>(make: (a: A) => N): (a: A) => N {
     const before = known.get(a)
     if (before !== undefined) return before
     const made = make(a)
+    if (known.size === entriesMax) known.clear()
     known.set(a, made)
     return made
   }

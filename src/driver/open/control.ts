@@ -1,9 +1,10 @@
 import { brokerProcess } from "../../model/broker/names.ts"
-import { append, newestVersion } from "../../model/kraft/metadata-log.ts"
+import { append } from "../../model/kraft/metadata-log.ts"
 import { controllerProcess } from "../../model/kraft/names.ts"
 import type { Metadata } from "../../model/kraft/state.ts"
 import { arriving } from "../../model/network/channels.ts"
 import type { OpenCluster } from "../../model/open/cluster.ts"
+import { layered } from "../../model/tables.ts"
 import { type Outcome, runRounds } from "./rounds.ts"
 import { attempt, type Steps } from "./steps.ts"
 
@@ -19,6 +20,9 @@ const brokerSteps = [
   "HandleAlterPartitionResponse",
 ] as const
 
+/** Some older rules look at each version that a broker has missed. */
+const versionsKept = 50
+
 /** Takes the steps among the controllers, and those between the active one and the brokers. */
 export class Control {
   readonly #open: OpenCluster
@@ -30,6 +34,7 @@ export class Control {
     this.#open = open
     this.#brokerSteps = fencesAtOnce ? ["ExpireLostSession", ...brokerSteps] : brokerSteps
     this.#afterStep = afterStep
+    this.#seal()
   }
 
   /** Whether a leader's request for another ISR can arrive. */
@@ -64,6 +69,7 @@ export class Control {
 
   settle(): Outcome {
     const { state, kraft } = this.#open
+    this.#forgetUnreadVersions()
     return runRounds(
       () => this.#quorumStep() || this.#brokerRound(),
       () => state,
@@ -97,8 +103,23 @@ export class Control {
     return hasMoved
   }
 
-  /** `current` would copy a version that is not frozen. */
+  /** Makes a new version cheap to change and to read: `current` would copy one that is not frozen. */
   #seal(): void {
-    Object.freeze(Object.freeze(newestVersion(this.#open.state)).metadata)
+    const version = this.#open.state.metadataLog.versions.at(-1)
+    if (version === undefined || Object.isFrozen(version)) return
+    const { topics, partitions, ...rest } = version.metadata
+    version.metadata = Object.freeze({ ...rest, topics: layered(topics), partitions: layered(partitions) })
+    Object.freeze(version)
+  }
+
+  /** A broker that is cut off will read all that it has missed as one change, so the versions in between can go. */
+  #forgetUnreadVersions(): void {
+    const { metadataLog, followers, quorum } = this.#open.state
+    if (metadataLog.versions.length <= 2 * versionsKept) return
+    const positions = Object.values(followers).map(({ position }) => position)
+    for (const log of [metadataLog.versions, ...Object.values(quorum).map((voter) => voter.log)]) {
+      const recent = Math.min(metadataLog.committed, log.at(-1)?.offset ?? 0) - versionsKept
+      log.splice(0, log.length, ...log.filter(({ offset }) => offset > recent || positions.includes(offset)))
+    }
   }
 }

@@ -1,13 +1,15 @@
 import type { ReplicaPair } from "../../model/broker/actions/participants.ts"
 import type { BrokerId, PartitionName } from "../../model/broker/ids.ts"
-import { replicaName, topicOf } from "../../model/broker/names.ts"
+import { replicaName } from "../../model/broker/names.ts"
 import { startLogAt } from "../../model/broker/replica/log.ts"
 import type { ConsumerCodec } from "../../model/groups/coordinator/operation.ts"
 import type { Decision, Refusal } from "../../model/kraft/controller/decision.ts"
+import { metadataDelta } from "../../model/kraft/metadata-delta.ts"
 import type { Metadata } from "../../model/kraft/state.ts"
 import { linkName, type ProcessName } from "../../model/network/state.ts"
 import { emptyHistory, type OpenCluster, type OpenRules, openCluster, type Sizes } from "../../model/open/cluster.ts"
 import type { PendingCommit } from "../../model/open/group-shard.ts"
+import { cleanLogs } from "../../model/open/log-cleaner.ts"
 import { type Marker, offsetsLog } from "../../model/transactions/entries.ts"
 import { Control } from "./control.ts"
 import { GroupCalls } from "./group-calls.ts"
@@ -77,6 +79,7 @@ export class OpenDriver extends ClusterView {
       appended: () => this.#appended(offsetsLog),
     })
     this.#control = new Control(open, outside.fencesAtOnce, () => {
+      this.#replication.followBrokers()
       this.#transactions.followLeaders()
       this.#groups.followLeaders()
       outside.changed(null)
@@ -163,7 +166,7 @@ export class OpenDriver extends ClusterView {
 
   /** Runs the protocol until it is at rest, and responds to the requests that have ended. With `only`, no other partition is replicated. */
   settle(only?: PartitionName): void {
-    const { state } = this.#open
+    const { state, fetches } = this.#open
     const round = (): boolean => {
       if (this.#isControlUnsettled) this.#settleControl()
       for (const [partition, isDisturbed] of this.#unsettled)
@@ -174,7 +177,7 @@ export class OpenDriver extends ClusterView {
         this.#transactions.advance() || this.#isControlUnsettled || (only === undefined && this.#unsettled.size > 0)
       )
     }
-    this.#report(runRounds(round, () => state, 4 * this.kraft.kafka.partitions.length))
+    this.#report(runRounds(round, () => [state, ...fetches.values()], 4 * this.kraft.kafka.partitions.length))
     this.#transactions.collect()
     this.#writes.collect()
     // Only properties read the history, and it would grow forever.
@@ -200,6 +203,8 @@ export class OpenDriver extends ClusterView {
   #replicate(partition: PartitionName, isDisturbed: boolean): void {
     this.#unsettled.delete(partition)
     this.#report(this.#replication.settle(partition, isDisturbed))
+    if (partition === offsetsLog) this.#groups.advance()
+    cleanLogs(this.#open, partition)
     if (isDisturbed && !(partition in this.metadata.partitions)) this.#open.release(partition)
     this.#outside.changed(partition)
   }
@@ -210,12 +215,7 @@ export class OpenDriver extends ClusterView {
     this.#report(this.#control.settle())
     const [before, after] = [this.#settledMetadata, this.metadata]
     this.#settledMetadata = after
-    for (const one of this.kraft.kafka.partitions)
-      if (
-        before.brokers !== after.brokers ||
-        before.partitions[one] !== after.partitions[one] ||
-        before.topics[topicOf(one)] !== after.topics[topicOf(one)]
-      )
-        this.#disturb(one)
+    if (before.brokers !== after.brokers) this.#disturb()
+    else for (const one of metadataDelta(before, after).partitions) this.#disturb(one)
   }
 }

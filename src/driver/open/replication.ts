@@ -1,5 +1,7 @@
+import { dropFetches } from "../../model/broker/actions/brokers/lifecycle.ts"
 import type { ReplicaPair } from "../../model/broker/actions/participants.ts"
 import type { BrokerId, PartitionName } from "../../model/broker/ids.ts"
+import { isUp } from "../../model/broker/liveness.ts"
 import type { FetchMessage } from "../../model/broker/messages.ts"
 import { brokerProcess, replicaName } from "../../model/broker/names.ts"
 import { postponesTruncation } from "../../model/broker/replica/fetch-result.variants.ts"
@@ -21,6 +23,7 @@ export class Replication {
   readonly lagging = new Map<PartitionName, readonly ReplicaPair[]>()
   readonly #open: OpenCluster
   readonly #links: readonly { readonly from: BrokerId; readonly to: BrokerId; readonly link: LinkName }[]
+  readonly #running = new Set<BrokerId>()
 
   constructor(open: OpenCluster) {
     const { brokers } = open.kraft.kafka
@@ -32,18 +35,40 @@ export class Replication {
     )
   }
 
+  /** Carries over to the channels of each partition what a step of a broker has sent or dropped. */
+  followBrokers(): void {
+    const { state, kraft, fetches } = this.#open
+    for (const { link } of this.#links)
+      for (const message of state.fetchChannels[link]?.splice(0) ?? [])
+        fetches.get(message.partition)?.[link]?.push(message)
+    for (const broker of kraft.kafka.brokers)
+      if (isUp(state, broker)) this.#running.add(broker)
+      else if (this.#running.delete(broker))
+        for (const channels of fetches.values()) dropFetches(kraft.kafka, channels, broker)
+  }
+
   /** After an append, only messages need to move. After any other change, brokers may also have to send a request again. */
   settle(partition: PartitionName, isDisturbed: boolean): Outcome {
+    const { state, kraft, fetches } = this.#open
+    const replicas = kraft.kafka.brokers.map((broker) => state.replicas[replicaName(broker, partition)])
+    const longest = replicas.reduce((most, one) => Math.max(most, one ? one.log.length - one.logStart : 0), 0)
+    const common = state.fetchChannels
+    state.fetchChannels = fetches.get(partition) ?? common
+    try {
+      return runRounds(
+        () => this.#deliver(partition) || (isDisturbed && this.#retry(partition)),
+        () => [replicas, state.fetchChannels],
+        2 * longest * replicas.length,
+      )
+    } finally {
+      state.fetchChannels = common
+      this.#noteLag(partition)
+    }
+  }
+
+  #noteLag(partition: PartitionName): void {
     const { state, kraft } = this.#open
     const lagging: ReplicaPair[] = []
-    let longest = 0
-    for (const broker of kraft.kafka.brokers)
-      longest = Math.max(longest, state.replicas[replicaName(broker, partition)]?.log.length ?? 0)
-    const outcome = runRounds(
-      () => this.#deliver(partition) || (isDisturbed && this.#retry(partition)),
-      () => this.#stateOf(partition),
-      2 * longest * kraft.kafka.brokers.length,
-    )
     for (const leader of kraft.kafka.brokers) {
       const replica = state.replicas[replicaName(leader, partition)]
       for (const follower of replica?.leadership?.isr ?? [])
@@ -52,15 +77,6 @@ export class Replication {
     }
     if (lagging.length > 0) this.lagging.set(partition, lagging)
     else this.lagging.delete(partition)
-    return outcome
-  }
-
-  #stateOf(partition: PartitionName): unknown {
-    const { state, kraft } = this.#open
-    return [
-      kraft.kafka.brokers.map((broker) => state.replicas[replicaName(broker, partition)]),
-      Object.values(state.fetchChannels).map((channel) => channel.filter((one) => one.partition === partition)),
-    ]
   }
 
   #deliver(partition: PartitionName): boolean {
@@ -69,16 +85,11 @@ export class Replication {
       const channel = this.#open.state.fetchChannels[link] ?? []
       // A step removes its message, which moves only the later ones.
       for (let at = channel.length - 1; at >= 0; at -= 1) {
-        const message = channel[at]
-        if (message?.partition !== partition) continue
+        const message = channel[at] as FetchMessage
         const pair =
           "result" in message ? { follower: to, leader: from, partition } : { follower: from, leader: to, partition }
-        if (
-          !this.heldBack.has(pair.follower) &&
-          !this.unheard.has(pair.leader) &&
-          attempt(this.#open, handlerOf(message.kind), pair)
-        )
-          hasMoved = true
+        if (this.heldBack.has(pair.follower) || this.unheard.has(pair.leader)) continue
+        if (attempt(this.#open, handlerOf(message.kind), pair)) hasMoved = true
       }
     }
     return hasMoved

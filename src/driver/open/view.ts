@@ -115,12 +115,12 @@ export class ClusterView {
 
   /** The numbers of the batches that a log or a message still names. */
   liveBatches(): ReadonlySet<number | undefined> {
-    const { replicas, calls, fetchChannels } = this.#open.state
+    const { replicas, calls } = this.#open.state
     const named = new Set<number | undefined>()
     for (const { log, logStart } of Object.values(replicas).filter((one) => one !== null))
       for (let at = log.length - 1; at >= logStart; at -= 1 + (log[at]?.offsetDelta ?? 0)) named.add(log[at]?.value)
     for (const call of Object.values(calls)) if (call?.request.kind === "Produce") named.add(call.request.written.value)
-    for (const one of Object.values(fetchChannels).flat())
+    for (const one of [...this.#open.fetches.values()].flatMap((channels) => Object.values(channels).flat()))
       if ("result" in one && "entry" in one.result) named.add(one.result.entry?.value)
     return named
   }

@@ -30,8 +30,8 @@ export function dropAnswers(draft: Draft<KraftCluster>, keeps: number): void {
 }
 
 /** Everything up to a version is committed. */
-export function commit(draft: Draft<KraftCluster>, version: Version): void {
-  recordCommit(draft, version)
+export function commit({ isOpen }: Kafka, draft: Draft<KraftCluster>, version: Version): void {
+  if (!isOpen) recordCommit(draft, version)
   draft.metadataLog.committed = version.offset
   forgetOldVersions(draft)
 }

@@ -2,6 +2,7 @@ import type { Draft } from "immer"
 import { current, original } from "../../engine/draft/index.ts"
 import { invariant } from "../../support/errors.ts"
 import { type PartitionMetadata, type PartitionName, topicOf } from "../broker/index.ts"
+import { mapValues } from "../tables.ts"
 import type { KraftCluster, Metadata, MetadataLog, Version } from "./state.ts"
 
 type Log = Pick<KraftCluster, "metadataLog">
@@ -62,9 +63,8 @@ export type PartitionsKnown = Readonly<Record<PartitionName, PartitionMetadata>>
 
 /** The partitions as a broker lists them for its clients. */
 export const partitionsIn = ({ topics, partitions }: Metadata): PartitionsKnown =>
-  Object.fromEntries(
-    Object.entries(partitions).map(([partition, { leader, leaderEpoch }]) => [
-      partition,
-      { topicId: topics[topicOf(partition)]?.topicId ?? 0, leader, leaderEpoch },
-    ]),
-  )
+  mapValues(partitions, ({ leader, leaderEpoch }, partition) => ({
+    topicId: topics[topicOf(partition)]?.topicId ?? 0,
+    leader,
+    leaderEpoch,
+  }))

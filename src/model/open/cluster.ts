@@ -2,20 +2,23 @@ import type { Draft } from "immer"
 import type { Action } from "../../engine/model.ts"
 import { invariant } from "../../support/errors.ts"
 import type { Kafka } from "../broker/config.ts"
-import type { PartitionName, ReplicaName, TopicName } from "../broker/ids.ts"
+import type { PartitionName, ReplicaName } from "../broker/ids.ts"
 import { noKafkaHistory } from "../broker/initial.ts"
-import { clientProcess, replicaName, topicOf } from "../broker/names.ts"
+import { clientProcess, replicaName } from "../broker/names.ts"
 import { appendContent } from "../broker/replica/append.ts"
 import type { TopicConfig } from "../broker/topics-config.ts"
 import type { CoordinatorRules } from "../groups/coordinator/behaviour.ts"
 import { kraftActions } from "../kraft/actions/index.ts"
 import type { KraftClusterConfig } from "../kraft/config.ts"
 import { type Kraft, kraftFrom } from "../kraft/kraft.ts"
+import { metadataDelta } from "../kraft/metadata-delta.ts"
 import { metadataInLog } from "../kraft/metadata-in-log.ts"
+import { newestVersion } from "../kraft/metadata-log.ts"
 import { coldStart } from "../kraft/model.ts"
 import type { VoterId } from "../kraft/quorum/voters.ts"
 import type { KraftCluster, Metadata } from "../kraft/state.ts"
 import { words } from "../schedule.ts"
+import { computed } from "../tables.ts"
 import type { Rules } from "../transactions/config.ts"
 import { coordinatorActions } from "../transactions/coordinator/actions.ts"
 import type { Content } from "../transactions/entries.ts"
@@ -46,6 +49,8 @@ export function openRules(cluster: KraftClusterConfig, group: CoordinatorRules):
 
 export type OpenState = KraftCluster & Transactional
 
+type FetchChannels = Draft<OpenState>["fetchChannels"]
+
 export type Sizes = Readonly<Record<"brokers" | "controllers", number>>
 
 export interface OpenCluster {
@@ -55,13 +60,18 @@ export interface OpenCluster {
   readonly actions: ReadonlyMap<string, Action<OpenState>>
   /** Plain data, which the effects change in place. A draft would copy a whole log for each batch. */
   readonly state: Draft<OpenState>
+  /**
+   * The fetch channels of each partition. Messages about different partitions can overtake each other, so the steps of one partition
+   * can run with only its own messages in the state, and need not search those of all others.
+   */
+  readonly fetches: ReadonlyMap<PartitionName, FetchChannels>
   /** Makes room for the partitions of a decision, and uses up its topic ids, before the controller appends it. */
   admit(decision: Metadata): void
   /** Forgets a deleted partition, once no broker has a replica of it. */
   release(partition: PartitionName): void
 }
 
-interface Hooks extends Required<Pick<Transactions, "checkOffsets">> {
+export interface Hooks extends Required<Pick<Transactions, "checkOffsets">> {
   /** Hears of each batch that transactions append, and gives its entries their value. */
   appending(partition: PartitionName, first: Content): number
 }
@@ -71,6 +81,12 @@ export const outsideClient = clientProcess(1)
 
 const unlimited = words(
   "brokerCrashes controllerCrashes controlledShutdowns lostDisks sessionExpiries slowFollowers transactionTimeouts",
+)
+
+/** Any name can be a topic. Brokers take the real values from the metadata. */
+const topicConfigs = computed<TopicConfig>(
+  () => [],
+  () => ({ partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, exists: false }),
 )
 
 export const emptyHistory = (): Draft<OpenState["history"]> =>
@@ -87,8 +103,8 @@ export function openCluster(rules: OpenRules, { brokers, controllers }: Sizes, h
   }
   const fixed = kraftFrom(config)
   const partitions: PartitionName[] = []
-  const topicConfigs: Record<TopicName, TopicConfig> = {}
-  const kafka = { ...fixed.kafka, partitions, topicConfigs }
+  const fetches = new Map<PartitionName, FetchChannels>()
+  const kafka: Kafka = { ...fixed.kafka, partitions, topicConfigs, isOpen: true }
   const kraft = { ...fixed, kafka }
   const state: Draft<OpenState> = {
     // No object may stand in two places.
@@ -113,19 +129,20 @@ export function openCluster(rules: OpenRules, { brokers, controllers }: Sizes, h
     transactions,
     state,
     actions: new Map(actions.map((one) => [one.name, one])),
+    fetches,
     admit(decision) {
-      for (const { topicId } of Object.values(decision.topics))
-        state.counters.topicIds = Math.max(state.counters.topicIds, topicId)
-      for (const partition in decision.partitions) {
-        if (replicaName(1, partition) in state.replicas) continue
+      const delta = metadataDelta(newestVersion(state).metadata, decision)
+      for (const topic of delta.topics)
+        state.counters.topicIds = Math.max(state.counters.topicIds, decision.topics[topic]?.topicId ?? 0)
+      for (const partition of delta.partitions.filter((one) => !fetches.has(one))) {
         partitions.push(partition)
-        // Brokers take the real values from the metadata.
-        topicConfigs[topicOf(partition)] = { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, exists: false }
+        fetches.set(partition, Object.fromEntries(Object.keys(state.fetchChannels).map((link) => [link, []])))
         for (const name of replicasOf(partition)) state.replicas[name] = null
       }
     },
     release(partition) {
       if (!replicasOf(partition).every((name) => state.replicas[name] === null)) return
+      fetches.delete(partition)
       partitions.splice(partitions.indexOf(partition), 1)
       for (const name of replicasOf(partition)) delete state.replicas[name]
     },

@@ -1,4 +1,5 @@
 import type { BrokerId, PartitionName, TopicName } from "../broker/ids.ts"
+import { replicaName } from "../broker/names.ts"
 import { appendContent } from "../broker/replica/append.ts"
 import type { GroupDecision } from "../groups/coordinator/decide.ts"
 import type { GroupContext } from "../groups/coordinator/operation.ts"
@@ -42,13 +43,14 @@ export class GroupShard<C = number> {
   readonly #log: LeaderLog
   readonly #shard: Shard<C>
   /** The end of the entries that memory reflects. */
-  #end = 0
+  #end: number
 
   constructor(open: OpenCluster, broker: BrokerId, log: LeaderLog, context: ShardContext<C>) {
     const { state, kraft, transactions } = open
     const { rules, codec, partitions, send, appended } = context
     this.#open = open
     this.#log = log
+    this.#end = state.replicas[replicaName(broker, offsetsLog)]?.logStart ?? 0
     this.leaderEpoch = log.leaderEpoch
     this.#shard = {
       waiting: [],
@@ -88,13 +90,6 @@ export class GroupShard<C = number> {
   /** The broker has read the deletion of these topics. */
   deleteTopics(topics: readonly TopicName[]): void {
     for (const groupId of this.#replay().keys()) this.execute(groupId, { kind: "TopicsDeleted", topics })
-  }
-
-  /** Compaction has lowered all offsets of the log by `count`. */
-  shift(count: number): void {
-    const { waiting } = this.#shard
-    this.#end -= count
-    for (const [at, one] of waiting.entries()) waiting[at] = { ...one, end: one.end - count }
   }
 
   /** The partitions for which an open transaction has an offset of this group. */

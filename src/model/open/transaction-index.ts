@@ -1,4 +1,5 @@
 import type { Kafka } from "../broker/config.ts"
+import { firstKept } from "../broker/replica/sparse-log.ts"
 import type { Replica } from "../broker/replica/state.ts"
 import { type Entries, isWritten } from "../transactions/entries.ts"
 
@@ -25,6 +26,7 @@ export class TransactionIndex {
       this.#aborted.length = 0
       this.#end = 0
     }
+    this.#end ||= Math.min(firstKept(entries), highWatermark)
     while (this.#end < highWatermark) {
       const offset = this.#end
       const content = entries[offset]?.content
@@ -57,11 +59,11 @@ export class TransactionIndex {
   }
 }
 
-const indexes = new WeakMap<Replica, TransactionIndex>()
+const indexes = new WeakMap<Replica["log"], TransactionIndex>()
 
 export function transactionIndexOf(replica: Replica): TransactionIndex {
-  const index = indexes.get(replica) ?? new TransactionIndex()
-  indexes.set(replica, index)
+  const index = indexes.get(replica.log) ?? new TransactionIndex()
+  indexes.set(replica.log, index)
   return index.advance(replica.log as Entries, replica.highWatermark)
 }
 

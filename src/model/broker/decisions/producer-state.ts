@@ -1,7 +1,8 @@
+import { firstKept } from "../replica/sparse-log.ts"
 import type { DeletedBatch, Entry } from "../state.ts"
 
 /** So many batches of each producer are remembered, to recognise a retry (ProducerStateEntry.NUM_BATCHES_TO_RETAIN). */
-const batchesRetained = 5
+export const batchesRetained = 5
 
 /** A batch as its producer has numbered it. `sequence` is that of its first record, and the others follow without a gap. */
 export interface NumberedBatch {
@@ -50,7 +51,8 @@ export function producerState<Marker>(
     if (!isComplete && sequence !== undefined)
       batches.push({ epoch, sequence: sequence - delta, count: delta + 1, offset: offset - delta })
   }
-  for (let offset = log.length - 1; offset >= 0 && (!isComplete || (isOpen && !lastMarker)); offset -= 1) {
+  const first = firstKept(log)
+  for (let offset = log.length - 1; offset >= first && (!isComplete || (isOpen && !lastMarker)); offset -= 1) {
     const { producer, content, offsetDelta = 0 } = log[offset] ?? {}
     const header = content as (Header & Marker) | undefined
     if (producer?.id === id) take(producer.epoch, producer.sequence, offset, offsetDelta)

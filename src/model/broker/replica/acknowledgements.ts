@@ -22,7 +22,7 @@ export function answerWaiting(kafka: Kafka, draft: Draft<DataPlane>, broker: Bro
   const isEnough = ignoresMinInsyncReplicas(kafka.behaviour) || maximalIsr(leadership).length >= required
   for (const produce of reached) {
     answer(draft, broker, partition, produce, isEnough ? null : "NOT_ENOUGH_REPLICAS_AFTER_APPEND")
-    if (isEnough) recordAcknowledgement(draft, partition, replica, produce, required)
+    if (isEnough && !kafka.isOpen) recordAcknowledgement(draft, partition, replica, produce, required)
   }
 }
 
@@ -41,10 +41,9 @@ export function requiredReplicas(
   partition: PartitionName,
 ): number {
   const topic = topicOf(partition)
-  const config = topicConfig(kafka, topic)
   const known = state.brokers[broker]
   const minInsyncReplicas =
-    known?.logSettings?.[partition] ?? known?.minInsyncReplicas[topic] ?? config.minInsyncReplicas
+    known?.logSettings?.[partition] ?? known?.minInsyncReplicas[topic] ?? topicConfig(kafka, topic).minInsyncReplicas
   const replicas = state.replicas[replicaName(broker, partition)]?.replicas.length ?? 0
   return minInsyncReplicas > replicas && !requiresMoreThanExist(kafka.behaviour) ? replicas : minInsyncReplicas
 }

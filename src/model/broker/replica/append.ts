@@ -41,8 +41,10 @@ export function appendAsLeader(
       const producer = stamp && { id: stamp.id, epoch: stamp.epoch, sequence: stamp.sequence + offsetDelta }
       append(replica, producer ? { epoch, value, offsetDelta, producer } : { epoch, value, offsetDelta })
     })
-    for (const one of new Set(values)) recordOrigin(draft, replica, one)
-    recordRewrite(draft, broker, partition, replica)
+    if (!kafka.isOpen) {
+      for (const one of new Set(values)) recordOrigin(draft, replica, one)
+      recordRewrite(draft, broker, partition, replica)
+    }
   }
   // The high watermark passes a batch in one step, so its first record stands for all.
   if (acks === "all") awaitHighWatermark(replica, { client, offset, value })

@@ -5,6 +5,7 @@ import { endOffsetForEpoch, epochsBefore, epochsFrom, epochsOf, epochsWith } fro
 import { lastBatches } from "../decisions/producer-state.ts"
 import type { EpochEnd } from "../messages.ts"
 import type { Entry, Replica } from "../state.ts"
+import { logFrom } from "./sparse-log.ts"
 
 /** The offset that the next record gets. */
 export const logEnd = ({ log }: { readonly log: readonly unknown[] }): number => log.length
@@ -77,7 +78,7 @@ function rememberProducers(replica: Draft<Replica>, end: number): void {
 
 /** Deletes all records, and starts an empty log at an offset (UnifiedLog.truncateFullyAndStartAt). */
 export function restartLogAt(behaviour: Behaviour, replica: Draft<Replica>, offset: number): void {
-  replica.log = Array.from({ length: offset }, () => null)
+  replica.log = logFrom(offset)
   replica.logStart = offset
   delete replica.deletedBatches
   replica.epochs = []

@@ -11,7 +11,7 @@ export function quorumActions({ kafka, rules }: Kraft): Action<KraftCluster>[] {
     kind: "protocol",
     cites: ["kraft.commit"],
     guard: (state) => newestVersion(state).offset > state.metadataLog.committed,
-    effect: (draft) => commit(draft, newestVersion(draft)),
+    effect: (draft) => commit(kafka, draft, newestVersion(draft)),
   })
 
   /** Of the records that are not committed, the next controller has those up to some offset, and commits them. */
@@ -31,7 +31,7 @@ export function quorumActions({ kafka, rules }: Kraft): Action<KraftCluster>[] {
         ...(newController(kafka, rules, newest.metadata) as Draft<ActiveController>),
         epoch: draft.controller.epoch + 1,
       }
-      commit(draft, newest)
+      commit(kafka, draft, newest)
     },
   })
 

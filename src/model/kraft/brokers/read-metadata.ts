@@ -10,9 +10,11 @@ import {
 } from "../../broker/index.ts"
 import { advance } from "../../broker/replica/high-watermark.ts"
 import { commitsAtLowerMinIsr } from "../../broker/replica/leader.variants.ts"
+import { mapValues, withValues } from "../../tables.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
+import { metadataDelta } from "../metadata-delta.ts"
 import { forgetOldVersions, type MetadataSource, partitionsIn, versionAt } from "../metadata-log.ts"
-import type { KraftCluster, Metadata } from "../state.ts"
+import type { KraftCluster } from "../state.ts"
 import { applyPartition, deleteReplica, staysOffline } from "./partition-change.ts"
 import {
   deletedButListed,
@@ -44,19 +46,26 @@ export function readMetadata(
     brokers: Object.keys(brokers)
       .map(Number)
       .filter((id) => brokers[id]?.isFenced === false),
-    partitions: { ...partitionsIn(metadata), ...deleted },
+    partitions: withValues(partitionsIn(metadata), Object.entries(deleted)),
   }
-  const minIsrs = minIsrsIn(metadata)
-  const lowered = Object.entries(reader.minInsyncReplicas).filter(([topic, known]) => (minIsrs[topic] ?? known) < known)
+  const before = follower.position === null ? null : versionAt(draft.metadataLog, follower.position)
+  // An open cluster has too many topics to compare them all.
+  const compared =
+    kafka.isOpen && before
+      ? metadataDelta(before.metadata, metadata)
+      : { topics: Object.keys(reader.minInsyncReplicas), partitions: kafka.partitions }
+  const minIsrs = mapValues(topics, ({ minInsyncReplicas }) => minInsyncReplicas)
+  const lowered = compared.topics
+    .map((topic) => [topic, reader.minInsyncReplicas[topic] ?? 0] as const)
+    .filter(([topic, known]) => (minIsrs[topic] ?? known) < known)
   // Partitions change before settings do, so they still see the higher value.
-  reader.minInsyncReplicas = { ...minIsrs, ...Object.fromEntries(lowered) }
+  reader.minInsyncReplicas = withValues(minIsrs, lowered)
   reader.checkpoints = true
   if (brokers[broker]?.isFenced === false) delete reader.isStarting
   const isListed = (partition: PartitionName): boolean =>
     deleted[partition] !== undefined &&
     deleted[partition].topicId === draft.replicas[replicaName(broker, partition)]?.topicId
-  const before = follower.position === null ? null : versionAt(draft.metadataLog, follower.position)
-  for (const partition of kafka.partitions) {
+  for (const partition of compared.partitions) {
     const next = partitions[partition]
     const topicId = topics[topicOf(partition)]?.topicId
     // A new topic of the same name can have partitions that look the same.
@@ -75,9 +84,6 @@ export function readMetadata(
   follower.position = offset
   forgetOldVersions(draft)
 }
-
-const minIsrsIn = ({ topics }: Metadata): Record<TopicName, number> =>
-  Object.fromEntries(Object.entries(topics).map(([topic, { minInsyncReplicas }]) => [topic, minInsyncReplicas]))
 
 function advanceTopic(kafka: Kafka, draft: Draft<KraftCluster>, broker: BrokerId, topic: TopicName): void {
   for (const partition of kafka.partitions) if (topicOf(partition) === topic) advance(kafka, draft, broker, partition)

@@ -1,5 +1,6 @@
 import { type BrokerId, type PartitionName, topicOf } from "../../broker/index.ts"
 import type { AlterPartitionError, IsrChange } from "../../broker/messages.ts"
+import { withValues } from "../../tables.ts"
 import type { Metadata } from "../state.ts"
 import { acceptsInactiveMembers, refusesOfflineMember } from "./alter-partition.variants.ts"
 import { isActive, type Rules, withChange } from "./elections.ts"
@@ -56,7 +57,7 @@ export function withAlteredPartition(
   // A leader that was elected uncleanly says in this request that it has recovered.
   const recovered = {
     ...metadata,
-    partitions: { ...metadata.partitions, [partition]: { ...before, isRecovering: false } },
+    partitions: withValues(metadata.partitions, [[partition, { ...before, isRecovering: false }]]),
   }
   return withChange(rules, recovered, partition, { isr: change.isr })
 }

@@ -1,5 +1,6 @@
 import type { BrokerId, PartitionName, TopicName } from "../../broker/index.ts"
 import { partitionName, topicOf } from "../../broker/index.ts"
+import { withValues } from "../../tables.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
 import type { Metadata, TopicRegistration } from "../state.ts"
 import { type Change, changedPartition } from "./change-partition.ts"
@@ -55,7 +56,7 @@ export function withChange(rules: Rules, metadata: Metadata, partition: Partitio
   })
   if (after === null) return metadata
   const again = completesAfterElection(rules, before, after) ? changedPartition(after, circumstances, {}) : null
-  const partitions = { ...metadata.partitions, [partition]: again ?? after }
+  const partitions = withValues(metadata.partitions, [[partition, again ?? after]])
   return withZeroedEntries({ ...metadata, partitions }, partition, before.elr)
 }
 

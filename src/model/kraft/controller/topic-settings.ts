@@ -1,6 +1,7 @@
 import { sameData } from "../../../engine/data.ts"
 import { type TopicName, topicOf } from "../../broker/index.ts"
 import type { TopicSettings } from "../../broker/requests.ts"
+import { withValues } from "../../tables.ts"
 import type { Metadata, TopicRegistration } from "../state.ts"
 import type { Decision } from "./decision.ts"
 import { allowsUncleanElection, type Rules } from "./elections.ts"
@@ -32,7 +33,7 @@ export function withSettings(
   const isSameMinIsr = minInsyncReplicas === known.minInsyncReplicas
   if (isSameMinIsr && uncleanElection === wasUnclean) return metadata
   const registration = topicRegistration(rules, known.topicId, { minInsyncReplicas, uncleanElection })
-  const after = { ...metadata, topics: { ...metadata.topics, [topic]: registration } }
+  const after = { ...metadata, topics: withValues(metadata.topics, [[topic, registration]]) }
   return isSameMinIsr || keepsEligibleReplicas(rules) ? after : withoutEligibleReplicas(rules, after, topic)
 }
 

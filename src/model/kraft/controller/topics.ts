@@ -1,6 +1,8 @@
-import { type BrokerId, partitionName, type TopicName, topicOf } from "../../broker/index.ts"
+import { type BrokerId, partitionName, type TopicName } from "../../broker/index.ts"
 import type { TopicSettings } from "../../broker/requests.ts"
+import { withValues } from "../../tables.ts"
 import type { Kraft } from "../kraft.ts"
+import { partitionsOf } from "../metadata-delta.ts"
 import type { Metadata } from "../state.ts"
 import type { Decision } from "./decision.ts"
 import { isActive, type Rules, replicationFactorOf } from "./elections.ts"
@@ -34,7 +36,7 @@ function newPartition(rules: Rules, metadata: Metadata, replicas: readonly Broke
 
 /** Creates a topic whose partitions have been placed. */
 export function withTopic(rules: Rules, metadata: Metadata, created: NewTopic): Metadata {
-  const topics = { ...metadata.topics, [created.topic]: topicRegistration(rules, created.topicId, created) }
+  const topics = withValues(metadata.topics, [[created.topic, topicRegistration(rules, created.topicId, created)]])
   return withPartitions(rules, { ...metadata, topics }, created.topic, created.assignment)
 }
 
@@ -66,24 +68,22 @@ export function withMorePartitions(
   return assignment === undefined ? "INVALID_REPLICATION_FACTOR" : withPartitions(rules, metadata, topic, assignment)
 }
 
-export const partitionCount = ({ partitions }: Metadata, topic: TopicName): number =>
-  Object.keys(partitions).filter((partition) => topicOf(partition) === topic).length
+export const partitionCount = (metadata: Metadata, topic: TopicName): number => partitionsOf(metadata, topic).length
 
 function withPartitions(rules: Rules, metadata: Metadata, topic: TopicName, assignment: Assignment): Metadata {
   const first = partitionCount(metadata, topic)
-  const added = assignment.map((replicas, index) => [
-    partitionName(topic, first + index),
-    newPartition(rules, metadata, replicas),
-  ])
-  return { ...metadata, partitions: { ...metadata.partitions, ...Object.fromEntries(added) } }
+  const added = assignment.map(
+    (replicas, index) => [partitionName(topic, first + index), newPartition(rules, metadata, replicas)] as const,
+  )
+  return { ...metadata, partitions: withValues(metadata.partitions, added) }
 }
 
 /** A topic is gone with one record, and its name is free at once (ReplicationControlManager.deleteTopic). */
 export function withoutTopic(metadata: Metadata, topic: TopicName): Decision {
-  const { [topic]: deleted, ...topics } = metadata.topics
-  if (deleted === undefined) return "UNKNOWN_TOPIC_OR_PARTITION"
-  const left = Object.entries(metadata.partitions).filter(([partition]) => topicOf(partition) !== topic)
-  return { ...withOrphanedEntries(metadata, topic), topics, partitions: Object.fromEntries(left) }
+  if (metadata.topics[topic] === undefined) return "UNKNOWN_TOPIC_OR_PARTITION"
+  const topics = withValues(metadata.topics, [[topic, undefined]])
+  const removed = partitionsOf(metadata, topic).map((partition) => [partition, undefined] as const)
+  return { ...withOrphanedEntries(metadata, topic), topics, partitions: withValues(metadata.partitions, removed) }
 }
 
 /** Before 3.0 (KAFKA-13083), all replicas of a new partition were in its ISR, even those of fenced brokers. */

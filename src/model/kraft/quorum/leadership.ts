@@ -85,7 +85,7 @@ export function advance(kraft: Kraft, draft: Draft<KraftCluster>): void {
   if (reached === undefined || first === undefined) return
   const hasOwn = reached >= first.offset
   if (reached > metadataLog.committed && (hasOwn || commitsOlderRecordsAlone(kraft)))
-    commit(draft, versionAt(metadataLog, reached))
+    commit(kraft.kafka, draft, versionAt(metadataLog, reached))
   if (hasOwn && draft.controller.isActive !== true) activate(kraft, draft)
   // A leader that was removed from the voters leads until that is committed (RemoveVoterHandler.highWatermarkUpdated).
   const { voters: committed = voters } = committedVersion(draft)

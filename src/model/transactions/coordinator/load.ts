@@ -2,6 +2,7 @@ import type { Draft } from "immer"
 import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"
 import type { BrokerId } from "../../broker/ids.ts"
+import { firstKept } from "../../broker/replica/sparse-log.ts"
 import { type Entries, type TransactionalId, type TransactionState, transactionLog } from "../entries.ts"
 import type { Coordinator, Transactional } from "../state.ts"
 import type { Transactions } from "../transactions.ts"
@@ -12,8 +13,8 @@ export function storedStates(
   entries: Entries,
 ): ReadonlyMap<TransactionalId, { state: TransactionState; offset: number }> {
   const states = new Map<TransactionalId, { state: TransactionState; offset: number }>()
-  for (const [offset, entry] of entries.entries()) {
-    const content = entry?.content
+  for (let offset = firstKept(entries); offset < entries.length; offset += 1) {
+    const content = entries[offset]?.content
     if (content?.kind !== "state") continue
     if (content.state === null) states.delete(content.id)
     else states.set(content.id, { state: content.state, offset })
@@ -37,7 +38,7 @@ export const loadCoordinator = (transactions: Transactions): Action<Transactiona
     effect(draft, { broker }) {
       const log = transactions.logs.leader(draft, broker, transactionLog)
       if (log === null) return
-      const stored = [...storedStates(current(log.entries))]
+      const stored = [...storedStates(transactions.logs.isPlain ? log.entries : current(log.entries))]
       const ids = Object.fromEntries(stored.map(([id, { state }]) => [id, { state, pending: null }]))
       draft.coordinators[broker] = { epoch: log.leaderEpoch, ids } as Draft<Coordinator>
       for (const [id, { offset }] of stored) sendMarkers(transactions, draft, { broker, id }, offset)

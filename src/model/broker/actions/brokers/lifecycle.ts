@@ -135,9 +135,14 @@ export function stopServing(
     const replica = draft.replicas[replicaName(broker, partition)]
     if (replica) draft.replicas[replicaName(broker, partition)] = restarted(replica as Replica) as Draft<Replica>
   }
-  for (const other of kafka.brokers) {
-    drop(draft.fetchChannels, brokerProcess(other), process)
-    drop(draft.fetchChannels, process, brokerProcess(other))
-  }
+  dropFetches(kafka, draft.fetchChannels, broker)
   for (const client of kafka.clients) drop(draft.clientChannels, clientProcess(client), process)
+}
+
+/** The connections between a broker and the others close. */
+export function dropFetches({ brokers }: Kafka, channels: Draft<DataPlane>["fetchChannels"], broker: BrokerId): void {
+  for (const other of brokers) {
+    drop(channels, brokerProcess(other), brokerProcess(broker))
+    drop(channels, brokerProcess(broker), brokerProcess(other))
+  }
 }

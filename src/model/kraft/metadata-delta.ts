@@ -1,0 +1,23 @@
+import { type PartitionName, partitionName, type TopicName } from "../broker/index.ts"
+import { changedKeys } from "../tables.ts"
+import type { Metadata } from "./state.ts"
+
+/** The partitions of a topic, by index. */
+export function partitionsOf({ partitions }: Metadata, topic: TopicName): readonly PartitionName[] {
+  const found: PartitionName[] = []
+  while (partitionName(topic, found.length) in partitions) found.push(partitionName(topic, found.length))
+  return found
+}
+
+export interface MetadataDelta {
+  readonly topics: readonly TopicName[]
+  /** With all partitions of those topics. */
+  readonly partitions: readonly PartitionName[]
+}
+
+/** What was created, changed or deleted between two versions (TopicsDelta). */
+export function metadataDelta(before: Metadata, after: Metadata): MetadataDelta {
+  const topics = changedKeys(before.topics, after.topics)
+  const ofTopics = topics.flatMap((topic) => partitionsOf(after, topic))
+  return { topics, partitions: [...new Set([...ofTopics, ...changedKeys(before.partitions, after.partitions)])] }
+}

@@ -1,0 +1,99 @@
+/*
+ * The model never changes the tables of its metadata. It copies them, which is the fastest way for the few entries of a search. An
+ * open cluster has thousands, so it makes its tables `layered`. The functions here give the same entries for both forms.
+ */
+
+type Table<V> = Readonly<Record<string, V>>
+
+/** Versions of a table share `base`. In `changes`, undefined stands for a removed entry. */
+interface Layers<V> {
+  readonly base: ReadonlyMap<string, V>
+  readonly changes: ReadonlyMap<string, V | undefined>
+}
+
+const layersByTable = new WeakMap<object, Layers<unknown>>()
+
+const layersOf = <V>(table: Table<V>) => layersByTable.get(table) as Layers<V> | undefined
+
+/** About the square root of the largest size, which balances the copies of the two layers. */
+const changesMax = 48
+
+/** The same entries, in a form whose later versions share most of their memory. */
+export const layered = <V>(table: Table<V>): Table<V> =>
+  layersOf(table) ? table : fromLayers({ base: new Map(Object.entries(table)), changes: new Map() })
+
+/** A version of a table with other values. Undefined removes an entry. */
+export function withValues<V>(table: Table<V>, values: readonly (readonly [string, V | undefined])[]): Table<V> {
+  if (values.length === 0) return table
+  const before = layersOf(table)
+  if (before === undefined) {
+    const copy = { ...table }
+    for (const [key, value] of values)
+      if (value === undefined) delete copy[key]
+      else copy[key] = value
+    return copy
+  }
+  const after = { base: before.base, changes: new Map([...before.changes, ...values]) }
+  return fromLayers(after.changes.size > changesMax ? { base: merged(after), changes: new Map() } : after)
+}
+
+/** For a layered table, it computes a value each time that it is read. */
+export function mapValues<V, W>(table: Table<V>, change: (value: V, key: string) => W): Table<W> {
+  if (!layersOf(table)) return Object.fromEntries(Object.entries(table).map(([key, one]) => [key, change(one, key)]))
+  return computed(
+    () => Object.keys(table),
+    (key) => {
+      const value = table[key]
+      return value === undefined ? undefined : change(value, key)
+    },
+  )
+}
+
+/** The keys whose values are not the same object in two versions. */
+export function changedKeys<V>(before: Table<V>, after: Table<V>): readonly string[] {
+  if (before === after) return []
+  const [one, other] = [before, after].map((table) => layersOf(layered(table))) as [Layers<V>, Layers<V>]
+  const keys = new Set([...differing(one.base, other.base), ...one.changes.keys(), ...other.changes.keys()])
+  return [...keys].filter((key) => valueIn(one, key) !== valueIn(other, key))
+}
+
+function differing<V>(one: ReadonlyMap<string, V>, other: ReadonlyMap<string, V>): readonly string[] {
+  if (one === other) return []
+  const removed = [...one.keys()].filter((key) => !other.has(key))
+  return [...removed, ...[...other.keys()].filter((key) => one.get(key) !== other.get(key))]
+}
+
+const valueIn = <V>({ base, changes }: Layers<V>, key: string): V | undefined =>
+  changes.has(key) ? changes.get(key) : base.get(key)
+
+function merged<V>({ base, changes }: Layers<V>): ReadonlyMap<string, V> {
+  const all = new Map(base)
+  for (const [key, value] of changes)
+    if (value === undefined) all.delete(key)
+    else all.set(key, value)
+  return all
+}
+
+function fromLayers<V>(layers: Layers<V>): Table<V> {
+  const table = computed(
+    () => [...merged(layers).keys()],
+    (key) => valueIn(layers, key),
+  )
+  layersByTable.set(table, layers)
+  return table
+}
+
+/** An object whose entries come from two functions. */
+export const computed = <V>(keys: () => string[], read: (key: string) => V | undefined): Table<V> =>
+  new Proxy<Table<V>>(
+    {},
+    {
+      get: (_, key: string) => read(key),
+      has: (_, key: string) => read(key) !== undefined,
+      ownKeys: keys,
+      getOwnPropertyDescriptor(_, key: string) {
+        const value = read(key)
+        return value === undefined ? undefined : { value, enumerable: true, configurable: true }
+      },
+    },
+  )

@@ -10,11 +10,15 @@ import { framed, messagesOf } from "../src/wire/message-socket.ts"
 import { parseUrl } from "../src/wire/url.ts"
 
 /** A served cluster that ends with its test, and single requests to it. Broker 1 leads `orders-0`, 2 has the groups, and 3 the transactions. */
-export async function served(options: ClusterOptions = {}) {
+export async function served(
+  options: ClusterOptions = {},
+  coordinators: readonly ("transactions" | "groups")[] = ["transactions", "groups"],
+) {
   const lines: string[] = []
   const started = await startServer({ topics: { orders: 1 }, log: (line) => lines.push(line), ...options })
   const { cluster, ports } = started
   onTestFinished(cluster.stop)
+  for (const of of coordinators) cluster.coordinatorOf(of)
   const { addresses } = parseUrl(cluster.url)
   const dial = (broker = 1) => connect(addresses[broker - 1] ?? { port: 0 }).on("error", () => {})
   /** Undefined if the connection closes. */

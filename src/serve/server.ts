@@ -5,7 +5,7 @@ import type { OpenRules } from "../model/open/cluster.ts"
 import type { TransactionalId } from "../model/transactions/entries.ts"
 import { Clock } from "../wire/clock.ts"
 import { consumerCodec } from "./consumer-codec.ts"
-import { type BrokerSetting, type BrokerSettings, type OwnSettings, settingOf } from "./settings.ts"
+import type { BrokerSetting, Settings } from "./settings.ts"
 import { Store } from "./store.ts"
 
 /** What a member has said about itself, and no decision needs. */
@@ -26,7 +26,7 @@ export interface ServerPlan {
   readonly version?: string
   readonly brokers: number
   readonly controllers?: number
-  readonly settings: BrokerSettings
+  readonly settings: Settings
   readonly memory: number
   readonly log: (line: string) => void
 }
@@ -43,8 +43,6 @@ export class Server {
   readonly uuid: string = randomUUID()
   /** A cluster can have several sets of ports, to tell its clients apart. */
   readonly ports = new Set<{ dropUnreachable(): void }>()
-  /** By the id of the topic. */
-  readonly ownSettings = new Map<number, OwnSettings>()
   /** By `memberKey`. */
   readonly members = new Map<string, MemberNotes>()
   readonly transactionTimeouts = new Map<TransactionalId, number>()
@@ -81,11 +79,12 @@ export class Server {
   }
 
   number(setting: BrokerSetting): number {
-    return Number(this.plan.settings[setting])
+    return this.plan.settings.number(setting)
   }
 
   topicSetting(topicId: number, name: string): string {
-    return settingOf(this.plan.settings, this.ownSettings.get(topicId), name)
+    const [topic = ""] = Object.entries(this.driver.metadata.topics).find(([, one]) => one.topicId === topicId) ?? []
+    return this.plan.settings.ofTopic(topic, name)
   }
 
   /** Clients try again and again, so each such line is said only once. */

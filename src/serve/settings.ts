@@ -1,113 +1,157 @@
-/** Whether a text is a value of a setting, and what is expected if not. */
-interface Values {
-  readonly expected: string
-  /** The number of Kafka's `ConfigType`. */
-  readonly type: number
-  has(text: string): boolean
+import { cached } from "../support/collections.ts"
+import type { Release } from "./releases.ts"
+import { catalogueOf, familyOf, type Kind, type Setting, tableOf } from "./settings/catalogue.ts"
+
+/** The broker settings that have an effect. All others are only checked, stored and described. */
+export const effectiveSettings = [
+  "auto.create.topics.enable",
+  "broker.session.timeout.ms",
+  "default.replication.factor",
+  "delete.topic.enable",
+  "group.consumer.heartbeat.interval.ms",
+  "group.consumer.max.heartbeat.interval.ms",
+  "group.consumer.max.session.timeout.ms",
+  "group.consumer.min.heartbeat.interval.ms",
+  "group.consumer.min.session.timeout.ms",
+  "group.consumer.session.timeout.ms",
+  "group.initial.rebalance.delay.ms",
+  "group.max.session.timeout.ms",
+  "group.min.session.timeout.ms",
+  "log.cleanup.policy",
+  "log.message.timestamp.after.max.ms",
+  "log.message.timestamp.before.max.ms",
+  "log.message.timestamp.type",
+  "max.connections",
+  "max.request.partition.size.limit",
+  "message.max.bytes",
+  "min.insync.replicas",
+  "num.partitions",
+  "offsets.topic.replication.factor",
+  "replica.lag.time.max.ms",
+  "transaction.max.timeout.ms",
+  "transaction.state.log.min.isr",
+  "transaction.state.log.replication.factor",
+  "unclean.leader.election.enable",
+  "unclean.leader.election.interval.ms",
+] as const
+
+export type BrokerSetting = (typeof effectiveSettings)[number]
+
+/** The values that are set for one broker, topic or group. */
+export type Overrides = ReadonlyMap<string, string>
+
+/** The numbers of Kafka's `ConfigSource`. */
+export const sources = { topic: 1, broker: 2, cluster: 3, static: 4, fallback: 5, metrics: 7, group: 8 }
+
+/** A value, and where it is set. */
+export interface Sourced {
+  readonly name: string
+  readonly value: string
+  readonly source: number
 }
 
-const whole = (least: number, most = 2 ** 31 - 1): Values => ({
-  expected: `a whole number from ${least}${most < 2 ** 31 ? ` to ${most}` : " on"}`,
-  type: most < 2 ** 31 ? 3 : 5,
-  has: (text) => /^-?\d+$/.test(text) && Number(text) >= least && Number(text) <= most,
-})
-const long = (least: number): Values => whole(least, 2 ** 63)
-const matching = (expected: string, type: number, pattern: RegExp): Values => ({
-  expected,
-  type,
-  has: (text) => pattern.test(text),
-})
-const among = (...names: string[]): Values => ({
-  expected: `one of ${names.join(", ")}`,
-  type: 2,
-  has: (text) => names.includes(text),
-})
-const flag = matching("true or false", 1, /^(true|false)$/i)
-const replicas = matching("a list of PARTITION:BROKER, or *", 7, /^[\d:,* ]*$/)
-const longMax = "9223372036854775807"
+/** The name of the broker resource that holds the dynamic defaults of all brokers. */
+export const allBrokers = ""
 
-/** The settings of a broker that have an effect, with their defaults on three brokers. docs/reference/serve.md says which differ from Kafka's. */
-export const brokerSettings = {
-  "auto.create.topics.enable": ["true", flag],
-  "num.partitions": ["1", whole(1)],
-  "default.replication.factor": ["3", whole(1)],
-  "min.insync.replicas": ["2", whole(1)],
-  "unclean.leader.election.enable": ["false", flag],
-  "message.max.bytes": ["1048588", whole(0)],
-  "log.message.timestamp.type": ["CreateTime", among("CreateTime", "LogAppendTime")],
-  "broker.session.timeout.ms": ["0", whole(0)],
-  "replica.lag.time.max.ms": ["2000", whole(0)],
-  "group.initial.rebalance.delay.ms": ["0", whole(0)],
-  "group.min.session.timeout.ms": ["6000", whole(0)],
-  "group.max.session.timeout.ms": ["1800000", whole(0)],
-  "group.consumer.session.timeout.ms": ["45000", whole(1)],
-  "group.consumer.heartbeat.interval.ms": ["500", whole(1)],
-  "transaction.max.timeout.ms": ["900000", whole(1)],
-  "max.connections": ["1000", whole(1)],
-} as const
+const none: Overrides = new Map()
+const units: Readonly<Record<string, number>> = { minutes: 60_000, hours: 3_600_000 }
 
-export type BrokerSetting = keyof typeof brokerSettings
-export type BrokerSettings = Readonly<Record<BrokerSetting, string>>
-
-type TopicSetting = readonly [fallback: string, values: Values, ofBroker?: BrokerSetting]
-
-const like = (name: BrokerSetting): TopicSetting => [brokerSettings[name][0], brokerSettings[name][1], name]
-
-/** Kafka's settings of a topic. Those after `cleanup.policy` are only stored and described. */
-export const topicSettings: ReadonlyMap<string, TopicSetting> = new Map(
-  Object.entries<TopicSetting>({
-    "min.insync.replicas": like("min.insync.replicas"),
-    "unclean.leader.election.enable": like("unclean.leader.election.enable"),
-    "max.message.bytes": like("message.max.bytes"),
-    "message.timestamp.type": like("log.message.timestamp.type"),
-    "message.timestamp.after.max.ms": ["3600000", long(0)],
-    "message.timestamp.before.max.ms": [longMax, long(0)],
-    "cleanup.policy": ["delete", matching("compact, delete, or both", 7, /^(?:(?:compact|delete) *(?:, *|$)){0,2}$/)],
-    "compression.type": ["producer", among("producer", "uncompressed", "gzip", "snappy", "lz4", "zstd")],
-    "compression.gzip.level": ["-1", whole(-1, 9)],
-    "compression.lz4.level": ["9", whole(1, 17)],
-    "compression.zstd.level": ["3", whole(-131072, 22)],
-    "delete.retention.ms": ["86400000", long(0)],
-    "file.delete.delay.ms": ["60000", long(0)],
-    "flush.messages": [longMax, long(1)],
-    "flush.ms": [longMax, long(0)],
-    "follower.replication.throttled.replicas": ["", replicas],
-    "index.interval.bytes": ["4096", whole(0)],
-    "leader.replication.throttled.replicas": ["", replicas],
-    "local.retention.bytes": ["-2", long(-2)],
-    "local.retention.ms": ["-2", long(-2)],
-    "max.compaction.lag.ms": [longMax, long(1)],
-    "min.cleanable.dirty.ratio": ["0.5", matching("a number from 0 to 1", 6, /^(0|0?\.\d+|1(\.0*)?)$/)],
-    "min.compaction.lag.ms": ["0", long(0)],
-    preallocate: ["false", flag],
-    "remote.storage.enable": ["false", matching("false", 1, /^false$/i)],
-    "retention.bytes": ["-1", long(-1)],
-    "retention.ms": ["604800000", long(-1)],
-    "segment.bytes": ["1073741824", whole(14)],
-    "segment.index.bytes": ["10485760", whole(4)],
-    "segment.jitter.ms": ["0", long(0)],
-    "segment.ms": ["604800000", long(1)],
-  }),
-)
-
-/** The settings that a topic has of its own. */
-export type OwnSettings = ReadonlyMap<string, string | null>
-
-export function settingOf(broker: BrokerSettings, own: OwnSettings | undefined, name: string): string {
-  const [fallback = "", , ofBroker] = topicSettings.get(name) ?? []
-  return own?.get(name)?.trim() ?? (ofBroker ? broker[ofBroker] : fallback)
-}
-
-export const isTrue = (text: string): boolean => text.toLowerCase() === "true"
-
-const valueLengthMax = 4096
-
-export function mistakeInSettings(own: OwnSettings): string | undefined {
-  for (const [name, value] of own) {
-    const values = topicSettings.get(name)?.[1]
-    if (values === undefined) return `Unknown topic config name: ${name}`
-    if (value === null || value.length > valueLengthMax || !values.has(value.trim()))
-      return `${name}: expected ${values.expected}, found ${value}`
+/** The static and dynamic settings of a cluster, with Kafka's order of precedence. */
+export class Settings {
+  readonly release: Release
+  readonly static: Overrides
+  readonly #dynamic: Record<Kind, Map<string, Overrides>> = {
+    broker: new Map(),
+    topic: new Map(),
+    group: new Map(),
+    metrics: new Map(),
   }
-  return undefined
+  /** Each write reads several defaults. No two kinds give one name different values. */
+  readonly #defaults = new Map<string, string>()
+  #size = 0
+
+  constructor(release: Release, fixed: Overrides) {
+    this.release = release
+    this.static = fixed
+  }
+
+  /** About the bytes that the dynamic settings take. */
+  get size(): number {
+    return this.#size
+  }
+
+  text(name: BrokerSetting): string {
+    return this.defaultOf("broker", name)
+  }
+
+  number(name: BrokerSetting): number {
+    return Number(this.text(name))
+  }
+
+  flag(name: BrokerSetting): boolean {
+    return isTrue(this.text(name))
+  }
+
+  ofTopic(topic: string, name: string): string {
+    return this.overrides("topic", topic).get(name)?.trim() ?? this.defaultOf("topic", name)
+  }
+
+  ofGroup(group: string, name: "consumer.session.timeout.ms" | "consumer.heartbeat.interval.ms"): number {
+    return Number(this.overrides("group", group).get(name) ?? this.defaultOf("group", name))
+  }
+
+  /** The value in the whole cluster. A release without the setting behaves as its first default says. */
+  defaultOf(kind: Kind, name: string): string {
+    return cached(this.#defaults, name, () => {
+      const setting = this.catalogue(kind).get(name) ?? tableOf(kind).find((one) => one.name === name)
+      return (this.inherited(setting?.synonym ?? name)?.value ?? setting?.fallback ?? "").trim()
+    })
+  }
+
+  catalogue(kind: Kind): ReadonlyMap<string, Setting> {
+    return catalogueOf(kind, this.release)
+  }
+
+  /** The resources that have overrides. */
+  resources(kind: Kind): readonly string[] {
+    return [...this.#dynamic[kind].keys()]
+  }
+
+  overrides(kind: Kind, resource: string): Overrides {
+    return this.#dynamic[kind].get(resource) ?? none
+  }
+
+  replace(kind: Kind, resource: string, overrides = none): void {
+    this.#size += sizeOf(resource, overrides) - sizeOf(resource, this.overrides(kind, resource))
+    if (overrides.size === 0) this.#dynamic[kind].delete(resource)
+    else this.#dynamic[kind].set(resource, overrides)
+    if (kind === "broker") this.#defaults.clear()
+  }
+
+  /** All values of a broker setting and its synonyms. The first one wins. */
+  layers(setting: string, broker = allBrokers): readonly Sourced[] {
+    const layer = (source: number, valueAt: (name: string) => string | null | undefined): readonly Sourced[] =>
+      familyOf(setting).flatMap((name) => {
+        const value = valueAt(name)
+        return typeof value === "string" ? { name, value, source } : []
+      })
+    return [
+      ...(broker === allBrokers ? [] : layer(sources.broker, (name) => this.overrides("broker", broker).get(name))),
+      ...layer(sources.cluster, (name) => this.overrides("broker", allBrokers).get(name)),
+      ...layer(sources.static, (name) => this.static.get(name)),
+      ...layer(sources.fallback, (name) => this.catalogue("broker").get(name)?.fallback),
+    ]
+  }
+
+  /** The value that a topic or a group inherits from a broker setting, in the unit of that setting. */
+  inherited(setting: string, broker = allBrokers): Sourced | undefined {
+    const [first] = this.layers(setting, broker)
+    const unit = first && first.name !== setting && units[first.name.replace(/.*\./, "")]
+    return unit ? { ...first, value: `${Math.max(-1, Number(first.value) * unit)}` } : first
+  }
 }
+
+const sizeOf = (resource: string, overrides: Overrides): number =>
+  [...overrides].reduce((sum, [name, value]) => sum + 100 + resource.length + name.length + value.length, 0)
+
+export const isTrue = (text: string): boolean => text.trim().toLowerCase() === "true"

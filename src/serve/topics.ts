@@ -1,44 +1,29 @@
-import type { BrokerId, PartitionName, TopicName } from "../model/broker/ids.ts"
+import type { TopicName } from "../model/broker/ids.ts"
 import { topicOf } from "../model/broker/names.ts"
+import type { TopicSettings } from "../model/broker/requests.ts"
 import { metricName, topicName } from "../model/broker/topics-config.ts"
+import type { Decision } from "../model/kraft/controller/decision.ts"
 import type { Assignment } from "../model/kraft/controller/placement.ts"
 import { placed } from "../model/kraft/controller/placement.ts"
 import { withSettings } from "../model/kraft/controller/topic-settings.ts"
 import { withAssignedTopic } from "../model/kraft/controller/topics.ts"
-import type { Metadata } from "../model/kraft/state.ts"
 import { offsetsLog, transactionLog } from "../model/transactions/entries.ts"
-import { cached, groupedBy } from "../support/collections.ts"
 import type { ErrorName } from "../wire/kafka/errors.ts"
 import type { Server } from "./server.ts"
-import { isTrue, mistakeInSettings, type OwnSettings, settingOf } from "./settings.ts"
+import { mistakeInOverrides } from "./settings/checks.ts"
+import { isTrue, type Overrides } from "./settings.ts"
+import { topicsAt } from "./topic-index.ts"
 
 const partitionsMax = 2000
 
-export const isInternal = (topic: string): boolean => topic === topicOf(offsetsLog) || topic === topicOf(transactionLog)
+const internalTopics = [offsetsLog, transactionLog].map(topicOf)
 
-export interface Topic {
-  readonly name: TopicName
-  readonly id: number
-  readonly uuid: string
-  readonly partitions: readonly PartitionName[]
-}
+/** The name under which requests know the log of the controllers. */
+export const metadataTopic = "__cluster_metadata"
 
-const indexes = new WeakMap<Metadata, Readonly<Record<"byName" | "byUuid", ReadonlyMap<string, Topic>>>>()
+export const isInternal = (topic: string): boolean => internalTopics.includes(topic)
 
-/** The topics that a broker knows, or without one, those that the controller knows. */
-export function topicsAt(
-  { driver, uuid }: Server,
-  broker?: BrokerId,
-): Readonly<Record<"byName" | "byUuid", ReadonlyMap<string, Topic>>> {
-  const metadata = broker === undefined ? driver.metadata : driver.metadataAt(broker)
-  return cached(indexes, metadata, () => {
-    const all = [...groupedBy(Object.keys(metadata.partitions), topicOf)].map(([name, partitions]) => {
-      const id = metadata.topics[name]?.topicId ?? 0
-      return { name, id, uuid: uuid.slice(0, -8) + id.toString(16).padStart(8, "0"), partitions }
-    })
-    return { byName: new Map(all.map((one) => [one.name, one])), byUuid: new Map(all.map((one) => [one.uuid, one])) }
-  })
-}
+export { type Topic, topicsAt } from "./topic-index.ts"
 
 /** An error of Kafka, and its message. */
 export type Refused = readonly [error: ErrorName, message?: string]
@@ -48,7 +33,9 @@ export interface WantedTopic {
   readonly partitions?: number | undefined
   readonly replicationFactor?: number | undefined
   readonly assignment?: Assignment | undefined
-  readonly settings?: OwnSettings
+  readonly settings?: ReadonlyMap<string, string | null>
+  /** The place among the brokers of the first leader. */
+  readonly startIndex?: number
 }
 
 export function mistakeInName(name: string): Refused | null {
@@ -57,94 +44,81 @@ export function mistakeInName(name: string): Refused | null {
   return name in {} ? ["INVALID_TOPIC_EXCEPTION", "Quorate cannot use the name of an Object.prototype member"] : null
 }
 
+const internalCount = (server: Server): number =>
+  internalTopics.filter((name) => topicsAt(server).byName.has(name)).length
+
+/** The partitions of the two coordinators do not count. */
 export function overPartitionLimit(server: Server, added: number): Refused | null {
-  // The two partitions of the coordinators do not count.
-  if (Object.keys(server.driver.metadata.partitions).length - 2 + added <= partitionsMax) return null
+  if (topicsAt(server).partitionCount - internalCount(server) + added <= partitionsMax) return null
   return ["POLICY_VIOLATION", `a served cluster has at most ${partitionsMax} partitions`]
 }
 
+export const overSettingsLimit = ({ plan }: Server): Refused | null =>
+  plan.settings.size > 32 * 2 ** 20 ? ["POLICY_VIOLATION", "a served cluster keeps at most 32 MiB of settings"] : null
+
 /** The settings that the model has. */
-const modelled = ({ plan }: Server, own: OwnSettings) => ({
-  minInsyncReplicas: Number(settingOf(plan.settings, own, "min.insync.replicas")),
-  uncleanElection: isTrue(settingOf(plan.settings, own, "unclean.leader.election.enable")),
-})
+function modelled({ plan }: Server, overrides: Overrides): TopicSettings {
+  const value = (name: string): string => overrides.get(name) ?? plan.settings.defaultOf("topic", name)
+  return {
+    minInsyncReplicas: Number(value("min.insync.replicas")),
+    uncleanElection: isTrue(value("unclean.leader.election.enable")),
+  }
+}
+
+/** Checks the name and the settings of a new topic. Kafka does that before it looks at the partitions. */
+export function mistakeInTopic(server: Server, { name, settings = new Map() }: WantedTopic): Refused | null {
+  if (name === metadataTopic) return ["INVALID_REQUEST", "the name is reserved for the metadata log"]
+  const twin = topicsAt(server).byMetricName.get(metricName(name))?.name
+  if (twin === name) return ["TOPIC_ALREADY_EXISTS", `Topic '${name}' already exists.`]
+  if (twin !== undefined) return ["INVALID_TOPIC_EXCEPTION", `the name collides with ${twin}`]
+  const mistake = mistakeInOverrides(server.plan.settings, "topic", settings)
+  return mistakeInName(name) ?? (mistake === undefined ? overSettingsLimit(server) : ["INVALID_CONFIG", mistake])
+}
 
 /** Checks the form of a request, and lets the controller decide. */
 export function addTopic(server: Server, wanted: WantedTopic, validateOnly = false): Refused | null {
+  const { driver, plan } = server
+  const { kraft, metadata, nextTopicId: topicId } = driver
   const {
     name,
-    settings = new Map(),
     partitions = server.number("num.partitions"),
     replicationFactor = server.number("default.replication.factor"),
+    // Topics begin at broker 1, 2, 3 and so on, whenever the internal ones appear.
+    startIndex = topicId - 1 - internalCount(server),
   } = wanted
-  const {
-    metadata,
-    open: { kraft, state },
-  } = server.driver
-  const twin = Object.keys(metadata.topics).find((other) => metricName(other) === metricName(name))
-  if (twin === name) return ["TOPIC_ALREADY_EXISTS", `Topic '${name}' already exists.`]
-  if (twin !== undefined) return ["INVALID_TOPIC_EXCEPTION", `the name collides with ${twin}`]
-  const mistake = mistakeInSettings(settings)
-  if (mistake !== undefined) return ["INVALID_CONFIG", mistake]
-  if (partitions < 1) return ["INVALID_PARTITIONS", "a topic needs at least 1 partition"]
-  const refused = mistakeInName(name) ?? overPartitionLimit(server, wanted.assignment?.length ?? partitions)
+  const wrongFactor: Refused = [
+    "INVALID_REPLICATION_FACTOR",
+    `expected a replication factor from 1 to ${plan.brokers}, the number of brokers, found ${replicationFactor}`,
+  ]
+  const refused = mistakeInTopic(server, wanted) ?? overPartitionLimit(server, partitions - Number(isInternal(name)))
   if (refused !== null) return refused
-  // After the two internal topics, the first one begins at broker 1.
-  const startIndex = Math.abs(state.counters.topicIds - 2)
-  const assignment =
-    wanted.assignment ??
-    (replicationFactor > 0 &&
-      placed(kraft.kafka, metadata, { partitions, replicationFactor }, { startIndex, shift: 0, firstPartition: 0 }))
-  if (!assignment)
-    return [
-      "INVALID_REPLICATION_FACTOR",
-      `expected a replication factor from 1 to ${server.plan.brokers}, the number of brokers, found ${replicationFactor}`,
-    ]
-  const topicId = state.counters.topicIds + 1
-  const decision = withAssignedTopic(kraft.rules, metadata, {
-    topic: name,
-    topicId,
-    assignment,
-    ...modelled(server, settings),
-  })
+  if (replicationFactor < 1 && !wanted.assignment) return wrongFactor
+  if (partitions < 1) return ["INVALID_PARTITIONS", "a topic needs at least 1 partition"]
+  const start = { startIndex, shift: 0, firstPartition: 0 }
+  const assignment = wanted.assignment ?? placed(kraft.kafka, metadata, { partitions, replicationFactor }, start)
+  if (assignment === undefined) return wrongFactor
+  const overrides = new Map(wanted.settings) as Overrides
+  const created = { topic: name, topicId, assignment, ...modelled(server, overrides) }
+  const decision = withAssignedTopic(kraft.rules, metadata, created)
   if (typeof decision === "string") return [decision]
   if (validateOnly) return null
-  state.counters.topicIds = topicId
-  server.ownSettings.set(topicId, settings)
-  server.driver.administer(decision)
-  return null
-}
-
-/** Replaces the settings of a topic. */
-export function configure(
-  server: Server,
-  { name, id }: Topic,
-  settings: OwnSettings,
-  validateOnly: boolean,
-): Refused | null {
-  const mistake = mistakeInSettings(settings)
-  if (mistake !== undefined) return ["INVALID_CONFIG", mistake]
-  if (validateOnly) return null
-  const { driver } = server
-  const error = driver.administer(
-    withSettings(driver.open.kraft.rules, driver.metadata, name, modelled(server, settings)),
-  )
-  if (error === null) server.ownSettings.set(id, settings)
+  plan.settings.replace("topic", name, overrides)
+  const error = driver.administer(decision)
   return error && [error]
 }
 
-export function addInternalTopics(server: Server): void {
-  const replicationFactor = Math.min(server.plan.brokers, 3)
-  const compact = ["cleanup.policy", "compact"] as const
-  const safe = [
-    ["min.insync.replicas", replicationFactor < 3 ? "1" : "2"],
-    ["unclean.leader.election.enable", "false"],
-  ] as const
-  addTopic(server, {
-    name: topicOf(transactionLog),
-    partitions: 1,
-    replicationFactor,
-    settings: new Map([compact, ...safe]),
-  })
-  addTopic(server, { name: topicOf(offsetsLog), partitions: 1, replicationFactor, settings: new Map([compact]) })
+/** Tells the controller the current settings of some topics. */
+export function applySettings(server: Server, topics: Iterable<TopicName>): Refused | null {
+  const { driver, plan } = server
+  let decision: Decision = driver.metadata
+  for (const topic of topics)
+    if (typeof decision !== "string")
+      decision = withSettings(
+        driver.kraft.rules,
+        decision,
+        topic,
+        modelled(server, plan.settings.overrides("topic", topic)),
+      )
+  const error = driver.administer(decision)
+  return error && [error]
 }

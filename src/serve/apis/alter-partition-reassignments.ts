@@ -1,19 +1,30 @@
+import type { BrokerId, PartitionName } from "../../model/broker/ids.ts"
 import { partitionName } from "../../model/broker/names.ts"
+import type { Decision } from "../../model/kraft/controller/decision.ts"
 import { withoutReassignment, withReplicas } from "../../model/kraft/controller/reassign.ts"
 import { forwarded, serves } from "../api.ts"
 
-export const serveAlterPartitionReassignments = serves("AlterPartitionReassignments", [0, 0], ({ topics }, at) => ({
-  responses: topics.map(({ name, partitions }) => ({
-    name,
-    partitions: partitions.map(({ partitionIndex, replicas }) => {
-      const { driver } = at.server
-      const place = [driver.open.kraft.rules, driver.metadata, partitionName(name, partitionIndex)] as const
-      return {
+export const serveAlterPartitionReassignments = serves("AlterPartitionReassignments", [0, 1], (request, at) => {
+  const { topics, allowReplicationFactorChange } = request
+  const { driver } = at.server
+  function decide(partition: PartitionName, replicas: readonly BrokerId[] | null): Decision {
+    const { kraft, metadata } = driver
+    if (replicas === null) return withoutReassignment(kraft.rules, metadata, partition)
+    const [decision, before] = [
+      withReplicas(kraft.rules, metadata, partition, replicas),
+      metadata.partitions[partition],
+    ]
+    if (typeof decision === "string" || before === undefined || allowReplicationFactorChange) return decision
+    return before.replicas.length - before.removing.length === replicas.length ? decision : "INVALID_REPLICATION_FACTOR"
+  }
+  return {
+    allowReplicationFactorChange,
+    responses: topics.map(({ name, partitions }) => ({
+      name,
+      partitions: partitions.map(({ partitionIndex, replicas }) => ({
         partitionIndex,
-        ...forwarded(at, () =>
-          driver.administer(replicas ? withReplicas(...place, replicas) : withoutReassignment(...place)),
-        ),
-      }
-    }),
-  })),
-}))
+        ...forwarded(at, () => driver.administer(decide(partitionName(name, partitionIndex), replicas))),
+      })),
+    })),
+  }
+})

@@ -1,11 +1,13 @@
 import { withMorePartitions } from "../../model/kraft/controller/topics.ts"
+import { groupedBy } from "../../support/collections.ts"
 import { forwarded, serves } from "../api.ts"
 import { overPartitionLimit, topicsAt } from "../topics.ts"
 
 export const serveCreatePartitions = serves("CreatePartitions", [0, 3], ({ topics, validateOnly }, at) => ({
-  results: topics.map(({ name, count, assignments }) => ({
+  results: [...groupedBy(topics, ({ name }) => name)].map(([name, [{ count, assignments }, twice]]) => ({
     name,
     ...forwarded(at, () => {
+      if (twice) return ["INVALID_REQUEST", "the request names the topic twice"]
       const { driver } = at.server
       const before = topicsAt(at.server).byName.get(name)?.partitions.length
       if (before === undefined) return "UNKNOWN_TOPIC_OR_PARTITION"
@@ -14,7 +16,7 @@ export const serveCreatePartitions = serves("CreatePartitions", [0, 3], ({ topic
       const refused = overPartitionLimit(at.server, count - before)
       if (refused !== null) return refused
       const decision = withMorePartitions(
-        driver.open.kraft,
+        driver.kraft,
         driver.metadata,
         name,
         assignments?.map(({ brokerIds }) => brokerIds) ?? count - before,

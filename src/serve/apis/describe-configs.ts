@@ -1,22 +1,46 @@
-import { type AnyError, type Arrived, code, findTopic, serves } from "../api.ts"
-import { describedBrokerSettings, describedSettings, resourceTypes } from "../configs.ts"
+import { addressText } from "../../wire/url.ts"
+import { type Arrived, errorFields, findTopic, serves } from "../api.ts"
+import { type Described, describeBroker, describeResource } from "../settings/describe.ts"
+import { kindOf, mistakeInResource, type ResourceKind } from "../settings/resources.ts"
+import type { Overrides } from "../settings.ts"
 
-export const serveDescribeConfigs = serves("DescribeConfigs", [0, 4], ({ resources, includeSynonyms }, at) => ({
-  results: resources.map(({ resourceType, resourceName, configurationKeys }) => {
-    const all = settingsOf(at, resourceType, resourceName)
-    if (typeof all === "string") return { resourceType, resourceName, errorCode: code(all) }
-    const configs = all
-      .filter(({ name }) => !configurationKeys?.length || configurationKeys.includes(name))
-      .map((one) => ({ ...one, synonyms: includeSynonyms ? [{ ...one, source: one.configSource }] : [] }))
-    return { resourceType, resourceName, configs }
-  }),
-}))
-
-function settingsOf(at: Arrived, type: number, name: string): ReturnType<typeof describedSettings> | AnyError {
-  if (type === resourceTypes.topic) {
-    const topic = findTopic(at, { name })
-    return typeof topic === "string" ? topic : describedSettings(at.server, at.server.ownSettings.get(topic.id))
+/** `includeDocumentation` is ignored. */
+export const serveDescribeConfigs = serves("DescribeConfigs", [0, 4], ({ resources, includeSynonyms }, at) => {
+  const areTypesKnown = resources.every(({ resourceType }) => kindOf(at, resourceType))
+  return {
+    results: resources.map(({ configurationKeys, ...resource }) => {
+      const [kind, name] = [kindOf(at, resource.resourceType), resource.resourceName]
+      if (!kind || !areTypesKnown)
+        return { ...resource, ...errorFields(["INVALID_REQUEST", "a resource type is unknown"]) }
+      const topic = kind === "topic" && findTopic(at, { name })
+      const refused = mistakeInResource(at, kind, name) ?? (typeof topic === "string" ? ([topic] as const) : null)
+      if (refused !== null) return { ...resource, ...errorFields(refused) }
+      const wanted = new Set(configurationKeys)
+      const configs = settingsOf(at, kind, name).filter((one) => wanted.size === 0 || wanted.has(one.name))
+      return { ...resource, configs: includeSynonyms ? configs : configs.map((one) => ({ ...one, synonyms: [] })) }
+    }),
   }
-  if (type !== resourceTypes.broker || (name !== "" && name !== `${at.broker}`)) return "INVALID_REQUEST"
-  return name === "" ? [] : describedBrokerSettings(at.server)
+})
+
+function settingsOf(at: Arrived, kind: ResourceKind, name: string): readonly Described[] {
+  const { settings } = at.server.plan
+  if (kind === "logger") return []
+  return kind === "broker"
+    ? describeBroker(settings, name, identityOf(at))
+    : describeResource(settings, kind, name, `${at.broker}`)
+}
+
+function identityOf({ broker, addresses }: Arrived): Overrides {
+  const address = addresses.get(broker)
+  const listener = `PLAINTEXT://${address && addressText(address)}`
+  const id = `${broker}`
+  return new Map(
+    Object.entries({
+      "node.id": id,
+      "broker.id": id,
+      "process.roles": "broker",
+      listeners: listener,
+      "advertised.listeners": listener,
+    }),
+  )
 }

@@ -1,26 +1,23 @@
 import type { Answers, Sparse } from "../../wire/kafka/messages.ts"
 import { code, findTopic, serves } from "../api.ts"
-import { mistakeInName, topicsAt } from "../topics.ts"
-import { describedTopic } from "./metadata.ts"
+import { topicsAt } from "../topics.ts"
+import { allOperations, describedTopic, missingTopic } from "./metadata.ts"
 
 export const serveDescribeTopicPartitions = serves("DescribeTopicPartitions", [0, 0], (request, at) => {
   const { topicName, partitionIndex } = request.cursor ?? { topicName: "", partitionIndex: 0 }
-  const names =
-    request.topics.length > 0
-      ? new Set(request.topics.map(({ name }) => name))
-      : topicsAt(at.server, at.broker).byName.keys()
+  const asked = new Set(request.topics.map(({ name }) => name))
+  if (partitionIndex < 0 || (request.cursor && asked.size > 0 && !asked.has(topicName)))
+    return { topics: request.topics.map(({ name }) => ({ name, errorCode: code("INVALID_REQUEST") })) }
+  const names = asked.size > 0 ? asked : topicsAt(at.server, at.broker).byName.keys()
   const topics: Sparse<Answers["DescribeTopicPartitions"]["topics"][number]>[] = []
-  let room = Math.max(1, request.responsePartitionLimit)
+  let room = Math.max(1, Math.min(request.responsePartitionLimit, at.server.number("max.request.partition.size.limit")))
   for (const name of [...names].filter((one) => one >= topicName).sort()) {
-    const topic = findTopic(at, { name })
-    if (typeof topic === "string") {
-      topics.push({ name, errorCode: code(mistakeInName(name)?.[0] ?? topic) })
-      continue
-    }
-    const [described, first] = [describedTopic(at, topic), name === topicName ? partitionIndex : 0]
+    if (room === 0) return { topics, nextCursor: { topicName: name, partitionIndex: 0 } }
+    const [topic, first] = [findTopic(at, { name }), name === topicName ? partitionIndex : 0]
+    const described = typeof topic === "string" ? { ...missingTopic(name), partitions: [] } : describedTopic(at, topic)
     const partitions = described.partitions.slice(first, first + room).map((one) => ({ ...one, errorCode: 0 }))
-    if (room > 0) topics.push({ ...described, partitions })
-    if (first + room < topic.partitions.length)
+    topics.push({ ...described, partitions, topicAuthorizedOperations: allOperations.topic })
+    if (first + room < described.partitions.length)
       return { topics, nextCursor: { topicName: name, partitionIndex: first + room } }
     room -= partitions.length
   }

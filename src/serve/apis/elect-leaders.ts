@@ -4,15 +4,19 @@ import { withElection } from "../../model/kraft/controller/requested-election.ts
 import { code, forwarded, serves } from "../api.ts"
 import { byTopic } from "../consumer-codec.ts"
 
-export const serveElectLeaders = serves("ElectLeaders", [1, 2], ({ electionType, topicPartitions }, at) => {
+export const serveElectLeaders = serves("ElectLeaders", [0, 2], ({ electionType, topicPartitions }, at) => {
   const { driver } = at.server
-  const elect = (partition: PartitionName) =>
+  const election = (["preferred", "unclean"] as const)[electionType]
+  const elect = (partition: PartitionName): ReturnType<typeof forwarded> =>
     forwarded(at, () =>
-      driver.administer(
-        withElection(driver.open.kraft.rules, driver.metadata, partition, electionType === 1 ? "unclean" : "preferred"),
-      ),
+      election === undefined
+        ? "INVALID_REQUEST"
+        : driver.administer(withElection(driver.kraft.rules, driver.metadata, partition, election)),
     )
+  const { errorCode } = forwarded(at, () => (election ? null : "INVALID_REQUEST"))
+  if (errorCode !== 0 && topicPartitions === null) return { errorCode }
   return {
+    errorCode,
     replicaElectionResults: (topicPartitions ?? byTopic(Object.keys(driver.metadata.partitions))).map(
       ({ topic, partitions }) => ({
         topic,

@@ -1,13 +1,20 @@
-import { offsetsLog, transactionLog } from "../../model/transactions/entries.ts"
-import { code, liveBrokers, serves } from "../api.ts"
+import { type AnswerOf, type AnyError, type Arrived, code, liveBrokers, serves } from "../api.ts"
+import { coordinatorLogs, ensureInternalTopic } from "../automatic-topics.ts"
 
+/** All keys of a type have the same coordinator. */
 export const serveFindCoordinator = serves("FindCoordinator", [0, 6], ({ keyType, coordinatorKeys }, at) => {
-  const log = [offsetsLog, transactionLog][keyType]
-  const leader = log && at.server.driver.metadataAt(at.broker).partitions[log]?.leader
-  const found = liveBrokers(at).find(({ nodeId }) => nodeId === leader) ?? {
-    errorCode: code(log ? "COORDINATOR_NOT_AVAILABLE" : "INVALID_REQUEST"),
-    nodeId: -1,
-    port: -1,
-  }
+  const found = coordinatorOf(at, keyType)
   return { ...found, coordinators: coordinatorKeys.map((key) => ({ key, ...found })) }
 })
+
+const none = (error: AnyError): AnswerOf<"FindCoordinator"> => ({ errorCode: code(error), nodeId: -1, port: -1 })
+
+/** The request that creates the topic already finds the coordinator. That saves each test a client's retry backoff. */
+function coordinatorOf(at: Arrived, keyType: number): AnswerOf<"FindCoordinator"> {
+  const { server, broker } = at
+  const kind = (["groups", "transactions"] as const)[keyType]
+  if (kind === undefined) return none("INVALID_REQUEST")
+  if (server.driver.reachesController(broker)) ensureInternalTopic(server, kind)
+  const leader = server.driver.metadataAt(broker).partitions[coordinatorLogs[kind]]?.leader
+  return liveBrokers(at).find(({ nodeId }) => nodeId === leader) ?? none("COORDINATOR_NOT_AVAILABLE")
+}

@@ -4,7 +4,7 @@ import { releaseOf, versionsIn } from "../releases.ts"
 import type { ServerPlan } from "../server.ts"
 import { serveAddOffsetsToTxn } from "./add-offsets-to-txn.ts"
 import { serveAddPartitionsToTxn } from "./add-partitions-to-txn.ts"
-import { serveAlterConfigs } from "./alter-configs.ts"
+import { serveAlterConfigs, serveIncrementalAlterConfigs } from "./alter-configs.ts"
 import { serveAlterPartitionReassignments } from "./alter-partition-reassignments.ts"
 import { serveApiVersions } from "./api-versions.ts"
 import { serveConsumerGroupDescribe } from "./consumer-group-describe.ts"
@@ -17,6 +17,7 @@ import { serveDeleteTopics } from "./delete-topics.ts"
 import { serveDescribeCluster } from "./describe-cluster.ts"
 import { serveDescribeConfigs } from "./describe-configs.ts"
 import { serveDescribeGroups } from "./describe-groups.ts"
+import { serveDescribeQuorum } from "./describe-quorum.ts"
 import { serveDescribeTopicPartitions } from "./describe-topic-partitions.ts"
 import { serveDescribeTransactions } from "./describe-transactions.ts"
 import { disabledApis, previewApis } from "./disabled.ts"
@@ -25,10 +26,10 @@ import { serveEndTxn } from "./end-txn.ts"
 import { serveFetch } from "./fetch.ts"
 import { serveFindCoordinator } from "./find-coordinator.ts"
 import { serveHeartbeat } from "./heartbeat.ts"
-import { serveIncrementalAlterConfigs } from "./incremental-alter-configs.ts"
 import { serveInitProducerId } from "./init-producer-id.ts"
 import { serveJoinGroup } from "./join-group.ts"
 import { serveLeaveGroup } from "./leave-group.ts"
+import { serveListConfigResources } from "./list-config-resources.ts"
 import { serveListGroups } from "./list-groups.ts"
 import { serveListOffsets } from "./list-offsets.ts"
 import { serveListPartitionReassignments } from "./list-partition-reassignments.ts"
@@ -57,6 +58,7 @@ const all = [
   serveDescribeCluster,
   serveDescribeConfigs,
   serveDescribeGroups,
+  serveDescribeQuorum,
   serveDescribeTopicPartitions,
   serveDescribeTransactions,
   serveElectLeaders,
@@ -68,6 +70,7 @@ const all = [
   serveInitProducerId,
   serveJoinGroup,
   serveLeaveGroup,
+  serveListConfigResources,
   serveListGroups,
   serveListOffsets,
   serveListPartitionReassignments,

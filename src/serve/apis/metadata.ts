@@ -1,35 +1,68 @@
 import type { PartitionName } from "../../model/broker/ids.ts"
 import type { PartitionRegistration } from "../../model/kraft/controller/partition.ts"
-import { type Arrived, code, findTopic, forwarded, liveBrokers, serves, type TopicReference } from "../api.ts"
-import { isTrue } from "../settings.ts"
-import { addTopic, isInternal, mistakeInName, type Topic, topicsAt } from "../topics.ts"
+import { uuid } from "../../wire/kafka/fields.ts"
+import { type AnswerOf, type Arrived, code, findTopic, forwarded, liveBrokers, type RequestOf, serves } from "../api.ts"
+import { autoCreate } from "../automatic-topics.ts"
+import { isInternal, mistakeInName, type Topic, topicsAt } from "../topics.ts"
 
-export const serveMetadata = serves("Metadata", [0, 13], ({ topics, allowAutoTopicCreation }, at) => {
-  const { server, broker, version } = at
-  const wantsAll = topics === null || (version === 0 && topics.length === 0)
-  const mayCreate = (allowAutoTopicCreation || version < 4) && isTrue(server.plan.settings["auto.create.topics.enable"])
-  const asked = wantsAll
-    ? topicsAt(server, broker).byName
-    : new Map(topics.map((one) => [`${one.name} ${one.topicId}`, one]))
+/** Without an authorizer, a client may do all that an ACL could allow. Each bit is an `AclOperation`. */
+export const allOperations = { topic: 0b0_1101_1111_1000, cluster: 0b1_1111_1010_0000 }
+
+type Entry = NonNullable<AnswerOf<"Metadata">["topics"]>[number]
+
+export const serveMetadata = serves("Metadata", [0, 13], (request, at) => {
+  const asked = request.topics ?? []
+  const hasIds = asked.some(({ topicId }) => topicId !== uuid.fallback)
+  if (hasIds ? at.version < 12 : asked.some(({ name }) => name === null)) {
+    const errorCode = code("INVALID_REQUEST")
+    return { errorCode, topics: asked.map(({ name, topicId }) => ({ name: name ?? "", topicId, errorCode })) }
+  }
+  const [brokers, topics] = [liveBrokers(at), hasIds ? topicsById(request, at) : topicsByName(request, at)]
   return {
-    brokers: liveBrokers(at),
-    clusterId: server.clusterId,
+    brokers,
+    clusterId: at.server.clusterId,
     // With KRaft, a broker names any live broker.
-    controllerId: liveBrokers(at)[0]?.nodeId ?? -1,
-    topics: [...asked.values()].map((reference: TopicReference) => {
-      const topic = findTopic(at, reference)
-      if (typeof topic !== "string") return describedTopic(at, topic)
-      const name = reference.name ?? ""
-      const invalid = topic !== "UNKNOWN_TOPIC_ID" && mistakeInName(name)?.[0]
-      // As in Kafka, only the next request finds the new topic.
-      if (mayCreate && topic !== "UNKNOWN_TOPIC_ID") forwarded(at, () => addTopic(server, { name }))
-      return { ...reference, name, errorCode: code(invalid || topic) }
-    }),
+    controllerId: brokers[0]?.nodeId ?? -1,
+    topics: request.includeTopicAuthorizedOperations
+      ? topics.map((one) => (one.name === undefined ? one : { ...one, topicAuthorizedOperations: allOperations.topic }))
+      : topics,
+    ...(request.includeClusterAuthorizedOperations && { clusterAuthorizedOperations: allOperations.cluster }),
   }
 })
 
+/** If a request has an id, Kafka ignores its names. */
+function topicsById({ topics }: RequestOf<"Metadata">, at: Arrived): readonly Entry[] {
+  const ids = new Set(topics?.map(({ topicId }) => topicId))
+  ids.delete(uuid.fallback)
+  return [...ids].map((topicId) => {
+    const topic = findTopic(at, { name: null, topicId })
+    return typeof topic === "string" ? { topicId, errorCode: code(topic) } : describedTopic(at, topic)
+  })
+}
+
+function topicsByName({ topics, allowAutoTopicCreation }: RequestOf<"Metadata">, at: Arrived): readonly Entry[] {
+  const { server, broker, version } = at
+  if (topics === null || (version === 0 && topics.length === 0))
+    return [...topicsAt(server, broker).byName.values()].map((topic) => describedTopic(at, topic))
+  return [...new Set(topics.map(({ name }) => name ?? ""))].map((name) => {
+    const topic = findTopic(at, { name })
+    if (typeof topic !== "string") return describedTopic(at, topic)
+    // As in Kafka, only the next request finds the new topic.
+    if ((allowAutoTopicCreation || version < 4) && server.plan.settings.flag("auto.create.topics.enable"))
+      forwarded(at, () => autoCreate(server, name))
+    return missingTopic(name)
+  })
+}
+
+/** The entry for a name that this broker does not know. */
+export const missingTopic = (name: string): Pick<Entry, "name" | "errorCode" | "isInternal"> => ({
+  name,
+  errorCode: code(mistakeInName(name)?.[0] ?? "UNKNOWN_TOPIC_OR_PARTITION"),
+  isInternal: isInternal(name),
+})
+
 /** A topic as this broker knows it. */
-export function describedTopic({ server, broker }: Arrived, { name, uuid, partitions }: Topic) {
+export function describedTopic({ server, broker }: Arrived, { name, uuid: topicId, partitions }: Topic) {
   const known = server.driver.metadataAt(broker)
   const describe = (partition: PartitionName, partitionIndex: number) => {
     const { leader, leaderEpoch, replicas, isr, elr, lastLeader } = known.partitions[partition] as PartitionRegistration
@@ -45,5 +78,5 @@ export function describedTopic({ server, broker }: Arrived, { name, uuid, partit
       offlineReplicas: replicas.filter((id) => known.brokers[id]?.isFenced !== false),
     }
   }
-  return { name, topicId: uuid, isInternal: isInternal(name), partitions: partitions.map(describe) }
+  return { name, topicId, isInternal: isInternal(name), partitions: partitions.map(describe) }
 }

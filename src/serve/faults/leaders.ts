@@ -2,7 +2,7 @@ import type { PartitionName } from "../../model/broker/ids.ts"
 import type { PartitionRegistration } from "../../model/kraft/controller/partition.ts"
 import { withReplicas } from "../../model/kraft/controller/reassign.ts"
 import { withElection } from "../../model/kraft/controller/requested-election.ts"
-import { offsetsLog, transactionLog } from "../../model/transactions/entries.ts"
+import { coordinatorLogs, ensureInternalTopic } from "../automatic-topics.ts"
 import { partitionNamed } from "../contents.ts"
 import { refuse } from "../usage.ts"
 import type { Scene } from "./scene.ts"
@@ -19,9 +19,11 @@ export const electUnclean = (scene: Scene, topic: string, partition: number): un
   elect(scene, partitionNamed(scene.server, topic, partition), "unclean")
 
 /** The partition whose leader is a coordinator. It is created if no client has needed it yet. */
-export function coordinatorLog(_scene: Scene, of: string): PartitionName {
+export function coordinatorLog({ server }: Scene, of: string): PartitionName {
   if (of !== "groups" && of !== "transactions") refuse(`expected groups or transactions, found ${of}`)
-  return of === "groups" ? offsetsLog : transactionLog
+  if (!ensureInternalTopic(server, of))
+    refuse(`the cluster has no coordinator of ${of} yet, and cannot create its topic now`)
+  return coordinatorLogs[of]
 }
 
 /** Kafka elects only the first replica on request, so the replicas are reordered before. */

@@ -78,7 +78,7 @@ export const metadataApis = {
           lastKnownElr: array(int32).nullable(),
           offlineReplicas: array(int32),
         }),
-        topicAuthorizedOperations: int32,
+        topicAuthorizedOperations: operations,
       }),
       nextCursor: cursor,
     },

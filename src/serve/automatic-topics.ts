@@ -1,0 +1,52 @@
+import { topicOf } from "../model/broker/names.ts"
+import { offsetsLog, transactionLog } from "../model/transactions/entries.ts"
+import type { Server } from "./server.ts"
+import type { Settings } from "./settings.ts"
+import { addTopic, isInternal, type Refused, topicsAt, type WantedTopic } from "./topics.ts"
+
+/** The partition whose leader is the coordinator. */
+export const coordinatorLogs = { groups: offsetsLog, transactions: transactionLog }
+
+/** Creates a topic that a request needs, with the brokers' defaults (AutoTopicCreationManager). */
+export function autoCreate(server: Server, name: string): Refused | null {
+  if (!isInternal(name)) return addTopic(server, { name })
+  const layout = name === topicOf(offsetsLog) ? offsetsTopic : transactionsTopic
+  const refused = addTopic(server, { name, partitions: 1, ...layout(server.plan.settings) })
+  // A client sees only COORDINATOR_NOT_AVAILABLE.
+  if (refused?.[0] === "INVALID_REPLICATION_FACTOR") server.warn(`Cannot create ${name}: ${refused[1]}.`)
+  return refused
+}
+
+/** Creates a coordinator's topic unless it exists, and lets the coordinator load. Returns whether the topic exists then. */
+export function ensureInternalTopic(server: Server, kind: keyof typeof coordinatorLogs): boolean {
+  const name = topicOf(coordinatorLogs[kind])
+  if (topicsAt(server).byName.has(name)) return true
+  const refused = autoCreate(server, name)
+  server.driver.settle()
+  return refused === null
+}
+
+type Layout = Omit<WantedTopic, "name">
+
+/** Broker 2 leads it, so that a fault of the first topic's leader spares the coordinator. */
+const offsetsTopic = (settings: Settings): Layout => ({
+  startIndex: 1,
+  replicationFactor: settings.number("offsets.topic.replication.factor"),
+  settings: new Map([
+    ["cleanup.policy", "compact"],
+    ["compression.type", "producer"],
+    ["segment.bytes", "104857600"],
+  ]),
+})
+
+const transactionsTopic = (settings: Settings): Layout => ({
+  startIndex: 2,
+  replicationFactor: settings.number("transaction.state.log.replication.factor"),
+  settings: new Map([
+    ["cleanup.policy", "compact"],
+    ["compression.type", "uncompressed"],
+    ["segment.bytes", "104857600"],
+    ["min.insync.replicas", settings.text("transaction.state.log.min.isr")],
+    ["unclean.leader.election.enable", "false"],
+  ]),
+})

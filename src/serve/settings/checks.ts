@@ -1,0 +1,64 @@
+import { allBrokers, isTrue, type Overrides, type Settings } from "../settings.ts"
+import { baseName, type Kind } from "./catalogue.ts"
+import { mistakeInValue } from "./values.ts"
+
+const valueLengthMax = 32_767
+
+/** Why the controller refuses these settings of a topic, a group or a subscription. */
+export function mistakeInOverrides(
+  settings: Settings,
+  kind: Kind,
+  overrides: ReadonlyMap<string, string | null>,
+): string | undefined {
+  for (const [name, value] of overrides) {
+    const setting = settings.catalogue(kind).get(name)
+    if (setting === undefined) return `Unknown ${kind} config name: ${name}`
+    if (value !== null && value.length > valueLengthMax) return `${name}: expected up to ${valueLengthMax} characters`
+    const valid = (kind === "group" && groupRange(settings, name)) || setting.valid
+    const mistake = mistakeInValue(name, setting, value) ?? mistakeInValue(name, { ...setting, valid }, value)
+    if (mistake !== undefined) return mistake
+  }
+  const value = (name: string): string => overrides.get(name) ?? settings.defaultOf(kind, name)
+  if (kind === "topic") return conflictInTopic(value)
+  return kind === "group" ? conflictInGroup(value) : undefined
+}
+
+/** For example, `group.consumer.min.session.timeout.ms` and its `max` bound `consumer.session.timeout.ms`. */
+function groupRange(settings: Settings, name: string): string | undefined {
+  const [least = "0", most] = ["min", "max"].map(
+    (end) => settings.inherited(`group.${name.replace(/\.(num\.)?/, `.${end}.`)}`)?.value,
+  )
+  return least === "0" && most === undefined ? undefined : `${least}..${most ?? ""}`
+}
+
+function conflictInTopic(value: (name: string) => string): string | undefined {
+  if (BigInt(value("min.compaction.lag.ms")) > BigInt(value("max.compaction.lag.ms")))
+    return "min.compaction.lag.ms must not be above max.compaction.lag.ms"
+  return isTrue(value("remote.storage.enable")) ? "a served cluster has no tiered storage" : undefined
+}
+
+function conflictInGroup(value: (name: string) => string): string | undefined {
+  const protocol = ["consumer", "share", "streams"].find(
+    (one) => Number(value(`${one}.session.timeout.ms`)) <= Number(value(`${one}.heartbeat.interval.ms`)),
+  )
+  return protocol && `${protocol}.session.timeout.ms must be above ${protocol}.heartbeat.interval.ms`
+}
+
+const keyStores = /^ssl\.(keystore|truststore|key)\./
+const threadPools = /^(num\.(io|network|recovery)\.threads|num\.replica\.fetchers|(background|log\.cleaner)\.threads)/
+
+/** Why a broker refuses these dynamic settings (DynamicBrokerConfig.validate). It accepts unknown names, which may be a plugin's. */
+export function mistakeInBrokerOverrides(settings: Settings, broker: string, overrides: Overrides): string | undefined {
+  for (const [name, value] of overrides) {
+    const setting = settings.catalogue("broker").get(baseName(name))
+    if (setting === undefined) continue
+    if (!setting.isDynamic && name === setting.name) return `${name} cannot change while a broker runs`
+    if (keyStores.test(name)) return `${name} needs the prefix listener.name.NAME.`
+    if (setting.isPerBroker && broker === allBrokers) return `${name} can only be set for a single broker`
+    const threads = threadPools.test(name) && Number(settings.inherited(name, broker)?.value)
+    const valid = threads ? `${Math.max(1, threads >> 1)}..${threads * 2}` : setting.valid
+    const mistake = mistakeInValue(name, { ...setting, valid }, value)
+    if (mistake !== undefined) return mistake
+  }
+  return undefined
+}

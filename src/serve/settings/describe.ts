@@ -1,0 +1,91 @@
+import { allBrokers, type Overrides, type Settings, type Sourced, sources } from "../settings.ts"
+import { baseName, type Kind, type Setting } from "./catalogue.ts"
+import { parsed, types } from "./values.ts"
+
+/** An entry of a DescribeConfigs response. */
+export interface Described {
+  readonly name: string
+  readonly value: string | null
+  readonly readOnly: boolean
+  readonly configSource: number
+  readonly isSensitive: boolean
+  readonly configType: number
+  readonly synonyms: readonly (Omit<Sourced, "value"> & Pick<Described, "value">)[]
+}
+
+/** The settings of a topic, a group or a subscription, as a broker sees them. */
+export function describeResource(
+  settings: Settings,
+  kind: Kind,
+  resource: string,
+  broker: string,
+): readonly Described[] {
+  const overrides = settings.overrides(kind, resource)
+  const shown = [...settings.catalogue(kind).values()].filter(
+    ({ name, isInternal }) => !isInternal || overrides.has(name),
+  )
+  return shown.map((setting) => {
+    const { name, synonym, fallback } = setting
+    const value = printed(
+      setting,
+      overrides.get(name) ?? (synonym ? settings.inherited(synonym, broker)?.value : fallback),
+    )
+    const own = overrides.has(name) ? [{ name, value, source: sources[kind] }] : []
+    const last = kind === "group" && fallback !== null ? [{ name, value: fallback, source: sources.fallback }] : []
+    return described(name, setting, value, [...own, ...(synonym ? synonymsOf(settings, synonym, broker) : last)])
+  })
+}
+
+/** The settings of one broker, or the dynamic defaults of all. `identity` has the static settings in which brokers differ. */
+export function describeBroker(settings: Settings, broker: string, identity: Overrides): readonly Described[] {
+  const catalogue = settings.catalogue("broker")
+  const listed = [...catalogue.values()].filter(({ isInternal }) => !isInternal).map(({ name }) => name)
+  const own =
+    broker === allBrokers ? [] : [...listed, ...settings.static.keys(), ...settings.overrides("broker", broker).keys()]
+  return [...new Set([...own, ...settings.overrides("broker", allBrokers).keys()])].map((name) => {
+    const [setting, fixed] = [catalogue.get(baseName(name)), identity.get(name)]
+    const all = synonymsOf(settings, name, broker).filter(
+      ({ source }) => broker !== allBrokers || source === sources.cluster,
+    )
+    const synonyms =
+      fixed === undefined
+        ? all
+        : [{ name, value: fixed, source: sources.static }, ...all.filter(({ source }) => source === sources.fallback)]
+    const value = synonyms[0]?.value ?? null
+    const isParsed = broker !== allBrokers && setting?.name === name
+    return {
+      ...described(name, setting, isParsed ? printed(setting, value) : value, synonyms),
+      readOnly: !catalogue.get(name)?.isDynamic,
+    }
+  })
+}
+
+/** Kafka's list begins with the setting's own name. */
+function synonymsOf(settings: Settings, name: string, broker: string): readonly Sourced[] {
+  const all = settings.layers(name, broker)
+  const first = all.findIndex((one) => one.name === name)
+  return first < 0 ? [] : all.slice(first)
+}
+
+const printed = (setting: Setting, value: string | null = null): string | null =>
+  value === null || setting.isInternal ? value : (parsed(setting, value) ?? value)
+
+/** A setting of unknown type may be a password. */
+function described(
+  name: string,
+  setting: Setting | undefined,
+  value: string | null,
+  synonyms: Described["synonyms"],
+): Described {
+  const type = setting?.type ?? "unknown"
+  const isSensitive = type === "unknown" || type === "password"
+  return {
+    name,
+    value: isSensitive ? null : value,
+    readOnly: false,
+    configSource: synonyms[0]?.source ?? sources.fallback,
+    isSensitive,
+    configType: types.indexOf(type),
+    synonyms: isSensitive ? synonyms.map((one) => ({ ...one, value: null })) : synonyms,
+  }
+}

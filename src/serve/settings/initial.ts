@@ -1,0 +1,72 @@
+import { QuorateError } from "../../support/errors.ts"
+import { releaseOf } from "../releases.ts"
+import type { ServerPlan } from "../server.ts"
+import { allBrokers, type BrokerSetting, effectiveSettings, type Overrides, Settings } from "../settings.ts"
+import { catalogueOf, tableOf } from "./catalogue.ts"
+import { mistakeInValue } from "./values.ts"
+
+/** The names in any release, from which a typo gets its suggestion. */
+export const brokerSettingNames = (): readonly string[] => [...new Set(tableOf("broker").map(({ name }) => name))]
+
+/** Settings of single listeners, of plugins and vendors, and of releases before KRaft. */
+const uncatalogued =
+  /^(listener\.name|confluent|config\.providers|rsm\.config|rlmm\.config|metrics\.(context|jmx))\.|^((advertised\.)?(host\.name|port)|super\.users|allow\.everyone\.if\.no\.acl\.found|zookeeper\.sync\.time\.ms)$/
+
+/** Whether a name can stand in the configuration of some Kafka broker. */
+export const isBrokerSetting = (name: string): boolean =>
+  uncatalogued.test(name) || tableOf("broker").some((one) => one.name === name)
+
+/** What no option changes. */
+const fixed: Overrides = new Map([
+  ["offsets.topic.num.partitions", "1"],
+  ["transaction.state.log.num.partitions", "1"],
+])
+
+/** The defaults that differ from Kafka's, so that a test is quick and survives the loss of one broker. */
+function testDefaults(brokers: number, given: Overrides): Partial<Record<BrokerSetting, number>> {
+  const replicas = Math.min(brokers, 3)
+  return {
+    "default.replication.factor": replicas,
+    "min.insync.replicas": replicas < 3 ? 1 : 2,
+    "offsets.topic.replication.factor": replicas,
+    "transaction.state.log.replication.factor": replicas,
+    "transaction.state.log.min.isr":
+      Number(given.get("transaction.state.log.replication.factor") ?? replicas) < 3 ? 1 : 2,
+    "broker.session.timeout.ms": 0,
+    "replica.lag.time.max.ms": 2000,
+    "group.initial.rebalance.delay.ms": 0,
+    "group.consumer.heartbeat.interval.ms": 500,
+    "group.consumer.min.heartbeat.interval.ms": 500,
+    "unclean.leader.election.interval.ms": 0,
+    "max.connections": 1000,
+  }
+}
+
+const hasEffect = (name: string): boolean => effectiveSettings.includes(name as BrokerSetting)
+
+/** The settings with which a cluster starts, and the names in `given` that change nothing. Throws if a value is invalid. */
+export function initialSettings(
+  given: Overrides,
+  plan: Pick<ServerPlan, "rules" | "version" | "brokers">,
+): { readonly settings: Settings; readonly withoutEffect: readonly string[] } {
+  const release = releaseOf(plan)
+  // A Compose file may leave a value to a variable.
+  const usable = [...given].filter(([name, value]) => hasEffect(name) || !value.includes("$"))
+  for (const [name, value] of usable) {
+    const setting = catalogueOf("broker", release).get(name) ?? tableOf("broker").find((one) => one.name === name)
+    if (setting === undefined) continue
+    // Kafka gives some times and counts no range, and fails later.
+    const valid = setting.valid || (hasEffect(name) && setting.type !== "boolean" ? "0.." : "")
+    const mistake = mistakeInValue(name, { ...setting, valid }, value)
+    if (mistake !== undefined) throw new QuorateError("USAGE", mistake)
+  }
+  const defaults = Object.entries(testDefaults(plan.brokers, given)).map(([name, value]) => [name, `${value}`] as const)
+  const settings = new Settings(release, new Map([...defaults, ...usable, ...fixed]))
+  // With KIP-966, the controller makes this a dynamic default, so that all brokers agree on it.
+  if (plan.rules.cluster.kraft.eligibleLeaderReplicas === "on")
+    settings.replace("broker", allBrokers, new Map([["min.insync.replicas", settings.text("min.insync.replicas")]]))
+  return {
+    settings,
+    withoutEffect: [...given.keys()].filter((name) => !hasEffect(name) && fixed.get(name) !== given.get(name)),
+  }
+}

@@ -1,0 +1,36 @@
+import type { Arrived } from "../api.ts"
+import type { Release } from "../releases.ts"
+import { allBrokers } from "../settings.ts"
+import { mistakeInName, type Refused } from "../topics.ts"
+import type { Kind } from "./catalogue.ts"
+
+/** How a request names what has settings. */
+export interface Resource {
+  readonly resourceType: number
+  readonly resourceName: string
+}
+
+export type ResourceKind = Kind | "logger"
+
+/** Kafka's `ConfigResource.Type`, and the release that added each. */
+export const resourceTypes: ReadonlyMap<number, { readonly kind: ResourceKind; readonly since?: Release }> = new Map([
+  [2, { kind: "topic" }],
+  [4, { kind: "broker" }],
+  [8, { kind: "logger" }],
+  [16, { kind: "metrics", since: 307 }],
+  [32, { kind: "group", since: 400 }],
+])
+
+/** Undefined if the cluster's release has no such type. */
+export function kindOf({ server }: Arrived, resourceType: number): ResourceKind | undefined {
+  const { kind, since = 0 } = resourceTypes.get(resourceType) ?? {}
+  return server.plan.settings.release >= since ? kind : undefined
+}
+
+/** A broker responds only about itself. */
+export function mistakeInResource({ broker }: Arrived, kind: ResourceKind, name: string): Refused | null {
+  if (kind === "topic") return mistakeInName(name)
+  if (kind === "group" || kind === "metrics") return name === "" ? ["INVALID_REQUEST", "the name is empty"] : null
+  if (name === `${broker}` || (kind === "broker" && name === allBrokers)) return null
+  return ["INVALID_REQUEST", `this is broker ${broker}, not ${name}`]
+}

@@ -1,3 +1,7 @@
+import { errorsIn } from "../../src/commands/test/kafka/terms/refusals.ts"
+import type { Answers } from "../../src/wire/kafka/messages.ts"
+import type { Batch } from "../../src/wire/kafka/records/batch.ts"
+import { readBatches } from "../../src/wire/kafka/records.ts"
 import type { Difference, Exchange } from "./exchange.ts"
 
 export interface Allowed {
@@ -11,6 +15,15 @@ export interface Allowed {
 }
 
 const isNow = (time: unknown): boolean => Math.abs(Date.now() - Number(time)) < 600_000
+
+function isBeyondLastBatch({ path, kafka, served }: Difference, { response }: Exchange): boolean {
+  if (typeof kafka === "number") return kafka > Number(served)
+  const partitions = (response as Answers["Fetch"]).responses.flatMap((topic) => topic.partitions)
+  const { records = null } = partitions.find((one) => path.includes(`partitions[${one.partitionIndex}]`)) ?? {}
+  return (
+    served === undefined && readBatches(records).every(({ lastOffset }) => lastOffset < (kafka as Batch).firstOffset)
+  )
+}
 
 /** All that may differ between Kafka and a served cluster. docs/reference/serve.md shows this table. */
 export const allowed: readonly Allowed[] = [
@@ -29,6 +42,23 @@ export const allowed: readonly Allowed[] = [
     reason: "Each server reads its own clock. Both times must be current",
     path: /([tT]imestamp|(logAppend|transactionStart)TimeMs)$/,
     when: ({ kafka, served }) => isNow(kafka) && isNow(served),
+  },
+  {
+    fields: "Fetch: a cut-off batch, and aborted transactions, after the last whole batch",
+    reason: "They come from the layout of Kafka's files, and clients ignore them",
+    path: /^Fetch.*(records\.size|abortedTransactions\[\d+\])$/,
+    when: isBeyondLastBatch,
+  },
+  {
+    fields: "Reads with a negative size limit or an unknown isolation level",
+    reason: "Kafka fails with `UNKNOWN_SERVER_ERROR`. A served cluster reads one batch, or uncommitted records",
+    path: /^(Fetch|ListOffsets)/,
+    when: (_, { response }) => errorsIn(response).some(({ error }) => error === "UNKNOWN_SERVER_ERROR"),
+  },
+  {
+    fields: "Fetch: the leader hint in an error",
+    reason: "KIP-951 is missing, so clients ask for metadata",
+    path: /^Fetch.*\.currentLeader\./,
   },
 ]
 

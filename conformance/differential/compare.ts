@@ -17,7 +17,10 @@ const isStruct = (value: unknown): value is Struct =>
 export function differencesIn(responses: Difference, ids: Ids, isForeign: (name: string) => boolean): Difference[] {
   function compare(path: string, field: string, kafka: unknown, served: unknown): Difference[] {
     if (field === "records" && Buffer.isBuffer(kafka) && Buffer.isBuffer(served))
-      return compareLists(path, readBatches(kafka), readBatches(served))
+      return [
+        ...compareLists(path, readBatches(kafka), readBatches(served)),
+        ...compare(`${path}.size`, "", kafka.length, served.length),
+      ]
     if (Array.isArray(kafka) && Array.isArray(served)) return compareLists(path, kafka, served)
     if (isStruct(kafka) && isStruct(served)) {
       // Different errors explain the other differences of an entry.

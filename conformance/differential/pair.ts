@@ -144,8 +144,8 @@ export class Pair {
     const late = sleep(lagMax, "no response", { ref: false })
     const [kafka, served] = [await Promise.race([responses.kafka, late]), await Promise.race([responses.served, late])]
     const all = differencesIn({ path: exchange.api, kafka, served }, this.#ids, this.#isForeign)
-    exchange.differences = all.filter((one) => !isAllowed(one, exchange))
     exchange.response = typeof kafka === "string" ? undefined : (kafka as Answers[Api])
+    exchange.differences = all.filter((one) => !isAllowed(one, exchange))
     exchange.isHeld = false
     this.hasDiverged ||= exchange.differences.length > 0 && !onlyReads.test(exchange.api)
     this.#inFlight.delete(exchange)

@@ -52,7 +52,7 @@ export const errorFields = (refused: Refused | null) => ({
 })
 
 /** The protocol writes −1 for an epoch that must not be checked. */
-export const epochOrNull = (epoch: number): number | null => (epoch < 0 ? null : epoch)
+export const epochOrNull = (epoch: number): number | null => (epoch === -1 ? null : epoch)
 
 export interface TopicReference {
   readonly name: string | null

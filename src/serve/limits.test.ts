@@ -9,7 +9,7 @@ import { errorCode } from "../wire/kafka/errors.ts"
 import { type Field, struct } from "../wire/kafka/fields.ts"
 import { apis, writeRequest } from "../wire/kafka/messages.ts"
 import { crc32c } from "../wire/kafka/records/crc32c.ts"
-import { inspectBatch } from "../wire/kafka/records/produced.ts"
+import { inspectBatch, onlyBatch } from "../wire/kafka/records/produced.ts"
 import { loadZstd } from "../wire/kafka/records/zstd.ts"
 import { readBatches, writeBatch } from "../wire/kafka/records.ts"
 import { readRequest } from "../wire/kafka/server-side.ts"
@@ -37,7 +37,9 @@ test("a damaged batch that is accepted can be read", () => {
   const property = fc.property(fc.integer({ min: 21, max: 76 }), fc.nat(255), (at, byte) => {
     const batch = writeBatch(["a", "b"]).fill(byte, at, at + 1)
     batch.writeUInt32BE(crc32c(batch.subarray(21)), 17)
-    return typeof inspectBatch(batch) === "string" || readBatches(batch)[0]?.records.length === 2
+    const one = onlyBatch(batch, true)
+    const time = typeof one === "string" ? one : inspectBatch(one, { bytesMax: 1000, needsKeys: false, times: null })
+    return typeof time !== "number" || readBatches(batch)[0]?.records.length === 2
   })
   fc.assert(property, { seed: 1, numRuns: 500 })
 })

@@ -46,6 +46,7 @@ export class Server {
   /** By `memberKey`. */
   readonly members = new Map<string, MemberNotes>()
   readonly transactionTimeouts = new Map<TransactionalId, number>()
+  readonly transactionStarts = new Map<TransactionalId, number>()
   /** When each timer that runs was first seen. Deleting an entry restarts its timer. */
   readonly timerStarts = new Map<string, number>()
   /** Fetches that wait for a change of some partitions. */

@@ -1,20 +1,19 @@
 import type { BrokerId } from "../../model/broker/ids.ts"
 import type { OpenCluster } from "../../model/open/cluster.ts"
-import { type RetriableError, retriableError } from "../../model/open/retriable-errors.ts"
+import { refusalAtRest, refusalOnArrival } from "../../model/open/retriable-errors.ts"
 import { send } from "../../model/transactions/calls.ts"
 import { isBusy } from "../../model/transactions/coordinator/decision.ts"
+import { newIdentity } from "../../model/transactions/coordinator/init-producer-id.ts"
 import type { Place } from "../../model/transactions/coordinator/writes.ts"
 import type { Identity, TransactionalId } from "../../model/transactions/entries.ts"
-import type { CoordinatorRequest, Produce, TransactionError } from "../../model/transactions/requests.ts"
+import type { CoordinatorRequest, OutsideAnswer, Produce } from "../../model/transactions/requests.ts"
 import { forgetEndedLeaderships } from "../../model/transactions/resignations.ts"
 import type { CallName } from "../../model/transactions/state.ts"
 import { outsideCall } from "../../model/transactions/transactions.ts"
 import { attempt, type Steps } from "./steps.ts"
 import { Tickets } from "./tickets.ts"
 
-export interface TransactionResult {
-  readonly error: TransactionError | RetriableError | null
-  readonly identity?: Identity
+export interface TransactionResult extends OutsideAnswer {
   /** That of the last record of a batch. */
   readonly lastOffset?: number
 }
@@ -44,15 +43,13 @@ export class TransactionCalls {
     const call = outsideCall(this.#count)
     send(this.#open.state, call, Object.freeze(request))
     this.#busy.add(request.id)
-    attempt(this.#open, handlers[request.kind], { call, broker })
-    return this.#tickets.wait(call, broker)
+    if (attempt(this.#open, handlers[request.kind], { call, broker })) return this.#tickets.wait(call, broker)
+    delete this.#open.state.calls[call]
+    return Promise.resolve(refusalOnArrival(this.#open, broker, request))
   }
 
-  /** The id of a producer that is only idempotent. */
-  newProducerId(): number {
-    const { issued } = this.#open.state
-    issued.producerIds += 1
-    return issued.producerIds
+  newIdentity(): Identity {
+    return newIdentity(this.#open.state)
   }
 
   timeOut(place: Place): void {
@@ -96,10 +93,9 @@ export class TransactionCalls {
     for (const id of this.#busy)
       if (!Object.values(state.coordinators).some((one) => one?.ids[id] && isBusy(one.ids[id]))) this.#busy.delete(id)
     for (const [name, call] of Object.entries(state.calls)) {
-      const ticket = this.#tickets.waiting.get(name)
-      const error = call && ticket && retriableError(this.#open, ticket.broker, call)
-      if (error) this.#tickets.answer(name, { error })
-      if (error || call === null) delete state.calls[name]
+      const refusal = call && this.#tickets.waiting.has(name) && refusalAtRest(this.#open, call)
+      if (refusal) this.#tickets.answer(name, refusal)
+      if (refusal || call === null) delete state.calls[name]
       else this.#busy.add(call.request.id)
     }
   }

@@ -149,6 +149,7 @@ export type ProduceError =
   | "OUT_OF_ORDER_SEQUENCE_NUMBER"
   | "INVALID_PRODUCER_EPOCH"
   | "UNKNOWN_PRODUCER_ID"
+  | "INVALID_TXN_STATE"
 
 /**
  * The result of a consumer's fetch: a record, the replica to fetch from instead, an error, or null if there is nothing

@@ -1,34 +1,69 @@
+import { invariant } from "../../support/errors.ts"
 import type { BrokerId } from "../broker/ids.ts"
+import { decisionOn } from "../transactions/coordinator/actions.ts"
+import { contextAt, obstacleTo } from "../transactions/coordinator/writes.ts"
 import { transactionLog } from "../transactions/entries.ts"
+import { obstacleToWrite } from "../transactions/logs.ts"
+import {
+  type CoordinatorRequest,
+  type OutsideAnswer,
+  type Produce,
+  type RetriableError,
+  verificationDelayed,
+} from "../transactions/requests.ts"
 import type { Call } from "../transactions/state.ts"
 import type { OpenCluster } from "./cluster.ts"
 
-export type RetriableError =
-  | "NOT_LEADER"
-  | "NOT_ENOUGH_REPLICAS"
-  | "NOT_ENOUGH_REPLICAS_AFTER_APPEND"
-  | "NOT_COORDINATOR"
-  | "COORDINATOR_NOT_AVAILABLE"
-  | "CONCURRENT_TRANSACTIONS"
-
-/**
- * In a search, a request that would only be sent again is no step. A client outside needs the error that makes it do so. This gives
- * it for a request without a possible step, or null if the request waits for replicas.
+/*
+ * In a search, a request that would only be sent again is no step. A client outside needs the error that makes it do so. These
+ * functions take it from the conditions that the guards test. A request that is stuck without a cause is a bug of the driver.
  */
-export function retriableError(
-  { transactions: { logs }, state }: OpenCluster,
+
+/** The response of a broker that cannot begin to work on a request. */
+export function refusalOnArrival(
+  open: OpenCluster,
   broker: BrokerId,
-  { request, atLeader, atCoordinator }: Call,
-): RetriableError | null {
+  request: CoordinatorRequest | Produce,
+): OutsideAnswer {
+  const error =
+    request.kind === "Produce"
+      ? obstacleToWrite(open.transactions.logs, open.state, broker, request.partition)
+      : obstacleAtCoordinator(open, broker, request)
+  invariant(error !== null, `nothing keeps broker ${broker} from handling ${request.kind}`)
+  return { error }
+}
+
+/** The response to a request that is unfinished when the cluster is at rest. Null while it waits for replicas. */
+export function refusalAtRest(open: OpenCluster, { request, atLeader, atCoordinator }: Call): OutsideAnswer | null {
   if (atCoordinator !== null) return null
-  if (request.kind !== "Produce") {
-    if (!state.coordinators[broker]) return "NOT_COORDINATOR"
-    return logs.takesWrites(state, broker, transactionLog) ? "CONCURRENT_TRANSACTIONS" : "COORDINATOR_NOT_AVAILABLE"
+  invariant(request.kind === "Produce" && atLeader !== null, `no broker works on ${request.kind}`)
+  const [{ logs }, { state }, { broker }] = [open.transactions, open, atLeader]
+  switch (atLeader.stage) {
+    case "received": {
+      const canVerify = (other: BrokerId): boolean =>
+        logs.connects(state, broker, other) && obstacleAtCoordinator(open, other, request) === null
+      invariant(!logs.brokers.some(canVerify), "nothing keeps a coordinator from verifying a record")
+      return verificationDelayed
+    }
+    case "verified":
+      return refusalOnArrival(open, broker, request)
+    case "appended":
+      if (Number(logs.leader(state, broker, request.partition)?.highWatermark) <= atLeader.offset) return null
+      invariant(
+        !logs.takesWrites(state, broker, request.partition),
+        "nothing keeps a leader from acknowledging a record",
+      )
+      return { error: "NOT_ENOUGH_REPLICAS_AFTER_APPEND" }
   }
-  const log = logs.leader(state, broker, request.partition)
-  if (log === null) return "NOT_LEADER"
-  if (atLeader?.stage === "appended")
-    return log.highWatermark > atLeader.offset ? "NOT_ENOUGH_REPLICAS_AFTER_APPEND" : null
-  // A leader also says this if the coordinator is busy or out of reach (ReplicaManager.handleProduceAppend).
-  return "NOT_ENOUGH_REPLICAS"
+}
+
+function obstacleAtCoordinator(
+  { transactions, state }: OpenCluster,
+  broker: BrokerId,
+  request: CoordinatorRequest | Produce,
+): RetriableError | null {
+  if (!state.coordinators[broker])
+    return transactions.logs.leader(state, broker, transactionLog) ? "COORDINATOR_LOAD_IN_PROGRESS" : "NOT_COORDINATOR"
+  const context = contextAt(transactions, state, { broker, id: request.id })
+  return obstacleTo(transactions, state, broker, decisionOn(context, request))
 }

@@ -16,7 +16,7 @@ export function answer(transactions: Transactions, draft: Draft<Transactional>, 
   if (!call) return
   const { request } = call
   if (given.error === "CONCURRENT_TRANSACTIONS") {
-    retry(draft, name)
+    retry(draft, name, given.error)
     return
   }
   draft.calls[name] = null
@@ -52,6 +52,8 @@ export function answerAsCoordinator(
   if (!atLeader || atLeader.stage === "appended") answer(transactions, draft, name, given)
   else if (given.error === null)
     move(draft, name, { atLeader: { ...atLeader, stage: "verified" }, atCoordinator: null })
-  else
-    answer(transactions, draft, name, given.error === "PRODUCER_FENCED" ? { error: "INVALID_PRODUCER_EPOCH" } : given)
+  else {
+    const error = given.error === "PRODUCER_FENCED" ? "INVALID_PRODUCER_EPOCH" : given.error
+    answer(transactions, draft, name, { error, isUnverified: true })
+  }
 }

@@ -2,9 +2,9 @@ import type { Draft } from "immer"
 import { current } from "../../engine/draft/index.ts"
 import type { BrokerId } from "../broker/ids.ts"
 import { affords } from "../budgets.ts"
-import type { Request } from "./requests.ts"
+import { type Request, type RetriableError, verificationDelayed } from "./requests.ts"
 import type { Call, CallName, Transactional, View } from "./state.ts"
-import { isLateCall, type Transactions } from "./transactions.ts"
+import { isLateCall, isOutsideCall, type Transactions } from "./transactions.ts"
 
 /*
  * A request goes to the leader of a partition, and arrives at any broker that treats itself as that leader. So no sender keeps
@@ -54,8 +54,14 @@ export function noteSent(draft: Draft<Transactional>, name: CallName): void {
 }
 
 /** After an error that can pass, the sender sends its request again, if it still waits for the response. */
-export function retry(draft: Draft<Transactional>, name: CallName): void {
+export function retry(draft: Draft<Transactional>, name: CallName, error: RetriableError = "NOT_COORDINATOR"): void {
   const request = draft.calls[name]?.request
+  if (isOutsideCall(name)) {
+    const given = request?.kind === "Produce" && error !== "NOT_LEADER" ? verificationDelayed : { error }
+    draft.outbox?.push({ ...given, call: name, atLeader: null })
+    draft.calls[name] = null
+    return
+  }
   const isDead =
     request !== undefined && "producer" in request && draft.producers[request.producer]?.status === "crashed"
   if (isLateCall(name) || isDead) draft.calls[name] = null

@@ -45,3 +45,14 @@ export const isCommitted = (
   offset: number,
 ): boolean =>
   (logs.leader(state, broker, partition)?.highWatermark ?? 0) > offset && logs.takesWrites(state, broker, partition)
+
+/** Why a broker takes no write with acks=all. Null if it does. */
+export function obstacleToWrite(
+  logs: Logs,
+  state: View,
+  broker: BrokerId,
+  partition: PartitionName,
+): "NOT_LEADER" | "NOT_ENOUGH_REPLICAS" | null {
+  if (logs.leader(state, broker, partition) === null) return "NOT_LEADER"
+  return logs.takesWrites(state, broker, partition) ? null : "NOT_ENOUGH_REPLICAS"
+}

@@ -39,6 +39,8 @@ export interface Produce extends FromProducer {
   /** The other records of the batch. */
   readonly more?: readonly Written[]
   readonly protocol: Protocol
+  /** The log will reject the bytes of the batch. The leader finds that out only after it has asked the coordinator. */
+  readonly isInvalid?: boolean
 }
 
 /** A commit outside transactions, by the consumer that belongs to a producer. */
@@ -68,6 +70,7 @@ export type TransactionError =
   | "INVALID_PRODUCER_EPOCH"
   | "INVALID_PRODUCER_ID_MAPPING"
   | "INVALID_TXN_STATE"
+  | "INVALID_RECORD"
   | "OUT_OF_ORDER_SEQUENCE_NUMBER"
   | "TRANSACTION_COORDINATOR_FENCED"
   | "UNKNOWN_SERVER_ERROR"
@@ -77,10 +80,28 @@ export type TransactionError =
   | "ILLEGAL_GENERATION"
   | "COORDINATOR_NOT_AVAILABLE"
 
-export interface Answer {
-  readonly error: TransactionError | null
+/** After these, a sender tries again. In a search they are no step, and only a client outside the model receives them. */
+export type RetriableError =
+  | "NOT_LEADER"
+  | "NOT_ENOUGH_REPLICAS"
+  | "NOT_ENOUGH_REPLICAS_AFTER_APPEND"
+  | "NOT_COORDINATOR"
+  | "COORDINATOR_NOT_AVAILABLE"
+  | "COORDINATOR_LOAD_IN_PROGRESS"
+  | "CONCURRENT_TRANSACTIONS"
+
+export interface Answer<Error = TransactionError> {
+  readonly error: Error | null
+  /** A record has failed its verification, and has not reached the log. */
+  readonly isUnverified?: true
   /** The identity with which the producer continues, if it changes. */
   readonly identity?: Identity
 }
+
+/** The response for a client outside the model. */
+export type OutsideAnswer = Answer<TransactionError | RetriableError>
+
+/** A leader reports any passing trouble with the coordinator in the one way that all producers retry (ReplicaManager.handleProduceAppend). */
+export const verificationDelayed: OutsideAnswer = { error: "NOT_ENOUGH_REPLICAS", isUnverified: true }
 
 export const success: Answer = { error: null }

@@ -27,6 +27,6 @@ export function forgetEndedLeaderships(transactions: Transactions, draft: Draft<
       draft.calls[name] = null
     else if (atCoordinator !== null && resigned.includes(atCoordinator)) retry(draft, name)
     else if (atLeader && "partition" in request && hasEnded(atLeader.broker, request.partition, atLeader.leaderEpoch))
-      retry(draft, name)
+      retry(draft, name, "NOT_LEADER")
   }
 }

@@ -4,7 +4,7 @@ import type { Budgets } from "../budgets.ts"
 import type { Identity, Payload, Result, TransactionalId, TransactionState } from "./entries.ts"
 import type { Member } from "./group/state.ts"
 import type { TransactionHistory } from "./history.ts"
-import type { Answer, ProducerNumber, Request } from "./requests.ts"
+import type { Answer, OutsideAnswer, ProducerNumber, Request } from "./requests.ts"
 
 /** Names a request in flight by its sender: `producer1`, `late1`, or a coordinator's marker for one partition. */
 export type CallName = string
@@ -86,6 +86,13 @@ export interface Producer {
   readonly needsEpoch: boolean
 }
 
+/** The lowest batch for which a leader has begun a verification since the producer's last append (VerificationStateEntry). */
+export interface FirstAttempt {
+  readonly leaderEpoch: number
+  readonly producerEpoch: number
+  readonly sequence: number
+}
+
 /** The part of a state that transactions add, whatever keeps the logs. */
 export interface Transactional {
   readonly budgets: Budgets
@@ -100,7 +107,9 @@ export interface Transactional {
   /** By partition, a read that will look at the high watermark again. Only with `highWatermarkReads: twice`. */
   readonly slowReads: Readonly<Record<PartitionName, { readonly broker: BrokerId; readonly leaderEpoch: number }>>
   /** The responses for producers outside the model, until they are collected. Only an open cluster has them. */
-  readonly outbox?: readonly (Answer & { readonly call: CallName; readonly atLeader: AtLeader | null })[]
+  readonly outbox?: readonly (OutsideAnswer & { readonly call: CallName; readonly atLeader: AtLeader | null })[]
+  /** By producer id and partition. Only producers outside the model send a batch before the last one has succeeded. */
+  readonly firstAttempts?: Readonly<Record<string, FirstAttempt>>
   readonly history: TransactionHistory
 }
 

@@ -1,6 +1,6 @@
 import { offsetsLog } from "../../model/transactions/entries.ts"
 import { code, serves } from "../api.ts"
-import { askTransaction, senderOf } from "../coordinators.ts"
+import { askTransaction, senderOf } from "../transactions.ts"
 
 export const serveAddOffsetsToTxn = serves("AddOffsetsToTxn", [0, 4], async (request, at) => {
   const { error } = await askTransaction(at, {

@@ -1,6 +1,6 @@
 import { code, findPartition, serves } from "../api.ts"
-import { askTransaction, senderOf } from "../coordinators.ts"
 import { isInternal } from "../topics.ts"
+import { askTransaction, senderOf } from "../transactions.ts"
 
 export const serveAddPartitionsToTxn = serves("AddPartitionsToTxn", [0, 3], async (request, at) => {
   const found = request.topics.map((topic) =>

@@ -1,12 +1,20 @@
+import type { Replica } from "../../model/broker/replica/state.ts"
+import { deletionEnd, lowWatermark } from "../../model/open/delete-records.ts"
 import { type AnyError, type Arrived, code, type FoundPartition, findPartition, liveBrokers, serves } from "../api.ts"
+import { distinctPartitions } from "../partition-lists.ts"
+import { rememberTimes } from "../record-times.ts"
 import { isInternal } from "../topics.ts"
 
 export const serveDeleteRecords = serves("DeleteRecords", [0, 2], async ({ topics, timeoutMs }, at) => ({
   topics: await Promise.all(
-    topics.map(async (topic) => ({
+    distinctPartitions(
+      topics,
+      (topic) => topic.partitions,
+      (one) => one.partitionIndex,
+    ).map(async ([topic, partitions]) => ({
       name: topic.name,
       partitions: await Promise.all(
-        topic.partitions.map(async ({ partitionIndex, offset }) => {
+        partitions.map(async ({ partitionIndex, offset }) => {
           const found = findPartition(at, topic, partitionIndex)
           const result =
             typeof found === "string" ? found : await deleteBelow(at, found, offset, performance.now() + timeoutMs)
@@ -19,7 +27,7 @@ export const serveDeleteRecords = serves("DeleteRecords", [0, 2], async ({ topic
   ),
 }))
 
-/** The response waits until all live replicas have deleted the records (Partition.deleteRecordsOnLeader, DelayedDeleteRecords). */
+/** The response waits until all live replicas have deleted the records (DelayedDeleteRecords). */
 async function deleteBelow(
   at: Arrived,
   { topic, partition, replica }: FoundPartition,
@@ -28,20 +36,16 @@ async function deleteBelow(
 ): Promise<number | AnyError> {
   const { driver, store, clock } = at.server
   if (isInternal(topic.name)) return "INVALID_TOPIC_EXCEPTION"
-  if (!replica?.leadership) return "NOT_LEADER"
-  if (!at.server.topicSetting(topic.id, "cleanup.policy").includes("delete")) return "POLICY_VIOLATION"
-  const offset = asked === -1 ? replica.highWatermark : asked
-  if (offset < 0 || offset > replica.highWatermark) return "OFFSET_OUT_OF_RANGE"
-  driver.deleteRecords(at.broker, partition, offset)
+  const end = deletionEnd(replica, at.server.topicSetting(topic.id, "cleanup.policy"), asked)
+  if (typeof end === "string") return end
+  const live = (): Replica[] => liveBrokers(at).flatMap(({ nodeId }) => driver.replica(nodeId, partition) ?? [])
+  for (const one of live()) rememberTimes(store, one, Math.min(end, one.highWatermark))
+  driver.deleteRecords(at.broker, partition, end)
   store.noteGarbage()
-  for (let wait = 0; performance.now() < deadline && at.isOpen(); wait = 50) {
+  for (let wait = 0; ; wait = 50) {
+    const low = lowWatermark(driver.replica(at.broker, partition), live())
+    if (typeof low === "string" || low >= end) return low
+    if (performance.now() >= deadline || !at.isOpen()) return "REQUEST_TIMED_OUT"
     await clock.sleep(wait)
-    if (!driver.replica(at.broker, partition)?.leadership) return "NOT_LEADER"
-    const low = Math.min(
-      replica.logStart,
-      ...liveBrokers(at).flatMap(({ nodeId }) => driver.replica(nodeId, partition)?.logStart ?? []),
-    )
-    if (low >= offset) return low
   }
-  return "REQUEST_TIMED_OUT"
 }

@@ -1,20 +1,21 @@
-import { code, serves } from "../api.ts"
+import { type AnyError, code, serves } from "../api.ts"
 import { byTopic } from "../consumer-codec.ts"
 import { modelId } from "../server.ts"
+import { identityFields, startTimeOf } from "../transactions.ts"
 
 export const serveDescribeTransactions = serves("DescribeTransactions", [0, 0], (request, { server, broker }) => ({
   transactionStates: request.transactionalIds.map((transactionalId) => {
-    const [coordinator, id] = [server.driver.open.state.coordinators[broker], modelId(transactionalId)]
+    const refuse = (error: AnyError) => ({ transactionalId, errorCode: code(error), producerId: 0n, producerEpoch: 0 })
+    if (transactionalId === "") return refuse("INVALID_REQUEST")
+    const [coordinator, id] = [server.driver.transactionCoordinator(broker), modelId(transactionalId)]
     const known = coordinator?.ids[id]?.state
-    if (known === undefined)
-      return { transactionalId, errorCode: code(coordinator ? "TRANSACTIONAL_ID_NOT_FOUND" : "NOT_COORDINATOR") }
+    if (known === undefined) return refuse(coordinator ? "TRANSACTIONAL_ID_NOT_FOUND" : "NOT_COORDINATOR")
     return {
       transactionalId,
       transactionState: known.status,
       transactionTimeoutMs: server.transactionTimeouts.get(id) ?? 0,
-      transactionStartTimeMs: -1,
-      producerId: BigInt(known.producerId),
-      producerEpoch: known.producerEpoch,
+      transactionStartTimeMs: startTimeOf(server, id, known),
+      ...identityFields(known),
       topics: byTopic(known.partitions),
     }
   }),

@@ -1,6 +1,6 @@
 import { code, serves } from "../api.ts"
-import { askTransaction, protocolAt, senderOf } from "../coordinators.ts"
 import { transactionTimer } from "../timers.ts"
+import { askTransaction, identityFields, protocolAt, senderOf } from "../transactions.ts"
 
 export const serveEndTxn = serves("EndTxn", [0, 5], async (request, at) => {
   const sender = senderOf(request)
@@ -11,5 +11,5 @@ export const serveEndTxn = serves("EndTxn", [0, 5], async (request, at) => {
     protocol: protocolAt(at, "EndTxn"),
   })
   if (error === null) at.server.timerStarts.delete(transactionTimer(sender.id))
-  return { errorCode: code(error), ...(identity && { ...identity, producerId: BigInt(identity.producerId) }) }
+  return { errorCode: code(error), ...(identity && identityFields(identity)) }
 })

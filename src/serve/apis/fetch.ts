@@ -1,13 +1,13 @@
 import type { Kafka } from "../../model/broker/config.ts"
 import type { PartitionName } from "../../model/broker/ids.ts"
-import { readRecord } from "../../model/broker/replica/serve-consumer.ts"
+import { answerFetch } from "../../model/broker/replica/serve-follower.ts"
+import type { Replica } from "../../model/broker/replica/state.ts"
 import { stableEndOf, transactionIndexOf } from "../../model/open/transaction-index.ts"
 import type { Answers, Sparse } from "../../wire/kafka/messages.ts"
 import {
   type AnyError,
   type Arrived,
   code,
-  epochOrNull,
   type FoundPartition,
   findPartition,
   type RequestOf,
@@ -15,12 +15,19 @@ import {
   serves,
   type Unknown,
 } from "../api.ts"
+import { distinctPartitions } from "../partition-lists.ts"
 import { isInternal } from "../topics.ts"
+import { reportedEnd } from "../transactions.ts"
 
-/** A broker may decline each fetch session, and this one does. */
+/** A broker may decline each fetch session, and this one does. It treats each sender as a consumer, and ignores `rackId`. */
 export const serveFetch = serves("Fetch", [4, 18], async (request, at) => {
-  if (request.sessionEpoch > 0) return { errorCode: code("FETCH_SESSION_ID_NOT_FOUND") }
+  if (request.sessionEpoch > 0 || request.sessionEpoch < -1) return { errorCode: code("FETCH_SESSION_ID_NOT_FOUND") }
   const { clock, longPolls } = at.server
+  const topics = distinctPartitions(
+    request.topics,
+    (topic) => topic.partitions,
+    (one) => one.partition,
+  )
   const start = performance.now()
   for (;;) {
     const read: Reading = {
@@ -29,7 +36,7 @@ export const serveFetch = serves("Fetch", [4, 18], async (request, at) => {
       bytes: 0,
       partitions: new Set(),
     }
-    const responses = request.topics.map(({ topic, topicId, partitions }) => ({
+    const responses = topics.map(([{ topic, topicId }, partitions]) => ({
       topic,
       topicId,
       partitions: partitions.map((asked) =>
@@ -37,8 +44,8 @@ export const serveFetch = serves("Fetch", [4, 18], async (request, at) => {
       ),
     }))
     const left = start + (at.server.endsLongPolls ? 20 : request.maxWaitMs) - performance.now()
-    const hasError = responses.some(({ partitions }) => partitions.some(({ errorCode }) => errorCode))
-    if (read.bytes >= request.minBytes || hasError || left <= 0 || read.partitions.size === 0 || !at.isOpen())
+    const isUrgent = responses.some(({ partitions }) => partitions.some((one) => one.errorCode || one.divergingEpoch))
+    if (read.bytes >= request.minBytes || isUrgent || left <= 0 || read.partitions.size === 0 || !at.isOpen())
       return { responses }
     await new Promise<void>((resolve) => {
       const wake = (): void => {
@@ -66,53 +73,97 @@ interface Reading {
 
 type PartitionAnswer = Sparse<Answers["Fetch"]["responses"][number]["partitions"][number]>
 
-function readPartition(
-  { server, broker, version }: Arrived,
-  read: Reading,
-  found: FoundPartition | Unknown,
-  asked: RequestOf<"Fetch">["topics"][number]["partitions"][number],
-): PartitionAnswer {
-  const refuse = (error: AnyError): PartitionAnswer => ({
-    partitionIndex: asked.partition,
+type Asked = RequestOf<"Fetch">["topics"][number]["partitions"][number]
+
+const noRecords = Buffer.alloc(0)
+
+function readPartition(at: Arrived, read: Reading, found: FoundPartition | Unknown, asked: Asked): PartitionAnswer {
+  const partitionIndex = asked.partition
+  const refused = (error: AnyError): PartitionAnswer => ({
+    partitionIndex,
     errorCode: code(error),
     highWatermark: -1,
-    abortedTransactions: [],
-    records: Buffer.alloc(0),
+    records: noRecords,
   })
-  if (typeof found === "string") return refuse(found)
+  if (typeof found === "string") return { ...refused(found), abortedTransactions: [] }
   const { topic, partition, replica } = found
-  // The records of the coordinators have no bytes.
-  if (isInternal(topic.name)) return refuse("TOPIC_AUTHORIZATION_FAILED")
-  if (replica === null) return refuse("NOT_LEADER")
+  if (replica === null) return refused("NOT_LEADER")
   read.partitions.add(partition)
+  // The records of the coordinators have no bytes, so consumers see empty logs.
+  if (isInternal(topic.name)) return { partitionIndex, lastStableOffset: 0, logStartOffset: 0, records: noRecords }
   const fetch = {
     partition,
     offset: asked.fetchOffset,
-    takesFollower: version >= 11,
-    leaderEpoch: epochOrNull(asked.currentLeaderEpoch) ?? replica.leaderEpoch,
+    takesFollower: at.version >= 11,
+    leaderEpoch: asked.currentLeaderEpoch < 0 ? replica.leaderEpoch : asked.currentLeaderEpoch,
   }
+  const result = divergence(at, replica, fetch, asked) ?? readBatches(at, read, replica, fetch, asked)
+  if (typeof result === "string") return refused(result)
+  return {
+    partitionIndex,
+    highWatermark: replica.highWatermark,
+    lastStableOffset: reportedEnd(at.server, replica, stableEndOf(replica)),
+    logStartOffset: replica.logStart,
+    ...result,
+  }
+}
+
+interface Position {
+  readonly partition: PartitionName
+  readonly leaderEpoch: number
+  offset: number
+}
+
+/** A consumer that names the epoch of its last record gets the same check as a follower (KIP-595). */
+function divergence(
+  { server, broker }: Arrived,
+  replica: Replica,
+  fetch: Position,
+  { lastFetchedEpoch }: Asked,
+): PartitionAnswer | AnyError | null {
+  if (lastFetchedEpoch < 0 || replica.leadership === null) return null
+  const result = answerFetch(server.driver.kraft.kafka.behaviour, replica, broker, {
+    kind: "Fetch",
+    ...fetch,
+    lastFetchedEpoch,
+  })
+  if ("error" in result) return result.error
+  return "diverging" in result ? { divergingEpoch: result.diverging, records: noRecords } : null
+}
+
+function readBatches(
+  { server, broker }: Arrived,
+  read: Reading,
+  replica: Replica,
+  fetch: Position,
+  asked: Asked,
+): PartitionAnswer | AnyError {
   const [batches, room] = [[] as Buffer[], Math.min(read.room, read.bytes + asked.partitionMaxBytes)]
   for (;;) {
-    const result = readRecord(read.kafka, server.driver.open.state, broker, fetch)
+    const result = server.driver.read(read.kafka, broker, fetch)
     if (result === null) break
-    if ("error" in result) return refuse(result.error)
+    if ("error" in result) return result.error
     const { bytes, first, count } = server.store.batchAt(replica, fetch.offset)
     // The first batch of a response may exceed the limits, so that a consumer never sticks (KIP-74).
-    if (read.bytes > 0 && read.bytes + bytes.length > room) break
+    if (read.bytes > 0 && read.bytes + bytes.length > room) {
+      if (batches.length === 0 && read.bytes < room) return { records: noRecords }
+      // Kafka fills the room with a part of the batch.
+      read.bytes = Math.max(read.bytes, room)
+      break
+    }
     batches.push(bytes)
     read.bytes += bytes.length
     fetch.offset = first + count
   }
+  const records = Buffer.concat(batches)
+  if (!read.kafka.transactions) return { records }
   const aborted =
-    read.kafka.transactions &&
-    (batches.length === 0 ? [] : transactionIndexOf(replica).abortedBetween(asked.fetchOffset, fetch.offset))
+    batches.length === 0 ? [] : transactionIndexOf(replica).abortedBetween(asked.fetchOffset, fetch.offset)
   return {
-    partitionIndex: asked.partition,
-    highWatermark: replica.highWatermark,
-    lastStableOffset: stableEndOf(replica),
-    logStartOffset: replica.logStart,
-    abortedTransactions:
-      aborted?.map(({ producerId, firstOffset }) => ({ producerId: BigInt(producerId), firstOffset })) ?? null,
-    records: Buffer.concat(batches),
+    records,
+    abortedTransactions: aborted.map(({ producerId, firstOffset }) => ({
+      producerId: BigInt(producerId),
+      firstOffset,
+    })),
   }
 }

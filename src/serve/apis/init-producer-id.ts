@@ -1,21 +1,16 @@
+import { timeoutError } from "../../model/transactions/coordinator/init-producer-id.ts"
 import { code, serves } from "../api.ts"
-import { askTransaction, senderOf } from "../coordinators.ts"
 import { transactionTimer } from "../timers.ts"
+import { askTransaction, identityFields, senderOf } from "../transactions.ts"
 
 export const serveInitProducerId = serves("InitProducerId", [0, 5], async (request, at) => {
   const { transactionalId, transactionTimeoutMs, producerId, producerEpoch } = request
   const { server } = at
-  if ((producerId === -1n) !== (producerEpoch === -1)) return { errorCode: code("INVALID_REQUEST") }
-  if (transactionalId === null) {
-    const { issued } = server.driver.open.state
-    issued.producerIds += 1
-    return { producerId: BigInt(issued.producerIds), producerEpoch: 0 }
-  }
-  if (
-    transactionalId !== "" &&
-    (transactionTimeoutMs <= 0 || transactionTimeoutMs > server.number("transaction.max.timeout.ms"))
-  )
-    return { errorCode: code("INVALID_TRANSACTION_TIMEOUT") }
+  if ((producerId === -1n) !== (producerEpoch === -1) || transactionalId === "")
+    return { errorCode: code("INVALID_REQUEST") }
+  if (transactionalId === null) return identityFields(server.driver.transactions.newIdentity())
+  const refusal = timeoutError(transactionTimeoutMs, server.number("transaction.max.timeout.ms"))
+  if (refusal !== null) return { errorCode: code(refusal) }
   const sender = senderOf({ ...request, transactionalId })
   const { error, identity } = await askTransaction(at, {
     kind: "InitProducerId",
@@ -25,5 +20,5 @@ export const serveInitProducerId = serves("InitProducerId", [0, 5], async (reque
   if (identity === undefined) return { errorCode: code(error) }
   server.transactionTimeouts.set(sender.id, transactionTimeoutMs)
   server.timerStarts.delete(transactionTimer(sender.id))
-  return { ...identity, producerId: BigInt(identity.producerId) }
+  return identityFields(identity)
 })

@@ -1,67 +1,98 @@
-import type { Kafka } from "../../model/broker/config.ts"
 import { latestOffset } from "../../model/broker/replica/serve-consumer.ts"
 import { requestError } from "../../model/broker/replica/serve-follower.ts"
-import { readBatches } from "../../wire/kafka/records.ts"
+import type { Replica } from "../../model/broker/replica/state.ts"
+import { groupedBy } from "../../support/collections.ts"
 import {
   type AnyError,
   type Arrived,
   code,
   epochOrNull,
-  type FoundPartition,
   findPartition,
+  type RequestOf,
   seenWith,
   serves,
 } from "../api.ts"
+import { distinctPartitions } from "../partition-lists.ts"
+import { firstRecordSince, latestRecord, type Position } from "../record-times.ts"
+import { releaseOf } from "../releases.ts"
 import { isInternal } from "../topics.ts"
+import { reportedEnd } from "../transactions.ts"
 
-export const serveListOffsets = serves("ListOffsets", [1, 8], ({ topics, isolationLevel }, at) => ({
-  topics: topics.map((topic) => ({
-    name: topic.name,
-    partitions: topic.partitions.map(({ partitionIndex, currentLeaderEpoch, timestamp }) => {
-      const found = findPartition(at, topic, partitionIndex)
-      const result =
-        typeof found === "string"
-          ? found
-          : offsetFor(at, seenWith(at, isolationLevel), found, epochOrNull(currentLeaderEpoch), timestamp)
-      if (typeof result !== "string") return { partitionIndex, ...result }
-      return {
-        partitionIndex,
-        errorCode: code(result === "OFFSET_NOT_AVAILABLE" && at.version < 5 ? "LEADER_NOT_AVAILABLE" : result),
-      }
-    }),
-  })),
-}))
+/** It ignores `timeoutMs`, which is for tiered storage. */
+export const serveListOffsets = serves("ListOffsets", [1, 11], (request, at) => {
+  const asked = request.topics.flatMap(({ name, partitions }) =>
+    partitions.map((one) => `${name}-${one.partitionIndex}`),
+  )
+  const repeats = groupedBy(asked, String)
+  const topics =
+    releaseOf(at.server.plan) < 400
+      ? request.topics.map((topic) => [topic, topic.partitions] as const)
+      : distinctPartitions(
+          request.topics,
+          (topic) => topic.partitions,
+          (one) => one.partitionIndex,
+        )
+  function resultFor(name: string, one: Asked): Partial<Position> | AnyError {
+    if (repeats.get(`${name}-${one.partitionIndex}`)?.length !== 1) return "INVALID_REQUEST"
+    if (one.timestamp < 0 && at.version < (firstVersions[-1 - one.timestamp] ?? Infinity)) return "UNSUPPORTED_VERSION"
+    const result = offsetFor(at, request, name, one)
+    return result === "OFFSET_NOT_AVAILABLE" && at.version < 5 ? "LEADER_NOT_AVAILABLE" : result
+  }
+  return {
+    topics: topics.map(([{ name }, partitions]) => ({
+      name,
+      partitions: partitions.map((one) => {
+        const result = resultFor(name, one)
+        return {
+          partitionIndex: one.partitionIndex,
+          ...(typeof result === "string" ? { errorCode: code(result) } : result),
+        }
+      }),
+    })),
+  }
+})
 
+type ListOffsets = RequestOf<"ListOffsets">
+type Asked = ListOffsets["topics"][number]["partitions"][number]
+
+/** Times with a special meaning. −5 and −6 ask about tiered storage, and find nothing. */
 const times = { latest: -1, earliest: -2, largest: -3, earliestLocal: -4 }
 
-type Position = Partial<Record<"offset" | "timestamp" | "leaderEpoch", number>>
+/** The first version with each of them, from −1 downwards. */
+const firstVersions = [1, 1, 7, 8, 9, 11]
+
+/** Any other replica id stands for a follower. */
+const replicaIds = { consumer: -1, debugger: -2 }
 
 /** Partition.fetchOffsetForTimestamp. */
 function offsetFor(
-  { server }: Arrived,
-  kafka: Kafka,
-  { replica, topic }: FoundPartition,
-  epoch: number | null,
-  time: number,
-): Position | AnyError {
-  const error = requestError(replica, epoch)
-  if (error !== null || replica === null) return error ?? "NOT_LEADER"
-  if (time < times.earliestLocal) return "UNSUPPORTED_VERSION"
-  if (time === times.earliest || time === times.earliestLocal)
-    return { offset: replica.logStart, leaderEpoch: replica.epochs[0]?.epoch ?? -1 }
-  const end = latestOffset(kafka, replica, replica.leaderEpoch)
+  at: Arrived,
+  { isolationLevel, replicaId }: ListOffsets,
+  name: string,
+  { partitionIndex, currentLeaderEpoch, timestamp: time }: Asked,
+): Partial<Position> | AnyError {
+  const found = findPartition(at, { name }, partitionIndex)
+  if (typeof found === "string") return found
+  const { replica } = found
+  if (replica === null) return "NOT_LEADER"
+  const error = requestError(replica, epochOrNull(currentLeaderEpoch))
+  if (error !== null && (error !== "NOT_LEADER" || replicaId !== replicaIds.debugger)) return error
+  const { leaderEpoch } = replica
+  const isEarliest = time === times.earliest || time === times.earliestLocal
+  if (isInternal(name)) return isEarliest || time === times.latest ? { offset: 0, leaderEpoch } : {}
+  if (isEarliest) return { offset: replica.logStart, leaderEpoch: replica.epochs[0]?.epoch ?? -1 }
+  const end =
+    replicaId === replicaIds.consumer
+      ? latestOffset(seenWith(at, isolationLevel), replica, leaderEpoch)
+      : { latest: replica.log.length }
   if ("error" in end) return end.error
-  if (time === times.latest) return { offset: end.latest, leaderEpoch: replica.leaderEpoch }
-  if (isInternal(topic.name)) return {}
-  let wanted = time
-  if (time === times.largest)
-    for (const { maxTimestamp } of server.store.batchesOf(replica, replica.log.length))
-      wanted = Math.max(wanted, maxTimestamp)
-  for (const { maxTimestamp, bytes, epoch: leaderEpoch } of server.store.batchesOf(replica, end.latest)) {
-    const record =
-      maxTimestamp >= wanted &&
-      readBatches(bytes)[0]?.records.find(({ timestamp, offset }) => timestamp >= wanted && offset >= replica.logStart)
-    if (record) return { offset: record.offset, timestamp: record.timestamp, leaderEpoch }
-  }
-  return {}
+  return time === times.latest
+    ? { offset: reportedEnd(at.server, replica, end.latest), leaderEpoch }
+    : search(at, replica, time, end.latest)
+}
+
+function search({ server: { store } }: Arrived, replica: Replica, time: number, end: number): Partial<Position> {
+  const record =
+    time === times.largest ? latestRecord(store, replica) : time >= 0 && firstRecordSince(store, replica, time)
+  return record && record.offset < end ? record : {}
 }

@@ -3,7 +3,15 @@ import { requestError } from "../../model/broker/replica/serve-follower.ts"
 import type { Written } from "../../model/transactions/entries.ts"
 import { upTo } from "../../model/up-to.ts"
 import type { Answers, Sparse } from "../../wire/kafka/messages.ts"
-import { inspectBatch, type Produced, withTime } from "../../wire/kafka/records/produced.ts"
+import {
+  type Demands,
+  firstKind,
+  inspectBatch,
+  onlyBatch,
+  type Produced,
+  type Rejection,
+  withTime,
+} from "../../wire/kafka/records/produced.ts"
 import {
   type AnyError,
   type Arrived,
@@ -14,18 +22,27 @@ import {
   serves,
   type Unknown,
 } from "../api.ts"
-import { protocolAt } from "../coordinators.ts"
-import { modelId } from "../server.ts"
+import { distinctPartitions } from "../partition-lists.ts"
+import { timeOfBatch } from "../record-times.ts"
+import { modelId, type Server } from "../server.ts"
 import { isInternal } from "../topics.ts"
+import { writeInTransaction } from "../transactions.ts"
 
+/** A batch of a transaction always waits for all in-sync replicas, whatever `acks` says. */
 export const serveProduce = serves("Produce", [3, 13], async (request, at) => {
-  const writes = request.topicData.map((topic) =>
-    topic.partitionData.map(({ index, records }) =>
-      write(at, request, findPartition(at, topic, index), index, records),
+  const refusal = refusalOfAll(request)
+  const topics = distinctPartitions(
+    request.topicData,
+    (topic) => topic.partitionData,
+    ({ index }) => index,
+  )
+  const writes = topics.map(([topic, partitions]) =>
+    partitions.map(({ index, records }) =>
+      refusal ? refused(index, refusal) : write(at, request, findPartition(at, topic, index), index, records),
     ),
   )
   const responses = []
-  for (const [row, { name, topicId }] of request.topicData.entries())
+  for (const [row, [{ name, topicId }]] of topics.entries())
     responses.push({ name, topicId, partitionResponses: await Promise.all(writes[row] ?? []) })
   if (request.acks !== 0) return { responses }
   return responses.some((one) => one.partitionResponses.some(({ errorCode }) => errorCode)) ? "close" : "silence"
@@ -34,6 +51,33 @@ export const serveProduce = serves("Produce", [3, 13], async (request, at) => {
 type Produce = RequestOf<"Produce">
 type PartitionAnswer = Sparse<Answers["Produce"]["responses"][number]["partitionResponses"][number]>
 
+const refused = (index: number, error: AnyError): PartitionAnswer => ({ index, errorCode: code(error), baseOffset: -1 })
+
+function refusalOfAll({ topicData, transactionalId }: Produce): AnyError | null {
+  for (const { partitionData } of topicData)
+    for (const { records } of partitionData) {
+      const kind = records && firstKind(records)
+      if (kind === "CORRUPT_MESSAGE") return kind
+      if (kind === "transactional") return transactionalId === null ? "TRANSACTIONAL_ID_AUTHORIZATION_FAILED" : null
+    }
+  return null
+}
+
+interface Failure extends Omit<Rejection, "error"> {
+  readonly error: AnyError
+  readonly isUnverified?: boolean | undefined
+}
+
+/** With these errors, Kafka does not look up the start of the log (ReplicaManager.appendToLocalLog). */
+const withoutLogStart: readonly AnyError[] = [
+  "INVALID_REQUIRED_ACKS",
+  "INVALID_TOPIC_EXCEPTION",
+  "NOT_LEADER",
+  "MESSAGE_TOO_LARGE",
+  "CORRUPT_MESSAGE",
+  "KAFKA_STORAGE_ERROR",
+]
+
 async function write(
   at: Arrived,
   request: Produce,
@@ -41,79 +85,79 @@ async function write(
   index: number,
   bytes: Buffer | null,
 ): Promise<PartitionAnswer> {
-  const refuse = (error: AnyError, logStartOffset = -1): PartitionAnswer => ({
-    index,
-    errorCode: code(error),
-    baseOffset: -1,
-    logStartOffset,
-  })
-  if (typeof found === "string") return refuse(found)
-  if (bytes === null) return refuse("INVALID_RECORD")
-  const { server } = at
+  if (typeof found === "string") return refused(index, found)
+  const batch = bytes === null ? "INVALID_RECORD" : onlyBatch(bytes, at.version >= 7)
+  if (typeof batch === "string") return refused(index, batch)
   const { topic, replica, partition } = found
-  const isAppendTime = server.topicSetting(topic.id, "message.timestamp.type") === "LogAppendTime"
-  const batch = validated(at, request, found, bytes, isAppendTime)
-  if (typeof batch === "string") return refuse(batch)
-  const time = isAppendTime ? Date.now() : batch.maxTimestamp
-  const value = server.store.add(withTime(bytes, time, isAppendTime ? "append" : "create"), batch.count, time)
-  const appended = (batch.kind === "plain" ? appendPlain : appendInTransaction)(at, request, partition, batch, value)
-  const result = await server.clock.within(request.timeoutMs, appended, "REQUEST_TIMED_OUT")
-  if (typeof result === "string") return refuse(result, replica?.logStart)
+  if (replica === null) return refused(index, "NOT_LEADER")
+  const { store, clock } = at.server
+  const demands = demandsOf(at.server, topic.id)
+  const value = stored(at.server, request, found, batch, demands)
+  const isInTransaction = batch.kind === "transactional" && batch.producer.id >= 0 && !isInternal(topic.name)
+  const end = replica.log.length
+  const appended = (isInTransaction ? appendInTransaction : appendPlain)(at, request, partition, batch, value)
+  const result = await clock.within<number | Failure>(request.timeoutMs, appended, { error: "REQUEST_TIMED_OUT" })
+  if (typeof result === "number") {
+    const hasTime = demands.times === null || result < end
+    const logAppendTimeMs = hasTime ? timeOfBatch(store, replica, batch.producer.id, result) : -1
+    return { index, baseOffset: result, logAppendTimeMs, logStartOffset: replica.logStart }
+  }
+  const { error, recordErrors = [], isUnverified } = result
+  const logStartOffset = isUnverified || withoutLogStart.includes(error) ? -1 : replica.logStart
+  return { ...refused(index, error), logStartOffset, recordErrors }
+}
+
+function demandsOf(server: Server, topicId: number): Demands {
+  const setting = (name: string): string => server.topicSetting(topicId, name)
+  const now = Date.now()
   return {
-    index,
-    baseOffset: result,
-    logAppendTimeMs: isAppendTime ? time : -1,
-    logStartOffset: replica?.logStart ?? -1,
+    bytesMax: Number(setting("max.message.bytes")),
+    needsKeys: setting("cleanup.policy").includes("compact"),
+    times:
+      setting("message.timestamp.type") === "LogAppendTime"
+        ? null
+        : [
+            now - Number(setting("message.timestamp.before.max.ms")),
+            now + Number(setting("message.timestamp.after.max.ms")),
+          ],
   }
 }
 
-/** What a broker checks of the bytes, which the model does not have. */
-function validated(
-  { server, version }: Arrived,
-  { acks, transactionalId }: Produce,
+/** Checks and stores the bytes, which the model does not have. Returns the number of the batch. */
+function stored(
+  server: Server,
+  { acks }: Produce,
   { topic, replica }: FoundPartition,
-  bytes: Buffer,
-  isAppendTime: boolean,
-): Produced | AnyError {
-  const limit = (name: string): number => Number(server.topicSetting(topic.id, name))
-  if (Math.abs(acks) > 1) return "INVALID_REQUIRED_ACKS"
-  if (isInternal(topic.name)) return "INVALID_TOPIC_EXCEPTION"
-  const batch =
-    requestError(replica, null) ??
-    (bytes.length > limit("max.message.bytes") ? "MESSAGE_TOO_LARGE" : inspectBatch(bytes))
-  if (typeof batch === "string") return batch
-  if (batch.kind !== "plain" && transactionalId === null) return "TRANSACTIONAL_ID_AUTHORIZATION_FAILED"
-  if (batch.compression === "zstd" && version < 7) return "UNSUPPORTED_COMPRESSION_TYPE"
-  if (batch.lacksKey && server.topicSetting(topic.id, "cleanup.policy").includes("compact")) return "INVALID_RECORD"
-  const now = Date.now()
-  const isOutOfTime =
-    batch.maxTimestamp - now > limit("message.timestamp.after.max.ms") ||
-    now - batch.minTimestamp > limit("message.timestamp.before.max.ms")
-  if (isOutOfTime && !isAppendTime) return "INVALID_TIMESTAMP"
-  if (server.store.hasRoom(bytes, batch.count)) return batch
-  server.warn(
-    "Records have reached the memory limit, so writes get KAFKA_STORAGE_ERROR. Delete records, or raise the limit.",
-  )
-  return "KAFKA_STORAGE_ERROR"
+  batch: Produced,
+  demands: Demands,
+): number | Failure {
+  if (Math.abs(acks) > 1) return { error: "INVALID_REQUIRED_ACKS" }
+  const error = isInternal(topic.name) ? "INVALID_TOPIC_EXCEPTION" : requestError(replica, null)
+  const largestTime = error ? ({ error } as const) : inspectBatch(batch, demands)
+  if (typeof largestTime !== "number") return largestTime
+  if (!server.store.hasRoom(batch.bytes, batch.count)) {
+    server.warn(
+      "Records have reached the memory limit, so writes get KAFKA_STORAGE_ERROR. Delete records, or raise the limit.",
+    )
+    return { error: "KAFKA_STORAGE_ERROR" }
+  }
+  const time = demands.times ? largestTime : Date.now()
+  return server.store.add(withTime(batch.bytes, time, demands.times ? "create" : "append"), batch.count, time)
 }
 
-/** Hands a batch to the model. Each of its records has the number of the batch as its value. */
+/** Hands a batch to the model, and returns its first offset. Each of its records has the number of the batch as its value. */
 type Append = (
   at: Arrived,
   request: Produce,
   partition: PartitionName,
   batch: Produced,
-  value: number,
-) => Promise<number | AnyError>
+  value: number | Failure,
+) => Promise<number | Failure>
 
-const appendPlain: Append = (
-  { server, broker },
-  { acks },
-  partition,
-  { producer: { id, epoch, sequence }, count },
-  value,
-) =>
-  server.driver.produce(broker, {
+const appendPlain: Append = async ({ server, broker }, { acks }, partition, { producer, count }, value) => {
+  if (typeof value !== "number") return value
+  const { id, epoch, sequence } = producer
+  const result = await server.driver.produce(broker, {
     kind: "Produce",
     partition,
     value,
@@ -121,26 +165,33 @@ const appendPlain: Append = (
     acks: acks === -1 ? "all" : "1",
     ...(id >= 0 && { stamp: { id: `${id}`, epoch, sequence } }),
   })
+  return typeof result === "string" ? { error: result } : result
+}
 
+/** An invalid batch is verified too, and with KIP-890 that adds its partition to the transaction. */
 const appendInTransaction: Append = async (at, { transactionalId }, partition, { producer, count }, value) => {
+  const isInvalid = typeof value !== "number"
   const producerId = Number(producer.id)
   const record = (delta: number): Written => ({
     kind: "record",
-    value,
+    value: isInvalid ? 0 : value,
     transaction: 0,
     producerId,
     producerEpoch: producer.epoch,
     sequence: producer.sequence + delta,
   })
-  const { error, lastOffset = -1 } = await at.server.driver.transactions.submit(at.broker, {
-    kind: "Produce",
+  const {
+    error,
+    isUnverified,
+    lastOffset = -1,
+  } = await writeInTransaction(at, "Produce", {
     producer: 0,
     id: modelId(transactionalId ?? ""),
     partition,
     written: record(0),
-    more: upTo(count - 1).map(record),
-    protocol: protocolAt(at, "Produce"),
+    more: isInvalid ? [] : upTo(count - 1).map(record),
+    isInvalid,
   })
-  // From version 11 on, a client knows that it can abort after a failed verification (KIP-890).
-  return error === "INVALID_TXN_STATE" && at.version >= 11 ? "TRANSACTION_ABORTABLE" : (error ?? lastOffset - count + 1)
+  if (isInvalid && error === "INVALID_RECORD") return value
+  return error === null ? lastOffset - count + 1 : { error, isUnverified }
 }

@@ -47,7 +47,8 @@ export async function connectToKafka(addresses: readonly Address[], reach: Reach
   }
 }
 
-function clientOn(link: Link): Client {
+/** Sends the requests of one run. */
+export function clientOn(link: Link): Client {
   const calls = callsOn(link)
   link.brokers.created.topics.add(link.topic)
   return {

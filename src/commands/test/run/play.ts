@@ -62,7 +62,8 @@ export async function play(
   }
 }
 
-class Run {
+/** Sends the requests of some calls through one client, and checks each response. */
+export class Run {
   readonly #client: Client
   readonly #watcher: Watcher
   readonly #findings: Finding[] = []
@@ -76,7 +77,7 @@ class Run {
     this.#watcher = watcher
   }
 
-  async all(model: StrictModel, offer: unknown, calls: readonly Call[]): Promise<Finding[]> {
+  async all(model: StrictModel, offer: unknown, calls: Iterable<Call>): Promise<Finding[]> {
     const commands = commandsOf(model.features)
     const state = await this.#follow(model.begin(offer), 0)
     // Every run begins the same way, so a report leaves that out.

@@ -6,7 +6,13 @@ import { duplicateIn, nextSequence, type ProducersLog, producerState } from "./p
 export type SequenceCheck =
   | { readonly append: true }
   | { readonly duplicateOf: number }
-  | { readonly error: "OUT_OF_ORDER_SEQUENCE_NUMBER" | "INVALID_PRODUCER_EPOCH" | "UNKNOWN_PRODUCER_ID" }
+  | {
+      readonly error:
+        | "OUT_OF_ORDER_SEQUENCE_NUMBER"
+        | "INVALID_PRODUCER_EPOCH"
+        | "UNKNOWN_PRODUCER_ID"
+        | "INVALID_TXN_STATE"
+    }
 
 /**
  * Checks the sequence number of an idempotent producer's batch of `count` records. If the log has never had anything of the producer,
@@ -29,7 +35,8 @@ export function checkSequence(
   if (epoch < known.producerEpoch) return { error: "INVALID_PRODUCER_EPOCH" }
   const expected = nextSequence(known, epoch)
   if (sequence > expected && acceptsGaps(behaviour)) return { append: true }
-  return sequence === expected ? { append: true } : { error: "OUT_OF_ORDER_SEQUENCE_NUMBER" }
+  if (sequence !== expected) return { error: "OUT_OF_ORDER_SEQUENCE_NUMBER" }
+  return known.isOpen ? { error: "INVALID_TXN_STATE" } : { append: true }
 }
 
 /** Older brokers took only sequence number 0 from a producer that they did not know. */

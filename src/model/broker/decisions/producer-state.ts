@@ -42,6 +42,8 @@ export function producerState<Marker>(
   id: string | number,
 ): ProducerState<Marker> | null {
   const batches: ProducerState["batches"][number][] = []
+  // A producer outside the model can use one id both inside and outside transactions.
+  const [name, number] = [`${id}`, Number(id)]
   let [producerEpoch, isComplete, isOpen] = [-1, false, false]
   let lastMarker: ProducerState<Marker>["lastMarker"] = null
   /** Takes the last record of a batch, or a marker. */
@@ -55,15 +57,15 @@ export function producerState<Marker>(
   for (let offset = log.length - 1; offset >= first && (!isComplete || (isOpen && !lastMarker)); offset -= 1) {
     const { producer, content, offsetDelta = 0 } = log[offset] ?? {}
     const header = content as (Header & Marker) | undefined
-    if (producer?.id === id) take(producer.epoch, producer.sequence, offset, offsetDelta)
-    else if (header?.producerId === id) {
+    if (producer?.id === name) take(producer.epoch, producer.sequence, offset, offsetDelta)
+    else if (header?.producerId === number) {
       if (header.sequence === undefined) lastMarker ??= { ...header, offset }
       isOpen ||= lastMarker === null
       take(header.producerEpoch, header.sequence, offset, offsetDelta)
     }
     offset -= offsetDelta
   }
-  for (const last of deletedBatches.filter((batch) => batch.id === id).reverse())
+  for (const last of deletedBatches.filter((batch) => batch.id === name).reverse())
     take(last.epoch, last.sequence, last.offset, last.offsetDelta)
   return producerEpoch < 0 ? null : { producerEpoch, batches, isOpen, lastMarker }
 }
@@ -78,7 +80,7 @@ export const duplicateIn = (
 /** The number with which the next batch must begin. A new epoch begins at 0 (ProducerAppendInfo.checkSequence). */
 export function nextSequence(known: ProducerState | null, epoch: number): number {
   const last = known?.batches[0]
-  return last?.epoch === epoch ? last.sequence + last.count : 0
+  return last?.epoch === epoch ? (last.sequence + last.count) % 2 ** 31 : 0
 }
 
 /** The last batches of each producer, of those given from the oldest to the newest. */

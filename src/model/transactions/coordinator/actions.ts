@@ -2,7 +2,7 @@ import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"
 import { type Arrival, arrivals, callOf, isOnItsWay } from "../calls.ts"
 import { noteFaultOfId } from "../history.ts"
-import type { Request } from "../requests.ts"
+import type { CoordinatorRequest, Produce } from "../requests.ts"
 import { success } from "../requests.ts"
 import type { Call, Transactional, View } from "../state.ts"
 import type { Transactions } from "../transactions.ts"
@@ -14,7 +14,7 @@ import { initProducerId } from "./init-producer-id.ts"
 import { loadCoordinator } from "./load.ts"
 import { awaitsMarkers } from "./markers.ts"
 import { markerVariants } from "./markers.variants.ts"
-import { carryOut, contextAt, isProgress, knownAt, type Place, places, writeActions } from "./writes.ts"
+import { carryOut, contextAt, knownAt, obstacleTo, type Place, places, writeActions } from "./writes.ts"
 
 type Basics = Pick<Action<Transactional>, "kind" | "cites" | "spends">
 
@@ -23,43 +23,25 @@ const fencing = ["transactions.fencing-abort", "transactions.failed-fencing", "t
 /** All that a transaction coordinator does. */
 export const coordinatorActions = (transactions: Transactions): readonly Action<Transactional>[] => [
   loadCoordinator(transactions),
-  handling(
-    transactions,
-    "HandleInitProducerId",
-    "InitProducerId",
-    ["transactions.init-producer-id", "transactions.own-epoch", "transactions.last-epoch", ...fencing],
-    initProducerId,
-  ),
-  handling(
-    transactions,
-    "HandleAddPartitions",
-    "AddPartitionsToTxn",
-    ["transactions.add-partitions"],
-    (context, request) => addPartition(context, request.identity, request.partition, "KIP-98", request.more),
-  ),
-  handling(
-    transactions,
-    "HandleEndTxn",
-    "EndTxn",
-    [
-      "transactions.end-txn",
-      "transactions.end-txn-retry",
-      "transactions.commit-after-abort",
-      "transactions.end-txn-while-prepared",
-      "transactions.version",
-    ],
-    endTxn,
-  ),
-  // A leader asks about a record. With KIP-890 that adds the partition.
+  handling(transactions, "HandleInitProducerId", "InitProducerId", [
+    "transactions.init-producer-id",
+    "transactions.own-epoch",
+    "transactions.last-epoch",
+    ...fencing,
+  ]),
+  handling(transactions, "HandleAddPartitions", "AddPartitionsToTxn", ["transactions.add-partitions"]),
+  handling(transactions, "HandleEndTxn", "EndTxn", [
+    "transactions.end-txn",
+    "transactions.end-txn-retry",
+    "transactions.commit-after-abort",
+    "transactions.end-txn-while-prepared",
+    "transactions.version",
+  ]),
   handling(
     transactions,
     "VerifyPartition",
     "Produce",
     ["transactions.verification", "transactions.answers-from-memory"],
-    (context, { written, partition, protocol }) =>
-      protocol === "KIP-890"
-        ? addPartition(context, written, partition, protocol)
-        : verifyPartition(context, written, partition),
     (state, { atLeader, atCoordinator }, broker) =>
       atLeader?.stage === "received" &&
       atCoordinator === null &&
@@ -109,6 +91,22 @@ export const coordinatorActions = (transactions: Transactions): readonly Action<
   ),
 ]
 
+/** What a coordinator makes of a request. With `Produce`, a leader asks about a record, and with KIP-890 that adds the partition. */
+export function decisionOn(context: Context, request: CoordinatorRequest | Produce): Decision {
+  switch (request.kind) {
+    case "InitProducerId":
+      return initProducerId(context, request)
+    case "AddPartitionsToTxn":
+      return addPartition(context, request.identity, request.partition, "KIP-98", request.more)
+    case "EndTxn":
+      return endTxn(context, request)
+    case "Produce":
+      return request.protocol === "KIP-890"
+        ? addPartition(context, request.written, request.partition, request.protocol)
+        : verifyPartition(context, request.written, request.partition)
+  }
+}
+
 function timeOut(transactions: Transactions, state: View, place: Place): Decision | null {
   const known = knownAt(state, place)
   if (known?.state.status !== "Ongoing" || isBusy(known)) return null
@@ -133,19 +131,18 @@ function isAbandoned({ producers }: Transactions, state: View, place: Place): bo
 }
 
 /** A coordinator decides about one kind of request. */
-function handling<Kind extends Request["kind"]>(
+function handling(
   transactions: Transactions,
   name: string,
-  kind: Kind,
+  kind: (CoordinatorRequest | Produce)["kind"],
   cites: readonly string[],
-  decide: (context: Context, request: Extract<Request, { kind: Kind }>) => Decision,
   arrives: (state: View, call: Call, broker: number) => boolean = (_state, call) => isOnItsWay(call),
 ): Action<Transactional> {
   const decided = (state: View, { call: callName, broker }: Arrival) => {
     const call = callOf(state, callName, kind)
     if (call === null || !state.coordinators[broker] || !arrives(state, call, broker)) return null
     const place = { broker, id: call.request.id }
-    return { place, decision: decide(contextAt(transactions, state, place), current(call.request)) }
+    return { place, decision: decisionOn(contextAt(transactions, state, place), current(call.request)) }
   }
   return action<Transactional, Arrival>(name, {
     kind: "protocol",
@@ -153,7 +150,7 @@ function handling<Kind extends Request["kind"]>(
     choices: arrivals(transactions, [...transactions.calls.producers, ...transactions.calls.late]),
     guard(state, arrival) {
       const found = decided(state, arrival)
-      return found !== null && isProgress(transactions, state, arrival.broker, found.decision)
+      return found !== null && obstacleTo(transactions, state, arrival.broker, found.decision) === null
     },
     effect(draft, arrival) {
       const found = decided(draft, arrival)
@@ -174,7 +171,7 @@ const unasked = (
     choices: places(transactions),
     guard(state, place) {
       const decision = decide(state, place)
-      return decision !== null && isProgress(transactions, state, place.broker, decision)
+      return decision !== null && obstacleTo(transactions, state, place.broker, decision) === null
     },
     effect(draft, place) {
       const decision = decide(draft, place)

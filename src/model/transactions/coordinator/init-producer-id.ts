@@ -1,5 +1,7 @@
+import type { Draft } from "immer"
 import { type Identity, identityOf, type TransactionState } from "../entries.ts"
 import type { InitProducerId } from "../requests.ts"
+import type { Transactional } from "../state.ts"
 import { type Context, changedTo, type Decision, isBusy, isExhausted, overflows, refuse } from "./decision.ts"
 import { fence } from "./fence.ts"
 
@@ -58,3 +60,13 @@ function raiseEpoch({ rules, freshId }: Context, state: TransactionState, asked:
     ? empty({ producerId: freshId, producerEpoch: 0, lastEpoch })
     : empty({ producerEpoch: state.producerEpoch + 1, lastEpoch })
 }
+
+/** A producer that is only idempotent gets a new id from any broker, whatever identity it names. */
+export function newIdentity({ issued }: Draft<Transactional>): Identity {
+  issued.producerIds += 1
+  return { producerId: issued.producerIds, producerEpoch: 0 }
+}
+
+/** A coordinator checks this first. `maxMs` is `transaction.max.timeout.ms`. */
+export const timeoutError = (timeoutMs: number, maxMs: number): "INVALID_TRANSACTION_TIMEOUT" | null =>
+  timeoutMs > 0 && timeoutMs <= maxMs ? null : "INVALID_TRANSACTION_TIMEOUT"

@@ -7,6 +7,7 @@ import { move, retry } from "../calls.ts"
 import { type TransactionalId, type TransactionState, transactionLog } from "../entries.ts"
 import { noteTransition, noteWrite } from "../history.ts"
 import { isCommitted } from "../logs.ts"
+import type { RetriableError } from "../requests.ts"
 import type { CallName, KnownId, PendingWrite, Transactional, View } from "../state.ts"
 import type { Transactions } from "../transactions.ts"
 import { type Context, type Decision, preparedResult } from "./decision.ts"
@@ -29,13 +30,19 @@ export const contextAt = ({ rules }: Transactions, state: View, place: Place): C
   freshId: state.issued.producerIds + 1,
 })
 
-/** Whether a decision is more than an error after which the sender tries again. */
-export function isProgress({ logs, rules }: Transactions, state: View, broker: BrokerId, decision: Decision): boolean {
-  if (decision.write !== undefined) return logs.takesWrites(state, broker, transactionLog)
-  if (decision.answer.error === "CONCURRENT_TRANSACTIONS") return false
-  if (rules.loadedState === "confirmed") return true
+/** Why a coordinator can only tell the sender to try again. Null if it can carry out its decision. */
+export function obstacleTo(
+  { logs, rules }: Transactions,
+  state: View,
+  broker: BrokerId,
+  decision: Decision,
+): RetriableError | null {
+  if (decision.write !== undefined)
+    return logs.takesWrites(state, broker, transactionLog) ? null : "COORDINATOR_NOT_AVAILABLE"
+  if (decision.answer.error === "CONCURRENT_TRANSACTIONS") return decision.answer.error
+  if (rules.loadedState === "confirmed") return null
   const log = logs.leader(state, broker, transactionLog)
-  return log?.highWatermark === log?.entries.length
+  return log?.highWatermark === log?.entries.length ? null : "COORDINATOR_LOAD_IN_PROGRESS"
 }
 
 /** The coordinator writes first, and remembers once the write is committed (TransactionStateManager.appendTransactionToLog). */
@@ -112,7 +119,7 @@ export const writeActions = (transactions: Transactions): readonly Action<Transa
       const call = waitingFor(draft, place, known.pending)
       if (staysPending(transactions, known)) known.isStuck = true
       known.pending = null
-      if (call !== null) retry(draft, call)
+      if (call !== null) retry(draft, call, "COORDINATOR_NOT_AVAILABLE")
     },
   }),
 ]

@@ -8,10 +8,10 @@ import { type Arrival, arrivals, callOf, isOnItsWay, move } from "../calls.ts"
 import type { Marker, Written } from "../entries.ts"
 import { refusalOfGroup } from "../group/answers.ts"
 import { noteRefusalOfFenced } from "../history.ts"
-import { isCommitted } from "../logs.ts"
+import { isCommitted, obstacleToWrite } from "../logs.ts"
 import { type Produce, success, type WriteTxnMarkers } from "../requests.ts"
 import type { CallName, Transactional, View } from "../state.ts"
-import { isLateCall, type Transactions } from "../transactions.ts"
+import { isLateCall, isOutsideCall, type Transactions } from "../transactions.ts"
 import {
   type Check,
   checkMarker,
@@ -20,7 +20,9 @@ import {
   isFenced,
   keepsGuard,
   needsVerification,
+  outOfOrder,
 } from "./checks.ts"
+import { forgetAttempts, noteAttempt, overtakes } from "./first-attempts.ts"
 
 type ToLeader = Produce | WriteTxnMarkers
 
@@ -41,7 +43,7 @@ function knownTo(
 export function partitionActions(transactions: Transactions): readonly Action<Transactional>[] {
   const { logs, rules, calls } = transactions
   const takes = (state: View, broker: BrokerId, { partition }: ToLeader): boolean =>
-    logs.leader(state, broker, partition) !== null && logs.takesWrites(state, broker, partition)
+    obstacleToWrite(logs, state, broker, partition) === null
   const records = [...calls.producers, ...calls.late]
   return [
     // The first record of a transaction waits until the coordinator has been asked (UnifiedLog.maybeStartTransactionVerification).
@@ -62,6 +64,7 @@ export function partitionActions(transactions: Transactions): readonly Action<Tr
         else {
           const leaderEpoch = logs.leader(draft, broker, request.partition)?.leaderEpoch ?? 0
           move(draft, call, { atLeader: { broker, leaderEpoch, stage: "received", hasGuard: true } })
+          if (isOutsideCall(call)) noteAttempt(draft, request, leaderEpoch)
         }
       },
     }),
@@ -122,19 +125,23 @@ function appendChecked(
   request: ToLeader,
   ofLog: Check,
 ): void {
-  const check = (ofLog === "append" && refusalOfGroup(transactions, draft, broker, request)) || ofLog
+  const { logs } = transactions
+  const isEarly = isOutsideCall(call) && request.kind === "Produce" && overtakes(logs, draft, broker, request)
+  const check =
+    (ofLog === "append" && (isEarly ? outOfOrder : refusalOfGroup(transactions, draft, broker, request))) || ofLog
   if (check !== "append" && "error" in check) {
     answer(transactions, draft, call, check)
     return
   }
-  const { logs } = transactions
   const more = (request.kind === "Produce" && request.more) || []
   const offset =
     check === "append"
       ? logs.append(draft, broker, request.partition, [contentOf(request), ...more])
       : check.duplicateOf
   awaitCommit(transactions, draft, { call, broker }, request.partition, offset + more.length)
-  if (check === "append") removeGuards(transactions, draft, broker, request)
+  if (check !== "append") return
+  removeGuards(transactions, draft, broker, request)
+  if (logs.isPlain) forgetAttempts(draft, contentOf(request), request.partition)
 }
 
 /** The coordinator's response about a record is worth nothing once its transaction may have ended (UnifiedLog.updateProducers). */

@@ -2,10 +2,12 @@ import type { ProducerState } from "../../broker/decisions/producer-state.ts"
 import { duplicateIn, nextSequence } from "../../broker/decisions/producer-state.ts"
 import type { Rules } from "../config.ts"
 import type { Marker } from "../entries.ts"
-import type { Produce, TransactionError } from "../requests.ts"
+import type { Answer, Produce, TransactionError } from "../requests.ts"
 
 /** What a leader does with a record or a marker. */
-export type Check = { readonly error: TransactionError } | { readonly duplicateOf: number } | "append"
+export type Check = (Answer & { readonly error: TransactionError }) | { readonly duplicateOf: number } | "append"
+
+export const outOfOrder: Check = { error: "OUT_OF_ORDER_SEQUENCE_NUMBER" }
 
 const hasOpenTransaction = (rules: Rules, known: ProducerState<Marker> | null, { written }: Produce): boolean =>
   known?.isOpen === true && (known.producerEpoch === written.producerEpoch || ignoresEpoch(rules))
@@ -21,7 +23,9 @@ export const needsVerification = (rules: Rules, known: ProducerState<Marker> | n
 
 /** The check of a record about which the leader does not ask. An older epoch is rejected before any guard counts. */
 export const checkUnverifiedRecord = (rules: Rules, known: ProducerState<Marker> | null, request: Produce): Check =>
-  isFenced(known, request) ? { error: "INVALID_PRODUCER_EPOCH" } : checkRecord(rules, known, request, false)
+  isFenced(known, request) && !verifiesOlderEpoch(rules)
+    ? { error: "INVALID_PRODUCER_EPOCH", isUnverified: true }
+    : checkRecord(rules, known, request, false)
 
 /** UnifiedLog.analyzeAndValidateProducerState and ProducerAppendInfo.checkSequence. */
 export function checkRecord(
@@ -30,6 +34,7 @@ export function checkRecord(
   request: Produce,
   hasGuard: boolean,
 ): Check {
+  if (request.isInvalid) return { error: "INVALID_RECORD" }
   const { sequence, producerEpoch: epoch, kind } = request.written
   const duplicateOf = duplicateIn(known, { epoch, sequence, count: 1 + (request.more?.length ?? 0) })
   // An offset has no sequence number.
@@ -40,7 +45,7 @@ export function checkRecord(
   if (kind === "offset") return "append"
   const mayStartAnywhere = known === null && (request.protocol === "KIP-98" || acceptsAnyStart(rules))
   const isNext = sequence === nextSequence(known, epoch)
-  return isNext || mayStartAnywhere ? "append" : { error: "OUT_OF_ORDER_SEQUENCE_NUMBER" }
+  return isNext || mayStartAnywhere ? "append" : outOfOrder
 }
 
 /**

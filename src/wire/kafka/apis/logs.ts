@@ -1,4 +1,17 @@
-import { array, bigint, bytes, type Definitions, int8, int16, int32, int64, string, structs, uuid } from "../fields.ts"
+import {
+  array,
+  bigint,
+  bytes,
+  type Definitions,
+  int8,
+  int16,
+  int32,
+  int64,
+  string,
+  struct,
+  structs,
+  uuid,
+} from "../fields.ts"
 import { text, timeoutMs, topicWithIdSince } from "./common.ts"
 
 /** Requests to the leader of a partition. */
@@ -76,6 +89,12 @@ export const logApis = {
           highWatermark: int64,
           lastStableOffset: int64.since(4).or(-1),
           logStartOffset: int64.since(5).or(-1),
+          divergingEpoch: struct({ epoch: int32.or(-1), endOffset: int64.or(-1) })
+            .since(12)
+            .tagged(0),
+          currentLeader: struct({ leaderId: int32.or(-1), leaderEpoch: int32.or(-1) })
+            .since(12)
+            .tagged(1),
           abortedTransactions: structs({ producerId: bigint, firstOffset: int64 }).nullable().since(4),
           preferredReadReplica: int32.since(11).or(-1),
           records: bytes.nullable(),

@@ -1,7 +1,7 @@
 import { ByteReader } from "../../bytes.ts"
 import { Garbled, Room } from "../../garbled.ts"
 import type { Batch } from "./batch.ts"
-import { decompress } from "./compression.ts"
+import { codeOf, decompress } from "./compression.ts"
 import { crc32c } from "./crc32c.ts"
 import { appendTime, timestampTypeIn } from "./frame.ts"
 import { kindOf } from "./record-batch.ts"
@@ -13,6 +13,8 @@ const at = {
   magic: 16,
   crc: 17,
   attributes: 21,
+  lastDelta: 23,
+  firstTimestamp: 27,
   maxTimestamp: 35,
   producerId: 43,
   records: 61,
@@ -22,53 +24,122 @@ export { at as batchLayout }
 
 const unpackedMegabytesMax = 64
 
-/** What a broker learns from a producer's batch. */
-export interface Produced extends Pick<Batch, "kind" | "producer" | "compression" | "maxTimestamp"> {
+/** A small compressed batch can have millions of records. */
+const recordErrorsMax = 100_000
+
+/** A producer's batch, with what a broker reads before it looks at the records. */
+export interface Produced extends Pick<Batch, "kind" | "producer"> {
+  readonly bytes: Buffer
   readonly count: number
-  /** Of the records that have a time. */
-  readonly minTimestamp: number
-  readonly lacksKey: boolean
 }
 
-/** Checks the one batch of a request and each of its records, without copying them (UnifiedLog.analyzeAndValidateRecords, LogValidator). */
-export function inspectBatch(bytes: Buffer): Produced | "CORRUPT_MESSAGE" | "INVALID_RECORD" {
-  const isOneBatch = bytes.length >= at.records && bytes.readInt32BE(at.length) === bytes.length - at.leaderEpoch
-  if (!isOneBatch || bytes[at.magic] !== 2) return "INVALID_RECORD"
-  const body = bytes.subarray(at.attributes)
-  if (crc32c(body) !== bytes.readUInt32BE(at.crc)) return "CORRUPT_MESSAGE"
+/** No format has a shorter entry (LegacyRecord.RECORD_OVERHEAD_V0). */
+const lengthMin = 14
+
+/** The size of the batch that begins at a position, or 0 if it is cut off (ByteBufferLogInputStream.nextBatchSize). */
+function sizeAt(bytes: Buffer, start: number): number | "CORRUPT_MESSAGE" {
+  if (bytes.length < start + at.leaderEpoch) return 0
+  const length = bytes.readInt32BE(start + at.length)
+  if (length < lengthMin || (bytes[start + at.magic] ?? 0) > 2) return "CORRUPT_MESSAGE"
+  return start + at.leaderEpoch + length > bytes.length ? 0 : at.leaderEpoch + length
+}
+
+/** A request has exactly one whole batch for a partition. Bytes after it are dropped (ProduceRequest.validateRecords). */
+export function onlyBatch(
+  bytes: Buffer,
+  takesZstd: boolean,
+): Produced | "CORRUPT_MESSAGE" | "INVALID_RECORD" | "UNSUPPORTED_COMPRESSION_TYPE" {
+  const size = sizeAt(bytes, 0)
+  if (typeof size === "string") return size
+  if (size < at.records || bytes[at.magic] !== 2) return "INVALID_RECORD"
+  const attributes = bytes.readInt16BE(at.attributes)
+  if (!takesZstd && (attributes & 7) === codeOf("zstd")) return "UNSUPPORTED_COMPRESSION_TYPE"
+  const next = sizeAt(bytes, size)
+  if (next !== 0) return typeof next === "string" ? next : "INVALID_RECORD"
+  const head = new ByteReader(bytes)
+  head.skip(at.producerId)
+  const producer = { id: head.bigint(), epoch: head.number("int16"), sequence: head.number("int32") }
+  return { bytes: bytes.subarray(0, size), kind: kindOf(attributes, null), producer, count: head.number("int32") }
+}
+
+/** The kind of the first batch, which a broker needs to authorize a request (RequestUtils.hasTransactionalRecords). */
+export function firstKind(bytes: Buffer): Batch["kind"] | "CORRUPT_MESSAGE" {
+  const size = sizeAt(bytes, 0)
+  if (typeof size === "string") return size
+  return size > 0 && bytes[at.magic] === 2 ? kindOf(bytes.readInt16BE(at.attributes), null) : "plain"
+}
+
+/** What the settings of a topic ask of a batch. */
+export interface Demands {
+  readonly bytesMax: number
+  readonly needsKeys: boolean
+  /** Null if the broker sets the times. */
+  readonly times: readonly [earliest: number, latest: number] | null
+}
+
+export interface Rejection {
+  readonly error: "MESSAGE_TOO_LARGE" | "CORRUPT_MESSAGE" | "INVALID_RECORD" | "INVALID_TIMESTAMP"
+  /** The records at fault (KIP-467). */
+  readonly recordErrors?: readonly RecordError[]
+}
+
+interface RecordError {
+  readonly batchIndex: number
+  readonly batchIndexErrorMessage: string
+}
+
+const invalid: Rejection = { error: "INVALID_RECORD" }
+const lacksKey = "A record needs a key, because the topic is compacted"
+const hasWrongTime = "The timestamp does not fit the topic's message.timestamp settings"
+
+/** Checks a batch and each of its records without copying them, and returns their largest time (UnifiedLog.analyzeAndValidateRecords, LogValidator). */
+export function inspectBatch(batch: Produced, demands: Demands): number | Rejection {
+  const { bytes, count, kind, producer } = batch
+  if (bytes.readBigInt64BE() !== 0n) return invalid
+  if (bytes.length > demands.bytesMax) return { error: "MESSAGE_TOO_LARGE" }
+  if (crc32c(bytes.subarray(at.attributes)) !== bytes.readUInt32BE(at.crc)) return { error: "CORRUPT_MESSAGE" }
+  const isNumbered = producer.id < 0 ? kind === "plain" : producer.sequence >= 0
+  if (count < 1 || count !== bytes.readInt32BE(at.lastDelta) + 1 || kind === "control" || !isNumbered) return invalid
   try {
-    return inspectBody(new ByteReader(body))
+    return inspectRecords(batch, demands)
   } catch (error) {
-    if (error instanceof Garbled) return "INVALID_RECORD"
+    if (error instanceof Garbled) return invalid
     throw error
   }
 }
 
-function inspectBody(head: ByteReader): Produced | "INVALID_RECORD" {
-  const [attributes, lastDelta, firstTimestamp] = [head.number("int16"), head.number("int32"), head.number("int64")]
-  head.skip(8) // the largest time, which a broker finds itself
-  const producer = { id: head.bigint(), epoch: head.number("int16"), sequence: head.number("int32") }
-  const [count, kind] = [head.number("int32"), kindOf(attributes, null)]
-  const isNumbered = producer.id < 0 ? kind === "plain" : producer.sequence >= 0
-  if (count < 1 || count !== lastDelta + 1 || kind === "control" || !isNumbered) return "INVALID_RECORD"
-  const { compression, bytes } = decompress(attributes, head.bytes(head.left), new Room(unpackedMegabytesMax))
-  const from = new ByteReader(bytes)
-  let [minTimestamp, maxTimestamp, lacksKey] = [Number.POSITIVE_INFINITY, -1, false]
-  for (let index = 0; index < count; index += 1) {
+function inspectRecords({ bytes, count }: Produced, { needsKeys, times }: Demands): number | Rejection {
+  const attributes = bytes.readInt16BE(at.attributes)
+  const claimsAppendTime = timestampTypeIn(attributes) === "append"
+  const baseTime = Number(bytes.readBigInt64BE(claimsAppendTime ? at.maxTimestamp : at.firstTimestamp))
+  const isWrong = (time: number): boolean =>
+    times && time !== -1 ? time < times[0] || time > times[1] : claimsAppendTime
+  const from = new ByteReader(decompress(attributes, bytes.subarray(at.records), new Room(unpackedMegabytesMax)).bytes)
+  const recordErrors: RecordError[] = []
+  let maxTimestamp = -1
+  for (let batchIndex = 0; batchIndex < count; batchIndex += 1) {
     const end = from.zigzag() + from.skip(1)
-    const timestamp = firstTimestamp + from.zigzag()
-    if (from.zigzag() !== index) return "INVALID_RECORD"
-    if (timestamp !== -1) minTimestamp = Math.min(minTimestamp, timestamp)
-    maxTimestamp = Math.max(maxTimestamp, timestamp)
-    if (skipsNull(from)) lacksKey = true
-    skipsNull(from) // the value
-    for (let headers = from.zigzag(); headers !== 0; headers -= 1) {
-      from.skip(from.zigzag())
-      skipsNull(from)
-    }
-    if (from.position !== end) return "INVALID_RECORD"
+    const delta = from.zigzag()
+    const time = claimsAppendTime ? baseTime : baseTime + delta
+    if (from.zigzag() !== batchIndex) return invalid
+    const fault = skipsNull(from) && needsKeys ? lacksKey : isWrong(time) && hasWrongTime
+    if (fault && recordErrors.length < recordErrorsMax) recordErrors.push({ batchIndex, batchIndexErrorMessage: fault })
+    maxTimestamp = Math.max(maxTimestamp, time)
+    skipValueAndHeaders(from)
+    if (from.position !== end) return invalid
   }
-  return from.left > 0 ? "INVALID_RECORD" : { kind, producer, compression, count, minTimestamp, maxTimestamp, lacksKey }
+  if (from.left > 0) return invalid
+  if (recordErrors.length === 0) return maxTimestamp
+  const isAboutTime = recordErrors.some((one) => one.batchIndexErrorMessage === hasWrongTime)
+  return { error: isAboutTime ? "INVALID_TIMESTAMP" : "INVALID_RECORD", recordErrors }
+}
+
+function skipValueAndHeaders(from: ByteReader): void {
+  skipsNull(from)
+  for (let headers = from.zigzag(); headers !== 0; headers -= 1) {
+    from.skip(from.zigzag())
+    skipsNull(from)
+  }
 }
 
 /** Skips a key or a value, and returns whether it is null. */

@@ -1,0 +1,59 @@
+import type { Socket } from "node:net"
+import { Brokers } from "../../../src/commands/test/kafka/brokers.ts"
+import { clientOn } from "../../../src/commands/test/kafka/cluster.ts"
+import { Run } from "../../../src/commands/test/run/play.ts"
+import { commandsOf } from "../../../src/oracle/strict/core/feature.ts"
+import { kafkaModel } from "../../../src/oracle/strict/kafka/index.ts"
+import { readRequest, writeAnswer } from "../../../src/wire/kafka/server-side.ts"
+import { listen } from "../../../src/wire/listen.ts"
+import { messagesOf } from "../../../src/wire/message-socket.ts"
+import type { Pair } from "../pair.ts"
+import type { Subject } from "../subject.ts"
+
+/** It waits for a timeout, which two servers do not reach at the same request. */
+const timed = "miss-rebalance"
+
+/** The versions for the record formats before Kafka 0.11, which a served cluster lacks. */
+const oldFormats = [
+  "Produce v0",
+  "Produce v1",
+  "Produce v2",
+  "Fetch v0",
+  "Fetch v1",
+  "Fetch v2",
+  "Fetch v3",
+  "ListOffsets v0",
+]
+
+/** The commands of `quorate test`. Its client connects to a relay, which hands each request to both servers. */
+export const oracle: Subject = {
+  commands: new Map([...commandsOf(kafkaModel.features)].filter(([name]) => name !== timed)),
+  async play(pair, calls) {
+    const relay = await listen((socket) => void forward(pair, socket).catch(() => socket.destroy()))
+    const brokers = new Brokers(
+      { addresses: new Map([[1, relay.address]]), offered: pair.aside.served.offered, hasAuthorizer: false },
+      { prefix: pair.named("o"), timeout: 60_000, access: {}, allowAdvertised: false, allowShared: true },
+    )
+    const isOver = (): boolean => pair.hasDiverged
+    const client = clientOn(brokers.newLink(isOver, oldFormats))
+    const features = kafkaModel.features.filter(({ lacks }) => lacks?.(brokers.offer) === undefined)
+    try {
+      await new Run(client, { isOver, patience: () => 0 }).all({ ...kafkaModel, features }, brokers.offer, calls)
+    } finally {
+      await client.close()
+      await brokers.openings.close()
+      await relay.close()
+    }
+  },
+}
+
+async function forward(pair: Pair, socket: Socket): Promise<void> {
+  for await (const message of messagesOf(socket)) {
+    const received = readRequest(message)
+    const { api, version, request } = received
+    const response =
+      api === "ApiVersions" ? pair.aside.served.offered : await pair.call(api, request, { min: version, max: version })
+    if (response !== undefined) socket.write(writeAnswer(received, response))
+    else if (request.acks !== 0) socket.destroy()
+  }
+}

@@ -1,0 +1,140 @@
+import fc from "fast-check"
+import { firstProtocol } from "../../../src/wire/kafka/apis/transactions.ts"
+import type { Pair, Versions } from "../pair.ts"
+import { mostly, type Subject, step, subject } from "../subject.ts"
+import { createLogs, deleteRecords, fetch, listOffsets, partitionsChoice, topicChoice, topicFields } from "./logs.ts"
+import {
+  adopt,
+  type Identity,
+  identityOf,
+  nobody,
+  numberedChoices,
+  type Producers,
+  produceNumbered,
+  type Sender,
+  senderChoices,
+} from "./producers.ts"
+
+interface Transactions extends Producers {
+  readonly followsKip890: boolean
+}
+
+const timeoutMs = 600_000
+
+const who = { ...senderChoices, id: mostly("own", "own", "own", "unknown", "empty") }
+
+function senderFields(
+  run: Transactions,
+  sender: Sender & { readonly id: string },
+): Identity & { transactionalId: string } {
+  const transactionalId = sender.id === "empty" ? "" : run.pair.named(`${sender.id}${sender.producer}`)
+  return { transactionalId, ...identityOf(run, sender) }
+}
+
+const versionsOf = ({ followsKip890 }: Transactions, api: string): Versions =>
+  followsKip890 ? { min: Number(firstProtocol[api]) + 1 } : { max: Number(firstProtocol[api]) }
+
+const init = step(
+  3,
+  { ...who, isNew: fc.boolean(), transactionTimeoutMs: mostly(timeoutMs, 0, 900_000, 900_000, 900_001) },
+  async (run: Transactions, { isNew, transactionTimeoutMs, ...sender }) => {
+    const request = { ...senderFields(run, sender), ...(isNew && nobody), transactionTimeoutMs }
+    const first = await run.pair.call("InitProducerId", request)
+    // The first request may only have aborted a transaction.
+    const response = first?.errorCode ? await run.pair.call("InitProducerId", { ...request, ...nobody }) : first
+    if (sender.id === "own") adopt(run, sender.producer, response)
+  },
+)
+
+const addPartitions = step(
+  3,
+  { ...who, topic: topicChoice, partitions: partitionsChoice },
+  (run: Transactions, given) =>
+    run.pair.call("AddPartitionsToTxn", {
+      ...senderFields(run, given),
+      topics: [{ ...topicFields(run, given.topic), partitions: given.partitions }],
+    }),
+)
+
+const produce = step(
+  14,
+  {
+    ...numberedChoices,
+    ...who,
+    adds: fc.constantFrom(true, true, false),
+    lacksId: mostly(false, false, true),
+    goesOnPlain: mostly(false, true),
+  },
+  async (run: Transactions, { adds, lacksId, goesOnPlain, ...write }) => {
+    const sender = senderFields(run, write)
+    if (adds && !run.followsKip890)
+      await run.pair.call("AddPartitionsToTxn", {
+        ...sender,
+        topics: [{ name: run.name, partitions: write.partitions }],
+      })
+    const transactionalId = lacksId ? null : sender.transactionalId
+    const partitions = await produceNumbered(
+      run,
+      { ...write, transactionalId },
+      "transactional",
+      versionsOf(run, "Produce"),
+    )
+    if (goesOnPlain) await produceNumbered(run, { ...write, partitions }, "plain")
+  },
+)
+
+const sendOffset = step(3, { ...who, adds: fc.boolean(), offset: fc.nat(9) }, async (run: Transactions, given) => {
+  const sender = { ...senderFields(run, given), groupId: run.pair.named("g") }
+  if (given.adds) await run.pair.call("AddOffsetsToTxn", sender)
+  const topics = [{ ...topicFields(run, "own"), partitions: [{ committedOffset: given.offset }] }]
+  await run.pair.call("TxnOffsetCommit", { ...sender, topics }, versionsOf(run, "TxnOffsetCommit"))
+})
+
+const fetchOffset = step(2, { requireStable: fc.boolean() }, (run: Transactions, { requireStable }) => {
+  const group = { groupId: run.pair.named("g"), topics: [{ ...topicFields(run, "own"), partitionIndexes: [0] }] }
+  return run.pair.call("OffsetFetch", { ...group, groups: [group], requireStable }, { min: 1 })
+})
+
+const end = step(7, { ...who, committed: fc.boolean() }, async (run: Transactions, { committed, ...sender }) => {
+  const response = await run.pair.call("EndTxn", { ...senderFields(run, sender), committed }, versionsOf(run, "EndTxn"))
+  adopt(run, sender.producer, response)
+})
+
+const describe = step(3, who, (run: Transactions, sender) =>
+  run.pair.call("DescribeTransactions", { transactionalIds: [senderFields(run, sender).transactionalId] }),
+)
+
+function transactionsOf(protocol: "KIP-98" | "KIP-890"): Subject {
+  async function begin(pair: Pair): Promise<Transactions> {
+    const followsKip890 = protocol === "KIP-890" && pair.aside.kafka.levelOf("transaction.version") >= 2
+    const run: Transactions = {
+      ...(await createLogs(pair)),
+      identities: [],
+      written: new Map(),
+      hasBrokerTimes: true,
+      followsKip890,
+    }
+    for (const producer of [0, 1]) {
+      const request = { transactionalId: pair.named(`own${producer}`), transactionTimeoutMs: timeoutMs }
+      adopt(run, producer, await pair.call("InitProducerId", request))
+    }
+    return run
+  }
+  return subject(begin, {
+    init,
+    addPartitions,
+    produce,
+    sendOffset,
+    fetchOffset,
+    end,
+    describe,
+    fetch,
+    listOffsets,
+    deleteRecords,
+  })
+}
+
+export const transactions = transactionsOf("KIP-98")
+
+/** As a client does, it falls back to KIP-98 where the cluster lacks KIP-890. */
+export const kip890 = transactionsOf("KIP-890")

@@ -1,0 +1,43 @@
+import type { Draft } from "immer"
+import type { BrokerId, PartitionName } from "../../broker/ids.ts"
+import type { Identity } from "../entries.ts"
+import type { Logs } from "../logs.ts"
+import type { Produce } from "../requests.ts"
+import type { Transactional, View } from "../state.ts"
+
+/*
+ * A log takes any sequence number from a producer that it does not know. So if the verification of a first batch fails for a
+ * moment, the second batch could overtake it. A leader prevents that by remembering the lowest number that it has seen (KAFKA-14920).
+ */
+
+const keyOf = ({ producerId }: Identity, partition: PartitionName): string => `${producerId} ${partition}`
+
+/** VerificationStateEntry.maybeUpdateLowestSequenceAndEpoch. */
+export function noteAttempt(draft: Draft<Transactional>, { written, partition }: Produce, leaderEpoch: number): void {
+  const { producerEpoch, sequence } = written
+  draft.firstAttempts ??= {}
+  const known = draft.firstAttempts[keyOf(written, partition)]
+  const isFirst =
+    known?.leaderEpoch !== leaderEpoch ||
+    producerEpoch > known.producerEpoch ||
+    (producerEpoch === known.producerEpoch && sequence < known.sequence)
+  if (isFirst) draft.firstAttempts[keyOf(written, partition)] = { leaderEpoch, producerEpoch, sequence }
+}
+
+/** Whether this leader has seen an earlier batch that is not in its log. */
+export function overtakes(logs: Logs, state: View, broker: BrokerId, { written, partition }: Produce): boolean {
+  const first = state.firstAttempts?.[keyOf(written, partition)]
+  return (
+    !!first &&
+    first.sequence < written.sequence &&
+    first.leaderEpoch === logs.leader(state, broker, partition)?.leaderEpoch
+  )
+}
+
+export function forgetAttempts(
+  { firstAttempts }: Draft<Transactional>,
+  appended: Identity,
+  partition: PartitionName,
+): void {
+  delete firstAttempts?.[keyOf(appended, partition)]
+}

@@ -1,0 +1,16 @@
+import { groupedBy } from "../support/collections.ts"
+
+type Named = Partial<Readonly<Record<"name" | "topic" | "topicId", string>>>
+
+/** Kafka puts the partitions of a request into a map. So the last entry for a partition counts, and a topic without any is left out. */
+export function distinctPartitions<Topic extends Named, Entry>(
+  topics: readonly Topic[],
+  entriesOf: (topic: Topic) => readonly Entry[],
+  indexOf: (entry: Entry) => number,
+): (readonly [Topic, readonly Entry[]])[] {
+  const [first] = topics
+  if (first && topics.length === 1 && entriesOf(first).length === 1) return [[first, entriesOf(first)]]
+  return [...groupedBy(topics, ({ name, topic, topicId }) => name || topic || topicId).values()]
+    .map((same) => [same[0], [...new Map(same.flatMap(entriesOf).map((one) => [indexOf(one), one])).values()]] as const)
+    .filter(([, entries]) => entries.length > 0)
+}

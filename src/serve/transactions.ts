@@ -1,0 +1,87 @@
+import type { TransactionResult } from "../driver/open/transaction-calls.ts"
+import type { Replica } from "../model/broker/replica/state.ts"
+import type { Identity, Protocol, TransactionalId, TransactionState } from "../model/transactions/entries.ts"
+import { transactionLog } from "../model/transactions/entries.ts"
+import type { CoordinatorRequest, Produce } from "../model/transactions/requests.ts"
+import { firstProtocol } from "../wire/kafka/apis/transactions.ts"
+import type { AnyError, Arrived } from "./api.ts"
+import { releaseOf } from "./releases.ts"
+import { modelId, type Server } from "./server.ts"
+
+interface OfProducer {
+  readonly transactionalId: string
+  readonly producerId: bigint
+  readonly producerEpoch: number
+}
+
+/** The fields of each request of a transactional producer. No producer of the model has the number 0. */
+export const senderOf = ({
+  transactionalId,
+  producerId,
+  producerEpoch,
+}: OfProducer): { producer: 0; id: TransactionalId; identity: Identity } => ({
+  producer: 0,
+  id: modelId(transactionalId),
+  identity: { producerId: Number(producerId), producerEpoch },
+})
+
+/** The fields of a response that gives a producer its identity. */
+export const identityFields = ({ producerId, producerEpoch }: Identity): Omit<OfProducer, "transactionalId"> => ({
+  producerId: BigInt(producerId),
+  producerEpoch,
+})
+
+/** The version of a request says which protocol its producer follows. */
+export const protocolAt = ({ version }: Arrived, api: "Produce" | "TxnOffsetCommit" | "EndTxn"): Protocol =>
+  version > Number(firstProtocol[api]) ? "KIP-890" : "KIP-98"
+
+export interface Result extends Omit<TransactionResult, "error"> {
+  readonly error: AnyError | null
+}
+
+/** Hands a request to the transaction coordinator. Versions before KIP-588 know no PRODUCER_FENCED. */
+export async function askTransaction(at: Arrived, request: CoordinatorRequest): Promise<Result> {
+  if (request.id === modelId("")) return { error: "INVALID_REQUEST" }
+  const result = await submit(at, request)
+  return result.error === "PRODUCER_FENCED" && at.version < (request.kind === "InitProducerId" ? 4 : 2)
+    ? { error: "INVALID_PRODUCER_EPOCH" }
+    : result
+}
+
+/** Hands records or offsets to the leader of their partition. */
+export async function writeInTransaction(
+  at: Arrived,
+  api: "Produce" | "TxnOffsetCommit",
+  write: Omit<Produce, "kind" | "protocol">,
+): Promise<Result> {
+  const result = await submit(at, { kind: "Produce", protocol: protocolAt(at, api), ...write })
+  if (!result.isUnverified) return result
+  if (result.error === "INVALID_PRODUCER_ID_MAPPING" && write.id === modelId(""))
+    return { ...result, error: "INVALID_REQUEST" }
+  // From the last version of KIP-98 on, a client knows that it can abort after a failed verification.
+  const canAbort = result.error === "INVALID_TXN_STATE" && at.version >= Number(firstProtocol[api])
+  return canAbort ? { ...result, error: "TRANSACTION_ABORTABLE" } : result
+}
+
+/** The model has no clock, so this notes when a request begins a transaction. */
+async function submit({ server, broker }: Arrived, request: CoordinatorRequest | Produce): Promise<Result> {
+  const before = stateOf(server, request.id)
+  const result = await server.driver.transactions.submit(broker, request)
+  if (before?.status !== "Ongoing" && stateOf(server, request.id) !== before)
+    server.transactionStarts.set(request.id, Date.now())
+  return result
+}
+
+function stateOf({ driver }: Server, id: TransactionalId): TransactionState | undefined {
+  return driver.transactionCoordinator(driver.metadata.partitions[transactionLog]?.leader ?? 0)?.ids[id]?.state
+}
+
+/** When the open or the last transaction of an id began. −1 if its producer has not begun any. */
+export const startTimeOf = (server: Server, id: TransactionalId, { status }: TransactionState): number =>
+  status === "Empty" ? -1 : (server.transactionStarts.get(id) ?? -1)
+
+/** DeleteRecords can move the last stable offset into a batch. Kafka 4 then reports the start of that batch. */
+export function reportedEnd({ plan }: Server, { log }: Replica, offset: number): number {
+  const delta = log[offset]?.offsetDelta
+  return delta && releaseOf(plan) >= 400 ? offset - delta : offset
+}

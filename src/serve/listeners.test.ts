@@ -13,7 +13,7 @@ import { type ClusterOptions, startCluster } from "./index.ts"
 
 const timeout = 600_000
 const username = "a=b,ü"
-const users = { [username]: "secret" }
+const users = { [username]: ["another", "secret"] }
 
 /** The brokers in the metadata that a client gets. */
 async function brokersVia(listener: { bound: string[] } | undefined, access: Access = {}) {

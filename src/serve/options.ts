@@ -16,7 +16,7 @@ export const clusterSchema = listenerSchema
     controllers: count.max(5),
     listeners: z.record(name, listenerSchema),
     tls: z.union([z.boolean(), z.strictObject({ cert: name, key: name })]),
-    users: z.record(name, name),
+    users: z.record(name, z.union([name, z.array(name)])),
     settings: z.string(),
     topics: z.record(z.string(), z.union([count, topic])),
     kafka: name,

@@ -18,7 +18,7 @@ export async function securityOf(
   host: string,
   { tls, users }: ClusterOptions,
 ): Promise<Security> {
-  const passwords = new Map(Object.entries(users ?? {}))
+  const passwords = new Map(Object.entries(users ?? {}).map(([name, given]) => [name, [given].flat()]))
   const sasl = protocol.startsWith("SASL") && { mechanisms: serverMechanisms(passwords) }
   if (sasl && passwords.size === 0) refuse(`${protocol} needs at least one user with a password`)
   if (!protocol.endsWith("SSL")) return { ...sasl }

@@ -104,8 +104,8 @@ export interface ClusterOptions extends ListenerOptions {
   readonly listeners?: Readonly<Record<string, ListenerOptions>> | undefined
   /** Enables TLS, with your certificate and key as PEM text. `true` generates them: clients then trust `cluster.ca`. */
   readonly tls?: boolean | { readonly cert: string; readonly key: string } | undefined
-  /** Passwords by user name. Enables SASL with PLAIN, SCRAM-SHA-256 and SCRAM-SHA-512. */
-  readonly users?: Readonly<Record<string, string>> | undefined
+  /** The password of each user, or several. Enables SASL with PLAIN, SCRAM-SHA-256 and SCRAM-SHA-512. */
+  readonly users?: Readonly<Record<string, string | readonly string[]>> | undefined
   /** The topics to create, each with its number of partitions or with more options. */
   readonly topics?: Readonly<Record<string, number | TopicOptions>> | undefined
   /** The Kafka release to behave like, such as "3.9". Default: the newest. */

@@ -5,7 +5,8 @@ import { type ScramHash, saltedPassword, scramProofs } from "./sasl.ts"
 /** Takes a client's token. Undefined rejects the client, and a reply without `next` admits it. */
 export type SaslStep = (token: string) => { readonly reply: string; readonly next?: SaslStep } | undefined
 
-type Passwords = ReadonlyMap<string, string>
+/** A user of Kafka can have another password for each mechanism. Here, each of them works with all. */
+type Passwords = ReadonlyMap<string, readonly string[]>
 
 /** The server's first step of each mechanism. */
 export const serverMechanisms = (passwords: Passwords): ReadonlyMap<string, SaslStep> =>
@@ -19,7 +20,7 @@ export const serverMechanisms = (passwords: Passwords): ReadonlyMap<string, Sasl
 function plain(passwords: Passwords): SaslStep {
   return (token) => {
     const [actsAs, user = "", password = "", surplus] = token.split("\0", 4)
-    const isValid = passwords.get(user) === password && (actsAs || user) === user && surplus === undefined
+    const isValid = passwords.get(user)?.includes(password) && (actsAs || user) === user && surplus === undefined
     return isValid ? { reply: "" } : undefined
   }
 }
@@ -28,19 +29,22 @@ function plain(passwords: Passwords): SaslStep {
 function scram(hash: ScramHash, passwords: Passwords): SaslStep {
   const [salt, iterations] = [randomBytes(18).toString("base64"), 4096]
   const keys = new Map<string, Buffer>()
+  const keyOf = (password: string): Buffer =>
+    cached(keys, password, () => saltedPassword(hash, password, { salt, iterations }))
   return (opening) => {
     const [, actsAs, first, user = "", clientNonce] =
       /^n,(?:a=([^,]+))?,(n=([^,]+),r=([^,]+)(?:,.*)?)$/s.exec(opening) ?? []
-    const password = passwords.get(user.replaceAll("=2C", ",").replaceAll("=3D", "="))
-    if (password === undefined || (actsAs ?? user) !== user) return undefined
-    const key = cached(keys, password, () => saltedPassword(hash, password, { salt, iterations }))
+    const valid = passwords.get(user.replaceAll("=2C", ",").replaceAll("=3D", "="))
+    if (valid === undefined || (actsAs ?? user) !== user) return undefined
     const nonce = `${clientNonce}${randomBytes(18).toString("hex")}`
     const reply = `r=${nonce},s=${salt},i=${iterations}`
     const next: SaslStep = (closing) => {
       const [, last, echoed, proof] = /^(c=[^,]+,r=([^,]+)(?:,.*)?),p=([^,]+)$/s.exec(closing) ?? []
-      const { client, server } = scramProofs(hash, key, `${first},${reply},${last}`)
+      const match = valid
+        .map((password) => scramProofs(hash, keyOf(password), `${first},${reply},${last}`))
+        .find(({ client }) => client === proof)
       // Older librdkafka repeats its own nonce first, which Kafka's ScramSaslServer accepts.
-      return echoed?.endsWith(nonce) && proof === client ? { reply: `v=${server}` } : undefined
+      return echoed?.endsWith(nonce) && match ? { reply: `v=${match.server}` } : undefined
     }
     return { reply, next }
   }

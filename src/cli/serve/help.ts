@@ -34,6 +34,7 @@ Listeners and security
                          NAME://HOST[:PORT] is for that --listener; may be repeated
   --listener LISTENER    another listener, as NAME://HOST:PORT; may be repeated. The names PLAINTEXT, SSL,
                          SASL_PLAINTEXT and SASL_SSL also choose its security protocol
+  --protocol NAME        the security protocol of --port (default: what --tls and --user imply)
   --tls                  require TLS, with a generated certificate
   --write-ca FILE        write that certificate's CA to FILE, for clients to trust
   --tls-cert FILE        require TLS, with your PEM certificate

@@ -1,14 +1,17 @@
 import type { ClusterOptions, ListenerOptions, ServedCluster } from "../../serve/index.ts"
+import { securityProtocols } from "../../serve/options.ts"
 import { refuse } from "../../serve/usage.ts"
+import { groupedBy } from "../../support/collections.ts"
 import { readText } from "../../support/file.ts"
 import { splitAddress } from "../../wire/url.ts"
-import type { parse } from "../input/arguments.ts"
+import { oneOf, type parse } from "../input/arguments.ts"
 
 /** The options that say how clients reach a cluster. */
 export const listenerFlags = {
   host: { type: "string" },
   advertise: { type: "string", multiple: true },
   listener: { type: "string", multiple: true },
+  protocol: { type: "string" },
   tls: { type: "boolean" },
   "tls-cert": { type: "string" },
   "tls-key": { type: "string" },
@@ -35,8 +38,9 @@ export function listenerOptionsIn(values: Values): ClusterOptions {
     host: values.host,
     advertise: advertised.get("main"),
     listeners: Object.fromEntries(listeners),
+    protocol: oneOf("protocol", values.protocol, securityProtocols),
     tls: tlsIn(values),
-    users: values.user && Object.fromEntries(values.user.map(userIn)),
+    users: values.user && usersIn(values.user),
   }
 }
 
@@ -55,6 +59,11 @@ function namedAddresses(lists: readonly string[] = []): readonly (readonly [name
 function tlsIn({ tls, "tls-cert": cert, "tls-key": key }: Values): ClusterOptions["tls"] {
   if (cert !== undefined) return { cert: readText(cert), key: readText(key ?? cert) }
   return key === undefined ? tls : refuse("--tls-key: expected --tls-cert too")
+}
+
+function usersIn(texts: readonly string[]): ClusterOptions["users"] {
+  const byName = groupedBy(texts.map(userIn), ([name]) => name)
+  return Object.fromEntries([...byName].map(([name, same]) => [name, same.map(([, password]) => password)]))
 }
 
 function userIn(text: string): readonly [name: string, password: string] {

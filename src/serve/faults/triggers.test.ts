@@ -38,6 +38,7 @@ test.each([
   ["OffsetFetch", 8, "NOT_COORDINATOR", { groups: [{ groupId: "x", errorCode: 16 }] }],
   ["OffsetFetch", 8, "UNSTABLE_OFFSET_COMMIT", { groups: [{ errorCode: 0, topics: partitions(88) }] }],
   ["FindCoordinator", 4, "COORDINATOR_NOT_AVAILABLE", { coordinators: [{ key: "x", nodeId: -1, errorCode: 15 }] }],
+  ["AlterReplicaLogDirs", 2, "KAFKA_STORAGE_ERROR", { results: [{ topicName: "x", ...partitions(56)[0] }] }],
   ["DeleteTopics", 5, "NOT_CONTROLLER", { responses: [{ name: "x", errorCode: 41 }] }],
 ] as const)("%s v%i has %s where clients look", (api, version, error, expected) => {
   expect(failed(api, version, errorCode(error))).toMatchObject(expected)

@@ -7,7 +7,7 @@ import type { Received } from "./server-side.ts"
 
 /** The fields that say which part of the request an entry of the response is about. */
 const identifies =
-  /^(name|key|index|topic(Id|Name)?|partition(Id|Index)?|resource(Type|Name)|(group|groupInstance|member|transactional)Id)$/
+  /^(name|key|index|feature|topic(Id|Name)?|partition(Id|Index)?|resource(Type|Name)|(group|groupInstance|member|producer|transactional)Id)$/
 const holdsError = /^(error|partitionError)Code$/
 
 /** Where 0 would look like a result, or null would not be valid in each version. */
@@ -54,7 +54,7 @@ export function errorResponse({ api, version, request }: Omit<Received, "id">, c
       )
     }
     const isInnermost = places === before && !(asked === request && (api === "Fetch" || api === "Metadata"))
-    const known: Struct = { partitionIndex: asked.partition, ...asked }
+    const known: Struct = { partitionIndex: asked.partition, topicName: asked.name, ...asked }
     for (const [name] of present(fields))
       if (holdsError.test(name) && (isInnermost || isOfWhole(api, errorName(code)))) {
         response[name] = code
@@ -63,7 +63,13 @@ export function errorResponse({ api, version, request }: Omit<Received, "id">, c
     return response
   }
 
-  const response = mirror(apis[api].answer, apis[api].request, request)
+  // Only this request has a level that its response lacks.
+  const response =
+    api === "AlterReplicaLogDirs"
+      ? mirror(apis[api].answer, itemFields(apis[api].request.dirs), {
+          topics: (request.dirs as Struct[]).flatMap(({ topics }) => topics),
+        })
+      : mirror(apis[api].answer, apis[api].request, request)
   return places > 0 ? response : undefined
 }
 

@@ -7,18 +7,20 @@ const entriesMax = 8192
  */
 export function memoizeOne<A, N>(make: (a: A) => N): (a: A) => N {
   const known = new Map<A, N>()
-  return (a) => {
-    const before = known.get(a)
-    if (before !== undefined) return before
-    const made = make(a)
-    if (known.size === entriesMax) known.clear()
-    known.set(a, made)
-    return made
-  }
+  return (a) => known.get(a) ?? remember(known, a, make(a))
 }
 
 /** The same for a function of two arguments. */
 export function memoizeTwo<A, B, N>(make: (a: A, b: B) => N): (a: A, b: B) => N {
-  const ofFirst = memoizeOne((a: A) => memoizeOne((b: B) => make(a, b)))
-  return (a, b) => ofFirst(a)(b)
+  const known = new Map<A, Map<B, N>>()
+  return (a, b) => {
+    const ofFirst = known.get(a) ?? remember(known, a, new Map<B, N>())
+    return ofFirst.get(b) ?? remember(ofFirst, b, make(a, b))
+  }
+}
+
+function remember<K, V>(known: Map<K, V>, key: K, value: V): V {
+  if (known.size === entriesMax) known.clear()
+  known.set(key, value)
+  return value
 }

@@ -41,8 +41,6 @@ export class Server {
   readonly clock = new Clock((error) => this.fail(error))
   /** The id of the cluster. Those of its topics begin with the same digits. */
   readonly uuid: string = randomUUID()
-  /** A cluster can have several sets of ports, to tell its clients apart. */
-  readonly ports = new Set<{ dropUnreachable(): void }>()
   /** By `memberKey`. */
   readonly members = new Map<string, MemberNotes>()
   readonly transactionTimeouts = new Map<TransactionalId, number>()

@@ -40,6 +40,11 @@ export class Store {
     this.#live = live
   }
 
+  /** The bytes that records can still take. */
+  get free(): number {
+    return Math.max(0, Math.floor(this.limit - this.#used))
+  }
+
   hasRoom(bytes: Buffer, count: number): boolean {
     const fits = (): boolean => this.#used + sizeOf(bytes, count) <= this.limit
     if (!fits() && this.#mayHaveGarbage) this.#collect()

@@ -1,16 +1,21 @@
 import { Garbled } from "./garbled.ts"
 
-/** The bytes of each number in Kafka's and ZooKeeper's messages. Numbers above 2^53 lose digits, and no offset or zxid is so large. */
-const sizes = { int8: 1, int16: 2, uint16: 2, int32: 4, uint32: 4, int64: 8, float64: 8 } as const
+/** The numbers in Kafka's and ZooKeeper's messages. Those above 2^53 lose digits, and no offset or zxid is so large. */
+export type NumberType = "int8" | "int16" | "uint16" | "int32" | "uint32" | "int64" | "float64"
 
-export type NumberType = keyof typeof sizes
+/** Comparisons are several times as fast as a table here. */
+function sizeOf(type: NumberType): number {
+  if (type === "int32" || type === "uint32") return 4
+  if (type === "int16" || type === "uint16") return 2
+  return type === "int8" ? 1 : 8
+}
 
 export class ByteWriter {
   #bytes = Buffer.allocUnsafe(256)
   #length = 0
 
   number(type: NumberType, value: number): this {
-    const at = this.#advance(sizes[type])
+    const at = this.#advance(sizeOf(type))
     if (type === "int64") {
       // The largest long is read as 2^63.
       const high = Math.min(Math.floor(value / 2 ** 32), 2 ** 31 - 1)
@@ -76,7 +81,7 @@ export class ByteReader {
   }
 
   number(type: NumberType): number {
-    const size = sizes[type]
+    const size = sizeOf(type)
     const at = this.skip(size)
     if (type === "int64") return this.#bytes.readInt32BE(at) * 2 ** 32 + this.#bytes.readUInt32BE(at + 4)
     if (type === "float64") return this.#bytes.readDoubleBE(at)
@@ -84,7 +89,7 @@ export class ByteReader {
   }
 
   bigint(): bigint {
-    return this.bytes(8).readBigInt64BE()
+    return this.#bytes.readBigInt64BE(this.skip(8))
   }
 
   /** Snappy and LZ4 put the lowest byte of a number first. */
@@ -109,6 +114,10 @@ export class ByteReader {
 
   bytes(count: number): Buffer {
     return this.#bytes.subarray(this.skip(count), this.position)
+  }
+
+  text(count: number): string {
+    return this.#bytes.toString("utf8", this.skip(count), this.position)
   }
 
   /** Reads the next `count` bytes, all of which `read` must use. */

@@ -2,6 +2,9 @@
 export class Clock {
   readonly #timers = new Set<NodeJS.Timeout>()
   readonly #onError: (error: unknown) => void
+  /** Most work ends in the turn of the event loop that began it. So its timeout gets a timer only after that turn. */
+  readonly #unarmed = new Set<() => void>()
+  #arming: NodeJS.Immediate | undefined
   #isStopped = false
 
   constructor(onError: (error: unknown) => void) {
@@ -35,9 +38,23 @@ export class Clock {
   /** The result of some work, or `late` if that takes too long. */
   within<T>(ms: number, work: Promise<T>, late: NoInfer<T>): Promise<T> {
     return new Promise((resolve, reject) => {
-      const cancel = this.after(ms, () => resolve(late))
-      work.then(resolve, reject).then(cancel)
+      let cancel = (): void => void this.#unarmed.delete(arm)
+      const arm = (): void => {
+        cancel = this.after(ms, () => resolve(late))
+      }
+      this.#unarmed.add(arm)
+      this.#arming ??= setImmediate(() => this.#armAll())
+      work.then((result) => {
+        cancel()
+        resolve(result)
+      }, reject)
     })
+  }
+
+  #armAll(): void {
+    for (const arm of this.#unarmed) arm()
+    this.#unarmed.clear()
+    this.#arming = undefined
   }
 
   stop(): void {

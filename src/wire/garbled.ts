@@ -6,9 +6,14 @@ export function within<Value>(part: string, read: () => Value): Value {
   try {
     return read()
   } catch (error) {
-    if (error instanceof Garbled) error.message = `${part}: ${error.message}`
-    throw error
+    throw inPart(part, error)
   }
+}
+
+/** The same for an error that was caught. */
+export function inPart(part: string, error: unknown): unknown {
+  if (error instanceof Garbled) error.message = `${part}: ${error.message}`
+  return error
 }
 
 /** About what an entry of a list takes in memory. On the wire it may take one byte. */

@@ -20,6 +20,14 @@ const brokerSteps = [
   "HandleAlterPartitionResponse",
 ] as const
 
+const voterSteps = [
+  "FetchMetadataLog",
+  "CommitAlone",
+  "ResignWithoutMajority",
+  "LeaveEpoch",
+  "StandForElection",
+] as const
+
 /** Some older rules look at each version that a broker has missed. */
 const versionsKept = 50
 
@@ -61,7 +69,7 @@ export class Control {
     const offset = append(state, decision)
     this.#seal()
     runRounds(
-      () => this.#quorumStep(),
+      () => this.#quorumRound(),
       () => state,
     )
     return state.metadataLog.committed >= offset
@@ -71,7 +79,7 @@ export class Control {
     const { state, kraft } = this.#open
     this.#forgetUnreadVersions()
     return runRounds(
-      () => this.#quorumStep() || this.#brokerRound(),
+      () => this.#quorumRound() || this.#brokerRound(),
       () => state,
       kraft.kafka.partitions.length,
     )
@@ -88,18 +96,18 @@ export class Control {
     return hasMoved
   }
 
-  #quorumStep(): boolean {
-    const open = this.#open
-    const { voters } = open
-    const hasMoved =
-      (["FetchMetadataLog", "CommitAlone", "ResignWithoutMajority", "LeaveEpoch"] as const).some((name) =>
-        voters.some((voter) => attempt(open, name, { voter, upTo: "newest" })),
-      ) ||
-      (["AnnounceLeader", "RequestVote"] as const).some((name) =>
-        voters.some((from) => voters.some((to) => to !== from && attempt(open, name, { from, to }))),
-      ) ||
-      voters.some((voter) => attempt(open, "StandForElection", { voter }))
-    if (hasMoved) this.#seal()
+  /** Each controller gets its turn. Otherwise one that has lost a pre-vote would stand again before the others miss their leader. */
+  #quorumRound(): boolean {
+    const { voters } = this.#open
+    let hasMoved = false
+    const take = <Name extends keyof Steps>(name: Name, choice: Steps[Name]): void => {
+      if (!attempt(this.#open, name, choice)) return
+      this.#seal()
+      hasMoved = true
+    }
+    for (const name of voterSteps) for (const voter of voters) take(name, { voter, upTo: "newest" })
+    for (const name of ["RequestVote", "AnnounceLeader"] as const)
+      for (const from of voters) for (const to of voters) if (to !== from) take(name, { from, to })
     return hasMoved
   }
 

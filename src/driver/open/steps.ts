@@ -1,7 +1,8 @@
+import type { Action } from "../../engine/model.ts"
 import type { ReplicaPair } from "../../model/broker/actions/participants.ts"
 import type { BrokerId, PartitionName } from "../../model/broker/ids.ts"
 import type { VoterId } from "../../model/kraft/quorum/voters.ts"
-import type { OpenCluster } from "../../model/open/cluster.ts"
+import type { OpenCluster, OpenState } from "../../model/open/cluster.ts"
 import type { Place } from "../../model/transactions/coordinator/writes.ts"
 import type { CallName } from "../../model/transactions/state.ts"
 import { invariant } from "../../support/errors.ts"
@@ -45,15 +46,19 @@ type TransactionSteps = Record<"HandleInitProducerId" | "HandleAddPartitions" | 
 /** All actions that an open cluster takes. */
 export type Steps = Events & QuorumSteps & ControlSteps & ReplicationSteps & TransactionSteps
 
-export function isPossible<Name extends keyof Steps>(open: OpenCluster, name: Name, choice: Steps[Name]): boolean {
-  const action = open.actions.get(name)
+function actionOf({ actions }: OpenCluster, name: keyof Steps): Action<OpenState> {
+  const action = actions.get(name)
   if (action === undefined) invariant(false, `the model has no action ${name}`)
-  return action.guard(open.state, choice)
+  return action
 }
+
+export const isPossible = <Name extends keyof Steps>(open: OpenCluster, name: Name, choice: Steps[Name]): boolean =>
+  actionOf(open, name).guard(open.state, choice)
 
 /** Takes a step in place, if it is possible. */
 export function attempt<Name extends keyof Steps>(open: OpenCluster, name: Name, choice: Steps[Name]): boolean {
-  if (!isPossible(open, name, choice)) return false
-  open.actions.get(name)?.effect(open.state, choice)
+  const action = actionOf(open, name)
+  if (!action.guard(open.state, choice)) return false
+  action.effect(open.state, choice)
   return true
 }

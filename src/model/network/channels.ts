@@ -30,7 +30,7 @@ export function send<Message>(
   message: NoInfer<Message>,
 ): void {
   const channel = channels[linkName(from, to)]
-  invariant(channel, `no channel ${linkName(from, to)}`)
+  invariant(channel, "a message between processes without a channel")
   channel.push(message)
 }
 
@@ -39,7 +39,7 @@ export function send<Message>(
  */
 export function receive<Message>(channels: ChannelsDraft<Message>, from: ProcessName, to: ProcessName): Message {
   const message = channels[linkName(from, to)]?.shift()
-  invariant(message !== undefined, `no message on ${linkName(from, to)}`)
+  invariant(message !== undefined, "a channel has no message")
   return original(message)
 }
 
@@ -63,8 +63,8 @@ export function takeFromChannel<Message>(
 ): Message {
   const channel = channels[linkName(from, to)]
   const index = channel?.findIndex(isWanted) ?? -1
-  invariant(channel !== undefined && index >= 0, `no message of that kind on ${linkName(from, to)}`)
-  return original(channel.splice(index, 1)[0] as Message)
+  invariant(channel !== undefined && index >= 0, "a channel has no message of that kind")
+  return original((index === 0 ? channel.shift() : channel.splice(index, 1)[0]) as Message)
 }
 
 /** Loses all messages on their way from one process to another. */

@@ -1,5 +1,5 @@
 import { type ByteReader, ByteWriter, readAll } from "../bytes.ts"
-import { Garbled, type Room, within } from "../garbled.ts"
+import { Garbled, inPart, type Room, within } from "../garbled.ts"
 import type { Field, Fields } from "./fields.ts"
 
 /** How a message lies on the wire. */
@@ -13,7 +13,7 @@ export type Struct = { readonly [name: string]: unknown }
 /** The fields of a struct in one version. */
 interface Layout {
   /** Those that it always has, in their order. */
-  readonly untagged: readonly (readonly [string, Field<unknown>])[]
+  readonly untagged: readonly { readonly name: string; readonly field: Field<unknown> }[]
   readonly tagged: Layout["untagged"]
   readonly fallbacks: Struct
 }
@@ -23,10 +23,10 @@ const layouts = new WeakMap<Fields, Layout[]>()
 function layoutOf(fields: Fields, { version }: Encoding): Layout {
   const known = layouts.get(fields) ?? []
   if (known[version] !== undefined) return known[version]
-  const present = Object.entries(fields).filter(([, field]) => field.isIn(version))
+  const present = Object.entries(fields).flatMap(([name, field]) => (field.isIn(version) ? { name, field } : []))
   known[version] = {
-    untagged: present.filter(([, { tag }]) => tag === undefined),
-    tagged: present.filter(([, { tag }]) => tag !== undefined),
+    untagged: present.filter(({ field }) => field.tag === undefined),
+    tagged: present.filter(({ field }) => field.tag !== undefined),
     fallbacks: Object.fromEntries(Object.entries(fields).map(([name, { fallback }]) => [name, fallback])),
   }
   layouts.set(fields, known)
@@ -80,12 +80,14 @@ function write(to: ByteWriter, field: Field<unknown>, value: unknown, encoding: 
 /** Writes the fields that a version has. A field that is not given gets its fallback. */
 export function writeStruct(to: ByteWriter, fields: Fields, struct: Struct, encoding: Encoding): void {
   const { untagged, tagged } = layoutOf(fields, encoding)
-  for (const [name, field] of untagged)
-    write(to, field, struct[name] === undefined ? field.fallback : struct[name], encoding)
+  for (const { name, field } of untagged) {
+    const value = struct[name]
+    write(to, field, value === undefined ? field.fallback : value, encoding)
+  }
   if (!encoding.isFlexible) return
-  const given = tagged.filter(([name, { fallback }]) => (struct[name] ?? fallback) !== fallback)
+  const given = tagged.filter(({ name, field: { fallback } }) => (struct[name] ?? fallback) !== fallback)
   to.varint(given.length)
-  for (const [name, field] of given) {
+  for (const { name, field } of given) {
     const part = new ByteWriter()
     write(part, field, struct[name], encoding)
     const bytes = part.done()
@@ -127,7 +129,7 @@ function readSized(from: ByteReader, field: Field<unknown>, reading: Reading): u
   const length = readLength(from, field, reading)
   if (length === -1 && field.isNullable) return field.fallback
   if (length === -1) throw new Garbled("it is null, which the protocol does not allow")
-  if (type.kind !== "array") return type.kind === "string" ? from.bytes(length).toString("utf8") : from.bytes(length)
+  if (type.kind !== "array") return type.kind === "string" ? from.text(length) : from.bytes(length)
   if (length > from.left) throw new Garbled(`it announces ${length} entries, which is more than the bytes that follow`)
   return reading.room.list(length, () => read(from, type.items, reading))
 }
@@ -136,7 +138,12 @@ function readSized(from: ByteReader, field: Field<unknown>, reading: Reading): u
 export function readStruct(from: ByteReader, fields: Fields, reading: Reading): Struct {
   const { untagged, tagged, fallbacks } = layoutOf(fields, reading)
   const struct = { ...fallbacks }
-  for (const [name, field] of untagged) struct[name] = within(name, () => read(from, field, reading))
+  for (const { name, field } of untagged)
+    try {
+      struct[name] = read(from, field, reading)
+    } catch (error) {
+      throw inPart(name, error)
+    }
   if (reading.isFlexible) within("tagged fields", () => readTags(from, tagged, reading, struct))
   return struct
 }
@@ -145,7 +152,7 @@ function readTags(from: ByteReader, tagged: Layout["tagged"], reading: Reading, 
   reading.room.list(from.varint(), () => {
     const tag = from.varint()
     const bytes = from.bytes(from.varint())
-    for (const [name, field] of tagged)
+    for (const { name, field } of tagged)
       if (field.tag === tag) struct[name] = within(name, () => readAll(bytes, (part) => read(part, field, reading)))
   })
 }

@@ -1,9 +1,17 @@
 /**
  * The new high watermark of a leader: the smallest log end among the leader and the followers that it waits for, but
- * never less than before. A follower whose log end is unknown (null) keeps it where it is.
+ * never less than before. A follower whose log end is unknown (null) keeps it where it is. Undefined stands for no follower.
  * Source: Partition.maybeIncrementLeaderHW.
  */
-export function advancedHighWatermark(current: number, logEnd: number, followers: readonly (number | null)[]): number {
-  if (followers.includes(null)) return current
-  return Math.max(current, Math.min(logEnd, ...(followers as readonly number[])))
+export function advancedHighWatermark(
+  current: number,
+  logEnd: number,
+  followers: readonly (number | null | undefined)[],
+): number {
+  let smallest = logEnd
+  for (const end of followers) {
+    if (end === null) return current
+    smallest = Math.min(smallest, end ?? logEnd)
+  }
+  return Math.max(current, smallest)
 }

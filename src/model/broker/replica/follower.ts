@@ -59,20 +59,20 @@ export function sendNextRequest(
   const replica = draft.replicas[replicaName(broker, partition)]
   if (!replica?.fetcher || replica.leader === null) return
   const { fetcher } = replica
-  const [from, to] = [brokerProcess(broker), brokerProcess(replica.leader)]
-  const request = (message: Draft<FetchMessage>) => send(draft.fetchChannels, from, to, message)
   const leaderEpoch = omitsLeaderEpoch(behaviour) ? null : replica.leaderEpoch
   const lastEpoch = replica.epochs.at(-1)?.epoch ?? null
-  const topic = kafka.sendsTopicIds ? { topicId: replica.topicId } : {}
+  const brokerEpoch = omitsBrokerEpochs(behaviour) ? null : (draft.brokers[broker]?.brokerEpoch ?? null)
+  let request: Draft<FetchMessage>
   fetcher.awaiting = true
-  if (fetcher.state === "outOfRange") request({ kind: "ListOffsets", partition, leaderEpoch, ...topic })
+  if (fetcher.state === "outOfRange") request = { kind: "ListOffsets", partition, leaderEpoch }
   else if (fetcher.state === "truncating" && lastEpoch !== null)
-    request({ kind: "OffsetsForLeaderEpoch", partition, leaderEpoch, epoch: lastEpoch, ...topic })
+    request = { kind: "OffsetsForLeaderEpoch", partition, leaderEpoch, epoch: lastEpoch }
   else {
     fetcher.state = "fetching"
     const lastFetchedEpoch = omitsLastEpoch(behaviour) ? null : lastEpoch
-    const brokerEpoch = draft.brokers[broker]?.brokerEpoch ?? null
-    const sender = omitsBrokerEpochs(behaviour) || brokerEpoch === null ? {} : { brokerEpoch }
-    request({ kind: "Fetch", partition, offset: logEnd(replica), leaderEpoch, lastFetchedEpoch, ...topic, ...sender })
+    request = { kind: "Fetch", partition, offset: logEnd(replica), leaderEpoch, lastFetchedEpoch }
   }
+  if (kafka.sendsTopicIds) request.topicId = replica.topicId
+  if (request.kind === "Fetch" && brokerEpoch !== null) request.brokerEpoch = brokerEpoch
+  send(draft.fetchChannels, brokerProcess(broker), brokerProcess(replica.leader), request)
 }

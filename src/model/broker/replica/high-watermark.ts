@@ -15,11 +15,17 @@ import { logEnd } from "./log.ts"
 export function advance(kafka: Kafka, draft: Draft<DataPlane>, broker: BrokerId, partition: PartitionName): void {
   const replica = draft.replicas[replicaName(broker, partition)]
   const leadership = replica?.leadership
-  if (!replica || !leadership || !mayAdvance(kafka, draft, broker, partition, leadership)) return
+  if (!replica || !leadership) return
   const isr = ignoresPendingMembers(kafka.behaviour) ? leadership.isr : maximalIsr(leadership)
-  const logEnds = isr.map((member) => leadership.followers[member]).filter((end) => end !== undefined)
   const least = letsHighWatermarkFall(kafka.behaviour) ? 0 : replica.highWatermark
-  replica.highWatermark = advancedHighWatermark(least, logEnd(replica), logEnds)
+  const next = advancedHighWatermark(
+    least,
+    logEnd(replica),
+    isr.map((member) => leadership.followers[member]),
+  )
+  const hasNews = next !== replica.highWatermark || leadership.waiting.some(({ offset }) => offset < next)
+  if (!hasNews || !mayAdvance(kafka, draft, broker, partition, leadership)) return
+  replica.highWatermark = next
   answerWaiting(kafka, draft, broker, partition)
 }
 

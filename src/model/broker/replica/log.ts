@@ -30,7 +30,8 @@ export function append(replica: Draft<Replica>, entry: Entry): void {
   if (content !== undefined) copy.content = current(content)
   else if (producer !== undefined)
     copy.producer = { id: producer.id, epoch: producer.epoch, sequence: producer.sequence }
-  if (!offsetDelta) replica.epochs = epochsWith(replica.epochs, epoch, logEnd(replica))
+  if (!offsetDelta && replica.epochs.at(-1)?.epoch !== epoch)
+    replica.epochs = epochsWith(replica.epochs, epoch, logEnd(replica))
   replica.log.push(copy)
 }
 

@@ -56,8 +56,9 @@ export function respond(
   { topicId }: Pick<FetchMessage, "topicId">,
   response: FetchMessage,
 ): void {
-  const named = topicId === undefined ? response : Object.assign({}, response, { topicId })
-  send(draft.fetchChannels, brokerProcess(leader), brokerProcess(follower), named as Draft<FetchMessage>)
+  const named = response as Draft<FetchMessage>
+  if (topicId !== undefined) named.topicId = topicId
+  send(draft.fetchChannels, brokerProcess(leader), brokerProcess(follower), named)
 }
 
 /** The follower's replica, if its fetcher is in the state that waits for this response. Null if the response comes too late. */

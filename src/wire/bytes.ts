@@ -116,7 +116,7 @@ export class ByteReader {
     return this.#bytes.subarray(this.skip(count), this.position)
   }
 
-  text(count: number): string {
+  utf8(count: number): string {
     return this.#bytes.toString("utf8", this.skip(count), this.position)
   }
 

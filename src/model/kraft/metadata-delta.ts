@@ -5,7 +5,8 @@ import type { Metadata } from "./state.ts"
 /** The partitions of a topic, by index. */
 export function partitionsOf({ partitions }: Metadata, topic: TopicName): readonly PartitionName[] {
   const found: PartitionName[] = []
-  while (partitionName(topic, found.length) in partitions) found.push(partitionName(topic, found.length))
+  for (let next = partitionName(topic, 0); next in partitions; next = partitionName(topic, found.length))
+    found.push(next)
   return found
 }
 

@@ -129,7 +129,7 @@ function readSized(from: ByteReader, field: Field<unknown>, reading: Reading): u
   const length = readLength(from, field, reading)
   if (length === -1 && field.isNullable) return field.fallback
   if (length === -1) throw new Garbled("it is null, which the protocol does not allow")
-  if (type.kind !== "array") return type.kind === "string" ? from.text(length) : from.bytes(length)
+  if (type.kind !== "array") return type.kind === "string" ? from.utf8(length) : from.bytes(length)
   if (length > from.left) throw new Garbled(`it announces ${length} entries, which is more than the bytes that follow`)
   return reading.room.list(length, () => read(from, type.items, reading))
 }

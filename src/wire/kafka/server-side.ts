@@ -22,7 +22,7 @@ export function readRequest(message: Buffer): Received & { readonly clientId: st
   const [key, version, id] = [from.number("int16"), from.number("int16"), from.number("int32")]
   const api = apisByKey.get(key)
   if (api === undefined) throw new Garbled(`no known API has the key ${key}`)
-  const clientId = from.text(Math.max(from.number("int16"), 0))
+  const clientId = from.utf8(Math.max(from.number("int16"), 0))
   if (version < 0 || version > apis[api].versions[1]) {
     // A client learns the versions from the refusal of this request.
     if (api === "ApiVersions") return { api, version, id, clientId, request: {} }

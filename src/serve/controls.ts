@@ -11,7 +11,10 @@ import type { Ports } from "./ports.ts"
 import { Producer } from "./producer.ts"
 import type { Server } from "./server.ts"
 
-type Controls = Omit<ServedCluster, keyof ServedListener | "listeners" | "listen" | "httpUrl" | "stop" | "stopped">
+type Controls = Omit<
+  ServedCluster,
+  keyof ServedListener | "listeners" | "listen" | "httpUrl" | "ignoredSettings" | "stop" | "stopped"
+>
 
 /** The methods with which a test injects faults into a cluster, and looks into it. */
 export function controlsOf(server: Server, ports: Ports): Controls {

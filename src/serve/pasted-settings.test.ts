@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { served } from "../../test/served.ts"
 import { settingsIn } from "./pasted-settings.ts"
 
 const expected = { KAFKA_NUM_PARTITIONS: "4", KAFKA_LISTENERS: "A://:1,B://:2" }
@@ -23,4 +24,20 @@ test.each([
   ["environment:\n  A: [", /^a.yml: .*line 2/],
 ])("%j is refused", (text, message) => {
   expect(() => settingsIn(text, "a.yml")).toThrow(message)
+})
+
+test("pasted settings take effect, one note names the others, and their listeners open nothing", async () => {
+  const settings = `
+    KAFKA_CFG_NUM_PARTITIONS: 2
+    KAFKA_DEFAULT_REPLICATION_FACTOR: 1
+    KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
+    KAFKA_LISTENERS: PLAINTEXT://0.0.0.0:9092
+    KAFKA_SSL_KEY_PASSWORD: secret
+    CLUSTER_ID: abc`
+  const { cluster, lines } = await served({ settings, set: { "default.replication.factor": 2 }, topics: { a: {} } })
+  expect(cluster.status().partitions["a-1"]?.replicas).toHaveLength(2)
+  expect(lines).toEqual([expect.stringContaining("no effect: KAFKA_LISTENERS, KAFKA_SSL_KEY_PASSWORD, CLUSTER_ID.")])
+  expect(Object.values(cluster.listeners).flatMap(({ bound }) => bound)).toEqual(
+    Array(3).fill(expect.stringMatching(/^127\./)),
+  )
 })

@@ -3,30 +3,34 @@ import { kraftClusterConfig } from "../model/kraft/config.ts"
 import { openRules } from "../model/open/cluster.ts"
 import { QuorateError } from "../support/errors.ts"
 import { loadZstd } from "../wire/kafka/records/zstd.ts"
+import { type Given, givenSettings, noteOnIgnored } from "./given-settings.ts"
 import type { Server, ServerPlan } from "./server.ts"
-import { brokerSettingNames, initialSettings, isBrokerSetting } from "./settings/initial.ts"
+import { brokerSettingNames, initialSettings } from "./settings/initial.ts"
 import { addTopic } from "./topics.ts"
 import type { ClusterOptions, TopicOptions } from "./types.ts"
 
 const newestRules = openRules(kraftClusterConfig.parse({ transactions: {} }), coordinatorBehaviour.parse({}))
 
 /** The rules and the settings that the options ask for. */
-export async function planOf(options: ClusterOptions): Promise<ServerPlan> {
+export async function planOf(
+  options: ClusterOptions,
+): Promise<ServerPlan & { readonly ignoredSettings: readonly string[] }> {
   await loadZstd()
-  const { brokers = 3, kafka, memory = 512 * 2 ** 20, log = () => {} } = options
-  const given = Object.entries(options.set ?? {}).map(([name, value]) => [name, `${value}`] as const)
-  const rest = new Map(given.filter(([name]) => !isBrokerSetting(name)))
+  const { brokers = 3, controllers = 3, kafka, memory = 512 * 2 ** 20, log = () => {} } = options
+  const given = await givenSettings(options)
+  const valuesOf = (wanted: Given["kind"]): ReadonlyMap<string, string> =>
+    new Map(given.filter(({ kind }) => kind === wanted).map(({ name, value }) => [name, value]))
+  const rules = valuesOf("rule")
   // Profiles need all models and the rule book, which take longer to load than a cluster takes to start.
   const chosen =
-    kafka === undefined && rest.size === 0
+    kafka === undefined && rules.size === 0
       ? { rules: newestRules }
-      : (await import("../driver/open/rules.ts")).openRulesOf(kafka, rest, brokerSettingNames())
-  const { settings, withoutEffect } = initialSettings(new Map(given.filter(([name]) => !rest.has(name))), {
-    ...chosen,
-    brokers,
-  })
-  if (withoutEffect.length > 0) log(`These settings have no effect: ${withoutEffect.join(", ")}.`)
-  return { ...chosen, brokers, settings, memory, log }
+      : (await import("../driver/open/rules.ts")).openRulesOf(kafka, rules, brokerSettingNames())
+  const { settings, withoutEffect } = initialSettings(valuesOf("setting"), { ...chosen, brokers })
+  const ignored = given.filter(({ kind, name }) => kind === "variable" || withoutEffect.includes(name))
+  const ignoredSettings = [...new Set(ignored.map(({ written }) => written))]
+  if (ignored.length > 0) log(noteOnIgnored(ignoredSettings))
+  return { ...chosen, brokers, controllers, settings, ignoredSettings, memory, log }
 }
 
 /** Creates the topics that the options ask for. */

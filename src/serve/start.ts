@@ -20,7 +20,8 @@ export interface Started {
 /** If it fails, no port stays open. */
 export async function startServer(options: ClusterOptions): Promise<Started> {
   checkOptions(clusterSchema, options)
-  const server = new Server(await planOf(options))
+  const { ignoredSettings, ...plan } = await planOf(options)
+  const server = new Server(plan)
   addFirstTopics(server, options)
   const ports = new Ports(server)
   const listeners = new Listeners(ports, server.driver.brokers, options)
@@ -45,6 +46,7 @@ export async function startServer(options: ClusterOptions): Promise<Started> {
       ...controlsOf(server, ports),
       listeners: listeners.byName,
       listen: (name, wanted) => listeners.open(name, wanted),
+      ignoredSettings,
       stopped,
       stop,
     }

@@ -83,12 +83,21 @@ async function withProgress(command: readonly string[], options: ChaosOptions, i
   }
 }
 
+/** Names the settings without effect once, and drops them: a saved failure should not hold the passwords of a Compose file. */
+async function withEffectiveSettings(options: ChaosOptions, io: Io): Promise<ChaosOptions> {
+  const { brokers, kafka, set } = options
+  if (set === undefined) return options
+  const { ignoredSettings, stop } = await startCluster({ brokers, kafka, set, log: (line) => io.err(printable(line)) })
+  await stop()
+  return {
+    ...options,
+    set: Object.fromEntries(Object.entries(set).filter(([name]) => !ignoredSettings.includes(name))),
+  }
+}
+
 export async function runChaos(command: readonly string[], values: ChaosValues, io: Io): Promise<number> {
   checkOutputFiles(values)
-  const options = chaosOptionsIn(values)
-  const { brokers, kafka, set } = options
-  // The runs have a cluster each, and would repeat the note about settings without effect.
-  if (set) await (await startCluster({ brokers, kafka, set, log: (line) => io.err(printable(line)) })).stop()
+  const options = await withEffectiveSettings(chaosOptionsIn(values), io)
   const report = await withProgress(command, options, io)
   const { failure, verdict } = report
   const source = commandLine("quorate chaos --", ...command)

@@ -48,9 +48,24 @@ test("without a majority of controllers, leaders serve and cannot move", async (
 })
 
 test("the coordinators of a fresh cluster can move", async () => {
-  const { cluster } = await served()
+  const { cluster } = await served({}, [])
   cluster.run("move groups 1")
   expect([cluster.coordinatorOf("groups"), cluster.coordinatorOf("transactions")]).toEqual([1, 3])
+})
+
+test.each(["crash 2", "stop 2"])("a fresh cluster gets a coordinator after %s", async (fault) => {
+  const { cluster } = await served({}, [])
+  cluster.run(fault)
+  expect([1, 3]).toContain(cluster.coordinatorOf("groups"))
+})
+
+test("an isolated controller is replaced, and returns when that is undone", async () => {
+  const { cluster } = await served()
+  const undo = cluster.inject("isolateController")
+  cluster.crashController()
+  expect(Object.values(cluster.status().controllers)).not.toContain("active")
+  undo()
+  expect(Object.values(cluster.status().controllers)).toContain("active")
 })
 
 test("produce stores each record once and in order through a failover", async () => {

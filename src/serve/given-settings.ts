@@ -1,0 +1,32 @@
+import { propertyName } from "../support/java-properties.ts"
+import { isBrokerSetting } from "./settings/initial.ts"
+import type { ClusterOptions } from "./types.ts"
+
+/** An entry of the options `settings` and `set`. */
+export interface Given {
+  readonly written: string
+  /** The name in Kafka's spelling. */
+  readonly name: string
+  readonly value: string
+  /** A `variable` is meant for a container's scripts, such as `KAFKA_HEAP_OPTS`. A typo counts as a `rule`, and is rejected there. */
+  readonly kind: "setting" | "variable" | "rule"
+}
+
+/** Later entries take precedence. */
+export async function givenSettings({ settings, set }: ClusterOptions): Promise<readonly Given[]> {
+  const pasted = settings === undefined ? {} : (await import("./pasted-settings.ts")).settingsIn(settings, "settings")
+  return [...Object.entries(pasted), ...Object.entries(set ?? {})].map(([written, given]): Given => {
+    const value = `${given}`
+    if (!/^[A-Z_][A-Z\d]*(_|$)/.test(written))
+      return { written, name: written, value, kind: isBrokerSetting(written) ? "setting" : "rule" }
+    const name = propertyName(/^KAFKA_(?:CFG_)?(.*)/.exec(written)?.[1] ?? "")
+    return { written, name, value, kind: value !== "" && isBrokerSetting(name) ? "setting" : "variable" }
+  })
+}
+
+/** One note for all settings without effect. It has no values, because they can be passwords. */
+export function noteOnIgnored(names: readonly string[]): string {
+  const isAboutAccess = names.some((name) => /listeners|advertised|ssl|sasl/i.test(name))
+  const advice = isAboutAccess ? " Listeners, TLS and SASL have their own options: see quorate help serve." : ""
+  return `These settings have no effect: ${names.join(", ")}.${advice}`
+}

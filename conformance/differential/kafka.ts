@@ -15,17 +15,11 @@ export const commonSettings = {
   "min.insync.replicas": 1,
   "group.initial.rebalance.delay.ms": 0,
   "group.consumer.heartbeat.interval.ms": 5000,
-}
-
-/** One KRaft broker whose responses depend on the order of the requests, and as little as possible on time. */
-export const startKafka = (release: Release): Promise<KafkaCluster> =>
-  KafkaCluster.start({
-    release: `kafka-${release}`,
-    brokers: [1],
-    controllers: [1],
-    javaOptions: ["-Xmx768m"],
-    settings: {
-      ...commonSettings,
+  "group.consumer.min.heartbeat.interval.ms": 5000,
+  "replica.lag.time.max.ms": 30_000,
+  "unclean.leader.election.interval.ms": 300_000,
+  "max.connections": 1000,
+  "log.cleaner.dedupe.buffer.size": 4_000_000,
       "offsets.topic.replication.factor": 1,
       "transaction.state.log.replication.factor": 1,
       "transaction.state.log.min.isr": 1,
@@ -40,7 +34,16 @@ export const startKafka = (release: Release): Promise<KafkaCluster> =>
       // A served cluster has no fetch sessions and no retention.
       "max.incremental.fetch.session.cache.slots": 0,
       "log.initial.task.delay.ms": 86_400_000,
-    },
+}
+
+/** One KRaft broker whose responses depend on the order of the requests, and as little as possible on time. */
+export const startKafka = (release: Release): Promise<KafkaCluster> =>
+  KafkaCluster.start({
+    release: `kafka-${release}`,
+    brokers: [1],
+    controllers: [1],
+    javaOptions: ["-Xmx768m"],
+    settings: commonSettings,
   })
 
 /** A request of the test itself, whose response is not compared. */

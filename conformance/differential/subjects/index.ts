@@ -1,12 +1,18 @@
 import type { Subject } from "../subject.ts"
 import { idempotence } from "./idempotence.ts"
 import { oracle } from "./oracle.ts"
+import { cluster } from "./cluster.ts"
+import { settings } from "./settings.ts"
+import { topics } from "./topics.ts"
 import { records } from "./records.ts"
 import { kip890, transactions } from "./transactions.ts"
 
 /** By the names that `--subject` takes. */
 export const subjects: Readonly<Record<string, Subject>> = {
   oracle,
+  cluster,
+  topics,
+  settings,
   records,
   idempotence,
   transactions,

@@ -33,6 +33,8 @@ import { serveListConfigResources } from "./list-config-resources.ts"
 import { serveListGroups } from "./list-groups.ts"
 import { serveListOffsets } from "./list-offsets.ts"
 import { serveListPartitionReassignments } from "./list-partition-reassignments.ts"
+import { serveDescribeProducers } from "./describe-producers.ts"
+import { serveAlterReplicaLogDirs, serveDescribeLogDirs } from "./log-dirs.ts"
 import { serveMetadata } from "./metadata.ts"
 import { serveOffsetCommit } from "./offset-commit.ts"
 import { serveOffsetDelete } from "./offset-delete.ts"
@@ -48,6 +50,7 @@ const all = [
   serveAddPartitionsToTxn,
   serveAlterConfigs,
   serveAlterPartitionReassignments,
+  serveAlterReplicaLogDirs,
   serveConsumerGroupDescribe,
   serveConsumerGroupHeartbeat,
   serveCreatePartitions,
@@ -58,6 +61,8 @@ const all = [
   serveDescribeCluster,
   serveDescribeConfigs,
   serveDescribeGroups,
+  serveDescribeLogDirs,
+  serveDescribeProducers,
   serveDescribeQuorum,
   serveDescribeTopicPartitions,
   serveDescribeTransactions,

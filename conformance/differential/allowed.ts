@@ -1,4 +1,5 @@
 import { errorsIn } from "../../src/commands/test/kafka/terms/refusals.ts"
+import type { Struct } from "../../src/wire/kafka/codec.ts"
 import type { Answers } from "../../src/wire/kafka/messages.ts"
 import type { Batch } from "../../src/wire/kafka/records/batch.ts"
 import { readBatches } from "../../src/wire/kafka/records.ts"
@@ -24,6 +25,15 @@ function isBeyondLastBatch({ path, kafka, served }: Difference, { response }: Ex
     served === undefined && readBatches(records).every(({ lastOffset }) => lastOffset < (kafka as Batch).firstOffset)
   )
 }
+
+const notOffered = [
+  // Delegation tokens, quotas, SCRAM credentials, changes of features and nodes, and telemetry.
+  /apiKeys\[(3[89]|4[0189]|5[017]|64|7[12]|8[01]|94)\]$/,
+  // Share groups and Streams groups.
+  /apiKeys\[(7[6-9]|8[3-9]|9[0-3])\]$|Features\[(share|streams)\.version\]$/,
+  // Fetch with old record formats, and the versions of AddPartitionsToTxn that only brokers send.
+  /apiKeys(\[1\]\.min|\[24\]\.max)Version$/,
+]
 
 /** All that may differ between Kafka and a served cluster. docs/reference/serve.md shows this table. */
 export const allowed: readonly Allowed[] = [
@@ -59,6 +69,28 @@ export const allowed: readonly Allowed[] = [
     fields: "Fetch: the leader hint in an error",
     reason: "KIP-951 is missing, so clients ask for metadata",
     path: /^Fetch.*\.currentLeader\./,
+  },
+  {
+    fields: "ApiVersions: some APIs, versions and features",
+    reason: "A served cluster does not offer [what is missing](#what-is-missing)",
+    path: /^ApiVersions\./,
+    when: ({ path }) => notOffered.some((one) => one.test(path)),
+  },
+  {
+    fields: "Disk space, the size of internal topics, and offsets in the metadata log",
+    reason: "A served cluster has no files. It reports its memory limit, and the model's metadata log",
+    path: /^DescribeLogDirs.*(Bytes|\[__\w+\].*partitionSize)$|^DescribeQuorum.*(highWatermark|logEndOffset)$|finalizedFeaturesEpoch$/,
+  },
+  {
+    fields: "The settings for a node's roles, listeners and directories, and a controller's listeners",
+    reason: "They describe the installation. Served controllers have no ports",
+    path: /configs\[((advertised\.)?listeners|process\.roles|log\.dirs|controller\.(listener\.names|quorum\.voters))\]|^DescribeQuorum.*listeners/,
+  },
+  {
+    fields: "DescribeConfigs: documentation and loggers",
+    reason: "They belong to Kafka's own code",
+    path: /^DescribeConfigs/,
+    when: ({ path, kafka }) => path.endsWith(".documentation") || (kafka as Struct | null)?.configSource === 6,
   },
 ]
 

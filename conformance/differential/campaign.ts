@@ -84,7 +84,7 @@ async function play(
       yield call
     }
   }
-  const cluster = await startCluster({ brokers: 1, kafka: release, set: { ...commonSettings, ...set } })
+  const cluster = await startCluster({ brokers: 1, controllers: 1, kafka: release, set: { ...commonSettings, ...set } })
   try {
     const served = { host, port: Number(new URL(cluster.url).port) }
     const pair = await Pair.open(release, { kafka: { host, port }, served })

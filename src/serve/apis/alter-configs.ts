@@ -66,8 +66,9 @@ function alter(
   if (kind === "logger")
     return errorFields(misnamed ?? (configs.length > 0 ? ["INVALID_CONFIG", "a served broker has no loggers"] : null))
   if (kind === "broker" && misnamed) return errorFields(misnamed)
+  // Kafka's controller knows only the types of broker and topic settings.
   const after = changed(
-    settings.catalogue(kind),
+    kind === "broker" || kind === "topic" ? settings.catalogue(kind) : new Map(),
     replacesAll ? new Map() : settings.overrides(kind, resourceName),
     configs,
   )
@@ -95,7 +96,7 @@ function changed(
     const [operation, setting] = [operations[configOperation], catalogue.get(name)]
     if (operation === "delete" || value === null) after.delete(name)
     else if (operation === "set") after.set(name, value)
-    else if (setting?.type !== "list") return `${name} is not a list`
+    else if (setting?.type !== "list") return `${name} takes no append or subtract`
     else {
       const items = (before.get(name) ?? setting.fallback ?? "").split(",").filter(Boolean)
       const [known, given] = [new Set(items), new Set(value.split(","))]

@@ -22,7 +22,7 @@ export function describeResource(
 ): readonly Described[] {
   const overrides = settings.overrides(kind, resource)
   const shown = [...settings.catalogue(kind).values()].filter(
-    ({ name, isInternal }) => !isInternal || overrides.has(name),
+    ({ name, isInternal, synonym = "" }) => !isInternal || overrides.has(name) || settings.static.has(synonym),
   )
   return shown.map((setting) => {
     const { name, synonym, fallback } = setting

@@ -14,11 +14,11 @@ export type ResourceKind = Kind | "logger"
 
 /** Kafka's `ConfigResource.Type`, and the release that added each. */
 export const resourceTypes: ReadonlyMap<number, { readonly kind: ResourceKind; readonly since?: Release }> = new Map([
-  [2, { kind: "topic" }],
-  [4, { kind: "broker" }],
-  [8, { kind: "logger" }],
-  [16, { kind: "metrics", since: 307 }],
   [32, { kind: "group", since: 400 }],
+  [16, { kind: "metrics", since: 307 }],
+  [8, { kind: "logger" }],
+  [4, { kind: "broker" }],
+  [2, { kind: "topic" }],
 ])
 
 /** Undefined if the cluster's release has no such type. */

@@ -94,7 +94,7 @@ export class Application {
     const sync = { ...member, ...protocol, generationId, assignments: [{ ...member, assignment: Buffer.from(topic) }] }
     check("SyncGroup", (await this.#ask(coordinator, "SyncGroup", sync)).errorCode)
 
-    const offsets = [{ name: topic, partitions: [{ partitionIndex: 0, committedOffset: 1 }] }]
+    const offsets = [{ name: topic, partitions: [{ partitionIndex: 0, committedOffset: 1n }] }]
     const commit = { ...member, generationIdOrMemberEpoch: generationId, topics: offsets }
     const answer = await this.#ask(coordinator, "OffsetCommit", commit)
     check("OffsetCommit", only(only(answer.topics).partitions).errorCode)

@@ -7,9 +7,8 @@ import { offsetsLog, transactionLog } from "../model/transactions/entries.ts"
 import { QuorateError } from "../support/errors.ts"
 import { suggestion } from "../support/nearest.ts"
 import { readBatches, withoutAborted } from "../wire/kafka/records.ts"
-import { consumerCodec } from "./consumer-codec.ts"
-import { commitsIn } from "./coordinators.ts"
-import { memberKey, type Server } from "./server.ts"
+import { assignedIn } from "./consumer-codec.ts"
+import type { Server } from "./server.ts"
 import { isInternal, type Topic, topicsAt } from "./topics.ts"
 import type { ClusterStatus, GroupStatus, RecordOptions, StoredRecord } from "./types.ts"
 
@@ -75,26 +74,21 @@ export function storedRecords(
 }
 
 export function committedOffsets(server: Server, group: string): Record<string, number> {
-  const offsets = server.driver.groups.shards.get(runningLeader(server, offsetsLog))?.groups.get(group)?.offsets
-  return Object.fromEntries([...commitsIn(server, offsets)].map(([partition, { offset }]) => [partition, offset]))
+  const offsets = server.driver.groups.at(runningLeader(server, offsetsLog))?.groups.get(group)?.offsets
+  return Object.fromEntries(Object.entries(offsets ?? {}).map(([partition, { offset }]) => [partition, Number(offset)]))
 }
 
 /** The assignment of a classic member can be anything. */
-function assignedTo(member: ClassicMember | ConsumerMember): readonly string[] {
-  try {
-    return "assigned" in member ? Object.keys(member.assigned) : consumerCodec.partitionsOf(member.assignment)
-  } catch {
-    return []
-  }
-}
+const assignedTo = (member: ClassicMember | ConsumerMember): readonly string[] =>
+  "assigned" in member ? Object.keys(member.assigned) : assignedIn(member.assignment)
 
-const groupStatus = (server: Server, groupId: string, group: Group): GroupStatus => ({
+const groupStatus = (group: Group): GroupStatus => ({
   protocol: group.type,
   state: groupState(group),
   generation: group.type === "classic" ? group.generation : group.groupEpoch,
   members: group.members.map((one) => ({
     memberId: one.memberId,
-    clientId: server.members.get(memberKey(groupId, one.memberId))?.clientId ?? "",
+    clientId: one.profile?.clientId ?? "",
     partitions: assignedTo(one),
   })),
 })
@@ -128,8 +122,8 @@ export function clusterStatus(server: Server, withInternal = false): Omit<Cluste
         ]),
     ),
     groups: Object.fromEntries(
-      [...(driver.groups.shards.get(leaderOf(offsetsLog) ?? 0)?.groups ?? [])].flatMap(([id, { group }]) =>
-        group ? [[id, groupStatus(server, id, group)]] : [],
+      [...(driver.groups.at(leaderOf(offsetsLog) ?? 0)?.groups ?? [])].flatMap(([id, { group }]) =>
+        group ? [[id, groupStatus(group)]] : [],
       ),
     ),
   }

@@ -100,9 +100,9 @@ test("a long poll ends with the next record, and a follower responds from versio
 })
 
 describe("coordinators", () => {
-  const commit = (committedOffset: number) => ({
+  const commit = (offset: number) => ({
     groupId: "__proto__",
-    topics: [{ name: "orders", partitions: [{ committedOffset }] }],
+    topics: [{ name: "orders", partitions: [{ committedOffset: BigInt(offset) }] }],
   })
 
   test("a new one has only the commits that were copied", async () => {
@@ -126,7 +126,7 @@ describe("coordinators", () => {
       groupId: "my group",
       memberId: "m",
       rebalanceTimeoutMs: 1,
-      subscribedTopicRegex: "ord.*",
+      subscribedTopicNames: ["orders"],
       topicPartitions: [],
     }
     expect((await call(2, "ConsumerGroupHeartbeat", member))?.assignment?.topicPartitions).toHaveLength(1)

@@ -8,18 +8,6 @@ import { consumerCodec } from "./consumer-codec.ts"
 import type { BrokerSetting, Settings } from "./settings.ts"
 import { Store } from "./store.ts"
 
-/** What a member has said about itself, and no decision needs. */
-export interface MemberNotes {
-  readonly clientId: string
-  readonly clientHost: string
-  readonly sessionMs: number
-  readonly rebalanceMs: number
-  readonly assignor?: string | undefined
-  /** With KIP-848, the two parts of its subscription. */
-  readonly names?: readonly string[]
-  readonly regex?: string
-}
-
 export interface ServerPlan {
   readonly rules: OpenRules
   /** The release, unless it is the newest. */
@@ -41,8 +29,6 @@ export class Server {
   readonly clock = new Clock((error) => this.fail(error))
   /** The id of the cluster. Those of its topics begin with the same digits. */
   readonly uuid: string = randomUUID()
-  /** By `memberKey`. */
-  readonly members = new Map<string, MemberNotes>()
   readonly transactionTimeouts = new Map<TransactionalId, number>()
   readonly transactionStarts = new Map<TransactionalId, number>()
   /** When each timer that runs was first seen. Deleting an entry restarts its timer. */
@@ -98,8 +84,6 @@ export class Server {
     this.warn(`error: ${error instanceof Error ? error.message : error}`)
   }
 }
-
-export const memberKey = (groupId: string, memberId: string): string => JSON.stringify([groupId, memberId])
 
 /** The model keeps transactional ids as the keys of an object, where a name such as `constructor` is taken. */
 export const modelId = (transactionalId: string): TransactionalId => `#${transactionalId}`

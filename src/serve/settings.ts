@@ -26,6 +26,7 @@ export const effectiveSettings = [
   "message.max.bytes",
   "min.insync.replicas",
   "num.partitions",
+  "offset.metadata.max.bytes",
   "offsets.topic.replication.factor",
   "replica.lag.time.max.ms",
   "transaction.max.timeout.ms",

@@ -14,25 +14,16 @@ export interface StoredBatch {
   readonly size: number
 }
 
-export interface Commit {
-  readonly topicId: number
-  readonly offset: number
-  readonly leaderEpoch: number
-  readonly metadata: string
-}
-
 /** About what the objects of a batch, and those of each record, take on three brokers. */
 const overhead = { batch: 600, record: 160 }
 
 /** The logs of the model hold numbers. This holds what they stand for. */
 export class Store {
-  readonly commits: Commit[] = []
   readonly limit: number
   readonly #batches = new Map<number, StoredBatch>()
   readonly #live: () => ReadonlySet<unknown>
   #number = 0
   #used = 0
-  #usedByCoordinators = 0
   #mayHaveGarbage = false
 
   constructor(limit: number, live: () => ReadonlySet<unknown>) {
@@ -49,13 +40,6 @@ export class Store {
     const fits = (): boolean => this.#used + sizeOf(bytes, count) <= this.limit
     if (!fits() && this.#mayHaveGarbage) this.#collect()
     return fits()
-  }
-
-  /** Groups and transactions have the same limit again, so that consumers can still read a full cluster. */
-  takeForCoordinators(bytes: number): boolean {
-    if (this.#usedByCoordinators + bytes > this.limit) return false
-    this.#usedByCoordinators += bytes
-    return true
   }
 
   /** Returns the number of the batch. */

@@ -1,10 +1,8 @@
-import type { BrokerId } from "../model/broker/ids.ts"
-import { timersOf } from "../model/groups/coordinator/removal.ts"
 import type { Timeout } from "../model/groups/coordinator/requests.ts"
-import type { GroupShard } from "../model/open/group-shard.ts"
 import type { TransactionalId } from "../model/transactions/entries.ts"
 import { cached } from "../support/collections.ts"
-import { type MemberNotes, memberKey, type Server } from "./server.ts"
+import { groupTimers } from "./group-timers.ts"
+import type { Server } from "./server.ts"
 
 /** A timeout that runs. The model says which do, and what follows. */
 export interface Timer {
@@ -21,37 +19,7 @@ const tickMs = 50
 /** `replica.high.watermark.checkpoint.interval.ms`. */
 const checkpointMs = 5000
 
-export const sessionTimer = ({ driver }: Server, broker: BrokerId, groupId: string, memberId: string): string =>
-  `session ${driver.groups.shards.get(broker)?.leaderEpoch} ${memberKey(groupId, memberId)}`
-
 export const transactionTimer = (id: TransactionalId): string => `transaction ${id}`
-
-function* groupTimers(server: Server, broker: BrokerId, shard: GroupShard): Iterable<Timer> {
-  for (const [id, { group }] of shard.groups)
-    for (const timeout of timersOf(group)) {
-      const { timer: kind, memberIds } = timeout
-      const [memberId = ""] = memberIds
-      const notesOf = (member: string): MemberNotes | undefined => server.members.get(memberKey(id, member))
-      const timer = { kind, id, memberIds, fire: () => shard.execute(id, timeout) }
-      const key = (...parts: unknown[]): string => JSON.stringify([kind, shard.leaderEpoch, id, ...parts])
-      if (kind === "session" || kind === "pendingId")
-        yield { ...timer, key: sessionTimer(server, broker, id, memberId), ms: notesOf(memberId)?.sessionMs ?? 0 }
-      else if (group?.type === "consumer")
-        yield {
-          ...timer,
-          key: key(memberId, group.members.find((one) => one.memberId === memberId)?.epoch),
-          ms: notesOf(memberId)?.rebalanceMs ?? 0,
-        }
-      else if (group) {
-        const longest = Math.max(0, ...group.members.map((one) => notesOf(one.memberId)?.rebalanceMs ?? 0))
-        yield {
-          ...timer,
-          key: key(group.generation),
-          ms: kind === "initialDelay" ? Math.min(longest, server.number("group.initial.rebalance.delay.ms")) : longest,
-        }
-      }
-    }
-}
 
 export function* runningTimers(server: Server): Iterable<Timer> {
   const { driver } = server
@@ -83,7 +51,7 @@ export function* runningTimers(server: Server): Iterable<Timer> {
   for (const partition of driver.kraft.kafka.partitions)
     if (driver.canHappen("ElectPeriodically", { partition }))
       yield { kind: "election", key: partition, ms: 0, fire: () => driver.happen("ElectPeriodically", { partition }) }
-  for (const [broker, shard] of driver.groups.shards) yield* groupTimers(server, broker, shard)
+  yield* groupTimers(server)
 }
 
 /** Fires the chosen timers, and returns their number. Each may end others of its group, so those are chosen again. */

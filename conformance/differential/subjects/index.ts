@@ -1,4 +1,5 @@
 import type { Subject } from "../subject.ts"
+import { groupSubjects } from "./groups/index.ts"
 import { idempotence } from "./idempotence.ts"
 import { oracle } from "./oracle.ts"
 import { cluster } from "./cluster.ts"
@@ -17,4 +18,5 @@ export const subjects: Readonly<Record<string, Subject>> = {
   idempotence,
   transactions,
   kip890,
+  ...groupSubjects,
 }

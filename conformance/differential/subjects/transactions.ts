@@ -86,7 +86,7 @@ const produce = step(
 const sendOffset = step(3, { ...who, adds: fc.boolean(), offset: fc.nat(9) }, async (run: Transactions, given) => {
   const sender = { ...senderFields(run, given), groupId: run.pair.named("g") }
   if (given.adds) await run.pair.call("AddOffsetsToTxn", sender)
-  const topics = [{ ...topicFields(run, "own"), partitions: [{ committedOffset: given.offset }] }]
+  const topics = [{ ...topicFields(run, "own"), partitions: [{ committedOffset: BigInt(given.offset) }] }]
   await run.pair.call("TxnOffsetCommit", { ...sender, topics }, versionsOf(run, "TxnOffsetCommit"))
 })
 

@@ -18,7 +18,7 @@ const storing = (change: (one: ReturnType<typeof committed>[number]) => object) 
 /** The hooks of a server that returns the last commit of a group whenever the broker has none. */
 function remembering(isKept: (deleted: ReadonlySet<string>, group: string) => boolean): WrongServer["hooks"] {
   return () => {
-    const [offsets, deleted] = [new Map<string, number>(), new Set<string>()]
+    const [offsets, deleted] = [new Map<string, bigint>(), new Set<string>()]
     return {
       OffsetCommit: editRequest((request) => {
         for (const one of committed(request))
@@ -28,7 +28,7 @@ function remembering(isKept: (deleted: ReadonlySet<string>, group: string) => bo
       OffsetFetch: editAnswer((answer, { request }) => {
         const group = request.groups.at(-1)?.groupId ?? request.groupId
         for (const one of isKept(deleted, group) ? offsetsIn(answer) : [])
-          if (one.committedOffset < 0) one.committedOffset = offsets.get(`${group} ${one.partitionIndex}`) ?? -1
+          if (one.committedOffset < 0) one.committedOffset = offsets.get(`${group} ${one.partitionIndex}`) ?? -1n
       }),
     }
   }
@@ -44,7 +44,7 @@ export const wrongCommittedOffsets: readonly WrongServer[] = [
   {
     rule: "committed-offsets-are-kept",
     wrong: "keeps 32 bits of an offset",
-    hooks: storing(({ committedOffset }) => ({ committedOffset: committedOffset % 2 ** 32 })),
+    hooks: storing(({ committedOffset }) => ({ committedOffset: committedOffset % 2n ** 32n })),
   },
   { rule: "commit-metadata-is-kept", wrong: "drops the metadata", hooks: storing(() => ({ committedMetadata: "" })) },
   {

@@ -50,7 +50,7 @@ export const concurrentTransactions: readonly WrongServer[] = [
     wrong: "stores too high an offset for a transaction",
     hooks: () => ({
       TxnOffsetCommit: editRequest(({ topics }) => {
-        for (const partition of topics.flatMap(({ partitions }) => partitions)) partition.committedOffset += 1000
+        for (const partition of topics.flatMap(({ partitions }) => partitions)) partition.committedOffset += 1000n
       }),
     }),
   },
@@ -59,7 +59,7 @@ export const concurrentTransactions: readonly WrongServer[] = [
     wrong: "adds one to each committed offset",
     hooks: () => ({
       OffsetCommit: editRequest(({ topics }) => {
-        for (const partition of topics.flatMap(({ partitions }) => partitions)) partition.committedOffset += 1
+        for (const partition of topics.flatMap(({ partitions }) => partitions)) partition.committedOffset += 1n
       }),
     }),
   },

@@ -97,7 +97,7 @@ const ofFirstProtocol: readonly WrongServer[] = [
     wrong: "commits the offset after the one that was sent",
     hooks: () => ({
       TxnOffsetCommit: editRequest((request) => {
-        for (const partition of offsetsIn(request)) partition.committedOffset += 1
+        for (const partition of offsetsIn(request)) partition.committedOffset += 1n
       }),
     }),
   },

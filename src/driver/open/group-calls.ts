@@ -2,11 +2,13 @@ import type { BrokerId, PartitionName } from "../../model/broker/ids.ts"
 import type { CoordinatorRules } from "../../model/groups/coordinator/behaviour.ts"
 import type { Ticket } from "../../model/groups/coordinator/group.ts"
 import type { ConsumerCodec, GroupContext } from "../../model/groups/coordinator/operation.ts"
-import type { GroupInput, GroupResponse } from "../../model/groups/coordinator/requests.ts"
+import type { GroupEntry, PendingCommit } from "../../model/groups/coordinator/records.ts"
+import type { GroupInput, GroupResponse, Timeout } from "../../model/groups/coordinator/requests.ts"
 import type { Metadata } from "../../model/kraft/state.ts"
 import type { OpenCluster } from "../../model/open/cluster.ts"
-import { GroupShard, type ShardContext } from "../../model/open/group-shard.ts"
+import { type Commit, GroupShard, type ShardContext } from "../../model/open/group-shard.ts"
 import { offsetsLog } from "../../model/transactions/entries.ts"
+import type { TransactionError } from "../../model/transactions/requests.ts"
 import { cached } from "../../support/collections.ts"
 import { Tickets } from "./tickets.ts"
 
@@ -17,14 +19,20 @@ interface Host {
   appended(): void
 }
 
+/** What a broker knows while it leads the offsets log in one epoch. */
+export interface CoordinatorView {
+  readonly leaderEpoch: number
+  readonly groups: ReadonlyMap<string, GroupEntry<Commit>>
+}
+
 const partitionLists = new WeakMap<Metadata, readonly PartitionName[]>()
 
 /** Runs a group coordinator on each broker that leads the offsets log, and hands requests to it. */
 export class GroupCalls {
-  readonly shards = new Map<BrokerId, GroupShard>()
+  readonly #shards = new Map<BrokerId, GroupShard>()
   readonly #open: OpenCluster
   readonly #host: Host
-  readonly #tickets = new Tickets<Ticket, GroupResponse>()
+  readonly #tickets = new Tickets<Ticket, GroupResponse<Commit>>()
   #count = 0
 
   constructor(open: OpenCluster, host: Host) {
@@ -32,9 +40,19 @@ export class GroupCalls {
     this.#host = host
   }
 
+  /** Undefined unless the broker is a group coordinator. */
+  at(broker: BrokerId): CoordinatorView | undefined {
+    return this.#shards.get(broker)
+  }
+
   /** A request arrives at a broker. The response comes while the cluster settles. */
-  submit(broker: BrokerId, groupId: string, input: GroupInput, more: Partial<GroupContext>): Promise<GroupResponse> {
-    const shard = this.shards.get(broker)
+  submit(
+    broker: BrokerId,
+    groupId: string,
+    input: GroupInput<Commit>,
+    more: Partial<GroupContext>,
+  ): Promise<GroupResponse<Commit>> {
+    const shard = this.#shards.get(broker)
     if (shard === undefined) return Promise.resolve({ error: "NOT_COORDINATOR" })
     this.#count += 1
     const ticket = `${this.#count}`
@@ -43,9 +61,18 @@ export class GroupCalls {
     return response
   }
 
+  timeOut(broker: BrokerId, groupId: string, timeout: Timeout): void {
+    this.#shards.get(broker)?.execute(groupId, timeout)
+  }
+
+  /** The group's verdict on the offsets that a transaction is about to write. */
+  check(broker: BrokerId, pending: PendingCommit<Commit>): TransactionError | null {
+    return this.#shards.get(broker)?.check(pending) ?? null
+  }
+
   /** Acts on what has been committed. */
   advance(): void {
-    for (const shard of this.shards.values()) shard.advance()
+    for (const shard of this.#shards.values()) shard.advance()
   }
 
   /** Coordinators resign and load. */
@@ -55,8 +82,8 @@ export class GroupCalls {
 
   #follow(broker: BrokerId): void {
     const log = this.#open.transactions.logs.leader(this.#open.state, broker, offsetsLog)
-    if (log?.leaderEpoch === this.shards.get(broker)?.leaderEpoch) return
-    this.shards.delete(broker)
+    if (log?.leaderEpoch === this.#shards.get(broker)?.leaderEpoch) return
+    this.#shards.delete(broker)
     this.#tickets.answerAllAt(broker, { error: "NOT_COORDINATOR" })
     if (log === null) return
     const { metadataAt, ...host } = this.#host
@@ -65,6 +92,6 @@ export class GroupCalls {
       partitions: () => cached(partitionLists, metadataAt(broker), () => Object.keys(metadataAt(broker).partitions)),
       send: (answer) => this.#tickets.answer(answer.to, answer),
     }
-    this.shards.set(broker, new GroupShard(this.#open, broker, log, context))
+    this.#shards.set(broker, new GroupShard(this.#open, broker, log, context))
   }
 }

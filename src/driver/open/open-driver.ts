@@ -3,12 +3,13 @@ import type { BrokerId, PartitionName } from "../../model/broker/ids.ts"
 import { replicaName } from "../../model/broker/names.ts"
 import { startLogAt } from "../../model/broker/replica/log.ts"
 import type { ConsumerCodec } from "../../model/groups/coordinator/operation.ts"
+import type { PendingCommit } from "../../model/groups/coordinator/records.ts"
 import type { Decision, Refusal } from "../../model/kraft/controller/decision.ts"
 import { metadataDelta } from "../../model/kraft/metadata-delta.ts"
 import type { Metadata } from "../../model/kraft/state.ts"
 import { linkName, type ProcessName } from "../../model/network/state.ts"
 import { emptyHistory, type OpenCluster, type OpenRules, openCluster, type Sizes } from "../../model/open/cluster.ts"
-import type { PendingCommit } from "../../model/open/group-shard.ts"
+import type { Commit } from "../../model/open/group-shard.ts"
 import { cleanLogs } from "../../model/open/log-cleaner.ts"
 import { type Marker, offsetsLog } from "../../model/transactions/entries.ts"
 import { Control } from "./control.ts"
@@ -58,7 +59,7 @@ export class OpenDriver extends ClusterView {
 
   constructor(rules: OpenRules, sizes: Sizes, outside: Surroundings) {
     const open = openCluster(rules, sizes, {
-      checkOffsets: (broker, committed) => this.#groups.shards.get(broker)?.check(committed as PendingCommit) ?? null,
+      checkOffsets: (broker, committed) => this.#groups.check(broker, committed as PendingCommit<Commit>),
       appending: (partition, first) => {
         this.#appended(partition)
         if (first.kind === "record") return first.value
@@ -94,10 +95,6 @@ export class OpenDriver extends ClusterView {
   get replication(): Replication {
     return this.#replication
   }
-  get shards(): GroupCalls["shards"] {
-    return this.#groups.shards
-  }
-  askGroup: GroupCalls["submit"] = (...all) => this.#groups.submit(...all)
   disturb(partition?: PartitionName): void {
     this.#disturb(partition)
   }

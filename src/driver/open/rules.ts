@@ -74,5 +74,6 @@ export function openRulesOf(
   }
   const { config, version } = configOf("kraft", { transactions: {} })
   const { group } = configOf("consumer-groups", {}).config as GroupsConfig
-  return { rules: openRules(config as KraftClusterConfig, group), ...(version && { version }) }
+  const isOldCoordinator = version !== undefined && Number.parseInt(version, 10) < 4
+  return { rules: openRules(config as KraftClusterConfig, { ...group, isOldCoordinator }), ...(version && { version }) }
 }

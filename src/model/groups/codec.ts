@@ -20,11 +20,11 @@ export function readMetadata(
   return { topics: listIn(topics), owned: listIn(owned), claims: listIn(claims), generation: Number(generation) }
 }
 
-export const textCodec: ConsumerCodec = {
+export const textCodec = {
   subscriptionOf: readMetadata,
   partitionsOf: listIn,
   assignmentOf: (partitions) => partitions.join(),
-}
+} satisfies ConsumerCodec
 
 /** Each member with the partitions that the coordinator counts as its own. */
 export const holdersIn = (

@@ -14,12 +14,9 @@ import {
 import type { GroupAnswer, GroupInput } from "../groups/coordinator/requests.ts"
 import { checkPendingCommit, completeOperation, runOperation, type Shard } from "../groups/coordinator/runtime.ts"
 import { offsetsLog } from "../transactions/entries.ts"
-import { unstableIn } from "../transactions/group/offset-store.ts"
 import type { LeaderLog } from "../transactions/logs.ts"
 import type { TransactionError } from "../transactions/requests.ts"
 import type { OpenCluster } from "./cluster.ts"
-
-export type { PendingCommit }
 
 /** What a client commits for one partition. */
 export interface Commit {
@@ -29,23 +26,23 @@ export interface Commit {
 }
 
 /** The rules, and where a coordinator's responses go. */
-export interface ShardContext<C = number> extends Pick<GroupContext, "rules" | "codec"> {
+export interface ShardContext extends Pick<GroupContext, "rules" | "codec"> {
   partitions(): readonly PartitionName[]
-  send(answer: GroupAnswer<C>): void
+  send(answer: GroupAnswer<Commit>): void
   appended(): void
 }
 
 /** Connects the coordinator runtime to a broker of an open cluster, while it leads `__consumer_offsets` in one epoch. */
-export class GroupShard<C = number> {
-  readonly groups = new Map<string, GroupEntry<C>>()
+export class GroupShard {
+  readonly groups = new Map<string, GroupEntry<Commit>>()
   readonly leaderEpoch: number
   readonly #open: OpenCluster
   readonly #log: LeaderLog
-  readonly #shard: Shard<C>
+  readonly #shard: Shard<Commit>
   /** The end of the entries that memory reflects. */
   #end: number
 
-  constructor(open: OpenCluster, broker: BrokerId, log: LeaderLog, context: ShardContext<C>) {
+  constructor(open: OpenCluster, broker: BrokerId, log: LeaderLog, context: ShardContext) {
     const { state, kraft, transactions } = open
     const { rules, codec, partitions, send, appended } = context
     this.#open = open
@@ -72,7 +69,7 @@ export class GroupShard<C = number> {
   }
 
   /** Handles a request or a timeout. Returns null if the log refuses its records. */
-  execute(groupId: string, input: GroupInput<C>, more: Partial<GroupContext> = {}): GroupDecision<C> | null {
+  execute(groupId: string, input: GroupInput<Commit>, more: Partial<GroupContext> = {}): GroupDecision<Commit> | null {
     const isUnstableRead = input.kind === "OffsetFetch" && this.#open.transactions.rules.pendingOffsets === "ignored"
     return runOperation(this.#shard, groupId, isUnstableRead ? { ...input, requireStable: false } : input, more)
   }
@@ -83,7 +80,7 @@ export class GroupShard<C = number> {
     while (completeOperation(this.#shard));
   }
 
-  check(pending: PendingCommit<C>): TransactionError | null {
+  check(pending: PendingCommit<Commit>): TransactionError | null {
     return checkPendingCommit(this.#shard, pending)
   }
 
@@ -92,16 +89,10 @@ export class GroupShard<C = number> {
     for (const groupId of this.#replay().keys()) this.execute(groupId, { kind: "TopicsDeleted", topics })
   }
 
-  /** The partitions for which an open transaction has an offset of this group. */
-  unstable(groupId: string): readonly PartitionName[] {
-    if (this.#open.transactions.rules.pendingOffsets === "ignored") return []
-    return [...unstableIn(this.#shard.entry(groupId))]
-  }
-
   /** Reads what earlier coordinators and transactions have appended. */
-  #replay(): ReadonlyMap<string, GroupEntry<C>> {
+  #replay(): ReadonlyMap<string, GroupEntry<Commit>> {
     for (const { entries } = this.#log; this.#end < entries.length; this.#end += 1)
-      replayInto(this.groups, entries[this.#end]?.content as OffsetsLogContent<C>)
+      replayInto(this.groups, entries[this.#end]?.content as OffsetsLogContent<Commit>)
     return this.groups
   }
 }

@@ -78,6 +78,8 @@ export type TransactionError =
   | "UNKNOWN_MEMBER_ID"
   | "FENCED_INSTANCE_ID"
   | "ILLEGAL_GENERATION"
+  | "STALE_MEMBER_EPOCH"
+  | "GROUP_ID_NOT_FOUND"
   | "COORDINATOR_NOT_AVAILABLE"
 
 /** After these, a sender tries again. In a search they are no step, and only a client outside the model receives them. */

@@ -1,9 +1,9 @@
 import { code, serves } from "../api.ts"
-import { askGroup } from "../coordinators.ts"
+import { askGroup } from "../groups.ts"
 
-export const serveDeleteGroups = serves("DeleteGroups", [0, 2], async ({ groupsNames }, at) => ({
+export const serveDeleteGroups = serves("DeleteGroups", [0, 3], async ({ groupsNames }, at) => ({
   results: await Promise.all(
-    groupsNames.map(async (groupId) => ({
+    [...new Set(groupsNames)].map(async (groupId) => ({
       groupId,
       errorCode: code((await askGroup(at, groupId, { kind: "DeleteGroups" })).error),
     })),

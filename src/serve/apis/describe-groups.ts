@@ -1,29 +1,35 @@
 import { metadataOf } from "../../model/groups/coordinator/group.ts"
 import { code, errorFields, serves } from "../api.ts"
 import { opaqueBytes } from "../consumer-codec.ts"
-import { groupAtBroker } from "../coordinators.ts"
-import { memberKey } from "../server.ts"
+import { groupAtBroker, groupOperations, hasOldCoordinator } from "../groups.ts"
 
-export const serveDescribeGroups = serves("DescribeGroups", [0, 6], ({ groups }, at) => ({
+export const serveDescribeGroups = serves("DescribeGroups", [0, 6], ({ groups, includeAuthorizedOperations }, at) => ({
   groups: groups.map((groupId) => {
-    if (!at.server.driver.shards.has(at.broker)) return { groupId, errorCode: code("NOT_COORDINATOR") }
+    if (!at.server.driver.groups.at(at.broker)) return { groupId, errorCode: code("NOT_COORDINATOR") }
+    const operations = includeAuthorizedOperations && { authorizedOperations: groupOperations(at) }
     const group = groupAtBroker(at, groupId)
     if (group?.type !== "classic")
       return {
         groupId,
         groupState: "Dead",
-        ...errorFields(at.version < 6 ? null : ["GROUP_ID_NOT_FOUND", `${groupId} is not a classic group`]),
+        ...(at.version < 6 ? operations : errorFields(["GROUP_ID_NOT_FOUND", `${groupId} is not a classic group`])),
       }
-    const protocolData = (group.state === "Stable" && group.protocolName) || ""
+    const isStable = group.state === "Stable"
+    const protocolData = (isStable && group.protocolName) || ""
     const members = group.members.map((one) => ({
-      ...at.server.members.get(memberKey(groupId, one.memberId)),
+      ...one.profile,
       memberId: one.memberId,
       groupInstanceId: one.instanceId,
-      ...(protocolData && {
-        memberMetadata: opaqueBytes(metadataOf(one, protocolData)),
-        memberAssignment: opaqueBytes(one.assignment),
-      }),
+      memberMetadata: opaqueBytes(isStable ? metadataOf(one, protocolData) : ""),
+      memberAssignment: opaqueBytes(isStable || !hasOldCoordinator(at) ? one.assignment : ""),
     }))
-    return { groupId, groupState: group.state, protocolType: group.protocolType ?? "", protocolData, members }
+    return {
+      groupId,
+      groupState: group.state,
+      protocolType: group.protocolType ?? "",
+      protocolData,
+      members,
+      ...operations,
+    }
   }),
 }))

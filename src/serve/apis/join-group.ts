@@ -1,44 +1,40 @@
-import type { CoordinatorRules } from "../../model/groups/coordinator/behaviour.ts"
-import { type AnyError, code, serves } from "../api.ts"
+import { randomUUID } from "node:crypto"
+import { code, serves } from "../api.ts"
 import { opaque, opaqueBytes } from "../consumer-codec.ts"
-import { askGroup, assignorOf, hasRoomFor, newMemberId } from "../coordinators.ts"
-import { memberKey } from "../server.ts"
-import { fireTimers } from "../timers.ts"
+import { timersOfGroup } from "../group-timers.ts"
+import { askGroup, groupAtBroker, newConsumerId } from "../groups.ts"
 
 export const serveJoinGroup = serves("JoinGroup", [0, 9], async (request, at) => {
   const { groupId, memberId, groupInstanceId: instanceId, protocolType, sessionTimeoutMs: sessionMs } = request
-  const { server, version, clientId, clientHost } = at
-  const refuse = (error: AnyError, id = memberId) => ({
-    errorCode: code(error),
-    memberId: id,
-    protocolName: version < 7 ? "" : null,
-  })
-  if (groupId === "") return refuse("INVALID_GROUP_ID")
-  if (
-    sessionMs < server.number("group.min.session.timeout.ms") ||
-    sessionMs > server.number("group.max.session.timeout.ms")
-  )
-    return refuse("INVALID_SESSION_TIMEOUT")
+  const { version: apiVersion, clientId, clientHost } = at
   const protocols = request.protocols.map(({ name, metadata }) => ({ name, metadata: opaque(metadata) }))
-  const input = { kind: "JoinGroup", memberId, instanceId, protocolType, protocols } as const
-  if (!hasRoomFor(at, 2, JSON.stringify([groupId, clientId, input]).length)) return refuse("COORDINATOR_NOT_AVAILABLE")
-  const id = newMemberId(instanceId ?? clientId)
-  server.members.set(memberKey(groupId, memberId || id), {
+  const profile = {
     clientId,
     clientHost,
     sessionMs,
-    rebalanceMs: version === 0 ? sessionMs : request.rebalanceTimeoutMs,
-  })
-  // A client with an older version cannot understand KIP-394 or KIP-814, so the rule before each applies to it.
-  const rules: CoordinatorRules = {
-    ...server.plan.rules.group,
-    ...(version < 4 && { newcomer: "admitted" }),
-    ...(version < 9 && { returningLeader: "untold" }),
+    rebalanceMs: apiVersion === 0 ? sessionMs : request.rebalanceTimeoutMs,
   }
-  const asked = askGroup(at, groupId, input, { rules, newMemberId: id, assignor: assignorOf(at, groupId) })
-  fireTimers(server, ({ kind, ms }) => kind === "initialDelay" && ms === 0)
+  const before = groupAtBroker(at, groupId)
+  const isMixed = before?.type === "consumer" && before.members.length > 0
+  const ownId = memberId || (isMixed ? newConsumerId() : `${(instanceId ?? clientId).slice(0, 1000)}-${randomUUID()}`)
+  const input = { kind: "JoinGroup", apiVersion, memberId, instanceId, protocolType, protocols, profile } as const
+  const asked = askGroup(at, groupId, input, { newMemberId: ownId })
+  const group = groupAtBroker(at, groupId)
+  for (const timer of group ? timersOfGroup(at, groupId, group) : [])
+    if (timer.kind === "initialDelay" && timer.ms === 0) timer.fire()
   const { error, generation = -1, leader, members = [], ...rest } = await asked
-  if (error !== "NONE") return refuse(error, rest.memberId)
+
+  /** Kafka names the member in some errors only. */
+  function refusedId(): string {
+    if (error === "MEMBER_ID_REQUIRED") return ownId
+    if (error === "INVALID_GROUP_ID" || error === "INVALID_SESSION_TIMEOUT") return memberId
+    if (isMixed || error === "UNKNOWN_SERVER_ERROR" || error === "GROUP_MAX_SIZE_REACHED") return ""
+    const wasHeld = group !== before && group?.members.some((one) => one.memberId === ownId)
+    if (!wasHeld) return memberId
+    return error === "UNKNOWN_MEMBER_ID" ? "" : ownId
+  }
+  if (error !== "NONE")
+    return { errorCode: code(error), memberId: refusedId(), protocolName: apiVersion < 7 ? "" : null }
   return {
     ...rest,
     generationId: generation,

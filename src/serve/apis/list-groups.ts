@@ -1,13 +1,16 @@
 import { groupState } from "../../model/groups/coordinator/group.ts"
 import { serves } from "../api.ts"
+import { hasOldCoordinator } from "../groups.ts"
 
-export const serveListGroups = serves("ListGroups", [0, 5], ({ statesFilter, typesFilter }, { server, broker }) => ({
-  groups: [...(server.driver.shards.get(broker)?.groups ?? [])].flatMap(([groupId, { group }]) => {
-    if (group === null || !passes(statesFilter, groupState(group)) || !passes(typesFilter, group.type)) return []
+export const serveListGroups = serves("ListGroups", [0, 5], ({ statesFilter, typesFilter }, at) => {
+  const states = hasOldCoordinator(at) ? statesFilter : statesFilter.map((state) => state.trim())
+  const groups = [...(at.server.driver.groups.at(at.broker)?.groups ?? [])].flatMap(([groupId, { group }]) => {
+    if (group === null || !passes(states, groupState(group)) || !passes(typesFilter, group.type)) return []
     const protocolType = group.type === "classic" ? (group.protocolType ?? "") : "consumer"
     return { groupId, protocolType, groupState: groupState(group), groupType: group.type }
-  }),
-}))
+  })
+  return { groups }
+})
 
 const passes = (filter: readonly string[], value: string): boolean =>
-  filter.length === 0 || filter.some((one) => one.trim().toLowerCase() === value.toLowerCase())
+  filter.length === 0 || filter.some((one) => one.toLowerCase() === value.toLowerCase())

@@ -1,23 +1,26 @@
 import type { PartitionName } from "../../model/broker/ids.ts"
-import { partitionName } from "../../model/broker/names.ts"
-import { type AnyError, code, findPartition, serves } from "../api.ts"
-import { askGroup, hasRoomFor } from "../coordinators.ts"
+import { type AnyError, code, serves } from "../api.ts"
+import { entriesOf, isListed } from "../commits.ts"
+import { askGroup } from "../groups.ts"
 
 export const serveOffsetDelete = serves("OffsetDelete", [0, 0], async ({ groupId, topics }, at) => {
-  const known = topics
-    .flatMap((topic) => topic.partitions.map(({ partitionIndex }) => findPartition(at, topic, partitionIndex)))
-    .flatMap((one) => (typeof one === "string" ? [] : one.partition))
-  if (!hasRoomFor(at, known.length + 1)) return { errorCode: code("COORDINATOR_NOT_AVAILABLE") }
-  const { error, partitions: deleted } = await askGroup(at, groupId, { kind: "OffsetDelete", partitions: known })
-  if (deleted === undefined) return { errorCode: code(error) }
-  const errors = new Map<PartitionName, AnyError>(known.map((one) => [one, "GROUP_SUBSCRIBED_TO_TOPIC"]))
-  for (const one of deleted) errors.set(one, "NONE")
+  const read = topics
+    .filter((topic) => isListed(at, topic))
+    .map((topic) => ({ name: topic.name, entries: entriesOf(at, topic) }))
+  const known = read.flatMap(({ entries }) =>
+    entries.flatMap(({ found }) => (typeof found === "string" ? [] : found.partition)),
+  )
+  const { error, partitions } = await askGroup(at, groupId, { kind: "OffsetDelete", partitions: known })
+  if (error !== "NONE") return { errorCode: code(error) }
+  const deleted = new Set(partitions)
+  const errorOf = (partition: PartitionName): AnyError =>
+    deleted.has(partition) ? "NONE" : "GROUP_SUBSCRIBED_TO_TOPIC"
   return {
-    topics: topics.map(({ name, partitions }) => ({
+    topics: read.map(({ name, entries }) => ({
       name,
-      partitions: partitions.map(({ partitionIndex }) => ({
-        partitionIndex,
-        errorCode: code(errors.get(partitionName(name, partitionIndex)) ?? "UNKNOWN_TOPIC_OR_PARTITION"),
+      partitions: entries.map(({ entry, found }) => ({
+        ...entry,
+        errorCode: code(typeof found === "string" ? found : errorOf(found.partition)),
       })),
     })),
   }

@@ -1,29 +1,34 @@
-import type { PendingCommit } from "../../model/open/group-shard.ts"
+import type { PendingCommit } from "../../model/groups/coordinator/records.ts"
+import type { Commit } from "../../model/open/group-shard.ts"
 import { offsetsLog, type Written } from "../../model/transactions/entries.ts"
 import { serves } from "../api.ts"
-import { commitWith, groupWriteMs, protocolAt, senderOf } from "../coordinators.ts"
+import { commitWith } from "../commits.ts"
+import { askGroup, groupAtBroker, groupWriteMs, hasOldCoordinator } from "../groups.ts"
+import { senderOf, writeInTransaction } from "../transactions.ts"
 
-export const serveTxnOffsetCommit = serves("TxnOffsetCommit", [0, 5], async (request, at) => ({
-  topics: await commitWith(at, request.topics, async (offsets) => {
-    const { groupId, memberId, groupInstanceId: instanceId, generationIdOrMemberEpoch: generation } = request
+export const serveTxnOffsetCommit = serves("TxnOffsetCommit", [0, 6], (request, at) =>
+  commitWith(at, request, async (given) => {
+    const { groupId, generationIdOrMemberEpoch: generation } = request
     if (groupId === "") return "INVALID_GROUP_ID"
+    // The old coordinator creates the group before any check.
+    if (hasOldCoordinator(at) && !groupAtBroker(at, groupId))
+      void askGroup(at, groupId, { ...given, generation: -1, offsets: {} })
     const { identity, ...sender } = senderOf(request)
-    const commit = { kind: "OffsetCommit", isTransactional: true, memberId, instanceId, generation, offsets } as const
-    const written: Written & PendingCommit = { kind: "offset", ...identity, ...unnumbered, generation, groupId, commit }
-    const { driver, clock } = at.server
-    const asked = driver.transactions.submit(at.broker, {
-      kind: "Produce",
-      ...sender,
-      partition: offsetsLog,
-      written,
-      protocol: protocolAt(at, "TxnOffsetCommit"),
-    })
-    const { error } = await clock.within(groupWriteMs, asked, { error: "COORDINATOR_NOT_AVAILABLE" })
+    const commit = { ...given, isTransactional: true } as const
+    const written: Written & PendingCommit<Commit> = {
+      kind: "offset",
+      ...identity,
+      ...unnumbered,
+      generation,
+      groupId,
+      commit,
+    }
+    const asked = writeInTransaction(at, "TxnOffsetCommit", { ...sender, partition: offsetsLog, written })
+    const { error } = await at.server.clock.within(groupWriteMs, asked, { error: "COORDINATOR_NOT_AVAILABLE" })
     if (error === "NOT_LEADER") return "NOT_COORDINATOR"
-    if (error === "INVALID_TXN_STATE" && at.version >= 4) return "TRANSACTION_ABORTABLE"
     return error?.startsWith("NOT_ENOUGH_REPLICAS") ? "COORDINATOR_NOT_AVAILABLE" : error
   }),
-}))
+)
 
 /** The numbers that only the model's own applications have. */
 const unnumbered = { offset: 0, member: 0, value: 0, sequence: 0, transaction: 0 }

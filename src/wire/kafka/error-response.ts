@@ -13,7 +13,7 @@ const holdsError = /^(error|partitionError)Code$/
 /** Where 0 would look like a result, or null would not be valid in each version. */
 const noResult: Struct = {
   baseOffset: -1,
-  committedOffset: -1,
+  committedOffset: -1n,
   highWatermark: -1,
   lowWatermark: -1,
   nodeId: -1,

@@ -146,4 +146,7 @@ export const coordinatorBehaviour = z.strictObject({
   ),
 })
 
-export type CoordinatorRules = z.output<typeof coordinatorBehaviour>
+export type CoordinatorRules = z.output<typeof coordinatorBehaviour> & {
+  /** The coordinator before Kafka 4.0. It is no choice, because it differs only in requests that no scenario sends. */
+  readonly isOldCoordinator?: boolean
+}

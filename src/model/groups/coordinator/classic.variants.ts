@@ -48,13 +48,16 @@ export const rebalancesAtSync = (op: Operation, group: ClassicGroup, { memberId,
   group.state === "Stable" && memberId === group.leader && assignments.length === 0 && seesUnassigned(op, group, [])
 
 const topicsOf = ({ codec }: Operation, member: ClassicMember): readonly string[] =>
-  codec.subscriptionOf(metadataOf(member, null)).topics
+  codec.subscriptionOf(metadataOf(member, null))?.topics ?? []
 
 /** A cooperative member may have revoked all partitions of a topic before it left, so the topics of `replaced` count too. */
 function seesUnassigned(op: Operation, { members }: ClassicGroup, replaced: readonly ClassicMember[]): boolean {
   const { rules, codec, partitions } = op
   if (rules.partitionsWhileAway !== "noticed") return false
-  const assigned = members.flatMap(({ assignment }) => codec.partitionsOf(assignment))
+  const assigned = members.flatMap(({ assignment }) => codec.partitionsOf(assignment) ?? [])
   const topics = [...assigned.map(topicOf), ...replaced.flatMap((old) => topicsOf(op, old))]
   return subscribedAmong(partitions, [{ topics }]).length > assigned.length
 }
+
+/** An unreleased fix: the record of a group has all assignors of each member. */
+export const storesAllAssignors = ({ storedAssignors }: CoordinatorRules): boolean => storedAssignors === "all"

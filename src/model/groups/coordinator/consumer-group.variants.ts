@@ -26,6 +26,10 @@ export const skipsPreviousEpoch = ({ epochAtUnsubscribing }: CoordinatorRules): 
 /** A mutant: a member gets a partition that its owner has not released. */
 export const assignsHeldPartitions = ({ heldPartitions }: CoordinatorRules): boolean => heldPartitions === "assigned"
 
+/** While epochs began at 0, the first member raised the group epoch even without a topic. */
+export const leavesEpochZero = (rules: CoordinatorRules, group: ConsumerGroup): boolean =>
+  group.groupEpoch === 0 && assignsAtOnce(rules)
+
 /** An older rule: a classic member had to join again at each new group epoch. */
 export const isBehindGroupEpoch = (rules: CoordinatorRules, group: ConsumerGroup, { epoch }: ConsumerMember): boolean =>
   epoch < group.groupEpoch && assignsAtOnce(rules)

@@ -13,9 +13,10 @@ import {
 import { upgrade } from "./migration.ts"
 import { asksToRejoin } from "./migration.variants.ts"
 import type { Operation, Reply } from "./operation.ts"
-import { admit, isFullFor, reconcile, updateSubscription, updateTarget } from "./reconcile.ts"
+import { admit, isFullFor, reconcile, updateTarget } from "./reconcile.ts"
 import { fenceMembers } from "./removal.ts"
 import type { ConsumerGroupHeartbeat, GroupError } from "./requests.ts"
+import { updateSubscription } from "./subscription.ts"
 
 /** The one request of KIP-848. It joins, leaves, and reports the partitions that a member has (consumerGroupHeartbeat). */
 export function consumerGroupHeartbeat(op: Operation, request: ConsumerGroupHeartbeat): Reply {
@@ -23,32 +24,39 @@ export function consumerGroupHeartbeat(op: Operation, request: ConsumerGroupHear
   if (memberEpoch >= 0 && isFullFor(op, op.group?.members ?? [], request)) return "GROUP_MAX_SIZE_REACHED"
   const group = op.group?.type === "consumer" ? op.group : newGroupFor(op, op.group, request)
   if (typeof group === "string") return group
-  op.group = group
   const member = memberEpoch === 0 ? joiningMember(op, group, request) : validateMember(group.members, request)
   if (typeof member === "string") return member
-  const { memberId } = member
-  if (memberEpoch < 0) {
-    if (memberEpoch === -1 || member.instanceId === null) fenceMembers(op, group, [memberId])
-    else Object.assign(member, { epoch: -2, revoking: {}, assigned: heldSince(0, partitionsIn(member.assigned)) })
-    return { error: "NONE", memberId, generation: memberEpoch }
-  }
-  const missedAnswer =
-    memberEpoch < member.epoch && memberEpoch === member.previousEpoch && owned?.every((one) => one in member.assigned)
-  const isKnownEpoch = memberEpoch === member.epoch || missedAnswer
-  if (!isKnownEpoch && (memberEpoch !== 0 || fencesEpochZero(op.rules))) return "FENCED_MEMBER_EPOCH"
+  if (memberEpoch < 0) return leave(op, group, member, memberEpoch)
+  if (!hasKnownEpoch(member, request) && (memberEpoch !== 0 || fencesEpochZero(op.rules))) return "FENCED_MEMBER_EPOCH"
+  if (request.regex && !op.compile?.(request.regex)) return "INVALID_REGULAR_EXPRESSION"
 
+  op.group = group
   const before = member.assigned
   member.protocols = null
-  updateSubscription(op, group, member, request.topics)
+  updateSubscription(op, group, member, request)
   updateTarget(op, group)
   reconcile(op, group, member, owned)
   const isNews = memberEpoch === 0 || request.isFull || !sameData(before, member.assigned)
   return {
     error: "NONE",
-    memberId,
+    memberId: member.memberId,
     generation: member.epoch,
     ...(isNews && { partitions: partitionsIn(member.assigned) }),
   }
+}
+
+/** A member that has missed a response still has its previous epoch. That is harmless unless it claims a revoked partition. */
+function hasKnownEpoch(member: ConsumerMember, { memberEpoch, owned }: ConsumerGroupHeartbeat): boolean {
+  if (memberEpoch >= member.epoch) return memberEpoch === member.epoch
+  return memberEpoch === member.previousEpoch && (owned?.every((one) => one in member.assigned) ?? false)
+}
+
+/** With the epoch −2, a static member keeps its place and its partitions for a successor (consumerGroupLeave). */
+function leave(op: Operation, group: ConsumerGroup, member: ConsumerMember, memberEpoch: number): Reply {
+  const { memberId, instanceId, assigned } = member
+  if (memberEpoch === -1 || instanceId === null) fenceMembers(op, group, [memberId])
+  else Object.assign(member, { epoch: -2, revoking: {}, assigned: heldSince(0, partitionsIn(assigned)) })
+  return { error: "NONE", memberId, generation: memberEpoch }
 }
 
 function newGroupFor(

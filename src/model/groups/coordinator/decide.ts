@@ -2,14 +2,17 @@ import { sameData } from "../../../engine/data.ts"
 import { consumerGroupHeartbeat } from "./consumer-heartbeat.ts"
 import { deleteGroup, deleteOffsets, deleteTopicOffsets } from "./deletion.ts"
 import type { Group } from "./group.ts"
+import { isFromAbsentMember } from "./group.variants.ts"
 import { joinClassicGroup } from "./join-group.ts"
 import { heartbeatToConsumerGroup, joinConsumerGroup, syncConsumerGroup } from "./mixed-group.ts"
 import { commitOffsets, fetchOffsets } from "./offsets.ts"
 import { answerTo, type GroupContext, type Operation, type Reply, writeGroup } from "./operation.ts"
 import { entryOf, type GroupEntry, type GroupRecord, type Groups, withRecord } from "./records.ts"
-import { expire, leaveGroup } from "./removal.ts"
+import { removeMembers } from "./removal.ts"
 import type { GroupAnswer, GroupInput, Stored } from "./requests.ts"
+import { storeMatches } from "./subscription.ts"
 import { afterStoring, heartbeatToClassicGroup, syncClassicGroup } from "./sync-group.ts"
+import { expire } from "./timers.ts"
 
 export interface GroupDecision<C = number> {
   readonly groups: Groups<C>
@@ -27,16 +30,16 @@ export function decide(
   groups: Groups<unknown>,
   input: GroupInput<unknown>,
 ): GroupDecision<unknown> {
-  const { groupId, ticket, rules } = context
+  const { groupId, ticket } = context
   const before = entryOf(groups, groupId)
   const copy = before.group && ({ ...before.group, members: before.group.members.map((one) => ({ ...one })) } as Group)
   const op: Operation = { ...context, group: copy, records: [], answers: [], deferred: [] }
   const reply = handle(op, input, before)
-  const { group, records, answers, deferred } = op
-  const isEarly = input.kind === "OffsetCommit" && rules.commitAnswer === "atOnce"
-  // An error is an exception in Kafka, which does not wait for the log.
-  if (reply !== null)
-    (isEarly || (typeof reply === "string" && reply !== "NONE") ? answers : deferred).push(answerTo(ticket, reply))
+  const { records, answers, deferred } = op
+  // An error is an exception in Kafka. It does not wait for the log, and leaves a KIP-848 group as it was.
+  const isError = typeof reply === "string" && reply !== "NONE"
+  const group = isError && op.group?.type === "consumer" ? before.group : op.group
+  if (reply !== null) (acknowledgesEarly(op, input) || isError ? answers : deferred).push(answerTo(ticket, reply))
   if (records.length === 0 && sameData(group, before.group)) return { groups, records, answers, deferred }
   if (group?.type === "consumer" && !sameData(group, before.group)) writeGroup(op, group)
   const after = { ...records.reduce(withRecord<unknown>, before), group }
@@ -58,7 +61,9 @@ function handle(op: Operation, input: GroupInput<unknown>, entry: GroupEntry<unk
       if (modern) return heartbeatToConsumerGroup(op, modern, input)
       return classic ? heartbeatToClassicGroup(classic, input) : "UNKNOWN_MEMBER_ID"
     case "LeaveGroup":
-      return leaveGroup(op, input)
+      return removeMembers(op, [input])[0] ?? null
+    case "RemoveMembers":
+      return { error: "NONE", errors: removeMembers(op, input.members) }
     case "ConsumerGroupHeartbeat":
       return consumerGroupHeartbeat(op, input)
     case "OffsetCommit":
@@ -74,6 +79,9 @@ function handle(op: Operation, input: GroupInput<unknown>, entry: GroupEntry<unk
     case "Timeout":
       expire(op, input)
       return null
+    case "PatternResolved":
+      if (modern) storeMatches(op, modern, input)
+      return null
     default:
       if (classic) afterStoring(op, classic, input)
       return null
@@ -85,7 +93,6 @@ function atOnce(op: Operation, reply: Reply): null {
   return null
 }
 
-/** The fix of `absent-claimant`. */
-const isFromAbsentMember = (group: Group | null, input: GroupInput<unknown>): boolean =>
-  (input.kind === "JoinGroup" || input.kind === "SyncGroup") &&
-  (group?.members.some(({ memberId, absentId }) => memberId === input.memberId && absentId === memberId) ?? false)
+/** A mutant: a commit is acknowledged before it is replicated. */
+const acknowledgesEarly = ({ rules }: Operation, { kind }: GroupInput<unknown>): boolean =>
+  kind === "OffsetCommit" && rules.commitAnswer === "atOnce"

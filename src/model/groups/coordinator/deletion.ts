@@ -1,9 +1,9 @@
 import type { PartitionName, TopicName } from "../../broker/ids.ts"
 import { topicOf } from "../../broker/names.ts"
 import { type OffsetStore, storedIn } from "../../transactions/group/offset-store.ts"
-import { subscribedAmong } from "../assignors.ts"
-import { metadataOf } from "./group.ts"
+import { type ClassicGroup, type ConsumerGroup, type Group, groupState, type Held, metadataOf } from "./group.ts"
 import type { Operation, Reply } from "./operation.ts"
+import { subscribedTopics } from "./subscription.ts"
 
 /** Writes a tombstone for each committed or pending offset of the chosen partitions. */
 function writeTombstones(
@@ -18,31 +18,74 @@ function writeTombstones(
 /** Only a group without members can be deleted. Its offsets go with it (GroupCoordinatorShard.deleteGroups). */
 export function deleteGroup(op: Operation, store: OffsetStore<unknown>): Reply {
   if (op.group === null) return "GROUP_ID_NOT_FOUND"
-  if (op.group.members.length > 0) return "NON_EMPTY_GROUP"
+  if (groupState(op.group) !== "Empty") return "NON_EMPTY_GROUP"
   writeTombstones(op, store, () => true)
   op.group = null
   op.records.push({ groupId: op.groupId, group: null })
   return "NONE"
 }
 
+function deleteChosen(
+  op: Operation,
+  store: OffsetStore<unknown>,
+  isChosen: (partition: PartitionName) => boolean,
+): void {
+  if (endsWithLastOffset(op) && storedIn(store).every(isChosen)) deleteGroup(op, store)
+  else writeTombstones(op, store, isChosen)
+}
+
 /** The offsets of a topic stay while a member subscribes to it (OffsetMetadataManager.deleteOffsets). */
 export function deleteOffsets(op: Operation, store: OffsetStore<unknown>, asked: readonly PartitionName[]): Reply {
-  const { group, codec } = op
+  const { group } = op
   if (group === null) return "GROUP_ID_NOT_FOUND"
-  if (group.type === "classic" && group.members.length > 0 && group.protocolType !== "consumer")
-    return "NON_EMPTY_GROUP"
-  const members =
-    group.type === "consumer"
-      ? group.members
-      : group.members.map((one) => codec.subscriptionOf(metadataOf(one, group.protocolName)))
-  const kept = new Set(subscribedAmong(asked, members))
-  const deleted = new Set(asked.filter((one) => !kept.has(one)))
-  writeTombstones(op, store, (one) => deleted.has(one))
+  if (group.type === "classic" && group.state !== "Empty" && group.protocolType !== "consumer") return "NON_EMPTY_GROUP"
+  const inUse = topicsInUse(op, group)
+  const deleted = new Set(asked.filter((one) => inUse !== null && !inUse.includes(topicOf(one))))
+  if (deleted.size > 0) deleteChosen(op, store, (one) => deleted.has(one))
   return { error: "NONE", partitions: [...deleted] }
+}
+
+/** Null stands for all topics. */
+function topicsInUse(op: Operation, group: Group): readonly TopicName[] | null {
+  if (group.type === "consumer") return group.members.flatMap(subscribedTopics)
+  if (group.state === "Empty") return []
+  return group.topics === undefined ? readTopics(op, group) : group.topics
+}
+
+/** ClassicGroup.computeSubscribedTopics. */
+function readTopics({ codec }: Operation, { members, protocolName }: ClassicGroup): readonly TopicName[] | null {
+  const all = members.map((one) => codec.subscriptionOf(metadataOf(one, protocolName), 0))
+  return protocolName !== null && all.every((one) => one !== null)
+    ? [...new Set(all.flatMap(({ topics }) => topics))]
+    : null
+}
+
+/** The topics of a generation stay in use during the next rebalance. A search deletes no offsets, so its states do without them. */
+export function noteSubscribedTopics(op: Operation, group: ClassicGroup): void {
+  if (group.members[0]?.profile) group.topics = readTopics(op, group)
+  else delete group.topics
 }
 
 /** Offsets end with their topic, so a new topic of that name starts without any (OffsetMetadataManager.onPartitionsDeleted). */
 export function deleteTopicOffsets(op: Operation, store: OffsetStore<unknown>, topics: readonly TopicName[]): Reply {
-  writeTombstones(op, store, (one) => topics.includes(topicOf(one)))
+  deleteChosen(op, store, (one) => topics.includes(topicOf(one)))
+  if (op.group?.type === "consumer") markDeleted(op.group, topics)
   return null
 }
+
+/** KIP-848 assigns by topic id. So the deleted partitions get names that no topic can have, and members must revoke them. */
+function markDeleted(group: ConsumerGroup, topics: readonly TopicName[]): void {
+  const mark = (one: PartitionName): PartitionName => (topics.includes(topicOf(one)) ? `deleted ${one}` : one)
+  const markHeld = (held: Held): Held =>
+    Object.fromEntries(Object.entries(held).map(([one, epoch]) => [mark(one), epoch]))
+  group.partitions = group.partitions.map(mark)
+  for (const member of group.members) {
+    member.target = member.target.map(mark)
+    member.assigned = markHeld(member.assigned)
+    member.revoking = markHeld(member.revoking)
+  }
+}
+
+/** The old coordinator removed an empty group whenever a deletion left it without offsets (cleanupGroupMetadata). */
+const endsWithLastOffset = ({ rules, group }: Operation): boolean =>
+  group !== null && groupState(group) === "Empty" && rules.isOldCoordinator === true

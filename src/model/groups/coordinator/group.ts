@@ -16,7 +16,23 @@ export interface Identity extends FixNotes {
   instanceId: string | null
 }
 
-export interface ClassicMember extends Identity {
+/** What a real client has said about itself. It is stored with its member, and goes with it. The consumers of a search have none. */
+export interface Profile {
+  readonly clientId: string
+  readonly clientHost: string
+  readonly sessionMs: number
+  /** A KIP-848 heartbeat leaves out each of these three if it has not changed. */
+  readonly rebalanceMs?: number
+  readonly rackId?: string
+  /** `group.remote.assignor`. */
+  readonly assignor?: string
+}
+
+export interface Member extends Identity {
+  profile?: Profile
+}
+
+export interface ClassicMember extends Member {
   protocols: readonly Protocol[]
   /** What the leader gave it. Empty if nothing. */
   assignment: string
@@ -38,19 +54,25 @@ export interface ClassicGroup {
   members: ClassicMember[]
   /** Ids that newcomers have got, and not yet used (KIP-394). */
   pendingMembers: string[]
+  /** The session timeouts of those ids. Only for real clients. */
+  pendingSessionMs?: Readonly<Record<string, number>>
   /** Members of this generation that have not sent SyncGroup. */
   pendingSync: string[]
+  /** The subscribed topics when this generation began, or null if they are unreadable. Only for real clients. */
+  topics?: readonly TopicName[] | null
 }
 
 /** Partitions, each with the member epoch in which it was assigned. */
 export type Held = Readonly<Record<PartitionName, number>>
 
-export interface ConsumerMember extends Identity {
+export interface ConsumerMember extends Member {
   /** At most the group's `assignmentEpoch`. It is −2 while a static member is away. */
   epoch: number
   previousEpoch: number
   state: "STABLE" | "UNREVOKED_PARTITIONS" | "UNRELEASED_PARTITIONS"
   topics: readonly TopicName[]
+  /** Its subscription by regular expression. The matching topics are null until the coordinator has resolved it. */
+  pattern?: { readonly regex: string; readonly topics: readonly TopicName[] | null }
   target: readonly PartitionName[]
   /** No other member has a partition of these two. */
   assigned: Held
@@ -93,22 +115,23 @@ export const emptyConsumerGroup = (epoch: number): ConsumerGroup => ({
   members: [],
 })
 
-const identityIn = (from: Identity): Identity => ({
+const memberIn = (from: Member): Member => ({
+  ...(from.profile && { profile: from.profile }),
   ...fixNotesOf(from),
   memberId: from.memberId,
   instanceId: from.instanceId,
 })
 
-export const newClassicMember = (from: Identity, protocols: readonly Protocol[], assignment = ""): ClassicMember => ({
-  ...identityIn(from),
+export const newClassicMember = (from: Member, protocols: readonly Protocol[], assignment = ""): ClassicMember => ({
+  ...memberIn(from),
   protocols,
   assignment,
   awaitingJoin: null,
   awaitingSync: null,
 })
 
-export const newConsumerMember = (from: Identity): ConsumerMember => ({
-  ...identityIn(from),
+export const newConsumerMember = (from: Member): ConsumerMember => ({
+  ...memberIn(from),
   epoch: 0,
   previousEpoch: -1,
   state: "STABLE",

@@ -16,6 +16,10 @@ export const fixNotesOf = ({ storedId, absentId }: FixNotes): FixNotes => ({
   ...(absentId && { absentId }),
 })
 
+/** The notes that the record of a classic group adds to a member. */
+export const storedFixNotes = (rules: CoordinatorRules, { memberId, instanceId }: Identity): FixNotes =>
+  instanceId !== null && rules.unwrittenSuccessor === "rejoins" ? { storedId: memberId } : {}
+
 /** An unreleased fix: a member that is known only from the log fences nobody, because its successor may be unwritten. */
 export const isKnownOnlyFromLog = ({ memberId, storedId }: Identity): boolean => storedId === memberId
 
@@ -31,6 +35,6 @@ export function updateFixNotes(rules: CoordinatorRules, { members }: ClassicGrou
 }
 
 /** The fix of `absent-claimant`: a static member that has missed a generation needs a new id. */
-export const isFromAbsentMember = (group: Group | null, input: GroupInput): boolean =>
+export const isFromAbsentMember = (group: Group | null, input: GroupInput<unknown>): boolean =>
   (input.kind === "JoinGroup" || input.kind === "SyncGroup") &&
   (group?.members.some(({ memberId, absentId }) => memberId === input.memberId && absentId === memberId) ?? false)

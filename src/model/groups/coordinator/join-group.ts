@@ -18,9 +18,10 @@ import {
   validateMember,
 } from "./group.ts"
 import { type Operation, type Reply, release, writeGroup } from "./operation.ts"
-import { joinResponse, rebalance, removeFromClassic } from "./rebalance.ts"
+import { joinResponse, rebalance, removeFromClassic, removePendingIds } from "./rebalance.ts"
 import { asWritten } from "./records.ts"
 import type { JoinGroup } from "./requests.ts"
+import { isBefore } from "./requests.ts"
 
 /** JoinGroup for a classic group. An empty group of KIP-848 becomes one (classicGroupJoinToClassicGroup). */
 export function joinClassicGroup(op: Operation, request: JoinGroup): Reply {
@@ -38,17 +39,25 @@ export function joinClassicGroup(op: Operation, request: JoinGroup): Reply {
   if (!fitsType || !request.protocols.some((one) => isSupported(group.members, one)))
     return "INCONSISTENT_GROUP_PROTOCOL"
   if (request.memberId === "") return joinAsNewcomer(op, group, { ...request, memberId: op.newMemberId })
-  if (group.pendingMembers.includes(request.memberId)) return addMember(op, group, request)
+  if (group.pendingMembers.includes(request.memberId))
+    return request.instanceId === null ? addMember(op, group, request) : "UNKNOWN_SERVER_ERROR"
 
   const member = validateMember(group.members, request)
   if (typeof member === "string") return member
   const isRepeated =
     group.state === "CompletingRebalance" || (group.state === "Stable" && member.memberId !== group.leader)
   if (isRepeated && sameData(member.protocols, request.protocols)) return joinResponse(group, member)
-  member.protocols = request.protocols
-  member.awaitingJoin = op.ticket
+  holdJoin(op, member, request)
   rebalance(op, group)
   return null
+}
+
+/** A member that joins again brings new metadata and timeouts, but keeps its first client id and host (ClassicGroup.updateMember). */
+function holdJoin(op: Operation, member: ClassicMember, { memberId, protocols, profile }: JoinGroup): void {
+  Object.assign(member, { memberId, protocols, awaitingJoin: op.ticket })
+  if (profile === undefined) return
+  const { clientId, clientHost } = member.profile ?? profile
+  member.profile = { ...profile, clientId, clientHost }
 }
 
 /** While a rebalance is prepared, only those count who have joined (acceptJoiningMember). */
@@ -62,14 +71,17 @@ function hasRoom({ rules }: Operation, { state, members }: ClassicGroup, { membe
 function joinAsNewcomer(op: Operation, group: ClassicGroup, request: JoinGroup): Reply {
   const predecessor = staticMember(group.members, request)
   if (predecessor !== undefined && !keepsPredecessor(op.rules)) return replaceMember(op, group, predecessor, request)
-  if (request.instanceId !== null || admitsWithoutId(op.rules)) return addMember(op, group, request)
+  if (request.instanceId !== null || isBefore(4, request) || admitsWithoutId(op.rules))
+    return addMember(op, group, request)
   group.pendingMembers = [...group.pendingMembers, request.memberId]
+  if (request.profile)
+    group.pendingSessionMs = { ...group.pendingSessionMs, [request.memberId]: request.profile.sessionMs }
   return { error: "MEMBER_ID_REQUIRED", memberId: request.memberId }
 }
 
 function addMember(op: Operation, group: ClassicGroup, request: JoinGroup): null {
   const isOverlooked = overlooksPendingMember(op.rules, group, request.memberId)
-  group.pendingMembers = group.pendingMembers.filter((id) => id !== request.memberId)
+  removePendingIds(group, [request.memberId])
   group.members.push({ ...newClassicMember(request, request.protocols), awaitingJoin: op.ticket })
   group.protocolType = request.protocolType
   if (!isOverlooked) rebalance(op, group)
@@ -79,16 +91,16 @@ function addMember(op: Operation, group: ClassicGroup, request: JoinGroup): null
 /** A static member returns under a new id. A stable group continues without a rebalance (updateStaticMemberThenRebalanceOrCompleteJoin). */
 function replaceMember(op: Operation, group: ClassicGroup, member: ClassicMember, request: JoinGroup): Reply {
   const old = { ...member }
-  const { memberId, protocols } = request
+  const { memberId } = request
   release(op, member, "awaitingJoin", "FENCED_INSTANCE_ID")
   release(op, member, "awaitingSync", "FENCED_INSTANCE_ID")
   forgetReplacedSync(op.rules, group, old.memberId)
   if (group.leader === old.memberId) group.leader = memberId
-  Object.assign(member, { memberId, protocols, awaitingJoin: op.ticket })
+  holdJoin(op, member, request)
   const staysStable = group.state === "Stable" && selectProtocol(group.members) === group.protocolName
   if (staysStable && !rebalancesAtReturn(op, group, old, member)) {
     writeGroup(op, asWritten(op.rules, group))
-    op.deferred.push({ kind: "ReplacementStored", memberId })
+    op.deferred.push({ kind: "ReplacementStored", memberId, ...(isBefore(9, request) && { oldLeader: old.memberId }) })
   } else if (admitsWhileCompleting(op.rules, group)) release(op, member, "awaitingJoin", joinResponse(group, member))
   else rebalance(op, group)
   return null

@@ -1,4 +1,6 @@
-import { subscribedAmong } from "../assignors.ts"
+import type { PartitionName } from "../../broker/ids.ts"
+import { topicOf } from "../../broker/names.ts"
+import { noteSubscribedTopics } from "./deletion.ts"
 import {
   type ClassicGroup,
   type ClassicMember,
@@ -6,6 +8,7 @@ import {
   type ConsumerMember,
   emptyClassicGroup,
   heldSince,
+  type Member,
   metadataOf,
   newClassicMember,
   newConsumerMember,
@@ -23,10 +26,11 @@ import { type Operation, release, writeGroup } from "./operation.ts"
 import { rebalance } from "./rebalance.ts"
 import { asWritten } from "./records.ts"
 import type { GroupError } from "./requests.ts"
+import { subscribedPartitions } from "./subscription.ts"
 
 /** Converts a classic group in any phase. Each member is taken to have just its stored assignment (ConsumerGroup.fromClassicGroup). */
 export function upgrade(op: Operation, classic: ClassicGroup): ConsumerGroup | GroupError {
-  const { codec, rules } = op
+  const { rules } = op
   const { generation, protocolName } = classic
   if (classic.protocolType !== "consumer") return "GROUP_ID_NOT_FOUND"
   for (const member of classic.members) {
@@ -35,21 +39,9 @@ export function upgrade(op: Operation, classic: ClassicGroup): ConsumerGroup | G
   }
   if (protocolName === null && classic.members.length > 0 && !upgradesWithoutAssignor(rules))
     return "UNKNOWN_SERVER_ERROR"
-  const members = classic.members.map((member): ConsumerMember => {
-    const target = codec.partitionsOf(member.assignment)
-    const topics = codec.subscriptionOf(metadataOf(member, protocolName)).topics.toSorted()
-    const epoch = generationOf(classic, member)
-    return {
-      ...newConsumerMember(member),
-      epoch,
-      previousEpoch: epoch,
-      topics,
-      target,
-      assigned: heldSince(epoch, target),
-      protocols: member.protocols,
-    }
-  })
-  const partitions = subscribedAmong(op.partitions, members)
+  const members = classic.members.flatMap((member) => upgradedMember(op, classic, member) ?? [])
+  if (members.length < classic.members.length) return "GROUP_ID_NOT_FOUND"
+  const partitions = subscribedPartitions(op, members)
   const group: ConsumerGroup = {
     type: "consumer",
     groupEpoch: generation,
@@ -62,6 +54,43 @@ export function upgrade(op: Operation, classic: ClassicGroup): ConsumerGroup | G
   return group
 }
 
+/** Null if its metadata or its assignment is not that of a plain consumer. */
+function upgradedMember(op: Operation, classic: ClassicGroup, member: ClassicMember): ConsumerMember | null {
+  const subscription = op.codec.subscriptionOf(metadataOf(member, classic.protocolName))
+  const assigned = op.codec.partitionsOf(member.assignment)
+  if (subscription === null || assigned === null) return null
+  const target = ofExistingTopics(op, assigned)
+  const epoch = generationOf(classic, member)
+  return {
+    ...newConsumerMember(withRack(member, subscription.rackId)),
+    epoch,
+    previousEpoch: epoch,
+    topics: [...new Set(subscription.topics)].sort(),
+    target,
+    assigned: heldSince(epoch, target),
+    protocols: member.protocols,
+  }
+}
+
+/** A classic member names its rack in its subscription. */
+export const withRack = (member: Member, rackId?: string | null): Member =>
+  member.profile && rackId ? { ...member, profile: { ...member.profile, rackId } } : member
+
+/** One protocol knows topics by id and the other by name, so only those that exist can be translated. */
+export function ofExistingTopics(op: Operation, partitions: readonly PartitionName[]): readonly PartitionName[] {
+  const topics = new Set(op.partitions.map(topicOf))
+  return partitions.filter((one) => topics.has(topicOf(one)))
+}
+
+/** A classic group stores neither a rack nor a server assignor. */
+function downgradedMember(op: Operation, from: ConsumerMember): ClassicMember {
+  const assignment = op.codec.assignmentOf(ofExistingTopics(op, from.target), from.protocols?.[0]?.metadata)
+  const member = newClassicMember(from, from.protocols ?? [], assignment)
+  if (from.profile === undefined) return member
+  const { rackId, assignor, ...profile } = from.profile
+  return { ...member, profile }
+}
+
 export const hasOnlyClassicMembers = ({ members }: ConsumerGroup): boolean =>
   members.length > 0 && members.every(({ protocols }) => protocols !== null)
 
@@ -69,7 +98,7 @@ export const hasOnlyClassicMembers = ({ members }: ConsumerGroup): boolean =>
 export function downgrade(op: Operation, group: ConsumerGroup, rebalances: boolean): void {
   const members = group.members.map(
     (one): ClassicMember => ({
-      ...newClassicMember(one, one.protocols ?? [], op.codec.assignmentOf(one.target)),
+      ...downgradedMember(op, one),
       ...(rebalances && keptAtDowngrade(op, one)),
     }),
   )
@@ -83,6 +112,7 @@ export function downgrade(op: Operation, group: ConsumerGroup, rebalances: boole
     members,
   }
   op.group = classic
+  noteSubscribedTopics(op, classic)
   writeGroup(op, { ...asWritten(op.rules, classic), ...(rebalances && storedRebalance(op.rules)) })
   if (rebalances) rebalance(op, classic)
 }

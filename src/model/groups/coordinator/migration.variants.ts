@@ -32,7 +32,7 @@ export function forgetPartitions(rules: CoordinatorRules, group: ConsumerGroup):
 export function keepClaims({ codec, rules }: Operation, group: ConsumerGroup): void {
   if (rules.upgradeClaims !== "kept") return
   for (const member of group.members) {
-    const { owned } = codec.subscriptionOf(member.protocols?.[0]?.metadata ?? "")
+    const owned = codec.subscriptionOf(member.protocols?.[0]?.metadata ?? "")?.owned ?? []
     const revoking = owned.filter((one) => !(one in member.assigned) && !isHeldByOther(group, member, one))
     if (revoking.length > 0)
       Object.assign(member, { state: "UNREVOKED_PARTITIONS", revoking: heldSince(member.epoch, revoking) })

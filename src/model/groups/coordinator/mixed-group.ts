@@ -5,13 +5,17 @@ import {
   isHeldByOther,
   isSupported,
   partitionsIn,
+  staticMember,
   validateMember,
 } from "./group.ts"
-import { downgrade, hasOnlyClassicMembers } from "./migration.ts"
+import { downgrade, hasOnlyClassicMembers, ofExistingTopics, withRack } from "./migration.ts"
 import { checksClaimant, otherDowngradeRule } from "./migration.variants.ts"
 import type { Operation, Reply } from "./operation.ts"
-import { admit, isFullFor, reconcile, updateSubscription, updateTarget } from "./reconcile.ts"
+import { admit, isFullFor, reconcile, updateTarget } from "./reconcile.ts"
 import type { GroupError, Heartbeat, JoinGroup, SyncGroup } from "./requests.ts"
+import { isBefore } from "./requests.ts"
+import { updateSubscription } from "./subscription.ts"
+import { fitsProtocol } from "./sync-group.ts"
 
 /** A classic member joins a group of KIP-848. Nobody leads, and its member epoch is its generation (classicGroupJoinToConsumerGroup). */
 export function joinConsumerGroup(op: Operation, group: ConsumerGroup, request: JoinGroup): Reply {
@@ -26,17 +30,20 @@ export function joinConsumerGroup(op: Operation, group: ConsumerGroup, request: 
     !protocols.some((one) => isSupported(group.members, one))
   )
     return "INCONSISTENT_GROUP_PROTOCOL"
-  if (isNew && instanceId === null) return { error: "MEMBER_ID_REQUIRED", memberId }
-  const { topics, owned } = op.codec.subscriptionOf(first.metadata)
-  const mustBeKnown = instanceId !== null || checksClaimant(op.rules, owned)
+  if (isNew && instanceId === null && !isBefore(4, request)) return { error: "MEMBER_ID_REQUIRED", memberId }
+  const subscription = op.codec.subscriptionOf(first.metadata)
+  const replacesModern = staticMember(group.members, request)?.protocols === null
+  const mustBeKnown = instanceId !== null || checksClaimant(op.rules, subscription?.owned ?? [])
   const member = mustBeKnown && !isNew ? validateMember(group.members, request) : admit(group, { memberId, instanceId })
   if (typeof member === "string") return member
+  if (subscription === null) return "INCONSISTENT_GROUP_PROTOCOL"
 
+  const { topics, owned, rackId } = subscription
   const { groupEpoch } = group
   const old = { ...member }
   member.protocols = protocols
-  updateSubscription(op, group, member, topics)
-  if (hasOnlyClassicMembers(group)) {
+  updateSubscription(op, group, member, { ...withRack(request, rackId), topics, regex: "" })
+  if (replacesModern && hasOnlyClassicMembers(group)) {
     const isTargetOld = group.assignmentEpoch < group.groupEpoch
     const rebalances = otherDowngradeRule(op.rules, group, old, member) ?? isTargetOld
     if (!rebalances) reconcile(op, group, member, owned)
@@ -61,8 +68,13 @@ const isBehind = ({ rules }: Operation, group: ConsumerGroup, member: ConsumerMe
 export function syncConsumerGroup(op: Operation, group: ConsumerGroup, request: SyncGroup): Reply {
   const member = classicMemberOf(group, request)
   if (typeof member === "string") return member
+  const [first] = member.protocols ?? []
+  if (!fitsProtocol(request, "consumer", first?.name ?? null)) return "INCONSISTENT_GROUP_PROTOCOL"
   if (isBehind(op, group, member) && member.state !== "UNREVOKED_PARTITIONS") return "REBALANCE_IN_PROGRESS"
-  return { error: "NONE", assignment: op.codec.assignmentOf(partitionsIn(member.assigned)) }
+  return {
+    error: "NONE",
+    assignment: op.codec.assignmentOf(ofExistingTopics(op, partitionsIn(member.assigned)), first?.metadata),
+  }
 }
 
 /** A classic member moves only when it joins. So it is told to, whenever it can take a step. */

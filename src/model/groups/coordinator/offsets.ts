@@ -3,14 +3,16 @@ import { type OffsetStore, unstableIn } from "../../transactions/group/offset-st
 import type { CoordinatorRules } from "./behaviour.ts"
 import {
   type ClassicGroup,
-  type ClassicMember,
   type ConsumerGroup,
+  type ConsumerMember,
   emptyClassicGroup,
   type Group,
   validateMember,
 } from "./group.ts"
+import { generationOf } from "./group.variants.ts"
 import type { Operation, Reply } from "./operation.ts"
 import type { GroupError, OffsetCommit, OffsetFetch } from "./requests.ts"
+import { isBefore } from "./requests.ts"
 
 /** A commit to an unknown group creates an empty one (OffsetMetadataManager.commitOffset). */
 export function commitOffsets(op: Operation, request: OffsetCommit<unknown>): Reply {
@@ -23,18 +25,26 @@ export function commitOffsets(op: Operation, request: OffsetCommit<unknown>): Re
 
 /** A commit without a member needs an empty group, or a transaction (validateOffsetCommit). */
 function validateCommit({ group, rules }: Operation, request: OffsetCommit<unknown>): GroupError {
-  const isAnonymous = request.isTransactional && request.memberId === "" && request.instanceId === null
-  if (request.generation < 0 && (isAnonymous || !group?.members.length)) return "NONE"
-  if (group === null) return "GROUP_ID_NOT_FOUND"
+  const { generation, isTransactional, memberId, instanceId } = request
+  if (generation < 0 && !group?.members.length) return "NONE"
+  if (group === null)
+    return isOldCommit(request) || lacksNotFoundError(rules) ? "ILLEGAL_GENERATION" : "GROUP_ID_NOT_FOUND"
+  const lacksGeneration = group.type === "classic" ? generation < 0 : generation === -1
+  if (isTransactional && lacksGeneration && memberId === "" && instanceId === null) return "NONE"
   return group.type === "classic" ? validateGeneration(rules, group, request) : validateEpoch(rules, group, request)
 }
+
+/** OffsetCommit learned KIP-848 and its errors in version 9. */
+const isOldCommit = (request: OffsetCommit<unknown>): boolean => !request.isTransactional && isBefore(9, request)
+
+const wrongEpoch = ({ protocols }: ConsumerMember): GroupError =>
+  protocols === null ? "STALE_MEMBER_EPOCH" : "ILLEGAL_GENERATION"
 
 /** A member of the present generation may commit any partition. */
 function validateGeneration(rules: CoordinatorRules, group: ClassicGroup, request: OffsetCommit<unknown>): GroupError {
   const member = validateMember(group.members, request)
   if (typeof member === "string") return member
-  if (request.generation !== (epochFromDowngrade(member) ?? group.generation) && !ignoresGeneration(rules))
-    return "ILLEGAL_GENERATION"
+  if (request.generation !== generationOf(group, member) && !ignoresGeneration(rules)) return "ILLEGAL_GENERATION"
   return group.state === "CompletingRebalance" && !request.isTransactional ? "REBALANCE_IN_PROGRESS" : "NONE"
 }
 
@@ -43,11 +53,12 @@ function validateEpoch(rules: CoordinatorRules, group: ConsumerGroup, request: O
   const { generation: epoch, offsets } = request
   const member = group.members.find(({ memberId }) => memberId === request.memberId)
   if (member === undefined) return "UNKNOWN_MEMBER_ID"
+  if (member.protocols === null && isOldCommit(request)) return "UNSUPPORTED_VERSION"
   if (epoch === member.epoch) return "NONE"
   const wasHeld = (one: PartitionName): boolean =>
     (member.assigned[one] ?? member.revoking[one] ?? member.epoch) <= epoch
   if (epoch < member.epoch && Object.keys(offsets).every(wasHeld) && !needsExactEpoch(rules)) return "NONE"
-  return member.protocols === null ? "STALE_MEMBER_EPOCH" : "ILLEGAL_GENERATION"
+  return wrongEpoch(member)
 }
 
 /** With `requireStable`, a partition with a pending offset gets no offset (OffsetMetadataManager.fetchOffsets). */
@@ -56,7 +67,7 @@ export function fetchOffsets(group: Group | null, store: OffsetStore<unknown>, r
   if (group?.type === "consumer" && from !== null) {
     const member = group.members.find(({ memberId }) => memberId === from.memberId)
     if (member === undefined) return "UNKNOWN_MEMBER_ID"
-    if (member.epoch !== from.epoch) return "STALE_MEMBER_EPOCH"
+    if (member.epoch !== from.epoch) return wrongEpoch(member)
   }
   const withheld = requireStable ? unstableIn(store) : new Set()
   const found = partitions.filter((one) => one in store.offsets && !withheld.has(one))
@@ -76,5 +87,5 @@ const ignoresGeneration = (rules: CoordinatorRules): boolean => rules.commitChec
 /** Before KIP-1251. */
 const needsExactEpoch = (rules: CoordinatorRules): boolean => rules.commitEpoch === "exact"
 
-/** Only with `downgradeEpochs: kept` does a classic member have an epoch of its own. */
-const epochFromDowngrade = ({ epoch }: ClassicMember): number | undefined => epoch
+/** The old coordinator never used the errors of version 9. */
+const lacksNotFoundError = (rules: CoordinatorRules): boolean => rules.isOldCoordinator === true

@@ -1,14 +1,18 @@
 import type { PartitionName, TopicName } from "../../broker/ids.ts"
+import type { Subscription } from "../assignors.ts"
 import type { CoordinatorRules } from "./behaviour.ts"
 import type { ClassicMember, Group, Ticket } from "./group.ts"
 import type { GroupRecord } from "./records.ts"
 import type { GroupAnswer, GroupError, GroupResponse, Stored } from "./requests.ts"
 
-/** Reads and writes the metadata of classic members whose protocol type is `consumer`. Only a migration needs it. */
+/** Reads and writes the metadata of classic members whose protocol type is `consumer`. Reading gives null for other bytes. */
 export interface ConsumerCodec {
-  subscriptionOf(metadata: string): { readonly topics: readonly TopicName[]; readonly owned: readonly PartitionName[] }
-  partitionsOf(assignment: string): readonly PartitionName[]
-  assignmentOf(partitions: readonly PartitionName[]): string
+  /** Reads only the fields up to `version`. */
+  subscriptionOf(metadata: string, version?: number): (Subscription & { readonly rackId?: string | null }) | null
+  /** Also null if an assignor has added data of its own, which an upgrade would lose. */
+  partitionsOf(assignment: string): readonly PartitionName[] | null
+  /** In the version of the member's `metadata`. */
+  assignmentOf(partitions: readonly PartitionName[], metadata?: string): string
 }
 
 /** All that a decision takes from outside. */
@@ -23,8 +27,8 @@ export interface GroupContext {
   readonly newMemberId: string
   /** False within `group.consumer.assignment.interval.ms` of the last target assignment. */
   readonly mayAssign: boolean
-  /** What the members of KIP-848 prefer (`group.remote.assignor`). Default: uniform. */
-  readonly assignor?: "uniform" | "range"
+  /** Compiles an RE2 pattern, or returns null for an invalid one. Only a subscription by pattern needs it. */
+  readonly compile?: (regex: string) => { matches(topic: TopicName): boolean } | null
 }
 
 /** A decision while it is made. `group` is a copy, so the rules change it in place, as Kafka's do. */

@@ -1,4 +1,5 @@
 import { keepsGeneration } from "./classic.variants.ts"
+import { noteSubscribedTopics } from "./deletion.ts"
 import { type ClassicGroup, type ClassicMember, metadataOf, selectProtocol } from "./group.ts"
 import { updateFixNotes } from "./group.variants.ts"
 import { type Operation, release, writeGroup } from "./operation.ts"
@@ -33,6 +34,7 @@ export function completeJoin(op: Operation, group: ClassicGroup): void {
   if (!keepsGeneration(op.rules, group)) group.generation += 1
   updateFixNotes(op.rules, group)
   group.protocolName = selectProtocol(group.members)
+  noteSubscribedTopics(op, group)
   group.state = leader === undefined ? "Empty" : "CompletingRebalance"
   group.pendingSync = group.members.map(({ memberId }) => memberId)
   if (leader === undefined) writeGroup(op, asWritten(op.rules, group))
@@ -58,5 +60,11 @@ export function removeFromClassic(op: Operation, group: ClassicGroup, memberIds:
     release(op, member, "awaitingSync", "UNKNOWN_MEMBER_ID")
   }
   group.members = group.members.filter(({ memberId }) => !memberIds.includes(memberId))
-  group.pendingMembers = group.pendingMembers.filter((id) => !memberIds.includes(id))
+  removePendingIds(group, memberIds)
+}
+
+export function removePendingIds(group: ClassicGroup, memberIds: readonly string[]): void {
+  const stays = (id: string): boolean => !memberIds.includes(id)
+  group.pendingMembers = group.pendingMembers.filter(stays)
+  group.pendingSessionMs &&= Object.fromEntries(Object.entries(group.pendingSessionMs).filter(([id]) => stays(id)))
 }

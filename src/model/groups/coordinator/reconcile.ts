@@ -1,7 +1,6 @@
-import { sameData } from "../../../engine/data.ts"
-import type { PartitionName, TopicName } from "../../broker/ids.ts"
+import type { PartitionName } from "../../broker/ids.ts"
 import { topicOf } from "../../broker/names.ts"
-import { assignRanges, assignSticky, subscribedAmong } from "../assignors.ts"
+import { assignRanges, assignSticky } from "../assignors.ts"
 import {
   assignsAtOnce,
   assignsHeldPartitions,
@@ -24,29 +23,24 @@ import {
   validateMember,
 } from "./group.ts"
 import type { Operation } from "./operation.ts"
+import { preferredAssignor, subscribedTopics } from "./subscription.ts"
 
-/** Takes a member's subscription, and raises the group epoch if that or the partitions have changed (updateSubscriptionMetadata). */
-export function updateSubscription(
-  op: Operation,
-  group: ConsumerGroup,
-  member: ConsumerMember,
-  topics: readonly TopicName[] | null,
-): void {
-  const before = [member.topics, group.partitions]
-  member.topics = topics?.toSorted() ?? member.topics
-  group.partitions = subscribedAmong(op.partitions, group.members)
-  if (!sameData(before, [member.topics, group.partitions])) group.groupEpoch += 1
-}
-
-export function updateTarget({ mayAssign, assignor, rules }: Operation, group: ConsumerGroup): void {
+/** Computes the target assignment of a new group epoch (maybeUpdateTargetAssignment). */
+export function updateTarget({ mayAssign, rules }: Operation, group: ConsumerGroup): void {
   if (group.assignmentEpoch >= group.groupEpoch || (!mayAssign && !assignsAtOnce(rules))) return
-  const shares = (assignor === "range" ? assignRanges : assignSticky)(
+  const isRange = preferredAssignor(group) === "range"
+  const members = isRange ? group.members.toSorted((a, b) => (rangeKey(a) < rangeKey(b) ? -1 : 1)) : group.members
+  const shares = (isRange ? assignRanges : assignSticky)(
     group.partitions,
-    group.members.map(({ topics, target }) => ({ topics, owned: target })),
+    members.map((one) => ({ topics: subscribedTopics(one), owned: one.target })),
   )
-  for (const [at, member] of group.members.entries()) member.target = shares[at] ?? []
+  for (const [at, member] of members.entries()) member.target = shares[at] ?? []
   group.assignmentEpoch = group.groupEpoch
 }
+
+/** Static members come first, so that they keep their ranges under new member ids (RangeAssignor.sortMemberIds). */
+const rangeKey = ({ memberId, instanceId }: Identity): string =>
+  instanceId === null ? `1${memberId}` : `0${instanceId}`
 
 const only = (held: Held, isKept: (partition: PartitionName) => boolean): Held =>
   Object.fromEntries(Object.entries(held).filter(([partition]) => isKept(partition)))
@@ -63,8 +57,9 @@ export function reconcile(
 ): void {
   const claimsAny = (held: Held): boolean =>
     owned === null ? partitionsIn(held).length > 0 : owned.some((one) => one in held)
+  const topics = subscribedTopics(member)
   const isSubscribed = (partition: PartitionName): boolean =>
-    member.topics.includes(topicOf(partition)) || keepsUnsubscribedTopics(rules)
+    topics.includes(topicOf(partition)) || keepsUnsubscribedTopics(rules)
   const stays = member.state === "STABLE" ? member.epoch === group.assignmentEpoch : claimsAny(member.revoking)
   const wanted = (stays ? partitionsIn(member.assigned) : member.target).filter(isSubscribed)
   const leaving = only(member.assigned, (one) => !wanted.includes(one))
@@ -91,11 +86,16 @@ export function reconcile(
 
 /** Finds or adds the member that joins. A static one inherits from its predecessor (getOrMaybeSubscribeStaticConsumerGroupMember). */
 export function admit(group: ConsumerGroup, from: Identity): ConsumerMember {
+  const { memberId, instanceId } = from
+  const known = group.members.find((one) => one.memberId === memberId)
   const predecessor = staticMember(group.members, from)
-  if (predecessor !== undefined)
-    return Object.assign(predecessor, { memberId: from.memberId, epoch: 0, previousEpoch: 0 })
-  const member = group.members.find(({ memberId }) => memberId === from.memberId) ?? newConsumerMember(from)
-  if (!group.members.includes(member)) group.members.push(member)
+  if (predecessor !== undefined) {
+    group.members = group.members.filter((one) => one === predecessor || one !== known)
+    return Object.assign(predecessor, { memberId, epoch: 0, previousEpoch: 0 })
+  }
+  if (known !== undefined) return Object.assign(known, { instanceId: instanceId ?? known.instanceId })
+  const member = newConsumerMember({ memberId, instanceId })
+  group.members.push(member)
   return member
 }
 

@@ -11,6 +11,7 @@ import {
   withTombstones,
 } from "../../transactions/group/offset-store.ts"
 import type { CoordinatorRules } from "./behaviour.ts"
+import { storesAllAssignors } from "./classic.variants.ts"
 import {
   type ClassicGroup,
   type ClassicMember,
@@ -19,6 +20,7 @@ import {
   newClassicMember,
   type Protocol,
 } from "./group.ts"
+import { storedFixNotes } from "./group.variants.ts"
 import type { OffsetCommit } from "./requests.ts"
 
 /** A batch of `__consumer_offsets`. Kafka splits a group of KIP-848 into several records, which it appends as one. */
@@ -91,11 +93,11 @@ export function asWritten(
   group: ClassicGroup,
   assignmentOf = (member: ClassicMember): string => member.assignment,
 ): ClassicGroup {
-  const isKept = ({ name }: Protocol): boolean => name === group.protocolName || rules.storedAssignors === "all"
+  const isKept = ({ name }: Protocol): boolean => name === group.protocolName || storesAllAssignors(rules)
   const members = group.members.map((one) => ({
     ...one,
     ...newClassicMember(one, one.protocols.filter(isKept), assignmentOf(one)),
-    ...(one.instanceId !== null && rules.unwrittenSuccessor === "rejoins" && { storedId: one.memberId }),
+    ...storedFixNotes(rules, one),
   }))
   return { ...group, state: members.length === 0 ? "Empty" : "Stable", members, pendingMembers: [], pendingSync: [] }
 }

@@ -1,25 +1,30 @@
-import { subscribedAmong } from "../assignors.ts"
 import { keepsStaleTarget } from "./consumer-group.variants.ts"
-import { type ConsumerGroup, type Group, type Identity, staticMember, validateMember } from "./group.ts"
+import { type ConsumerGroup, type Identity, staticMember, validateMember } from "./group.ts"
 import { downgrade, hasOnlyClassicMembers } from "./migration.ts"
-import type { Operation, Reply } from "./operation.ts"
-import { completeJoin, hasAllJoined, isInInitialDelay, rebalance, removeFromClassic } from "./rebalance.ts"
-import type { LeaveGroup, Timeout } from "./requests.ts"
+import type { Operation } from "./operation.ts"
+import { rebalance, removeFromClassic } from "./rebalance.ts"
+import type { GroupError } from "./requests.ts"
+import { raiseGroupEpoch } from "./subscription.ts"
 
-/** LeaveGroup for one member, in a group of either type. */
-export function leaveGroup(op: Operation, request: LeaveGroup): Reply {
+/** LeaveGroup in a group of either type, with one rebalance for all. Returns the error of each member (classicGroupLeave). */
+export function removeMembers(op: Operation, leaving: readonly Identity[]): readonly GroupError[] {
   const { group } = op
-  if (group === null) return "UNKNOWN_MEMBER_ID"
-  const memberId = request.memberId || (staticMember<Identity>(group.members, request)?.memberId ?? "")
-  const member = validateMember<Identity>(group.members, { ...request, memberId })
-  if (typeof member === "string" && !(group.type === "classic" && group.pendingMembers.includes(memberId)))
-    return member
-  if (group.type === "consumer") fenceMembers(op, group, [memberId])
-  else {
-    removeFromClassic(op, group, [memberId])
-    if (group.state !== "Empty") rebalance(op, group)
-  }
-  return "NONE"
+  if (group === null) return leaving.map(() => "UNKNOWN_MEMBER_ID")
+  if (removesOneByOne(op, leaving)) return leaving.flatMap((one) => removeMembers(op, [one]))
+  const removed: string[] = []
+  const errors = leaving.map((from): GroupError => {
+    const memberId = from.memberId || (staticMember<Identity>(group.members, from)?.memberId ?? "")
+    const member = validateMember<Identity>(group.members, { ...from, memberId })
+    const isPending = group.type === "classic" && group.pendingMembers.includes(memberId)
+    if (typeof member === "string" && !isPending) return member
+    if (group.type === "classic") removeFromClassic(op, group, [memberId])
+    removed.push(memberId)
+    return "NONE"
+  })
+  if (removed.length === 0) return errors
+  if (group.type === "consumer") fenceMembers(op, group, removed)
+  else if (group.state !== "Empty") rebalance(op, group)
+  return errors
 }
 
 /** Removes members of a group of KIP-848. Their partitions are free at once (consumerGroupFenceMembers). */
@@ -27,43 +32,11 @@ export function fenceMembers(op: Operation, group: ConsumerGroup, memberIds: rea
   group.members = group.members.filter(({ memberId }) => !memberIds.includes(memberId))
   if (hasOnlyClassicMembers(group)) downgrade(op, group, true)
   else {
-    group.groupEpoch += 1
-    group.partitions = subscribedAmong(op.partitions, group.members)
+    raiseGroupEpoch(op, group)
     if (group.members.length === 0 && !keepsStaleTarget(op.rules)) group.assignmentEpoch = group.groupEpoch
   }
 }
 
-/** The timers that run for a group. */
-export function timersOf(group: Group | null): readonly Timeout[] {
-  const timeout = (timer: Timeout["timer"], ...memberIds: string[]): Timeout => ({ kind: "Timeout", timer, memberIds })
-  if (group?.type !== "classic")
-    return (group?.members ?? []).flatMap(({ memberId, state }) => [
-      timeout("session", memberId),
-      ...(state === "UNREVOKED_PARTITIONS" ? [timeout("revocation", memberId)] : []),
-    ])
-  const absent = group.members
-    .filter((one) => (one.awaitingJoin ?? one.awaitingSync) === null)
-    .map(({ memberId }) => memberId)
-  const timers = [
-    ...absent.map((id) => timeout("session", id)),
-    ...group.pendingMembers.map((id) => timeout("pendingId", id)),
-  ]
-  if (isInInitialDelay(group)) timers.push(timeout("initialDelay"))
-  else if (group.state === "PreparingRebalance") timers.push(timeout("join", ...absent, ...group.pendingMembers))
-  else if (group.pendingSync.length > 0) timers.push(timeout("sync", ...group.pendingSync))
-  return timers
-}
-
-/** One of `timersOf` is over. */
-export function expire(op: Operation, { timer, memberIds }: Timeout): void {
-  const { group } = op
-  if (group === null) return
-  if (group.type === "consumer") fenceMembers(op, group, memberIds)
-  else if (timer === "initialDelay" || timer === "join") completeJoin(op, group)
-  else {
-    removeFromClassic(op, group, memberIds)
-    if (group.state === "PreparingRebalance") {
-      if (hasAllJoined(group)) completeJoin(op, group)
-    } else if (timer !== "pendingId") rebalance(op, group)
-  }
-}
+/** The old coordinator began a rebalance for each member of the list. */
+const removesOneByOne = ({ rules }: Operation, leaving: readonly Identity[]): boolean =>
+  leaving.length > 1 && rules.isOldCoordinator === true

@@ -1,8 +1,15 @@
 import type { PartitionName, TopicName } from "../../broker/ids.ts"
 import type { Commits } from "../../transactions/group/offset-store.ts"
-import type { Identity, Protocol, Ticket } from "./group.ts"
+import type { Identity, Member, Protocol, Ticket } from "./group.ts"
 
-export interface JoinGroup extends Identity {
+interface Versioned {
+  /** Old clients cannot understand some responses. Default: the newest version. */
+  readonly apiVersion?: number
+}
+
+export const isBefore = (version: number, { apiVersion = version }: Versioned): boolean => apiVersion < version
+
+export interface JoinGroup extends Member, Versioned {
   readonly kind: "JoinGroup"
   readonly protocolType: string
   readonly protocols: readonly Protocol[]
@@ -11,6 +18,8 @@ export interface JoinGroup extends Identity {
 export interface SyncGroup extends Identity {
   readonly kind: "SyncGroup"
   readonly generation: number
+  /** What the JoinGroup response has said, for the coordinator to check (KIP-559). */
+  readonly protocol?: { readonly type: string | null; readonly name: string | null }
   /** Only the leader's count. */
   readonly assignments: readonly { readonly memberId: string; readonly assignment: string }[]
 }
@@ -20,23 +29,30 @@ export interface Heartbeat extends Identity {
   readonly generation: number
 }
 
-/** An administrator names a static member by its instance id alone. */
 export interface LeaveGroup extends Identity {
   readonly kind: "LeaveGroup"
 }
 
-export interface ConsumerGroupHeartbeat extends Identity {
+/** LeaveGroup for a list of members. An administrator names a static member by its instance id alone. */
+export interface RemoveMembers {
+  readonly kind: "RemoveMembers"
+  readonly members: readonly Identity[]
+}
+
+export interface ConsumerGroupHeartbeat extends Member, Versioned {
   readonly kind: "ConsumerGroupHeartbeat"
   /** 0 joins, −1 leaves, and −2 leaves the partitions to a static successor. */
   readonly memberEpoch: number
   /** Each of these two is null if it has not changed. */
   readonly topics: readonly TopicName[] | null
   readonly owned: readonly PartitionName[] | null
+  /** Absent if it has not changed. An empty one ends the subscription by pattern. */
+  readonly regex?: string
   /** Whether it has every field, as after a failure. Then the response repeats the assignment. */
   readonly isFull: boolean
 }
 
-export interface OffsetCommit<C = number> extends Identity {
+export interface OffsetCommit<C = number> extends Identity, Versioned {
   readonly kind: "OffsetCommit"
   /** Or the member epoch. */
   readonly generation: number
@@ -71,13 +87,22 @@ export interface Timeout {
   readonly memberIds: readonly string[]
 }
 
-/** What a classic group still has to do once its record is committed. */
+/** What a group still has to do once its record is committed. */
 export type Stored =
   | ({ readonly kind: "AssignmentStored" } & Pick<SyncGroup, "generation" | "assignments">)
-  | { readonly kind: "ReplacementStored"; readonly memberId: string }
+  /** `oldLeader` is for a client that cannot skip the assignment. */
+  | { readonly kind: "ReplacementStored"; readonly memberId: string; readonly oldLeader?: string }
+  | PatternResolved
+
+export interface PatternResolved {
+  readonly kind: "PatternResolved"
+  readonly regex: string
+  readonly topics: readonly TopicName[]
+}
 
 /** What an administrator deletes. */
 export type Deletion =
+  | RemoveMembers
   | { readonly kind: "DeleteGroups" }
   | { readonly kind: "TopicsDeleted"; readonly topics: readonly TopicName[] }
   | { readonly kind: "OffsetDelete"; readonly partitions: readonly PartitionName[] }
@@ -99,12 +124,21 @@ export type GroupError =
   | "STALE_MEMBER_EPOCH"
   | "GROUP_ID_NOT_FOUND"
   | "NON_EMPTY_GROUP"
+  | "INVALID_GROUP_ID"
+  | "INVALID_SESSION_TIMEOUT"
+  | "INVALID_REQUEST"
+  | "INVALID_REGULAR_EXPRESSION"
+  | "UNSUPPORTED_ASSIGNOR"
+  | "UNSUPPORTED_VERSION"
   | "COORDINATOR_NOT_AVAILABLE"
   | "UNKNOWN_SERVER_ERROR"
 
 /** The fields of all responses. Each has those of its API. */
 export interface GroupResponse<C = number> {
   readonly error: GroupError
+  readonly message?: string
+  /** Of RemoveMembers: one for each member. */
+  readonly errors?: readonly GroupError[]
   readonly memberId?: string
   /** Or the member epoch. */
   readonly generation?: number

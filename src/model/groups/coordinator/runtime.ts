@@ -92,5 +92,7 @@ export function checkPendingCommit<C>(
 ): TransactionError | null {
   const error = decisionOf(shard, groupId, commit).answers[0]?.error ?? "NONE"
   if (error === "NONE") return null
+  // Producers know these two errors only from version 6 on.
+  if ((error === "GROUP_ID_NOT_FOUND" || error === "STALE_MEMBER_EPOCH") && (commit.apiVersion ?? 0) >= 6) return error
   return error === "UNKNOWN_MEMBER_ID" || error === "FENCED_INSTANCE_ID" ? error : "ILLEGAL_GENERATION"
 }

@@ -4,12 +4,18 @@ import { generationOf } from "./group.variants.ts"
 import { type Operation, type Reply, release, writeGroup } from "./operation.ts"
 import { joinResponse, rebalance } from "./rebalance.ts"
 import { asWritten } from "./records.ts"
-import type { GroupError, Heartbeat, Stored, SyncGroup } from "./requests.ts"
+import type { GroupError, Heartbeat, PatternResolved, Stored, SyncGroup } from "./requests.ts"
+
+/** Whether a member expects the protocol that it was told. */
+export const fitsProtocol = ({ protocol }: SyncGroup, type: string | null, name: string | null): boolean =>
+  protocol === undefined || (protocol.type === type && protocol.name === name)
 
 function memberOfGeneration(group: ClassicGroup, request: SyncGroup | Heartbeat): ClassicMember | GroupError {
   const member = validateMember(group.members, request)
   if (typeof member === "string") return member
   if (request.generation !== generationOf(group, member)) return "ILLEGAL_GENERATION"
+  if (request.kind === "SyncGroup" && !fitsProtocol(request, group.protocolType, group.protocolName))
+    return "INCONSISTENT_GROUP_PROTOCOL"
   return group.state === "PreparingRebalance" ? "REBALANCE_IN_PROGRESS" : member
 }
 
@@ -43,11 +49,13 @@ export function syncClassicGroup(op: Operation, group: ClassicGroup, request: Sy
 }
 
 /** Responds to the requests that waited for a record of the group. */
-export function afterStoring(op: Operation, group: ClassicGroup, stored: Stored): void {
+export function afterStoring(op: Operation, group: ClassicGroup, stored: Exclude<Stored, PatternResolved>): void {
   if (stored.kind === "ReplacementStored") {
     const member = group.members.find(({ memberId }) => memberId === stored.memberId)
     // A returning leader must watch the topics again, but assigns nothing (KIP-814).
-    const role = hidesLeadership(op.rules) ? { leader: null, members: [] } : { skipAssignment: true }
+    const { oldLeader = null } = stored
+    const role =
+      oldLeader !== null || hidesLeadership(op.rules) ? { leader: oldLeader, members: [] } : { skipAssignment: true }
     if (member)
       release(op, member, "awaitingJoin", {
         ...joinResponse(group, member),

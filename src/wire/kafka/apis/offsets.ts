@@ -1,9 +1,9 @@
-import { array, bool, type Definitions, int16, int32, int64, string, structs } from "../fields.ts"
+import { array, bigint, bool, type Definitions, int16, int32, int64, string, structs } from "../fields.ts"
 import { text, topicWithIdSince } from "./common.ts"
 
 const fetchedOffsets = structs({
   partitionIndex: int32,
-  committedOffset: int64,
+  committedOffset: bigint.or(0n),
   committedLeaderEpoch: int32.since(5).or(-1),
   metadata: text,
   errorCode: int16,
@@ -25,7 +25,7 @@ export const offsetApis = {
         ...topicWithIdSince(10),
         partitions: structs({
           partitionIndex: int32,
-          committedOffset: int64,
+          committedOffset: bigint.or(0n),
           committedLeaderEpoch: int32.since(6).or(-1),
           commitTimestamp: int64.since(1).until(1).or(-1),
           committedMetadata: text,

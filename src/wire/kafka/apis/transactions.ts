@@ -63,7 +63,7 @@ export const transactionApis = {
         ...topicWithIdSince(6),
         partitions: structs({
           partitionIndex: int32,
-          committedOffset: int64,
+          committedOffset: bigint.or(0n),
           committedLeaderEpoch: int32.since(2).or(-1),
           committedMetadata: text,
         }),

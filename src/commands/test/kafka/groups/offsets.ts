@@ -37,7 +37,7 @@ async function commit(
   )
   const partitions = offsets.map(({ partition, offset, metadata, leaderEpoch }) => ({
     partitionIndex: partition,
-    committedOffset: offset,
+    committedOffset: BigInt(offset),
     committedLeaderEpoch: leaderEpoch,
     committedMetadata: metadata,
   }))
@@ -79,7 +79,7 @@ async function fetch(
   // Clients read a partition that is left out as one without an offset.
   const found = partitions.map((partition) => entries.find(({ partitionIndex }) => partitionIndex === partition))
   return {
-    offsets: found.map((entry) => entry?.committedOffset ?? -1),
+    offsets: found.map((entry) => Number(entry?.committedOffset ?? -1)),
     metadata: found.map((entry) => entry?.metadata ?? ""),
     ...(version >= 5 && { leaderEpochs: found.map((entry) => entry?.committedLeaderEpoch ?? -1) }),
   }

@@ -81,7 +81,7 @@ export function producerRequests(link: Link): ProducerCalls {
       }),
 
     sendOffset({ by, group, partition, offset }) {
-      const partitions = [{ partitionIndex: partition, committedOffset: offset, committedMetadata: "" }]
+      const partitions = [{ partitionIndex: partition, committedOffset: BigInt(offset), committedMetadata: "" }]
       const topics = [{ name: link.topic, topicId: topicIdOf(link) ?? "", partitions }]
       const request = { ...sender(by), groupId: link.group(group), topics }
       const sending = { maxVersion: newestFor(link, "TxnOffsetCommit"), ...versionsOf("TxnOffsetCommit", by) }

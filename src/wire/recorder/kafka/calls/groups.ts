@@ -22,7 +22,7 @@ export function commitOffset(group: string, { partition, offset }: Position) {
     f: "commit-offsets",
     seen: { group, partition, offset },
     api: "OffsetCommit",
-    request: { groupId: group, topics: [{ name, partitions: [{ partitionIndex, committedOffset: offset }] }] },
+    request: { groupId: group, topics: [{ name, partitions: [{ partitionIndex, committedOffset: BigInt(offset) }] }] },
     read: ({ topics }) => ({ errorCode: only(only(topics).partitions).errorCode }),
     uncertain: uncertainWithAll,
   })
@@ -38,7 +38,7 @@ export function committed(group: string, partition: Partition, reading: { readon
     request: { groupId: group, topics: [{ name, partitionIndexes: [index] }], requireStable: true },
     read: ({ errorCode, topics }) => {
       const answer = errorCode === 0 ? only(only(topics).partitions) : { errorCode, committedOffset: -1 }
-      return { errorCode: answer.errorCode, offset: answer.committedOffset }
+      return { errorCode: answer.errorCode, offset: Number(answer.committedOffset) }
     },
   })
 }

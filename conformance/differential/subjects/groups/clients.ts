@@ -1,0 +1,150 @@
+import fc from "fast-check"
+import { errorName } from "../../../../src/wire/kafka/errors.ts"
+import type { Answers } from "../../../../src/wire/kafka/messages.ts"
+import type { Exchange } from "../../exchange.ts"
+import { ask } from "../../kafka.ts"
+import type { Pair } from "../../pair.ts"
+import { mostly } from "../../subject.ts"
+import { createLogs, type Logs } from "../logs.ts"
+
+export interface Role {
+  readonly protocol: "classic" | "consumer"
+  readonly instanceId: string | null
+}
+
+/** What a consumer remembers of its responses. */
+export interface Client extends Role {
+  memberId: string
+  /** Or its generation. */
+  epoch: number
+  owned: NonNullable<Answers["ConsumerGroupHeartbeat"]["assignment"]>["topicPartitions"]
+  /** Its last JoinGroup until it has read the response, and its last SyncGroup. */
+  join?: Exchange<"JoinGroup"> | undefined
+  sync?: Exchange<"SyncGroup"> | undefined
+  joined?: Answers["JoinGroup"]
+}
+
+/** A run with one topic and the consumers of one group. */
+export interface Run {
+  readonly pair: Pair
+  readonly groupId: string
+  readonly clients: readonly Client[]
+  logs: Logs
+  /** The last classic leader that a response has named. */
+  leader?: string
+  producer?: { readonly producerId: bigint; readonly producerEpoch: number } | undefined
+}
+
+export const runWith =
+  (...roles: readonly Role[]) =>
+  async (pair: Pair): Promise<Run> => ({
+    pair,
+    groupId: pair.named("g"),
+    logs: await createLogs(pair),
+    clients: roles.map((role) => ({ ...role, memberId: "", epoch: -1, owned: [] })),
+  })
+
+/** The consumers of a protocol, once they have read the responses to their held requests. */
+export function clientsOf(run: Run, protocol?: Role["protocol"]): readonly Client[] {
+  for (const client of run.clients) {
+    const response = client.join?.response
+    if (response === undefined) continue
+    client.join = undefined
+    const error = errorName(response.errorCode)
+    if (error === "UNKNOWN_MEMBER_ID" || error === "FENCED_INSTANCE_ID") client.memberId = ""
+    else client.memberId = response.memberId || client.memberId
+    if (response.errorCode !== 0) continue
+    Object.assign(client, { epoch: response.generationId, joined: response })
+    run.leader = response.leader
+  }
+  return run.clients.filter((one) => one.protocol === (protocol ?? one.protocol))
+}
+
+export function clientAt(run: Run, who: number, protocol?: Role["protocol"]): Client {
+  const clients = clientsOf(run, protocol)
+  return clients[who % clients.length] as Client
+}
+
+export const groupChoice = mostly("own", "other", "other", "")
+
+export const groupIdOf = ({ groupId }: Run, choice: string): string =>
+  choice && (choice === "own" ? groupId : `${groupId}-${choice}`)
+
+export interface Identity {
+  readonly memberId: string
+  readonly groupInstanceId: string | null
+}
+
+interface Sender extends Identity {
+  readonly epoch: number
+}
+
+const flaws = {
+  none: () => ({}),
+  unknownId: () => ({ memberId: "nobody" }),
+  noId: () => ({ memberId: "" }),
+  unknownInstance: () => ({ groupInstanceId: "unknown" }),
+  otherInstance: () => ({ groupInstanceId: "s" }),
+  noInstance: () => ({ groupInstanceId: null }),
+  olderEpoch: ({ epoch }) => ({ epoch: epoch - 1 }),
+  newerEpoch: ({ epoch }) => ({ epoch: epoch + 1 }),
+  noEpoch: () => ({ epoch: -1 }),
+  anonymous: () => ({ memberId: "", groupInstanceId: null, epoch: -1 }),
+  anonymousBelow: () => ({ memberId: "", groupInstanceId: null, epoch: -3 }),
+} satisfies Record<string, (client: Client) => Partial<Sender>>
+
+type Flaw = keyof typeof flaws
+
+/** Who sends a request, and what is wrong with the way it names itself. */
+export const senderChoices = {
+  who: fc.nat(11),
+  flaw: fc.oneof(
+    { weight: 2, arbitrary: fc.constant<Flaw>("none") },
+    fc.constantFrom(...(Object.keys(flaws) as Flaw[])),
+  ),
+}
+
+export function senderOf(client: Client, flaw: Flaw): Sender {
+  return { memberId: client.memberId, groupInstanceId: client.instanceId, epoch: client.epoch, ...flaws[flaw](client) }
+}
+
+interface Membership {
+  readonly type: Role["protocol"]
+  readonly members: readonly (Identity & { readonly isClassic: boolean })[]
+}
+
+/** The group as Kafka has it now. */
+export async function membershipOf({ pair, groupId }: Run): Promise<Membership> {
+  const [modern] = (await ask(pair.aside.kafka, "ConsumerGroupDescribe", { groupIds: [groupId] })).groups
+  if (modern?.errorCode === 0)
+    return {
+      type: "consumer",
+      members: modern.members.map((one) => ({
+        ...one,
+        groupInstanceId: one.instanceId,
+        isClassic: one.memberType === 0,
+      })),
+    }
+  const [classic] = (await ask(pair.aside.kafka, "DescribeGroups", { groups: [groupId] })).groups
+  return { type: "classic", members: (classic?.members ?? []).map((one) => ({ ...one, isClassic: true })) }
+}
+
+export const isAmong = (named: readonly Identity[], { memberId, groupInstanceId }: Identity): boolean =>
+  named.some(
+    (one) => one.memberId === memberId || (groupInstanceId !== null && one.groupInstanceId === groupInstanceId),
+  )
+
+/**
+ * Whether Kafka might pick a new leader among several members if these left. It picks by the hashes of random ids, so even two real
+ * clusters would differ, and runs leave such requests out.
+ */
+export async function electsAtRandom(run: Run, leaving: readonly Identity[], successors = 0): Promise<boolean> {
+  const { type, members } = await membershipOf(run)
+  const others = members.filter((one) => !isAmong(leaving, one))
+  if (others.length === members.length) return false
+  if (type === "consumer")
+    return (
+      others.every(({ isClassic }) => isClassic) && members.filter(({ isClassic }) => isClassic).length + successors > 1
+    )
+  return successors === 0 && members.length > 2 && !others.some(({ memberId }) => memberId === run.leader)
+}

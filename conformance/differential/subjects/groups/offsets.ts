@@ -1,0 +1,119 @@
+import fc from "fast-check"
+import { oneOf } from "../../../../src/oracle/strict/core/feature.ts"
+import type { Requests } from "../../../../src/wire/kafka/messages.ts"
+import { mostly, step } from "../../subject.ts"
+import { partitionsChoice, topicFields } from "../logs.ts"
+import { clientAt, groupChoice, groupIdOf, type Run, senderChoices, senderOf } from "./clients.ts"
+
+const where = {
+  group: groupChoice,
+  topics: mostly(["own"], ["unknown"], ["own", "unknown"], ["invalid", "own"], ["own", "own"], []),
+  partitions: partitionsChoice,
+}
+
+const commitChoices = {
+  ...where,
+  ...senderChoices,
+  offset: fc.oneof(fc.nat(99).map(String), mostly("0", "-1", "-7", "9007199254740993", "9223372036854775807")),
+  committedLeaderEpoch: mostly(-1, 0, 5, -2),
+  /** Of the metadata of partition 0. */
+  length: fc.oneof(fc.constantFrom(0, 3, null), mostly(0, 4096, 4097, 4097)),
+}
+
+type CommitChoices = {
+  readonly [name in keyof typeof commitChoices]: (typeof commitChoices)[name] extends fc.Arbitrary<infer Value>
+    ? Value
+    : never
+}
+
+function commitOf(
+  run: Run,
+  { who, flaw, group, topics, partitions, offset, committedLeaderEpoch, length }: CommitChoices,
+): Requests["TxnOffsetCommit"] {
+  const { epoch, ...sender } = senderOf(clientAt(run, who), flaw)
+  const entries = partitions.map((partitionIndex) => ({
+    partitionIndex,
+    committedOffset: BigInt(offset),
+    committedLeaderEpoch,
+    committedMetadata: length === null ? null : "é".repeat(partitionIndex === 0 ? length : 1),
+  }))
+  return {
+    groupId: groupIdOf(run, group),
+    generationIdOrMemberEpoch: epoch,
+    ...sender,
+    topics: topics.map((topic) => ({ ...topicFields(run.logs, topic), partitions: entries })),
+  }
+}
+
+const commit = step(4, commitChoices, async (run: Run, given) => {
+  await run.pair.call("OffsetCommit", commitOf(run, given))
+  await publish(run, given)
+})
+
+/** A commit without a storable offset can create a group without a record. Kafka's reads see it only after some other write. */
+async function publish({ pair, logs }: Run, { length }: CommitChoices): Promise<void> {
+  if (length !== 4097) return
+  await pair.call("OffsetCommit", {
+    groupId: pair.named("writer"),
+    topics: [{ ...topicFields(logs, "own"), partitions: [{}] }],
+  })
+}
+
+async function producerOf(run: Run): Promise<Requests["EndTxn"]> {
+  const transactionalId = run.pair.named("x")
+  run.producer ??= await run.pair.call("InitProducerId", { transactionalId, transactionTimeoutMs: 300_000 })
+  const { producerId = -1n, producerEpoch = -1 } = run.producer ?? {}
+  return { transactionalId, producerId, producerEpoch }
+}
+
+const commitInTransaction = step(3, { ...commitChoices, isAdded: mostly(true, false) }, async (run: Run, given) => {
+  const producer = await producerOf(run)
+  if (given.isAdded) await run.pair.call("AddOffsetsToTxn", { ...producer, groupId: run.groupId })
+  await run.pair.call("TxnOffsetCommit", { ...producer, ...commitOf(run, given) })
+  await publish(run, given)
+})
+
+const endTransaction = step(1, { committed: oneOf(true, true, false) }, async (run: Run, { committed }) => {
+  const response = await run.pair.call("EndTxn", { ...(await producerOf(run)), committed })
+  if (response?.errorCode === 0 && response.producerEpoch >= 0) run.producer = response
+})
+
+const fetchOffsets = step(
+  4,
+  {
+    ...where,
+    ...senderChoices,
+    isMember: fc.boolean(),
+    asksAll: oneOf(false, false, true),
+    requireStable: fc.boolean(),
+    more: mostly([], ["own"], ["other"]),
+  },
+  (run: Run, { who, flaw, isMember, asksAll, requireStable, group, more, partitions, ...given }) => {
+    const { memberId, epoch } = senderOf(clientAt(run, who), flaw)
+    const topics = asksAll
+      ? null
+      : given.topics.map((topic) => ({ ...topicFields(run.logs, topic), partitionIndexes: partitions }))
+    const groups = [group, ...more].map((one) => ({
+      groupId: groupIdOf(run, one),
+      topics,
+      ...(isMember && { memberId, memberEpoch: epoch }),
+    }))
+    return run.pair.call(
+      "OffsetFetch",
+      { groupId: groupIdOf(run, group), topics, groups, requireStable },
+      { min: asksAll ? 2 : 0 },
+    )
+  },
+)
+
+const deleteOffsets = step(2, where, (run: Run, { group, topics, partitions }) =>
+  run.pair.call("OffsetDelete", {
+    groupId: groupIdOf(run, group),
+    topics: topics.map((topic) => ({
+      ...topicFields(run.logs, topic),
+      partitions: partitions.map((partitionIndex) => ({ partitionIndex })),
+    })),
+  }),
+)
+
+export const offsetSteps = { commit, commitInTransaction, endTransaction, fetchOffsets, deleteOffsets }

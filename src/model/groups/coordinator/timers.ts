@@ -1,0 +1,65 @@
+import type { Group } from "./group.ts"
+import type { Operation } from "./operation.ts"
+import { completeJoin, hasAllJoined, isInInitialDelay, rebalance, removeFromClassic } from "./rebalance.ts"
+import { fenceMembers } from "./removal.ts"
+import type { GroupError, GroupInput, Timeout } from "./requests.ts"
+
+/** The timers that run for a group. */
+export function timersOf(group: Group | null): readonly Timeout[] {
+  const timeout = (timer: Timeout["timer"], ...memberIds: string[]): Timeout => ({ kind: "Timeout", timer, memberIds })
+  if (group?.type !== "classic")
+    return (group?.members ?? []).flatMap(({ memberId, state }) => [
+      timeout("session", memberId),
+      ...(state === "UNREVOKED_PARTITIONS" ? [timeout("revocation", memberId)] : []),
+    ])
+  const absent = group.members
+    .filter((one) => (one.awaitingJoin ?? one.awaitingSync) === null)
+    .map(({ memberId }) => memberId)
+  const timers = [
+    ...absent.map((id) => timeout("session", id)),
+    ...group.pendingMembers.map((id) => timeout("pendingId", id)),
+  ]
+  if (isInInitialDelay(group)) timers.push(timeout("initialDelay"))
+  else if (group.state === "PreparingRebalance") timers.push(timeout("join", ...absent, ...group.pendingMembers))
+  else if (group.pendingSync.length > 0) timers.push(timeout("sync", ...group.pendingSync))
+  return timers
+}
+
+/** One of `timersOf` is over. */
+export function expire(op: Operation, { timer, memberIds }: Timeout): void {
+  const { group } = op
+  if (group === null) return
+  if (group.type === "consumer") fenceMembers(op, group, memberIds)
+  else if (timer === "initialDelay" || timer === "join") completeJoin(op, group)
+  else {
+    removeFromClassic(op, group, memberIds)
+    if (group.state === "PreparingRebalance") {
+      if (hasAllJoined(group)) completeJoin(op, group)
+    } else if (timer !== "pendingId") rebalance(op, group)
+  }
+}
+
+/** How long one of `timersOf` runs, for a caller with a clock. A whole group waits as long as its most patient member. */
+export function durationOf(group: Group, { timer, memberIds: [id = ""] }: Timeout, initialDelayMs: number): number {
+  const profile = group.members.find(({ memberId }) => memberId === id)?.profile
+  if (timer === "session") return profile?.sessionMs ?? 0
+  if (group.type === "consumer") return profile?.rebalanceMs ?? 0
+  if (timer === "pendingId") return group.pendingSessionMs?.[id] ?? 0
+  const longest = Math.max(0, ...group.members.map((one) => one.profile?.rebalanceMs ?? 0))
+  return timer === "initialDelay" ? Math.min(longest, initialDelayMs) : longest
+}
+
+/** A timer starts again when its name changes. So a new generation renews the sessions of all members, even of absent ones. */
+export function timerName(group: Group, { timer, memberIds: [id] }: Omit<Timeout, "kind">): string {
+  if (timer === "pendingId") return `${timer} ${id}`
+  if (group.type === "classic") return `${timer} ${group.generation} ${timer === "session" ? id : ""}`
+  return `${timer} ${timer === "session" ? "" : group.members.find(({ memberId }) => memberId === id)?.epoch} ${id}`
+}
+
+/** Whether a request with this outcome restarts the session timer of its member. */
+export function renewsSession({ type }: Group, input: GroupInput<unknown>, error: GroupError): boolean {
+  if (error !== "NONE") return error === "REBALANCE_IN_PROGRESS" && input.kind === "Heartbeat"
+  if (input.kind === "OffsetCommit") return type === "classic" && !input.isTransactional
+  if (input.kind === "ConsumerGroupHeartbeat") return input.memberEpoch >= 0
+  return input.kind === "Heartbeat" || input.kind === "JoinGroup" || input.kind === "SyncGroup"
+}

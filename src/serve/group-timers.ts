@@ -1,0 +1,33 @@
+import type { Group } from "../model/groups/coordinator/group.ts"
+import type { Timeout } from "../model/groups/coordinator/requests.ts"
+import { durationOf, timerName, timersOf } from "../model/groups/coordinator/timers.ts"
+import type { Arrived } from "./api.ts"
+import type { Server } from "./server.ts"
+import type { Timer } from "./timers.ts"
+
+type Place = Pick<Arrived, "server" | "broker">
+
+/** Has the epoch of the coordinator, because a new one starts all timers again. */
+const keyOf = ({ server, broker }: Place, groupId: string, group: Group, timeout: Omit<Timeout, "kind">): string =>
+  JSON.stringify([server.driver.groups.at(broker)?.leaderEpoch, groupId, timerName(group, timeout)])
+
+/** Puts the model's timers of one group on the clock. */
+export const timersOfGroup = (at: Place, id: string, group: Group): readonly Timer[] =>
+  timersOf(group).map((timeout) => ({
+    kind: timeout.timer,
+    id,
+    memberIds: timeout.memberIds,
+    key: keyOf(at, id, group, timeout),
+    ms: durationOf(group, timeout, at.server.number("group.initial.rebalance.delay.ms")),
+    fire: () => at.server.driver.groups.timeOut(at.broker, id, timeout),
+  }))
+
+export function* groupTimers(server: Server): Iterable<Timer> {
+  for (const broker of server.driver.brokers)
+    for (const [id, { group }] of server.driver.groups.at(broker)?.groups ?? [])
+      if (group !== null) yield* timersOfGroup({ server, broker }, id, group)
+}
+
+export function restartSession(at: Place, groupId: string, group: Group, memberId: string): void {
+  at.server.timerStarts.delete(keyOf(at, groupId, group, { timer: "session", memberIds: [memberId] }))
+}

@@ -1,0 +1,67 @@
+import { randomBytes } from "node:crypto"
+import type { PartitionName } from "../model/broker/ids.ts"
+import { refusalOf } from "../model/groups/coordinator/admission.ts"
+import type { Group } from "../model/groups/coordinator/group.ts"
+import type { GroupContext } from "../model/groups/coordinator/operation.ts"
+import type { GroupInput, GroupResponse } from "../model/groups/coordinator/requests.ts"
+import { renewsSession } from "../model/groups/coordinator/timers.ts"
+import type { Commit } from "../model/open/group-shard.ts"
+import type { Answers } from "../wire/kafka/messages.ts"
+import type { Arrived } from "./api.ts"
+import { byTopic } from "./consumer-codec.ts"
+import { restartSession } from "./group-timers.ts"
+import { topicsAt } from "./topic-index.ts"
+
+/** `offsets.commit.timeout.ms`, which limits each write of the group coordinator. */
+export const groupWriteMs = 5000
+
+/** Hands a request to the group coordinator, and keeps the time for it. */
+export async function askGroup(
+  at: Arrived,
+  groupId: string,
+  input: GroupInput<Commit>,
+  more: Partial<GroupContext> = {},
+): Promise<GroupResponse<Commit>> {
+  const { server, broker } = at
+  const refusal = refusalOf(groupId, input, (name) => server.number(name))
+  if (refusal !== null) return refusal
+  const asked = server.driver.groups.submit(broker, groupId, input, more)
+  const isHeld = input.kind === "JoinGroup" || input.kind === "SyncGroup"
+  const response = await (isHeld
+    ? asked
+    : server.clock.within(groupWriteMs, asked, { error: "COORDINATOR_NOT_AVAILABLE" }))
+  const group = groupAtBroker(at, groupId)
+  if (group && "memberId" in input && renewsSession(group, input, response.error))
+    restartSession(at, groupId, group, input.memberId)
+  return response
+}
+
+export const groupAtBroker = ({ server, broker }: Arrived, groupId: string): Group | undefined =>
+  server.driver.groups.at(broker)?.groups.get(groupId)?.group ?? undefined
+
+/** Kafka 4.0 replaced the group coordinator. The old one reads some requests differently. */
+export const hasOldCoordinator = ({ server }: Arrived): boolean => server.plan.rules.group.isOldCoordinator === true
+
+/** The old coordinator reads lists into maps, so the last entry with a key is the only one. */
+export const asRead = <Entry>(
+  at: Arrived,
+  entries: readonly Entry[],
+  keyOf: (entry: Entry) => unknown,
+): readonly Entry[] =>
+  hasOldCoordinator(at) ? [...new Map(entries.map((entry) => [keyOf(entry), entry])).values()] : entries
+
+/** A KIP-848 group names a member as Kafka names a topic: 16 bytes in Base64. */
+export const newConsumerId = (): string => randomBytes(16).toString("base64url")
+
+/** Without ACLs, everybody may read, delete and describe a group, and since 4.0 also describe and alter its settings. */
+export const groupOperations = (at: Arrived): number => (hasOldCoordinator(at) ? 0b1_0100_1000 : 0b1101_0100_1000)
+
+type Assignment = Answers["ConsumerGroupDescribe"]["groups"][number]["members"][number]["assignment"]
+
+/** Partitions with the ids of their topics. */
+export const assignmentOf = ({ server, broker }: Arrived, names: readonly PartitionName[]): Assignment => ({
+  topicPartitions: byTopic(names).flatMap(({ topic: topicName, partitions }) => {
+    const topicId = topicsAt(server, broker).byName.get(topicName)?.uuid
+    return topicId === undefined ? [] : { topicId, topicName, partitions }
+  }),
+})

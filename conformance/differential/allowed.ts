@@ -1,6 +1,6 @@
 import { errorsIn } from "../../src/commands/test/kafka/terms/refusals.ts"
 import type { Struct } from "../../src/wire/kafka/codec.ts"
-import type { Answers } from "../../src/wire/kafka/messages.ts"
+import type { Answers, Requests } from "../../src/wire/kafka/messages.ts"
 import type { Batch } from "../../src/wire/kafka/records/batch.ts"
 import { readBatches } from "../../src/wire/kafka/records.ts"
 import type { Difference, Exchange } from "./exchange.ts"
@@ -63,7 +63,9 @@ export const allowed: readonly Allowed[] = [
     fields: "Reads with a negative size limit or an unknown isolation level",
     reason: "Kafka fails with `UNKNOWN_SERVER_ERROR`. A served cluster reads one batch, or uncommitted records",
     path: /^(Fetch|ListOffsets)/,
-    when: (_, { response }) => errorsIn(response).some(({ error }) => error === "UNKNOWN_SERVER_ERROR"),
+    when: (_, { request, response }) =>
+      (request as Requests["Fetch"]).isolationLevel === 2 ||
+      errorsIn(response).some(({ error }) => error === "UNKNOWN_SERVER_ERROR"),
   },
   {
     fields: "Fetch: the leader hint in an error",

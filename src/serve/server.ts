@@ -67,11 +67,6 @@ export class Server {
     return this.plan.settings.number(setting)
   }
 
-  topicSetting(topicId: number, name: string): string {
-    const [topic = ""] = Object.entries(this.driver.metadata.topics).find(([, one]) => one.topicId === topicId) ?? []
-    return this.plan.settings.ofTopic(topic, name)
-  }
-
   /** Clients try again and again, so each such line is said only once. */
   warn(line: string): void {
     if (this.#said.has(line) || this.#said.size >= 100) return

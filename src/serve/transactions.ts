@@ -67,7 +67,7 @@ export async function writeInTransaction(
 async function submit({ server, broker }: Arrived, request: CoordinatorRequest | Produce): Promise<Result> {
   const before = stateOf(server, request.id)
   const result = await server.driver.transactions.submit(broker, request)
-  if (before?.status !== "Ongoing" && stateOf(server, request.id) !== before)
+  if (request.kind !== "InitProducerId" && before?.status !== "Ongoing" && stateOf(server, request.id) !== before)
     server.transactionStarts.set(request.id, Date.now())
   return result
 }
@@ -76,9 +76,9 @@ function stateOf({ driver }: Server, id: TransactionalId): TransactionState | un
   return driver.transactionCoordinator(driver.metadata.partitions[transactionLog]?.leader ?? 0)?.ids[id]?.state
 }
 
-/** When the open or the last transaction of an id began. −1 if its producer has not begun any. */
+/** When the open or the last transaction of an id began. Kafka 4 forgets that at InitProducerId. */
 export const startTimeOf = (server: Server, id: TransactionalId, { status }: TransactionState): number =>
-  status === "Empty" ? -1 : (server.transactionStarts.get(id) ?? -1)
+  status === "Empty" && releaseOf(server.plan) >= 400 ? -1 : (server.transactionStarts.get(id) ?? -1)
 
 /** DeleteRecords can move the last stable offset into a batch. Kafka 4 then reports the start of that batch. */
 export function reportedEnd({ plan }: Server, { log }: Replica, offset: number): number {

@@ -36,7 +36,7 @@ async function deleteBelow(
 ): Promise<number | AnyError> {
   const { driver, store, clock } = at.server
   if (isInternal(topic.name)) return "INVALID_TOPIC_EXCEPTION"
-  const end = deletionEnd(replica, at.server.topicSetting(topic.id, "cleanup.policy"), asked)
+  const end = deletionEnd(replica, at.server.plan.settings.ofTopic(topic.name, "cleanup.policy"), asked)
   if (typeof end === "string") return end
   const live = (): Replica[] => liveBrokers(at).flatMap(({ nodeId }) => driver.replica(nodeId, partition) ?? [])
   for (const one of live()) rememberTimes(store, one, Math.min(end, one.highWatermark))

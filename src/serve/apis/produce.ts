@@ -91,7 +91,7 @@ async function write(
   const { topic, replica, partition } = found
   if (replica === null) return refused(index, "NOT_LEADER")
   const { store, clock } = at.server
-  const demands = demandsOf(at.server, topic.id)
+  const demands = demandsOf(at.server, topic.name)
   const value = stored(at.server, request, found, batch, demands)
   const isInTransaction = batch.kind === "transactional" && batch.producer.id >= 0 && !isInternal(topic.name)
   const end = replica.log.length
@@ -107,8 +107,8 @@ async function write(
   return { ...refused(index, error), logStartOffset, recordErrors }
 }
 
-function demandsOf(server: Server, topicId: number): Demands {
-  const setting = (name: string): string => server.topicSetting(topicId, name)
+function demandsOf(server: Server, topic: string): Demands {
+  const setting = (name: string): string => server.plan.settings.ofTopic(topic, name)
   const now = Date.now()
   return {
     bytesMax: Number(setting("max.message.bytes")),

@@ -1,0 +1,57 @@
+import { expect, test } from "vitest"
+import { served } from "../../test/served.ts"
+import { errorName } from "../wire/kafka/errors.ts"
+import type { ClusterOptions } from "./types.ts"
+
+const transactionalId = "t"
+
+/** Broker 3 is the coordinator. */
+async function transactional(options: ClusterOptions = {}) {
+  const { cluster, call, write } = await served(options)
+  const init = (broker = 3) => call(broker, "InitProducerId", { transactionalId, transactionTimeoutMs: 600_000 })
+  const { producerId = -1n, producerEpoch = -1 } = (await init()) ?? {}
+  return {
+    cluster,
+    initError: async (broker = 3) => errorName((await init(broker))?.errorCode ?? -1),
+    add: () =>
+      call(3, "AddPartitionsToTxn", {
+        transactionalId,
+        producerId,
+        producerEpoch,
+        topics: [{ name: "orders", partitions: [0] }],
+      }),
+    send: (sequence: number, id: string | null = transactionalId) =>
+      write("v", { transactionalId: id, producer: { id: producerId, epoch: producerEpoch, sequence } }),
+    described: async () =>
+      (await call(3, "DescribeTransactions", { transactionalIds: [transactionalId] }))?.transactionStates[0],
+  }
+}
+
+test("an open transaction has a start time, and takes no plain batch", async () => {
+  const { send, described } = await transactional()
+  const start = Date.now()
+  expect((await described())?.transactionStartTimeMs).toBe(-1)
+  expect([await send(0), await send(1, null)]).toEqual([0, "INVALID_TXN_STATE"])
+  expect((await described())?.transactionStartTimeMs).toBeGreaterThanOrEqual(start)
+})
+
+test("with KIP-890, a batch that is too large still begins the transaction", async () => {
+  const { send, described } = await transactional({ set: { "message.max.bytes": 1 } })
+  expect([await send(0), (await described())?.transactionState]).toEqual(["MESSAGE_TOO_LARGE", "Ongoing"])
+})
+
+test("a batch cannot overtake one whose verification has failed", async () => {
+  const { send, add } = await transactional({ set: { "transactions.version": "KIP-98" } })
+  expect(await send(0)).toBe("TRANSACTION_ABORTABLE")
+  await add()
+  expect([await send(1), await send(0), await send(1)]).toEqual(["OUT_OF_ORDER_SEQUENCE_NUMBER", 0, 1])
+})
+
+test("each retriable error has its cause", async () => {
+  const { cluster, send, initError } = await transactional()
+  expect(await initError(1)).toBe("NOT_COORDINATOR")
+  await send(0)
+  expect([await initError(), await initError()]).toEqual(["CONCURRENT_TRANSACTIONS", "NONE"])
+  for (const broker of [1, 2]) cluster.crash(broker)
+  expect(await initError()).toBe("COORDINATOR_NOT_AVAILABLE")
+})

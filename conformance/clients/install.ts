@@ -68,7 +68,7 @@ export function commandWith(library: Library, source: string): readonly [string,
         writeFileSync(join(home, "pom.xml"), pomOf(library))
         run("mvn", "-q", "-B", "--strict-checksums", "dependency:copy-dependencies", `-DoutputDirectory=${home}`)
       })
-      run("java", "-m", "jdk.compiler/com.sun.tools.javac.Main", "-cp", join(home, `${name}-${version}.jar`), copy)
+      run("java", "-cp", join(home, "*"), "com.sun.tools.javac.Main", "-proc:none", copy)
       return [
         "java",
         "-XX:TieredStopAtLevel=1",

@@ -26,13 +26,19 @@ function isBeyondLastBatch({ path, kafka, served }: Difference, { response }: Ex
   )
 }
 
+/** Kafka 3.9 fails to list its loggers with the logging configuration of these tests. */
+const isOfLoggers = ({ kafka }: Difference, { response }: Exchange): boolean =>
+  (kafka as Struct | null)?.configSource === 6 ||
+  (kafka === -1 &&
+    (response as Answers["DescribeConfigs"]).results.some((one) => one.resourceType === 8 && one.errorCode === -1))
+
 const notOffered = [
   // Delegation tokens, quotas, SCRAM credentials, changes of features and nodes, and telemetry.
   /apiKeys\[(3[89]|4[0189]|5[017]|64|7[12]|8[01]|94)\]$/,
   // Share groups and Streams groups.
   /apiKeys\[(7[6-9]|8[3-9]|9[0-3])\]$|Features\[(share|streams)\.version\]$/,
-  // Fetch with old record formats, and the versions of AddPartitionsToTxn that only brokers send.
-  /apiKeys(\[1\]\.min|\[24\]\.max)Version$/,
+  // Fetch and ListOffsets for old record formats, and the versions of AddPartitionsToTxn that only brokers send.
+  /apiKeys(\[[12]\]\.min|\[24\]\.max)Version$/,
 ]
 
 /** All that may differ between Kafka and a served cluster. docs/reference/serve.md shows this table. */
@@ -92,7 +98,7 @@ export const allowed: readonly Allowed[] = [
     fields: "DescribeConfigs: documentation and loggers",
     reason: "They belong to Kafka's own code",
     path: /^DescribeConfigs/,
-    when: ({ path, kafka }) => path.endsWith(".documentation") || (kafka as Struct | null)?.configSource === 6,
+    when: (difference, exchange) => difference.path.endsWith(".documentation") || isOfLoggers(difference, exchange),
   },
 ]
 

@@ -6,7 +6,18 @@ import { type Ids, isId } from "./ids.ts"
 
 /** The fields that tell the entries of a list apart. The first that has a value names the entry. */
 const keyFields = [
-  ...["name", "topic", "topicName", "topicId", "partition", "partitionIndex", "index", "resourceName", "partitionId", "apiKey"],
+  ...[
+    "name",
+    "topic",
+    "topicName",
+    "topicId",
+    "partition",
+    "partitionIndex",
+    "index",
+    "resourceName",
+    "partitionId",
+    "apiKey",
+  ],
   ...["groupId", "memberId", "transactionalId", "key", "firstOffset", "producerId"],
 ]
 

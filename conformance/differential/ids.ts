@@ -3,7 +3,8 @@ import { crc32c } from "../../src/wire/kafka/records/crc32c.ts"
 import { batchLayout as at } from "../../src/wire/kafka/records/produced.ts"
 
 /** The fields whose values a server chooses. `id` is the producer of a batch. */
-const idFields = /^(clusterId|topicId|memberId|leader|producerId|producerIdFilters|id|port|logDir|path|replicaDirectoryId)$/
+const idFields =
+  /^(clusterId|topicId|memberId|leader|producerId|producerIdFilters|id|port|logDir|path|replicaDirectoryId)$/
 
 export const isId = (field: string): boolean => idFields.test(field)
 

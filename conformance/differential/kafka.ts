@@ -20,20 +20,20 @@ export const commonSettings = {
   "unclean.leader.election.interval.ms": 300_000,
   "max.connections": 1000,
   "log.cleaner.dedupe.buffer.size": 4_000_000,
-      "offsets.topic.replication.factor": 1,
-      "transaction.state.log.replication.factor": 1,
-      "transaction.state.log.min.isr": 1,
-      // With one thread each, requests of different connections are handled in the order of their arrival.
-      "num.network.threads": 1,
-      "num.io.threads": 1,
-      "broker.session.timeout.ms": 600_000,
-      "controller.quorum.append.linger.ms": 0,
-      "group.coordinator.append.linger.ms": 0,
-      "group.consumer.assignment.interval.ms": 0,
-      "group.consumer.assignor.offload.enable": false,
-      // A served cluster has no fetch sessions and no retention.
-      "max.incremental.fetch.session.cache.slots": 0,
-      "log.initial.task.delay.ms": 86_400_000,
+  "offsets.topic.replication.factor": 1,
+  "transaction.state.log.replication.factor": 1,
+  "transaction.state.log.min.isr": 1,
+  // With one thread each, requests of different connections are handled in the order of their arrival.
+  "num.network.threads": 1,
+  "num.io.threads": 1,
+  "broker.session.timeout.ms": 600_000,
+  "controller.quorum.append.linger.ms": 0,
+  "group.coordinator.append.linger.ms": 0,
+  "group.consumer.assignment.interval.ms": 0,
+  "group.consumer.assignor.offload.enable": false,
+  // A served cluster has no fetch sessions and no retention.
+  "max.incremental.fetch.session.cache.slots": 0,
+  "log.initial.task.delay.ms": 86_400_000,
 }
 
 /** One KRaft broker whose responses depend on the order of the requests, and as little as possible on time. */

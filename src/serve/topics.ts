@@ -38,11 +38,10 @@ export interface WantedTopic {
   readonly startIndex?: number
 }
 
-export function mistakeInName(name: string): Refused | null {
-  if (!topicName.test(name))
-    return ["INVALID_TOPIC_EXCEPTION", "a name has up to 249 letters, digits, dots, hyphens and underscores"]
-  return name in {} ? ["INVALID_TOPIC_EXCEPTION", "Quorate cannot use the name of an Object.prototype member"] : null
-}
+export const mistakeInName = (name: string): Refused | null =>
+  topicName.test(name)
+    ? null
+    : ["INVALID_TOPIC_EXCEPTION", "a name has up to 249 letters, digits, dots, hyphens and underscores"]
 
 const internalCount = (server: Server): number =>
   internalTopics.filter((name) => topicsAt(server).byName.has(name)).length

@@ -1,5 +1,4 @@
 import fc from "fast-check"
-import { oneOf } from "../../../src/oracle/strict/core/feature.ts"
 import type { Pair } from "../pair.ts"
 import { mostly, step, subject } from "../subject.ts"
 
@@ -7,7 +6,12 @@ const software = mostly("a-1.0", "", "a b", "-a", "a.", "7")
 
 const versions = step(
   2,
-  { clientSoftwareName: software, clientSoftwareVersion: software, cluster: oneOf(null, "own", "other"), nodeId: oneOf(-1, 1, 2) },
+  {
+    clientSoftwareName: software,
+    clientSoftwareVersion: software,
+    cluster: fc.constantFrom(null, "own", "other"),
+    nodeId: fc.constantFrom(-1, 1, 2),
+  },
   async (pair: Pair, { cluster, ...rest }) => {
     const own = cluster === "own" && (await pair.call("DescribeCluster", {}))?.clusterId
     await pair.call("ApiVersions", { ...rest, clusterId: own || cluster })
@@ -16,35 +20,71 @@ const versions = step(
 
 const describe = step(
   1,
-  { includeClusterAuthorizedOperations: fc.boolean(), includeFencedBrokers: fc.boolean(), endpointType: oneOf(1, 1, 2, 0, 3) },
+  {
+    includeClusterAuthorizedOperations: fc.boolean(),
+    includeFencedBrokers: fc.boolean(),
+    endpointType: fc.constantFrom(1, 1, 2, 0, 3),
+  },
   (pair: Pair, request) => pair.call("DescribeCluster", request),
 )
 
 const findCoordinator = step(
   2,
-  { keyType: oneOf(0, 0, 1, 1, 2, 3, -1), key: oneOf("g", ""), coordinatorKeys: oneOf(["g"], ["g", "", "g"], []) },
+  {
+    keyType: fc.constantFrom(0, 0, 1, 1, 2, 3, -1),
+    key: fc.constantFrom("g", ""),
+    coordinatorKeys: fc.constantFrom(["g"], ["g", "", "g"], []),
+  },
   (pair: Pair, request) => pair.call("FindCoordinator", request),
 )
 
 const quorum = step(
   1,
-  { topicName: mostly("__cluster_metadata", "t"), indexes: oneOf([0], [0], [1], [0, 0], []), times: mostly(1, 0, 2) },
+  {
+    topicName: mostly("__cluster_metadata", "t"),
+    indexes: fc.constantFrom([0], [0], [1], [0, 0], []),
+    times: mostly(1, 0, 2),
+  },
   (pair: Pair, { topicName, indexes, times }) =>
-    pair.call("DescribeQuorum", { topics: Array(times).fill({ topicName, partitions: indexes.map((partitionIndex) => ({ partitionIndex })) }) }),
+    pair.call("DescribeQuorum", {
+      topics: Array(times).fill({ topicName, partitions: indexes.map((partitionIndex) => ({ partitionIndex })) }),
+    }),
 )
 
-const internalTopic = step(1, { name: oneOf("__consumer_offsets", "__transaction_state") }, async (pair: Pair, { name }) => {
-  await pair.call("DescribeConfigs", { resources: [{ resourceType: 2, resourceName: name }] })
-  await pair.call("CreateTopics", { topics: [{ name, numPartitions: 1, replicationFactor: 1 }] })
-})
+const internalTopic = step(
+  1,
+  { name: fc.constantFrom("__consumer_offsets", "__transaction_state") },
+  async (pair: Pair, { name }) => {
+    await pair.call("DescribeConfigs", { resources: [{ resourceType: 2, resourceName: name }] })
+    await pair.call("CreateTopics", { topics: [{ name, numPartitions: 1, replicationFactor: 1 }] })
+  },
+)
 
-const acl = { resourceType: 2, resourceName: "t", resourcePatternType: 3, principal: "User:a", host: "*", operation: 3, permissionType: 3 }
+const acl = {
+  resourceType: 2,
+  resourceName: "t",
+  resourcePatternType: 3,
+  principal: "User:a",
+  host: "*",
+  operation: 3,
+  permissionType: 3,
+}
 
 const security = step(
   2,
-  { api: oneOf("DescribeAcls", "CreateAcls", "DeleteAcls", "SaslHandshake", "SaslAuthenticate"), times: oneOf(1, 2, 0) },
+  {
+    api: fc.constantFrom("DescribeAcls", "CreateAcls", "DeleteAcls", "SaslHandshake", "SaslAuthenticate"),
+    times: fc.constantFrom(1, 2, 0),
+  },
   (pair: Pair, { api, times }) =>
     pair.call(api, { creations: Array(times).fill(acl), filters: Array(times).fill({}), mechanism: "PLAIN" }),
 )
 
-export const cluster = subject(async (pair) => pair, { versions, describe, findCoordinator, quorum, internalTopic, security })
+export const cluster = subject(async (pair) => pair, {
+  versions,
+  describe,
+  findCoordinator,
+  quorum,
+  internalTopic,
+  security,
+})

@@ -1,11 +1,12 @@
 import type { Subject } from "../subject.ts"
+import { cluster } from "./cluster.ts"
 import { groupSubjects } from "./groups/index.ts"
 import { idempotence } from "./idempotence.ts"
+import { operator } from "./operator.ts"
 import { oracle } from "./oracle.ts"
-import { cluster } from "./cluster.ts"
+import { records } from "./records.ts"
 import { settings } from "./settings.ts"
 import { topics } from "./topics.ts"
-import { records } from "./records.ts"
 import { kip890, transactions } from "./transactions.ts"
 
 /** By the names that `--subject` takes. */
@@ -18,5 +19,6 @@ export const subjects: Readonly<Record<string, Subject>> = {
   idempotence,
   transactions,
   kip890,
+  operator,
   ...groupSubjects,
 }

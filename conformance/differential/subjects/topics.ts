@@ -1,5 +1,4 @@
 import fc from "fast-check"
-import { oneOf } from "../../../src/oracle/strict/core/feature.ts"
 import { uuid } from "../../../src/wire/kafka/fields.ts"
 import type { Pair } from "../pair.ts"
 import { mostly, step, subject } from "../subject.ts"
@@ -11,20 +10,31 @@ interface Topics {
   readonly ids: Map<string, string>
 }
 
-const nameChoice = fc.oneof(oneOf("a", "b", "c.d", "c_d"), oneOf("a", "b"), mostly("a", "=", "=.", "=a b", "=__cluster_metadata", "x".repeat(238)))
+const nameChoice = fc.oneof(
+  fc.constantFrom("a", "b", "c.d", "c_d"),
+  fc.constantFrom("a", "b"),
+  mostly("a", "=", "=.", "=toString", "=__proto__", "=a b", "=__cluster_metadata", "x".repeat(238)),
+)
 
 /** A choice that begins with `=` is the name itself. */
-const nameOf = ({ pair }: Topics, choice: string): string => (choice.startsWith("=") ? choice.slice(1) : pair.named(choice))
+const nameOf = ({ pair }: Topics, choice: string): string =>
+  choice.startsWith("=") ? choice.slice(1) : pair.named(choice)
 
-const few = <Item>(item: fc.Arbitrary<Item>): fc.Arbitrary<Item[]> => fc.oneof(fc.tuple(item), fc.array(item, { maxLength: 3 }))
+const few = <Item>(item: fc.Arbitrary<Item>): fc.Arbitrary<Item[]> =>
+  fc.oneof(fc.tuple(item), fc.array(item, { maxLength: 3 }))
 
 const names = few(nameChoice)
-const references = few(fc.record({ name: nameChoice, by: fc.oneof(oneOf("name", "id"), mostly("name", "both", "neither")) }))
-const partitions = oneOf([0], [0, 1], [1, 0, 0], [7], [-1], [])
+const references = few(
+  fc.record({ name: nameChoice, by: fc.oneof(fc.constantFrom("name", "id"), mostly("name", "both", "neither")) }),
+)
+const partitions = fc.constantFrom([0], [0, 1], [1, 0, 0], [7], [-1], [])
 const replicas = mostly([1], [], [1, 1], [2], [1, 2], [-1])
 const flag = fc.boolean()
 
-function referenceOf(run: Topics, { name, by }: Record<"name" | "by", string>): { name: string | null; topicId: string } {
+function referenceOf(
+  run: Topics,
+  { name, by }: Record<"name" | "by", string>,
+): { name: string | null; topicId: string } {
   const id = run.ids.get(nameOf(run, name)) ?? "12345678-1234-1234-1234-123456789abc"
   return { name: /name|both/.test(by) ? nameOf(run, name) : null, topicId: /id|both/.test(by) ? id : uuid.fallback }
 }
@@ -37,8 +47,8 @@ const create = step(
   6,
   {
     names,
-    numPartitions: oneOf(-1, -1, -1, -1, 1, 2, 3, 0, -2),
-    replicationFactor: oneOf(-1, -1, -1, -1, -1, 1, 1, 2, 0, -2),
+    numPartitions: fc.constantFrom(-1, -1, -1, -1, 1, 2, 3, 0, -2),
+    replicationFactor: fc.constantFrom(-1, -1, -1, -1, -1, 1, 1, 2, 0, -2),
     assigned: fc.oneof(fc.constant([]), partitions),
     brokerIds: replicas,
     settings: fc.oneof(fc.constant([]), few(settingChoice)),
@@ -54,7 +64,12 @@ const create = step(
 
 const extend = step(
   3,
-  { names, count: oneOf(2, 3, 4, 1, 0, -1), assigned: fc.option(few(replicas), { freq: 2 }), validateOnly: flag },
+  {
+    names,
+    count: fc.constantFrom(2, 3, 4, 1, 0, -1),
+    assigned: fc.option(few(replicas), { freq: 2 }),
+    validateOnly: flag,
+  },
   (run: Topics, { names, count, assigned, validateOnly }) => {
     const assignments = assigned?.map((brokerIds) => ({ brokerIds })) ?? null
     const topics = names.map((name) => ({ name: nameOf(run, name), count, assignments }))
@@ -71,7 +86,12 @@ const remove = step(2, { references }, (run: Topics, { references }) =>
 
 const metadata = step(
   5,
-  { references: fc.option(references), allowAutoTopicCreation: mostly(false, true), includeClusterAuthorizedOperations: flag, includeTopicAuthorizedOperations: flag },
+  {
+    references: fc.option(references),
+    allowAutoTopicCreation: mostly(false, true),
+    includeClusterAuthorizedOperations: flag,
+    includeTopicAuthorizedOperations: flag,
+  },
   async (run: Topics, { references, ...rest }) => {
     const topics = references?.map((one) => referenceOf(run, one)) ?? null
     const min = topics?.some(({ name }) => name === null) ? 10 : Number(topics === null)
@@ -81,7 +101,12 @@ const metadata = step(
 
 const page = step(
   3,
-  { names, responsePartitionLimit: oneOf(2000, 1, 2, 3, 0, -1), from: fc.option(nameChoice, { freq: 2 }), partitionIndex: oneOf(0, 1, 2, 9, -1) },
+  {
+    names,
+    responsePartitionLimit: fc.constantFrom(2000, 1, 2, 3, 0, -1),
+    from: fc.option(nameChoice, { freq: 2 }),
+    partitionIndex: fc.constantFrom(0, 1, 2, 9, -1),
+  },
   (run: Topics, { names, responsePartitionLimit, from, partitionIndex }) =>
     run.pair.call("DescribeTopicPartitions", {
       topics: names.map((name) => ({ name: nameOf(run, name) })),
@@ -94,9 +119,14 @@ const places = { names: fc.option(names), partitions }
 
 /** All the fields with which requests list partitions. Null stands for all. */
 const listed = (run: Topics, { names, partitions }: { names: string[] | null; partitions: readonly number[] }) =>
-  names?.map((one) => ({ name: nameOf(run, one), topic: nameOf(run, one), partitions, partitionIndexes: partitions })) ?? null
+  names?.map((one) => ({
+    name: nameOf(run, one),
+    topic: nameOf(run, one),
+    partitions,
+    partitionIndexes: partitions,
+  })) ?? null
 
-const elect = step(2, { ...places, electionType: oneOf(0, 0, 1, 1, 2) }, (run: Topics, given) =>
+const elect = step(2, { ...places, electionType: fc.constantFrom(0, 0, 1, 1, 2) }, (run: Topics, given) =>
   run.pair.call("ElectLeaders", { ...given, topicPartitions: listed(run, given) }),
 )
 
@@ -112,14 +142,26 @@ const reassign = step(
 
 const inspect = step(
   3,
-  { ...places, api: oneOf("ListPartitionReassignments", "DescribeLogDirs", "DescribeProducers") },
+  { ...places, api: fc.constantFrom("ListPartitionReassignments", "DescribeLogDirs", "DescribeProducers") },
   (run: Topics, { api, ...given }) =>
     run.pair.call(api, { topics: listed(run, given) ?? (api === "DescribeProducers" ? [] : null) }),
 )
 
 const moveLogs = step(1, { names, partitions, isKnown: flag }, async (run: Topics, given) => {
   const known = given.isKnown && (await run.pair.call("DescribeLogDirs", { topics: [] }))?.results[0]?.logDir
-  await run.pair.call("AlterReplicaLogDirs", { dirs: [{ path: known || "/nowhere", topics: listed(run, given) ?? [] }] })
+  await run.pair.call("AlterReplicaLogDirs", {
+    dirs: [{ path: known || "/nowhere", topics: listed(run, given) ?? [] }],
+  })
 })
 
-export const topics = subject(async (pair): Promise<Topics> => ({ pair, ids: new Map() }), { create, extend, remove, metadata, page, elect, reassign, inspect, moveLogs })
+export const topics = subject(async (pair): Promise<Topics> => ({ pair, ids: new Map() }), {
+  create,
+  extend,
+  remove,
+  metadata,
+  page,
+  elect,
+  reassign,
+  inspect,
+  moveLogs,
+})

@@ -1,7 +1,7 @@
 import fc from "fast-check"
 import { firstProtocol } from "../../../src/wire/kafka/apis/transactions.ts"
 import type { Pair, Versions } from "../pair.ts"
-import { mostly, type Subject, step, subject } from "../subject.ts"
+import { mostly, type Step, type Subject, step, subject } from "../subject.ts"
 import { createLogs, deleteRecords, fetch, listOffsets, partitionsChoice, topicChoice, topicFields } from "./logs.ts"
 import {
   adopt,
@@ -104,7 +104,8 @@ const describe = step(3, who, (run: Transactions, sender) =>
   run.pair.call("DescribeTransactions", { transactionalIds: [senderFields(run, sender).transactionalId] }),
 )
 
-function transactionsOf(protocol: "KIP-98" | "KIP-890"): Subject {
+/** Two transactional producers and a consumer, and the steps of `others`. */
+export function transactionsOf(protocol: "KIP-98" | "KIP-890", others: Record<string, Step<Producers>> = {}): Subject {
   async function begin(pair: Pair): Promise<Transactions> {
     const followsKip890 = protocol === "KIP-890" && pair.aside.kafka.levelOf("transaction.version") >= 2
     const run: Transactions = {
@@ -131,6 +132,7 @@ function transactionsOf(protocol: "KIP-98" | "KIP-890"): Subject {
     fetch,
     listOffsets,
     deleteRecords,
+    ...others,
   })
 }
 

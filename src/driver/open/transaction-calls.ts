@@ -6,7 +6,7 @@ import { isBusy } from "../../model/transactions/coordinator/decision.ts"
 import { newIdentity } from "../../model/transactions/coordinator/init-producer-id.ts"
 import type { Place } from "../../model/transactions/coordinator/writes.ts"
 import type { Identity, TransactionalId } from "../../model/transactions/entries.ts"
-import type { CoordinatorRequest, OutsideAnswer, Produce } from "../../model/transactions/requests.ts"
+import type { CoordinatorRequest, OutsideAnswer, Produce, WriteTxnMarkers } from "../../model/transactions/requests.ts"
 import { forgetEndedLeaderships } from "../../model/transactions/resignations.ts"
 import type { CallName } from "../../model/transactions/state.ts"
 import { outsideCall } from "../../model/transactions/transactions.ts"
@@ -23,6 +23,7 @@ const handlers = {
   AddPartitionsToTxn: "HandleAddPartitions",
   EndTxn: "HandleEndTxn",
   Produce: "ReceiveRecord",
+  WriteTxnMarkers: "AppendMarker",
 } as const
 
 /** Takes the steps of transactions, for the requests and ids that have something in flight. */
@@ -38,7 +39,7 @@ export class TransactionCalls {
   }
 
   /** A request arrives at a broker. The response comes while the cluster settles. */
-  submit(broker: BrokerId, request: CoordinatorRequest | Produce): Promise<TransactionResult> {
+  submit(broker: BrokerId, request: CoordinatorRequest | Produce | WriteTxnMarkers): Promise<TransactionResult> {
     this.#count += 1
     const call = outsideCall(this.#count)
     send(this.#open.state, call, Object.freeze(request))

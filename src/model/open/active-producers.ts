@@ -5,13 +5,20 @@ import { type Content, isWritten } from "../transactions/entries.ts"
 export interface ActiveProducer {
   producerEpoch: number
   lastSequence: number
+  /** Where its last batch begins. */
   lastOffset: number
   /** That of its last marker. */
   coordinatorEpoch: number
   currentTxnStartOffset: number
 }
 
-const unknown: ActiveProducer = { producerEpoch: -1, lastSequence: -1, lastOffset: -1, coordinatorEpoch: -1, currentTxnStartOffset: -1 }
+const unknown: ActiveProducer = {
+  producerEpoch: -1,
+  lastSequence: -1,
+  lastOffset: -1,
+  coordinatorEpoch: -1,
+  currentTxnStartOffset: -1,
+}
 
 /** All producers of a log by their ids, in one pass (UnifiedLog.activeProducers). */
 export function activeProducers({ log, deletedBatches = [] }: Replica): ReadonlyMap<string, Readonly<ActiveProducer>> {
@@ -22,8 +29,10 @@ export function activeProducers({ log, deletedBatches = [] }: Replica): Readonly
     const lastSequence = sequence ?? (producerEpoch === known.producerEpoch ? known.lastSequence : -1)
     return Object.assign(known, { producerEpoch, lastSequence, lastOffset })
   }
-  for (const { id, epoch, sequence, offset } of deletedBatches) note(id, epoch, sequence, offset)
-  log.forEach((entry, offset) => {
+  for (const { id, epoch, sequence, offset, offsetDelta = 0 } of deletedBatches)
+    note(id, epoch, sequence, offset - offsetDelta)
+  log.forEach((entry, at) => {
+    const offset = at - (entry?.offsetDelta ?? 0)
     const [producer, content] = [entry?.producer, entry?.content as Content | undefined]
     if (producer) note(producer.id, producer.epoch, producer.sequence, offset)
     else if (content?.kind === "marker") {

@@ -10,6 +10,7 @@ import {
   type Produce,
   type RetriableError,
   verificationDelayed,
+  type WriteTxnMarkers,
 } from "../transactions/requests.ts"
 import type { Call } from "../transactions/state.ts"
 import type { OpenCluster } from "./cluster.ts"
@@ -23,10 +24,10 @@ import type { OpenCluster } from "./cluster.ts"
 export function refusalOnArrival(
   open: OpenCluster,
   broker: BrokerId,
-  request: CoordinatorRequest | Produce,
+  request: CoordinatorRequest | Produce | WriteTxnMarkers,
 ): OutsideAnswer {
   const error =
-    request.kind === "Produce"
+    request.kind === "Produce" || request.kind === "WriteTxnMarkers"
       ? obstacleToWrite(open.transactions.logs, open.state, broker, request.partition)
       : obstacleAtCoordinator(open, broker, request)
   invariant(error !== null, `nothing keeps broker ${broker} from handling ${request.kind}`)
@@ -36,12 +37,17 @@ export function refusalOnArrival(
 /** The response to a request that is unfinished when the cluster is at rest. Null while it waits for replicas. */
 export function refusalAtRest(open: OpenCluster, { request, atLeader, atCoordinator }: Call): OutsideAnswer | null {
   if (atCoordinator !== null) return null
-  invariant(request.kind === "Produce" && atLeader !== null, `no broker works on ${request.kind}`)
+  invariant(
+    (request.kind === "Produce" || request.kind === "WriteTxnMarkers") && atLeader !== null,
+    `no broker works on ${request.kind}`,
+  )
   const [{ logs }, { state }, { broker }] = [open.transactions, open, atLeader]
   switch (atLeader.stage) {
     case "received": {
       const canVerify = (other: BrokerId): boolean =>
-        logs.connects(state, broker, other) && obstacleAtCoordinator(open, other, request) === null
+        request.kind === "Produce" &&
+        logs.connects(state, broker, other) &&
+        obstacleAtCoordinator(open, other, request) === null
       invariant(!logs.brokers.some(canVerify), "nothing keeps a coordinator from verifying a record")
       return verificationDelayed
     }

@@ -128,7 +128,8 @@ function minIsrConflict(
 
 function refusal(server: Server, kind: Kind, resource: string, after: Overrides): Refused | null {
   const mistake = mistakeInOverrides(server.plan.settings, kind, after)
-  if (mistake !== undefined) return [kind === "metrics" ? "INVALID_REQUEST" : "INVALID_CONFIG", mistake]
+  if (mistake !== undefined)
+    return [kind === "metrics" && !mistake.startsWith("match:") ? "INVALID_REQUEST" : "INVALID_CONFIG", mistake]
   return kind === "topic" && !topicsAt(server).byName.get(resource) ? ["UNKNOWN_TOPIC_OR_PARTITION"] : null
 }
 

@@ -6,6 +6,7 @@ import { forwarded, serves } from "../api.ts"
 
 export const serveAlterPartitionReassignments = serves("AlterPartitionReassignments", [0, 1], (request, at) => {
   const { topics, allowReplicationFactorChange } = request
+  if (topics.length === 0) return {}
   const { driver } = at.server
   function decide(partition: PartitionName, replicas: readonly BrokerId[] | null): Decision {
     const { kraft, metadata } = driver

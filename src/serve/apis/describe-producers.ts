@@ -1,8 +1,9 @@
 import { activeProducers } from "../../model/open/active-producers.ts"
 import { code, findPartition, serves } from "../api.ts"
+import { timeOfBatch } from "../record-times.ts"
 import { isInternal, mistakeInName } from "../topics.ts"
 
-/** Followers respond too. A producer has no timestamp once its last batch is deleted, or in an internal topic. */
+/** Followers respond too. A producer has no timestamp in an internal topic. */
 export const serveDescribeProducers = serves("DescribeProducers", [0, 0], ({ topics }, at) => ({
   topics: topics.map(({ name, partitionIndexes }) => ({
     name,
@@ -11,11 +12,15 @@ export const serveDescribeProducers = serves("DescribeProducers", [0, 0], ({ top
       if (typeof found === "string") return { partitionIndex, errorCode: code(mistakeInName(name)?.[0] ?? found) }
       const { replica } = found
       if (replica === null) return { partitionIndex, errorCode: code("NOT_LEADER") }
-      const timeAt = (offset: number): number =>
-        isInternal(name) || offset < replica.logStart ? -1 : at.server.store.batchAt(replica, offset).maxTimestamp
+      const timeAt = (id: string, offset: number): number =>
+        isInternal(name) ? -1 : timeOfBatch(at.server.store, replica, BigInt(id), offset)
       return {
         partitionIndex,
-        activeProducers: [...activeProducers(replica)].map(([id, known]) => ({ ...known, producerId: BigInt(id), lastTimestamp: timeAt(known.lastOffset) })),
+        activeProducers: [...activeProducers(replica)].map(([id, known]) => ({
+          ...known,
+          producerId: BigInt(id),
+          lastTimestamp: timeAt(id, known.lastOffset),
+        })),
       }
     }),
   })),

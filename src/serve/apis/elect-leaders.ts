@@ -5,6 +5,7 @@ import { code, forwarded, serves } from "../api.ts"
 import { byTopic } from "../consumer-codec.ts"
 
 export const serveElectLeaders = serves("ElectLeaders", [0, 2], ({ electionType, topicPartitions }, at) => {
+  if (topicPartitions?.length === 0) return {}
   const { driver } = at.server
   const election = (["preferred", "unclean"] as const)[electionType]
   const elect = (partition: PartitionName): ReturnType<typeof forwarded> =>

@@ -13,7 +13,9 @@ const none = (error: AnyError): AnswerOf<"FindCoordinator"> => ({ errorCode: cod
 function coordinatorOf(at: Arrived, keyType: number): AnswerOf<"FindCoordinator"> {
   const { server, broker } = at
   const kind = (["groups", "transactions"] as const)[keyType]
-  if (kind === undefined) return none("INVALID_REQUEST")
+  // Kafka 3.9 knows the key type of share groups, and has no coordinator for it.
+  const isReserved = keyType === 2 && at.version >= 6 && server.plan.settings.release < 400
+  if (kind === undefined) return none(isReserved ? "COORDINATOR_NOT_AVAILABLE" : "INVALID_REQUEST")
   if (server.driver.reachesController(broker)) ensureInternalTopic(server, kind)
   const leader = server.driver.metadataAt(broker).partitions[coordinatorLogs[kind]]?.leader
   return liveBrokers(at).find(({ nodeId }) => nodeId === leader) ?? none("COORDINATOR_NOT_AVAILABLE")

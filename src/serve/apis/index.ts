@@ -17,6 +17,7 @@ import { serveDeleteTopics } from "./delete-topics.ts"
 import { serveDescribeCluster } from "./describe-cluster.ts"
 import { serveDescribeConfigs } from "./describe-configs.ts"
 import { serveDescribeGroups } from "./describe-groups.ts"
+import { serveDescribeProducers } from "./describe-producers.ts"
 import { serveDescribeQuorum } from "./describe-quorum.ts"
 import { serveDescribeTopicPartitions } from "./describe-topic-partitions.ts"
 import { serveDescribeTransactions } from "./describe-transactions.ts"
@@ -33,7 +34,7 @@ import { serveListConfigResources } from "./list-config-resources.ts"
 import { serveListGroups } from "./list-groups.ts"
 import { serveListOffsets } from "./list-offsets.ts"
 import { serveListPartitionReassignments } from "./list-partition-reassignments.ts"
-import { serveDescribeProducers } from "./describe-producers.ts"
+import { serveListTransactions } from "./list-transactions.ts"
 import { serveAlterReplicaLogDirs, serveDescribeLogDirs } from "./log-dirs.ts"
 import { serveMetadata } from "./metadata.ts"
 import { serveOffsetCommit } from "./offset-commit.ts"
@@ -43,6 +44,7 @@ import { serveOffsetForLeaderEpoch } from "./offset-for-leader-epoch.ts"
 import { serveProduce } from "./produce.ts"
 import { serveSyncGroup } from "./sync-group.ts"
 import { serveTxnOffsetCommit } from "./txn-offset-commit.ts"
+import { serveWriteTxnMarkers } from "./write-txn-markers.ts"
 
 const all = [
   ...disabledApis,
@@ -79,6 +81,7 @@ const all = [
   serveListGroups,
   serveListOffsets,
   serveListPartitionReassignments,
+  serveListTransactions,
   serveMetadata,
   serveOffsetCommit,
   serveOffsetDelete,
@@ -87,6 +90,7 @@ const all = [
   serveProduce,
   serveSyncGroup,
   serveTxnOffsetCommit,
+  serveWriteTxnMarkers,
 ]
 
 /** The APIs of a cluster, with the versions of its release. */

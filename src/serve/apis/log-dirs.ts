@@ -1,6 +1,6 @@
 import type { Replica } from "../../model/broker/replica/state.ts"
-import { groupedBy } from "../../support/collections.ts"
 import { type AnyError, type Arrived, code, findPartition, serves } from "../api.ts"
+import { distinctPartitions } from "../partition-lists.ts"
 import { itemsIn } from "../settings/values.ts"
 import { topicsAt } from "../topic-index.ts"
 import { isInternal } from "../topics.ts"
@@ -10,18 +10,15 @@ function logDirOf({ server: { plan } }: Arrived): string {
   return itemsIn(plan.settings.static.get("log.dirs") ?? plan.settings.defaultOf("broker", "log.dir"))[0] ?? ""
 }
 
-/** The distinct partitions that a request names, by topic. */
-const merged = (topics: readonly { readonly name: string; readonly partitions: readonly number[] }[]) =>
-  [...groupedBy(topics, ({ name }) => name)]
-    .map(([name, all]) => ({ name, indexes: [...new Set(all.flatMap(({ partitions }) => partitions))] }))
-    .filter(({ indexes }) => indexes.length > 0)
-
 export const serveDescribeLogDirs = serves("DescribeLogDirs", [0, 5], (request, at) => {
   const { server, broker } = at
   const asked =
     request.topics?.map(({ topic, partitions }) => ({ name: topic, partitions })) ??
-    [...topicsAt(server, broker).byName.values()].map(({ name, partitions }) => ({ name, partitions: [...partitions.keys()] }))
-  const topics = merged(asked).flatMap(({ name, indexes }) => {
+    [...topicsAt(server, broker).byName.values()].map(({ name, partitions }) => ({
+      name,
+      partitions: [...partitions.keys()],
+    }))
+  const topics = distinctPartitions(asked, (topic) => topic.partitions, Number).flatMap(([{ name }, indexes]) => {
     const partitions = indexes.flatMap((partitionIndex) => {
       const found = findPartition(at, { name }, partitionIndex)
       if (typeof found === "string" || found.replica === null) return []
@@ -29,7 +26,11 @@ export const serveDescribeLogDirs = serves("DescribeLogDirs", [0, 5], (request, 
     })
     return partitions.length > 0 ? { name, partitions } : []
   })
-  return { results: [{ logDir: logDirOf(at), topics, totalBytes: Math.floor(server.store.limit), usableBytes: server.store.free }] }
+  return {
+    results: [
+      { logDir: logDirOf(at), topics, totalBytes: Math.floor(server.store.limit), usableBytes: server.store.free },
+    ],
+  }
 })
 
 function sizeOf({ server }: Arrived, replica: Replica): number {
@@ -41,9 +42,12 @@ function sizeOf({ server }: Arrived, replica: Replica): number {
 /** With one directory, a replica is already where it can be. */
 export const serveAlterReplicaLogDirs = serves("AlterReplicaLogDirs", [0, 2], ({ dirs }, at) => ({
   results: dirs.flatMap(({ path, topics }) =>
-    merged(topics).map(({ name, indexes }) => ({
+    distinctPartitions(topics, (topic) => topic.partitions, Number).map(([{ name }, indexes]) => ({
       topicName: name,
-      partitions: indexes.map((partitionIndex) => ({ partitionIndex, errorCode: code(obstacleToMove(at, path, name, partitionIndex)) })),
+      partitions: indexes.map((partitionIndex) => ({
+        partitionIndex,
+        errorCode: code(obstacleToMove(at, path, name, partitionIndex)),
+      })),
     })),
   ),
 }))

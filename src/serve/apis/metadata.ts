@@ -14,7 +14,7 @@ export const serveMetadata = serves("Metadata", [0, 13], (request, at) => {
   const asked = request.topics ?? []
   const hasIds = asked.some(({ topicId }) => topicId !== uuid.fallback)
   if (hasIds ? at.version < 12 : asked.some(({ name }) => name === null)) {
-    const errorCode = code("INVALID_REQUEST")
+    const errorCode = code(at.version < 12 ? "INVALID_REQUEST" : "UNKNOWN_SERVER_ERROR")
     return { errorCode, topics: asked.map(({ name, topicId }) => ({ name: name ?? "", topicId, errorCode })) }
   }
   const [brokers, topics] = [liveBrokers(at), hasIds ? topicsById(request, at) : topicsByName(request, at)]

@@ -44,6 +44,8 @@ function conflictInGroup(value: (name: string) => string): string | undefined {
   return protocol && `${protocol}.session.timeout.ms must be above ${protocol}.heartbeat.interval.ms`
 }
 
+/** These have always been dynamic, although Kafka called them read-only before 4.3. */
+const throttles = /throttled\.rate$|^replica\.alter\./
 const keyStores = /^ssl\.(keystore|truststore|key)\./
 const threadPools = /^(num\.(io|network|recovery)\.threads|num\.replica\.fetchers|(background|log\.cleaner)\.threads)/
 
@@ -52,7 +54,8 @@ export function mistakeInBrokerOverrides(settings: Settings, broker: string, ove
   for (const [name, value] of overrides) {
     const setting = settings.catalogue("broker").get(baseName(name))
     if (setting === undefined) continue
-    if (!setting.isDynamic && name === setting.name) return `${name} cannot change while a broker runs`
+    if (!setting.isDynamic && name === setting.name && !throttles.test(name))
+      return `${name} cannot change while a broker runs`
     if (keyStores.test(name)) return `${name} needs the prefix listener.name.NAME.`
     if (setting.isPerBroker && broker === allBrokers) return `${name} can only be set for a single broker`
     const threads = threadPools.test(name) && Number(settings.inherited(name, broker)?.value)

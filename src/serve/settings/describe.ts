@@ -21,6 +21,14 @@ export function describeResource(
   broker: string,
 ): readonly Described[] {
   const overrides = settings.overrides(kind, resource)
+  // Before 4.0, a subscription shows only what was set, as plain text.
+  if (kind === "metrics" && settings.release < 400)
+    return [...overrides].map(([name, value]) => ({
+      ...described(name, undefined, value, []),
+      value,
+      isSensitive: false,
+      configSource: sources.metrics,
+    }))
   const shown = [...settings.catalogue(kind).values()].filter(
     ({ name, isInternal, synonym = "" }) => !isInternal || overrides.has(name) || settings.static.has(synonym),
   )

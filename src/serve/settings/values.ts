@@ -23,6 +23,7 @@ const bits: Partial<Record<Values["type"], number>> = { short: 16, int: 32, long
 
 const forms: ReadonlyMap<string, RegExp> = new Map([
   ["PARTITION:BROKER", /^(\d+:\d+)?$/],
+  ["SELECTOR=PATTERN", /^client_((instance_)?id|software_(name|version)|source_(address|port)) *=[^=]+$/],
   ["VERSION", /^(0\.(8\.[0-2]|9\.0|10\.[0-2]|11\.0)|1\.[01]|2\.[0-8]|3\.\d)(-IV\d|\..*)?$/],
   ["by_duration:DURATION", /^by_duration:P(?=.)(\d+D)?(T(?=.)(\d+H)?(\d+M)?(\d+(\.\d*)?S)?)?$/i],
 ])

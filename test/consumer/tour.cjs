@@ -10,6 +10,7 @@ module.exports = async function tour(quorate, serve) {
     await assert.rejects(serve.startCluster({ port }), /another program has that port/)
     const report = await quorate.testServer(cluster.url, { runs: 2, features: ["produce"], allowShared: true })
     assert.deepEqual([...report.divergences], [])
+    assert.match((await cluster.listen("SSL")).ca, /BEGIN CERTIFICATE/)
     cluster.crash(1)
     assert.equal(cluster.status().brokers[1], "down")
   } finally {

@@ -42,7 +42,7 @@ function obstacleIn({ setup: { input, output }, traffic, fleet, ledger }: Run, h
 
 async function playOn(run: Run, hasFaults: boolean): Promise<Played> {
   const { setup, fleet, ledger, traffic, injector, cluster } = run
-  // An internal topic could not be created while a broker is down, which is no fault of the application.
+  // Faults must spare the replicas of the internal topics, so these exist from the start.
   for (const of of ["groups", "transactions"] as const) cluster.coordinatorOf(of)
   await fleet.start()
   if (setup.input !== undefined)

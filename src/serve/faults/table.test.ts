@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
-import { served } from "../../test/served.ts"
-import { errorCode } from "../wire/kafka/errors.ts"
-import { readRecords } from "../wire/kafka/records.ts"
+import { served } from "../../../test/served.ts"
+import { errorCode } from "../../wire/kafka/errors.ts"
+import { readRecords } from "../../wire/kafka/records.ts"
 
 test.each([
   "crash 1",

@@ -27,7 +27,10 @@ export interface ActionDefinition<S, C> {
    * out, and no step may raise the entry.
    */
   readonly spends?: string
-  /** The possible parameters, finitely many: an array, or a function of the state that lists them in any order. */
+  /**
+   * The possible parameters, finitely many: an array, or a function of the state that lists them in any order. Let the first field
+   * of a choice name the process that acts, so that the strategy `races` can give processes turns.
+   */
   readonly choices: readonly C[] | ((state: Visible<S>) => Iterable<C>)
   /** Whether the action can happen in this state with this choice. Returns true or false, and changes nothing. */
   guard(state: Visible<S>, choice: C): boolean

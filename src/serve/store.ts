@@ -25,6 +25,8 @@ export class Store {
   #number = 0
   #used = 0
   #mayHaveGarbage = false
+  /** With more memory in use, it is worth looking for garbage. */
+  #tidyAbove = 0
 
   constructor(limit: number, live: () => ReadonlySet<unknown>) {
     this.limit = limit
@@ -48,7 +50,7 @@ export class Store {
     this.#number += 1
     this.#used += size
     this.#batches.set(this.#number, { bytes, count, maxTimestamp, size })
-    this.noteGarbage()
+    this.#mayHaveGarbage = true
     return this.#number
   }
 
@@ -79,9 +81,15 @@ export class Store {
     }
   }
 
-  /** Says that some batches may have been rejected or deleted. */
+  /** Says that some batches may have been deleted. */
   noteGarbage(): void {
     this.#mayHaveGarbage = true
+    this.#tidyAbove = 0
+  }
+
+  /** Frees deleted and rejected batches long before the limit is reached. */
+  tidy(): void {
+    if (this.#used > this.#tidyAbove) this.#collect()
   }
 
   /** Drops the batches that no log and no message names. */
@@ -90,6 +98,7 @@ export class Store {
     for (const [number, { size }] of this.#batches)
       if (!named.has(number) && this.#batches.delete(number)) this.#used -= size
     this.#mayHaveGarbage = false
+    this.#tidyAbove = 2 * this.#used
   }
 }
 

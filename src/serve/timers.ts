@@ -48,9 +48,14 @@ export function* runningTimers(server: Server): Iterable<Timer> {
       ms: server.number("replica.lag.time.max.ms"),
       fire: () => driver.happen("ShrinkIsr", pair) || driver.happen("ShrinkIsrOfSlowFollower", pair),
     }
-  for (const partition of driver.kraft.kafka.partitions)
+  for (const partition of driver.leaderless)
     if (driver.canHappen("ElectPeriodically", { partition }))
-      yield { kind: "election", key: partition, ms: 0, fire: () => driver.happen("ElectPeriodically", { partition }) }
+      yield {
+        kind: "election",
+        key: partition,
+        ms: server.number("unclean.leader.election.interval.ms"),
+        fire: () => driver.happen("ElectPeriodically", { partition }),
+      }
   yield* groupTimers(server)
 }
 
@@ -86,6 +91,8 @@ export function startTimers(server: Server, now = 0): void {
     }
     if (fireTimers(server, isDue) > 0) driver.settle()
     for (const key of timerStarts.keys()) if (!running.has(key)) timerStarts.delete(key)
-    if (now % checkpointMs === 0) for (const broker of driver.brokers) driver.checkpoint(broker)
+    if (now % checkpointMs !== 0) return
+    server.store.tidy()
+    for (const broker of driver.brokers) driver.checkpoint(broker)
   })
 }

@@ -7,6 +7,7 @@ import type { GroupInput, GroupResponse, Timeout } from "../../model/groups/coor
 import type { Metadata } from "../../model/kraft/state.ts"
 import type { OpenCluster } from "../../model/open/cluster.ts"
 import { type Commit, GroupShard, type ShardContext } from "../../model/open/group-shard.ts"
+import { changedKeys } from "../../model/tables.ts"
 import { offsetsLog } from "../../model/transactions/entries.ts"
 import type { TransactionError } from "../../model/transactions/requests.ts"
 import { cached } from "../../support/collections.ts"
@@ -33,6 +34,8 @@ export class GroupCalls {
   readonly #open: OpenCluster
   readonly #host: Host
   readonly #tickets = new Tickets<Ticket, GroupResponse<Commit>>()
+  /** The topics that each coordinator has seen last. */
+  readonly #topics = new WeakMap<GroupShard, Metadata["topics"]>()
   #count = 0
 
   constructor(open: OpenCluster, host: Host) {
@@ -75,9 +78,18 @@ export class GroupCalls {
     for (const shard of this.#shards.values()) shard.advance()
   }
 
-  /** Coordinators resign and load. */
+  /** Coordinators resign, load, and learn of deleted topics. */
   followLeaders(): void {
     for (const broker of this.#open.kraft.kafka.brokers) this.#follow(broker)
+    for (const [broker, shard] of this.#shards) this.#followTopics(broker, shard)
+  }
+
+  #followTopics(broker: BrokerId, shard: GroupShard): void {
+    const [before, { topics }] = [this.#topics.get(shard), this.#host.metadataAt(broker)]
+    this.#topics.set(shard, topics)
+    const isDeleted = (topic: string): boolean =>
+      !(topic in topics) || (before?.[topic] ?? topics[topic])?.topicId !== topics[topic]?.topicId
+    if (before === undefined || changedKeys(before, topics).some(isDeleted)) shard.deleteTopics(isDeleted)
   }
 
   #follow(broker: BrokerId): void {

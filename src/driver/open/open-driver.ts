@@ -53,12 +53,14 @@ export class OpenDriver extends ClusterView {
   readonly #groups: GroupCalls
   /** Partitions with possible steps, and whether more than an append has happened to them. */
   readonly #unsettled = new Map<PartitionName, boolean>()
+  readonly #leaderless = new Set<PartitionName>()
   #isControlUnsettled = true
   #settledMetadata: Metadata
   #settlings = 0
 
-  constructor(rules: OpenRules, sizes: Sizes, outside: Surroundings) {
-    const open = openCluster(rules, sizes, {
+  /** A test can pass its own `start`, to see the state. */
+  constructor(rules: OpenRules, sizes: Sizes, outside: Surroundings, start = openCluster) {
+    const open = start(rules, sizes, {
       checkOffsets: (broker, committed) => this.#groups.check(broker, committed as PendingCommit<Commit>),
       appending: (partition, first) => {
         this.#appended(partition)
@@ -88,18 +90,6 @@ export class OpenDriver extends ClusterView {
     this.#settledMetadata = this.metadata
   }
 
-  // OLD ACCESS, to be removed
-  get open(): OpenCluster {
-    return this.#open
-  }
-  get replication(): Replication {
-    return this.#replication
-  }
-  disturb(partition?: PartitionName): void {
-    this.#disturb(partition)
-  }
-  // END
-
   get transactions(): Omit<TransactionCalls, Scheduling> {
     return this.#transactions
   }
@@ -111,6 +101,10 @@ export class OpenDriver extends ClusterView {
   /** The members of an ISR that are behind their leader, and cannot catch up now. */
   get lagging(): readonly ReplicaPair[] {
     return [...this.#replication.lagging.values()].flat()
+  }
+
+  get leaderless(): ReadonlySet<PartitionName> {
+    return this.#leaderless
   }
 
   /** Takes the step of a fault or a timer, if it is possible. */
@@ -128,9 +122,8 @@ export class OpenDriver extends ClusterView {
 
   /** Holds or releases the fetches in which a broker has a role. */
   setHeld(role: "follower" | "leader", broker: BrokerId, isHeld: boolean): void {
-    const held = role === "follower" ? this.#replication.heldBack : this.#replication.unheard
-    if (isHeld) held.add(broker)
-    else if (held.delete(broker)) this.#disturb()
+    this.#replication.held[role][isHeld ? "add" : "delete"](broker)
+    if (!isHeld) this.#disturb()
   }
 
   /** A broker writes its high watermarks to disk. */
@@ -202,8 +195,12 @@ export class OpenDriver extends ClusterView {
     this.#report(this.#replication.settle(partition, isDisturbed))
     if (partition === offsetsLog) this.#groups.advance()
     cleanLogs(this.#open, partition)
-    if (isDisturbed && !(partition in this.metadata.partitions)) this.#open.release(partition)
     this.#outside.changed(partition)
+    if (!isDisturbed) return
+    const registration = this.metadata.partitions[partition]
+    if (registration === undefined) this.#open.release(partition)
+    if (registration?.leader === null) this.#leaderless.add(partition)
+    else this.#leaderless.delete(partition)
   }
 
   #settleControl(): void {

@@ -15,10 +15,8 @@ const handlerOf = memoizeOne((kind: FetchMessage["kind"]) => `Handle${kind}` as 
 
 /** Takes the steps between leaders and followers, for one partition at a time. */
 export class Replication {
-  /** Followers whose fetches do not arrive. */
-  readonly heldBack = new Set<BrokerId>()
-  /** Leaders at which no fetch arrives. */
-  readonly unheard = new Set<BrokerId>()
+  /** The brokers whose fetches do not arrive, and those at which none arrives. */
+  readonly held = { follower: new Set<BrokerId>(), leader: new Set<BrokerId>() }
   /** The members of each ISR that are behind a leader, and cannot catch up now. */
   readonly lagging = new Map<PartitionName, readonly ReplicaPair[]>()
   readonly #open: OpenCluster
@@ -88,7 +86,7 @@ export class Replication {
         const message = channel[at] as FetchMessage
         const pair =
           "result" in message ? { follower: to, leader: from, partition } : { follower: from, leader: to, partition }
-        if (this.heldBack.has(pair.follower) || this.unheard.has(pair.leader)) continue
+        if (this.held.follower.has(pair.follower) || this.held.leader.has(pair.leader)) continue
         if (attempt(this.#open, handlerOf(message.kind), pair)) hasMoved = true
       }
     }

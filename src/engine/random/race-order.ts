@@ -46,7 +46,7 @@ export class RaceOrder<S> {
     return priority
   }
 
-  /** The first field of a choice most often names the process that acts. */
+  /** See `ActionDefinition.choices`. With another first field, runs are as valid, but processes take no exact turns. */
   #processOf(step: number): unknown {
     const { choice } = this.#walk.stepOf(step)
     const first: unknown = isObject(choice) ? Object.values(choice)[0] : choice

@@ -71,7 +71,7 @@ export interface OpenCluster {
   release(partition: PartitionName): void
 }
 
-export interface Hooks extends Required<Pick<Transactions, "checkOffsets">> {
+interface Hooks extends Required<Pick<Transactions, "checkOffsets">> {
   /** Hears of each batch that transactions append, and gives its entries their value. */
   appending(partition: PartitionName, first: Content): number
 }
@@ -115,12 +115,7 @@ export function openCluster(rules: OpenRules, { brokers, controllers }: Sizes, h
     history: emptyHistory(),
   }
   const transactions = openTransactions(kafka, rules.transactions, state, hooks)
-  const actions = [
-    ...kraftActions(kraft, {}, voters),
-    ...coordinatorActions(transactions),
-    ...partitionActions(transactions),
-    ...deletedTopicActions(transactions, kafka, exists),
-  ] as Action<OpenState>[]
+  const actions = openActions(kraft, voters, transactions)
   const replicasOf = (partition: PartitionName): readonly ReplicaName[] =>
     kafka.brokers.map((broker) => replicaName(broker, partition))
   return {
@@ -148,6 +143,19 @@ export function openCluster(rules: OpenRules, { brokers, controllers }: Sizes, h
     },
   }
 }
+
+/** Their lists of choices are those of this moment. */
+export const openActions = (
+  kraft: Kraft,
+  voters: readonly VoterId[],
+  transactions: Transactions,
+): Action<OpenState>[] =>
+  [
+    ...kraftActions(kraft, {}, voters),
+    ...coordinatorActions(transactions),
+    ...partitionActions(transactions),
+    ...deletedTopicActions(transactions, kraft.kafka, exists),
+  ] as Action<OpenState>[]
 
 /** A transaction knows its partitions by name, so it also reaches a later topic of that name. */
 const exists = (_partition: PartitionName, found: unknown): boolean => found != null

@@ -1,5 +1,5 @@
 import type { BrokerId, PartitionName, TopicName } from "../broker/ids.ts"
-import { replicaName } from "../broker/names.ts"
+import { replicaName, topicOf } from "../broker/names.ts"
 import { appendContent } from "../broker/replica/append.ts"
 import type { GroupDecision } from "../groups/coordinator/decide.ts"
 import type { GroupContext } from "../groups/coordinator/operation.ts"
@@ -84,9 +84,12 @@ export class GroupShard {
     return checkPendingCommit(this.#shard, pending)
   }
 
-  /** The broker has read the deletion of these topics. */
-  deleteTopics(topics: readonly TopicName[]): void {
-    for (const groupId of this.#replay().keys()) this.execute(groupId, { kind: "TopicsDeleted", topics })
+  /** The broker has read the deletion of some topics. */
+  deleteTopics(isDeleted: (topic: TopicName) => boolean): void {
+    for (const [groupId, entry] of this.#replay()) {
+      const topics = [...Object.keys(entry.offsets), ...unstableIn(entry)].map(topicOf).filter(isDeleted)
+      if (topics.length > 0) this.execute(groupId, { kind: "TopicsDeleted", topics })
+    }
   }
 
   /** Reads what earlier coordinators and transactions have appended. */

@@ -26,7 +26,13 @@ export function openRun(rules: OpenRules, controllers = 3) {
   const from = (id: number) => [id, next(id), next(next(id))]
   const partitionAt = (id: number) => ["orders-0", offsetsLog, transactionLog][id - 1] as string
   function create(topic: string, id: number) {
-    const created = { topic, topicId: driver.nextTopicId, assignment: [from(id)], minInsyncReplicas: 2 }
+    const created = {
+      topic,
+      topicId: driver.nextTopicId,
+      assignment: [from(id)],
+      minInsyncReplicas: 2,
+      uncleanElection: false,
+    }
     driver.administer(withAssignedTopic(driver.kraft.rules, driver.metadata, created))
   }
   let count = 0

@@ -13,7 +13,7 @@ export interface ServerPlan {
   /** The release, unless it is the newest. */
   readonly version?: string
   readonly brokers: number
-  readonly controllers?: number
+  readonly controllers: number
   readonly settings: Settings
   readonly memory: number
   readonly log: (line: string) => void
@@ -42,20 +42,16 @@ export class Server {
   constructor(plan: ServerPlan) {
     this.plan = plan
     this.store = new Store(plan.memory, () => this.driver.liveBatches())
-    this.driver = new OpenDriver(
-      plan.rules,
-      { controllers: 3, ...plan },
-      {
-        codec: consumerCodec,
-        fencesAtOnce: this.number("broker.session.timeout.ms") === 0,
-        numberOf: (marker) => this.store.addMarker(marker),
-        retrying: () =>
-          this.warn("The cluster does not come to rest: under these rules, a broker retries a request forever."),
-        changed: (partition) => {
-          for (const [wake, partitions] of this.longPolls) if (partition === null || partitions.has(partition)) wake()
-        },
+    this.driver = new OpenDriver(plan.rules, plan, {
+      codec: consumerCodec,
+      fencesAtOnce: this.number("broker.session.timeout.ms") === 0,
+      numberOf: (marker) => this.store.addMarker(marker),
+      retrying: () =>
+        this.warn("The cluster does not come to rest: under these rules, a broker retries a request forever."),
+      changed: (partition) => {
+        for (const [wake, partitions] of this.longPolls) if (partition === null || partitions.has(partition)) wake()
       },
-    )
+    })
     this.driver.settle()
   }
 

@@ -29,5 +29,6 @@ export function runRounds(round: () => boolean, state: () => unknown, backlog = 
 /** No step reads the history, and the length and the epochs of a log stand for its entries. */
 function withoutBulk(key: string, value: unknown): unknown {
   if (key === "history") return undefined
+  if (typeof value === "bigint") return `${value}`
   return (key === "log" || key === "more") && Array.isArray(value) ? value.length : value
 }

@@ -14,6 +14,7 @@ import {
 import type { GroupAnswer, GroupInput } from "../groups/coordinator/requests.ts"
 import { checkPendingCommit, completeOperation, runOperation, type Shard } from "../groups/coordinator/runtime.ts"
 import { offsetsLog } from "../transactions/entries.ts"
+import { unstableIn } from "../transactions/group/offset-store.ts"
 import type { LeaderLog } from "../transactions/logs.ts"
 import type { TransactionError } from "../transactions/requests.ts"
 import type { OpenCluster } from "./cluster.ts"

@@ -1,4 +1,5 @@
 import { propertyName } from "../support/java-properties.ts"
+import { settingsIn } from "./pasted-settings.ts"
 import { isBrokerSetting } from "./settings/initial.ts"
 import type { ClusterOptions } from "./types.ts"
 
@@ -13,15 +14,16 @@ export interface Given {
 }
 
 /** Later entries take precedence. */
-export async function givenSettings({ settings, set }: ClusterOptions): Promise<readonly Given[]> {
-  const pasted = settings === undefined ? {} : (await import("./pasted-settings.ts")).settingsIn(settings, "settings")
-  return [...Object.entries(pasted), ...Object.entries(set ?? {})].map(([written, given]): Given => {
-    const value = `${given}`
-    if (!/^[A-Z_][A-Z\d]*(_|$)/.test(written))
-      return { written, name: written, value, kind: isBrokerSetting(written) ? "setting" : "rule" }
-    const name = propertyName(/^KAFKA_(?:CFG_)?(.*)/.exec(written)?.[1] ?? "")
-    return { written, name, value, kind: value !== "" && isBrokerSetting(name) ? "setting" : "variable" }
-  })
+export function givenSettings({ settings = "", set = {} }: ClusterOptions): readonly Given[] {
+  return [...Object.entries(settingsIn(settings, "settings")), ...Object.entries(set)].map(
+    ([written, given]): Given => {
+      const value = `${given}`
+      if (!/^[A-Z_][A-Z\d]*(_|$)/.test(written))
+        return { written, name: written, value, kind: isBrokerSetting(written) ? "setting" : "rule" }
+      const name = propertyName(/^KAFKA_(?:CFG_)?(.*)/.exec(written)?.[1] ?? "")
+      return { written, name, value, kind: value !== "" && isBrokerSetting(name) ? "setting" : "variable" }
+    },
+  )
 }
 
 /** One note for all settings without effect. It has no values, because they can be passwords. */

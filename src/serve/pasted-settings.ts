@@ -1,10 +1,13 @@
-import { parse } from "yaml"
+import { createRequire } from "node:module"
 import { interpolated } from "../support/interpolation.ts"
 import { entriesIn } from "../support/java-properties.ts"
 import { cut, isMap } from "../support/text.ts"
 import { refuse } from "./usage.ts"
 
 type Assignment = readonly [name: string, value: string]
+
+/** Loaded on demand, because most clusters start without it. */
+const yaml = (): typeof import("yaml") => createRequire(import.meta.url)("yaml")
 
 /** A heading, an anchor or a value that continues below: lines alone do not show what it means. */
 const needsYaml = /^[ \t]*(?:(?:services|environment|<<):|[\w.-]+:[ \t]+[|>][-+]?[ \t]*$)/m
@@ -17,7 +20,7 @@ export function settingsIn(text: string, source: string): Record<string, string>
   const lines = text.replaceAll(/\r\n?/g, "\n")
   try {
     const found = needsYaml.test(lines)
-      ? environmentOf(parse(lines, { merge: true, uniqueKeys: false, logLevel: "error" }))
+      ? environmentOf(yaml().parse(lines, { merge: true, uniqueKeys: false, logLevel: "error" }))
       : entriesIn(lines).map((entry) => assignmentIn(entry.text))
     return Object.fromEntries(found.map(([name, value]) => [name, interpolated(value, () => undefined).value.trim()]))
   } catch (error) {

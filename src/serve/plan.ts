@@ -17,7 +17,7 @@ export async function planOf(
 ): Promise<ServerPlan & { readonly ignoredSettings: readonly string[] }> {
   await loadZstd()
   const { brokers = 3, controllers = 3, kafka, memory = 512 * 2 ** 20, log = () => {} } = options
-  const given = await givenSettings(options)
+  const given = givenSettings(options)
   const valuesOf = (wanted: Given["kind"]): ReadonlyMap<string, string> =>
     new Map(given.filter(({ kind }) => kind === wanted).map(({ name, value }) => [name, value]))
   const rules = valuesOf("rule")

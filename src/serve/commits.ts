@@ -2,18 +2,8 @@ import type { PartitionName } from "../model/broker/ids.ts"
 import type { OffsetCommit } from "../model/groups/coordinator/requests.ts"
 import type { Commit } from "../model/open/group-shard.ts"
 import type { Answers } from "../wire/kafka/messages.ts"
-import {
-  type AnyError,
-  type Arrived,
-  code,
-  type FoundPartition,
-  findPartition,
-  findTopic,
-  type RequestOf,
-  type TopicReference,
-  type Unknown,
-} from "./api.ts"
-import { asRead } from "./groups.ts"
+import { type AnyError, type Arrived, code, type RequestOf } from "./api.ts"
+import { topicsToChange } from "./offset-topics.ts"
 
 type Request = Pick<
   RequestOf<"TxnOffsetCommit">,
@@ -29,9 +19,9 @@ export async function commitWith(
   const offsets: Record<PartitionName, Commit> = {}
   const metadataLengthMax = at.server.number("offset.metadata.max.bytes")
   let hasKnown = false
-  const read = topics.map((topic) => ({
+  const read = topicsToChange(at, topics).map(({ topic, entries }) => ({
     topic,
-    partitions: entriesOf(at, topic).map(({ entry, found }) => {
+    partitions: entries.map(({ entry, found }) => {
       const { partitionIndex, committedOffset: offset, committedLeaderEpoch: leaderEpoch } = entry
       if (typeof found === "string") return { partitionIndex, unknown: found }
       hasKnown = true
@@ -45,35 +35,12 @@ export async function commitWith(
     ? code(await send({ kind: "OffsetCommit", apiVersion: at.version, memberId, instanceId, generation, offsets }))
     : 0
   return {
-    topics: read
-      .filter(({ topic }) => isListed(at, topic))
-      .map(({ topic, partitions }) => ({
-        ...topic,
-        partitions: partitions.map(({ partitionIndex, unknown, isTooLarge }) => ({
-          partitionIndex,
-          errorCode: code(unknown) || errorCode || code(isTooLarge ? "OFFSET_METADATA_TOO_LARGE" : null),
-        })),
+    topics: read.map(({ topic, partitions }) => ({
+      ...topic,
+      partitions: partitions.map(({ partitionIndex, unknown, isTooLarge }) => ({
+        partitionIndex,
+        errorCode: code(unknown) || errorCode || code(isTooLarge ? "OFFSET_METADATA_TOO_LARGE" : null),
       })),
+    })),
   }
 }
-
-interface Asked<Entry> extends TopicReference {
-  readonly partitions: readonly Entry[]
-}
-
-/** The entries of a topic in a request that changes offsets, each with its partition. Kafka lists the unknown ones first. */
-export function entriesOf<Entry extends { readonly partitionIndex: number }>(
-  at: Arrived,
-  topic: Asked<Entry>,
-): readonly { readonly entry: Entry; readonly found: FoundPartition | Unknown }[] {
-  const all = topic.partitions.map((entry) => ({ entry, found: findPartition(at, topic, entry.partitionIndex) }))
-  const known = all.filter(({ found }) => typeof found !== "string")
-  return [
-    ...all.filter(({ found }) => typeof found === "string"),
-    ...asRead(at, known, ({ entry }) => entry.partitionIndex),
-  ]
-}
-
-/** The response leaves out a known topic without partitions. */
-export const isListed = (at: Arrived, topic: Asked<unknown>): boolean =>
-  topic.partitions.length > 0 || typeof findTopic(at, topic) === "string"

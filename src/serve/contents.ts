@@ -74,6 +74,7 @@ export function storedRecords(
 }
 
 export function committedOffsets(server: Server, group: string): Record<string, number> {
+  if (server.driver.metadata.partitions[offsetsLog] === undefined) return {}
   const offsets = server.driver.groups.at(runningLeader(server, offsetsLog))?.groups.get(group)?.offsets
   return Object.fromEntries(Object.entries(offsets ?? {}).map(([partition, { offset }]) => [partition, Number(offset)]))
 }

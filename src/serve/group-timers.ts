@@ -12,7 +12,7 @@ const keyOf = ({ server, broker }: Place, groupId: string, group: Group, timeout
   JSON.stringify([server.driver.groups.at(broker)?.leaderEpoch, groupId, timerName(group, timeout)])
 
 /** Puts the model's timers of one group on the clock. */
-export const timersOfGroup = (at: Place, id: string, group: Group): readonly Timer[] =>
+const timersOfGroup = (at: Place, id: string, group: Group): readonly Timer[] =>
   timersOf(group).map((timeout) => ({
     kind: timeout.timer,
     id,
@@ -30,4 +30,12 @@ export function* groupTimers(server: Server): Iterable<Timer> {
 
 export function restartSession(at: Place, groupId: string, group: Group, memberId: string): void {
   at.server.timerStarts.delete(keyOf(at, groupId, group, { timer: "session", memberIds: [memberId] }))
+}
+
+/** A join phase without any time to wait ends at once, not at the next tick. */
+export function endDueJoinPhase(at: Place, groupId: string, group: Group | undefined): void {
+  if (group?.type !== "classic" || group.state !== "PreparingRebalance") return
+  timersOfGroup(at, groupId, group)
+    .find(({ kind, ms }) => (kind === "initialDelay" || kind === "join") && ms === 0)
+    ?.fire()
 }

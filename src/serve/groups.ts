@@ -9,7 +9,7 @@ import type { Commit } from "../model/open/group-shard.ts"
 import type { Answers } from "../wire/kafka/messages.ts"
 import type { Arrived } from "./api.ts"
 import { byTopic } from "./consumer-codec.ts"
-import { restartSession } from "./group-timers.ts"
+import { endDueJoinPhase, restartSession } from "./group-timers.ts"
 import { topicsAt } from "./topic-index.ts"
 
 /** `offsets.commit.timeout.ms`, which limits each write of the group coordinator. */
@@ -26,6 +26,8 @@ export async function askGroup(
   const refusal = refusalOf(groupId, input, (name) => server.number(name))
   if (refusal !== null) return refusal
   const asked = server.driver.groups.submit(broker, groupId, input, more)
+  if (input.kind === "JoinGroup" || input.kind === "RemoveMembers")
+    endDueJoinPhase(at, groupId, groupAtBroker(at, groupId))
   const isHeld = input.kind === "JoinGroup" || input.kind === "SyncGroup"
   const response = await (isHeld
     ? asked
@@ -41,14 +43,6 @@ export const groupAtBroker = ({ server, broker }: Arrived, groupId: string): Gro
 
 /** Kafka 4.0 replaced the group coordinator. The old one reads some requests differently. */
 export const hasOldCoordinator = ({ server }: Arrived): boolean => server.plan.rules.group.isOldCoordinator === true
-
-/** The old coordinator reads lists into maps, so the last entry with a key is the only one. */
-export const asRead = <Entry>(
-  at: Arrived,
-  entries: readonly Entry[],
-  keyOf: (entry: Entry) => unknown,
-): readonly Entry[] =>
-  hasOldCoordinator(at) ? [...new Map(entries.map((entry) => [keyOf(entry), entry])).values()] : entries
 
 /** A KIP-848 group names a member as Kafka names a topic: 16 bytes in Base64. */
 export const newConsumerId = (): string => randomBytes(16).toString("base64url")

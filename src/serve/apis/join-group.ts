@@ -1,7 +1,6 @@
 import { randomUUID } from "node:crypto"
 import { code, serves } from "../api.ts"
 import { opaque, opaqueBytes } from "../consumer-codec.ts"
-import { timersOfGroup } from "../group-timers.ts"
 import { askGroup, groupAtBroker, newConsumerId } from "../groups.ts"
 
 export const serveJoinGroup = serves("JoinGroup", [0, 9], async (request, at) => {
@@ -20,8 +19,6 @@ export const serveJoinGroup = serves("JoinGroup", [0, 9], async (request, at) =>
   const input = { kind: "JoinGroup", apiVersion, memberId, instanceId, protocolType, protocols, profile } as const
   const asked = askGroup(at, groupId, input, { newMemberId: ownId })
   const group = groupAtBroker(at, groupId)
-  for (const timer of group ? timersOfGroup(at, groupId, group) : [])
-    if (timer.kind === "initialDelay" && timer.ms === 0) timer.fire()
   const { error, generation = -1, leader, members = [], ...rest } = await asked
 
   /** Kafka names the member in some errors only. */

@@ -1,12 +1,10 @@
 import type { PartitionName } from "../../model/broker/ids.ts"
 import { type AnyError, code, serves } from "../api.ts"
-import { entriesOf, isListed } from "../commits.ts"
 import { askGroup } from "../groups.ts"
+import { topicsToChange } from "../offset-topics.ts"
 
 export const serveOffsetDelete = serves("OffsetDelete", [0, 0], async ({ groupId, topics }, at) => {
-  const read = topics
-    .filter((topic) => isListed(at, topic))
-    .map((topic) => ({ name: topic.name, entries: entriesOf(at, topic) }))
+  const read = topicsToChange(at, topics)
   const known = read.flatMap(({ entries }) =>
     entries.flatMap(({ found }) => (typeof found === "string" ? [] : found.partition)),
   )
@@ -16,7 +14,7 @@ export const serveOffsetDelete = serves("OffsetDelete", [0, 0], async ({ groupId
   const errorOf = (partition: PartitionName): AnyError =>
     deleted.has(partition) ? "NONE" : "GROUP_SUBSCRIBED_TO_TOPIC"
   return {
-    topics: read.map(({ name, entries }) => ({
+    topics: read.map(({ topic: { name }, entries }) => ({
       name,
       partitions: entries.map(({ entry, found }) => ({
         ...entry,

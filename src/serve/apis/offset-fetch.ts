@@ -1,15 +1,8 @@
 import type { GroupResponse } from "../../model/groups/coordinator/requests.ts"
 import type { Commit } from "../../model/open/group-shard.ts"
-import {
-  type AnswerOf,
-  type Arrived,
-  code,
-  findPartition,
-  type RequestOf,
-  serves,
-  type TopicReference,
-} from "../api.ts"
-import { askGroup, asRead, assignmentOf, hasOldCoordinator } from "../groups.ts"
+import { type AnswerOf, type Arrived, code, type RequestOf, serves, type TopicReference } from "../api.ts"
+import { askGroup, assignmentOf } from "../groups.ts"
+import { topicsToFetch } from "../offset-topics.ts"
 
 /** Version 0 read from ZooKeeper. */
 export const serveOffsetFetch = serves("OffsetFetch", [0, 10], async (request, at) =>
@@ -30,17 +23,17 @@ async function offsetsOf(
   { groupId, memberId, memberEpoch: epoch, topics }: Asked,
   requireStable: boolean,
 ): Promise<NonNullable<AnswerOf<"OffsetFetch">["groups"]>[number]> {
-  const asked = (topics ?? committedTopics(at, groupId))
-    .filter(({ partitionIndexes }) => partitionIndexes.length > 0 || !hasOldCoordinator(at))
-    .map((topic) => ({
+  const asked = topicsToFetch(
+    at,
+    (topics ?? committedTopics(at, groupId)).map((topic) => ({
       ...topic,
-      partitions: asRead(at, topic.partitionIndexes, Number).map((partitionIndex) => {
-        const found = findPartition(at, topic, partitionIndex)
-        return { partitionIndex, found, name: typeof found === "string" ? "" : found.partition }
-      }),
-    }))
+      partitions: topic.partitionIndexes.map((partitionIndex) => ({ partitionIndex })),
+    })),
+  )
   const member = memberId === null && epoch < 0 ? null : { memberId: memberId ?? "", epoch }
-  const partitions = asked.flatMap((topic) => topic.partitions.map(({ name }) => name))
+  const partitions = asked.flatMap(({ entries }) =>
+    entries.flatMap(({ found }) => (typeof found === "string" ? [] : found.partition)),
+  )
   const { error, offsets, unstable }: GroupResponse<Commit> =
     at.version === 0
       ? { error: "UNSUPPORTED_VERSION" }
@@ -50,9 +43,10 @@ async function offsetsOf(
   const withheld = new Set(unstable)
   return {
     groupId,
-    topics: asked.map((topic) => ({
+    topics: asked.map(({ topic, entries }) => ({
       ...topic,
-      partitions: topic.partitions.map(({ partitionIndex, found, name }) => {
+      partitions: entries.map(({ entry: { partitionIndex }, found }) => {
+        const name = typeof found === "string" ? "" : found.partition
         const { offset = -1n, leaderEpoch = -1, metadata = "" } = offsets?.[name] ?? {}
         const errorCode = code(
           withheld.has(name) ? "UNSTABLE_OFFSET_COMMIT" : found === "UNKNOWN_TOPIC_ID" ? found : error,

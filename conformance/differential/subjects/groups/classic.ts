@@ -1,7 +1,9 @@
 import fc from "fast-check"
 import { oneOf } from "../../../../src/oracle/strict/core/feature.ts"
+import { waitFor } from "../../../../src/servers/waiting.ts"
 import { errorCode } from "../../../../src/wire/kafka/errors.ts"
 import type { Requests } from "../../../../src/wire/kafka/messages.ts"
+import { ask } from "../../kafka.ts"
 import { mostly, step } from "../../subject.ts"
 import {
   type Client,
@@ -182,5 +184,12 @@ export const leave = step(
     const abandonsSync = run.clients.some((one) => one.sync?.isHeld && isAmong(members, senderOf(one, "none")))
     if (abandonsSync || (await electsAtRandom(run, members))) return
     await run.pair.call("LeaveGroup", { groupId: groupIdOf(run, group), memberId: members[0]?.memberId ?? "", members })
+    await waitFor("the end of an empty rebalance", () => hasNoEmptyRebalance(run), { pause: 1 })
   },
 )
+
+/** A rebalance without members has a timeout of 0, which Kafka handles in another thread. */
+async function hasNoEmptyRebalance({ pair, groupId }: Run): Promise<boolean> {
+  const { groups } = await ask(pair.aside.kafka, "DescribeGroups", { groups: [groupId] })
+  return groups.every(({ groupState, members }) => groupState !== "PreparingRebalance" || members.length > 0)
+}

@@ -1,50 +1,9 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { frozen } from "../../../engine/data.ts"
+import { heartbeat, join, newCoordinator, profile } from "../../../../test/group-coordinator.ts"
 import { upTo } from "../../up-to.ts"
-import { textCodec } from "../codec.ts"
-import { coordinatorBehaviour } from "./behaviour.ts"
-import { decide } from "./decide.ts"
-import { type GroupRecord, type Groups, replayRecord } from "./records.ts"
-import type { ConsumerGroupHeartbeat, GroupAnswer, GroupInput, JoinGroup } from "./requests.ts"
-
-/** A coordinator whose log commits at once. */
-function newCoordinator(rules = {}, partitions = ["t-0", "t-1"]) {
-  const it = { groups: {} as Groups, log: [] as GroupRecord[], ask }
-  function ask(ticket: string, input: GroupInput, groupId = "g"): readonly GroupAnswer[] {
-    const context = {
-      rules: coordinatorBehaviour.parse(rules),
-      codec: textCodec,
-      partitions,
-      groupId,
-      ticket,
-      newMemberId: ticket,
-      mayAssign: true,
-    }
-    const { groups, records, answers, deferred } = frozen(decide(context, it.groups, input))
-    it.groups = groups
-    it.log.push(...records)
-    return [...answers, ...deferred.flatMap((one) => ("to" in one ? [one] : ask("", one, groupId)))]
-  }
-  return it
-}
-
-const join = (memberId: string, metadata = "\u0000any bytes"): JoinGroup => ({
-  kind: "JoinGroup",
-  memberId,
-  instanceId: null,
-  protocolType: "connect",
-  protocols: [{ name: "x", metadata }],
-})
-const heartbeat = (memberId: string, memberEpoch: number, owned: readonly string[] = []): ConsumerGroupHeartbeat => ({
-  kind: "ConsumerGroupHeartbeat",
-  memberId,
-  instanceId: null,
-  memberEpoch,
-  topics: ["t"],
-  owned,
-  isFull: true,
-})
+import { replayRecord } from "./records.ts"
+import type { GroupAnswer, GroupInput } from "./requests.ts"
 
 test("a classic group passes metadata on unread, and a move forgets its rebalance", () => {
   const { ask, log } = newCoordinator()
@@ -131,8 +90,66 @@ test.each<readonly [object, readonly GroupInput[], object, object]>([
 test.each([
   ["updated", 3],
   ["stale", 2],
-])("the target of an empty group is %s", (emptyTarget, assignmentEpoch) => {
+] as const)("the target of an empty group is %s", (emptyTarget, assignmentEpoch) => {
   const coordinator = newCoordinator({ emptyTarget })
   for (const epoch of [0, -1]) coordinator.ask("a", heartbeat("a", epoch))
   expect(coordinator.groups.g?.group).toMatchObject({ groupEpoch: 3, assignmentEpoch })
 })
+
+const staticJoin = (memberId: string, topic = "t") => ({
+  ...join(memberId, topic),
+  instanceId: "s",
+  protocolType: "consumer",
+  profile,
+})
+const sync = { kind: "SyncGroup", memberId: "a", instanceId: "s", generation: 1, assignments: [] } as const
+
+/** A stable classic group, led by the static member a. */
+function stableGroup() {
+  const it = newCoordinator()
+  for (const input of [staticJoin(""), { kind: "Timeout", timer: "initialDelay", memberIds: [] }, sync] as const)
+    it.ask("a", input)
+  return it
+}
+
+test("SyncGroup must name the protocol of its generation, also after an upgrade", () => {
+  const { ask } = stableGroup()
+  const errors = () => ["x", "y"].map((name) => ask("a", { ...sync, protocol: { type: "consumer", name } })[0]?.error)
+  expect(errors()).toEqual(["NONE", "INCONSISTENT_GROUP_PROTOCOL"])
+  ask("b", heartbeat("b", 0))
+  expect(errors()).toEqual(["REBALANCE_IN_PROGRESS", "INCONSISTENT_GROUP_PROTOCOL"])
+})
+
+test.each([
+  [9, { leader: "b", skipAssignment: true }],
+  [8, { leader: "a", members: [] }],
+])("a static leader that returns with version %i gets %o", (apiVersion, response) => {
+  expect(stableGroup().ask("b", { ...staticJoin(""), apiVersion })).toMatchObject([response])
+})
+
+test("the topics of a generation keep their offsets until the next one begins", () => {
+  const { ask } = stableGroup()
+  const deleted = () => ask("", { kind: "OffsetDelete", partitions: ["t-0", "u-0"] })[0]?.partitions
+  ask("b", { ...staticJoin("", "u"), instanceId: "other" })
+  expect(deleted()).toEqual(["u-0"])
+  ask("a", staticJoin("a", "u"))
+  expect(deleted()).toEqual(["t-0"])
+})
+
+test("a list of members leaves in one group epoch", () => {
+  const it = newCoordinator()
+  for (const id of ["a", "b"]) it.ask(id, heartbeat(id, 0))
+  const members = ["a", "x", "b"].map((memberId) => ({ memberId, instanceId: null }))
+  expect(it.ask("", { kind: "RemoveMembers", members })[0]?.errors).toEqual(["NONE", "UNKNOWN_MEMBER_ID", "NONE"])
+  expect(it.groups.g?.group).toMatchObject({ groupEpoch: 4, members: [] })
+})
+
+test.each([false, true])(
+  "an empty group ends with its last offset only in the old coordinator: %s",
+  (isOldCoordinator) => {
+    const it = newCoordinator({ isOldCoordinator })
+    it.ask("", { kind: "OffsetCommit", memberId: "", instanceId: null, generation: -1, offsets: { "t-0": 1 } })
+    it.ask("", { kind: "OffsetDelete", partitions: ["t-0"] })
+    expect(it.groups.g?.group === null).toBe(isOldCoordinator)
+  },
+)

@@ -1,0 +1,36 @@
+import { expect, test } from "vitest"
+import { heartbeat, join, newCoordinator, profile } from "../../../../test/group-coordinator.ts"
+import type { Group } from "./group.ts"
+import { emptyClassicGroup, emptyConsumerGroup } from "./group.ts"
+import type { GroupError, GroupInput } from "./requests.ts"
+import { durationOf, renewsSession, timersOf } from "./timers.ts"
+
+const from = { memberId: "a", instanceId: null, generation: 1 }
+const commit = { kind: "OffsetCommit", ...from, offsets: {} } as const
+const [classic, modern] = [emptyClassicGroup(), emptyConsumerGroup(1)]
+
+test.each<readonly [string, boolean, Group, GroupInput, GroupError]>([
+  ["a heartbeat during a rebalance", true, classic, { kind: "Heartbeat", ...from }, "REBALANCE_IN_PROGRESS"],
+  ["a heartbeat of an old generation", false, classic, { kind: "Heartbeat", ...from }, "ILLEGAL_GENERATION"],
+  ["a classic commit", true, classic, commit, "NONE"],
+  ["a refused commit", false, classic, commit, "REBALANCE_IN_PROGRESS"],
+  ["a KIP-848 commit", false, modern, commit, "NONE"],
+  ["a KIP-848 heartbeat", true, modern, heartbeat("a", 1), "NONE"],
+  ["the leave of a static member", false, modern, heartbeat("a", -2), "NONE"],
+])("%s renews the session: %s", (_, renews, group, input, error) => {
+  expect(renewsSession(group, input, error)).toBe(renews)
+})
+
+test("timers run as long as their members have asked, and nothing stays of a member that has gone", () => {
+  const it = newCoordinator()
+  const group = () => it.groups.g?.group as Group
+  const durations = () => timersOf(group()).map((one) => `${one.timer} ${durationOf(group(), one, 5)}`)
+  const expireLast = () => it.ask("", timersOf(group()).at(-1) as GroupInput)
+  it.ask("member-a", { ...join(""), profile, apiVersion: 3 })
+  it.ask("member-b", { ...join(""), profile: { ...profile, sessionMs: 30 } })
+  expect(durations()).toEqual(["pendingId 30", "initialDelay 5"])
+  expireLast()
+  expect(durations()).toEqual(["session 10", "pendingId 30", "sync 20"])
+  for (const _ of ["sync", "join", "pendingId"]) expireLast()
+  expect(JSON.stringify(it.groups)).not.toMatch(/member-|clientId/)
+})

@@ -1,0 +1,108 @@
+import { expect, test } from "vitest"
+import { served } from "../../test/served.ts"
+import { errorCode } from "../wire/kafka/errors.ts"
+
+const groupId = "g"
+const topics = [{ name: "orders", partitions: [{ partitionIndex: 0, committedOffset: 2n ** 53n + 1n }] }]
+const modern = {
+  groupId,
+  memberId: "m",
+  rebalanceTimeoutMs: 600_000,
+  subscribedTopicNames: ["orders"],
+  topicPartitions: [],
+}
+const unreadable = {
+  groupId,
+  sessionTimeoutMs: 600_000,
+  rebalanceTimeoutMs: 600_000,
+  protocolType: "consumer",
+  protocols: [{ name: "own", metadata: Buffer.from("text") }],
+}
+
+const error = (name: Parameters<typeof errorCode>[0]) => ({ errorCode: errorCode(name) })
+const ofPartition = (fields: object) => ({ topics: [{ partitions: [fields] }] })
+
+test("an offset keeps all its bits, and ends with its topic", async () => {
+  const { call } = await served()
+  const fetch = () => call(2, "OffsetFetch", { groupId, topics: [{ name: "orders", partitionIndexes: [0] }] }, 7)
+  await call(2, "OffsetCommit", { groupId, topics })
+  expect(await fetch()).toMatchObject(ofPartition({ committedOffset: 9007199254740993n }))
+  await call(1, "DeleteTopics", { topicNames: ["orders"], timeoutMs: 600_000 }, 5)
+  await call(1, "CreateTopics", {
+    topics: [{ name: "orders", numPartitions: 1, replicationFactor: 1 }],
+    timeoutMs: 600_000,
+  })
+  expect(await fetch()).toMatchObject(ofPartition({ committedOffset: -1n }))
+})
+
+test("a classic group with unreadable metadata keeps its offsets, and cannot be upgraded", async () => {
+  const { call } = await served()
+  await call(2, "JoinGroup", unreadable, 3)
+  expect(await call(2, "OffsetDelete", { groupId, topics })).toMatchObject(
+    ofPartition(error("GROUP_SUBSCRIBED_TO_TOPIC")),
+  )
+  expect(await call(2, "ConsumerGroupHeartbeat", modern)).toMatchObject(error("GROUP_ID_NOT_FOUND"))
+})
+
+test("a KIP-848 group refuses old commits and unreadable metadata, and describes its members after a move", async () => {
+  const { call, cluster } = await served()
+  await call(2, "ConsumerGroupHeartbeat", { ...modern, rackId: "r" })
+  const commit = { groupId, memberId: "m", generationIdOrMemberEpoch: 2, topics }
+  expect(await call(2, "OffsetCommit", commit, 8)).toMatchObject(ofPartition(error("UNSUPPORTED_VERSION")))
+  expect(await call(2, "JoinGroup", unreadable, 3)).toMatchObject(error("INCONSISTENT_GROUP_PROTOCOL"))
+  cluster.moveCoordinator("groups", 1)
+  const described = await call(1, "ConsumerGroupDescribe", {
+    groupIds: [groupId, ""],
+    includeAuthorizedOperations: true,
+  })
+  expect(described?.groups).toMatchObject([
+    { authorizedOperations: 3400, members: [{ rackId: "r" }] },
+    error("INVALID_GROUP_ID"),
+  ])
+})
+
+test("a pattern matches whole names, also of internal topics", async () => {
+  const { call, cluster } = await served()
+  await call(2, "ConsumerGroupHeartbeat", { ...modern, subscribedTopicNames: [], subscribedTopicRegex: "order|__c.*" })
+  await call(2, "ConsumerGroupHeartbeat", { groupId, memberId: "m", memberEpoch: 1 })
+  expect(cluster.status().groups.g?.members).toMatchObject([{ partitions: ["__consumer_offsets-0"] }])
+})
+
+test.each([
+  ["4.4", 6, "GROUP_ID_NOT_FOUND", 3400],
+  ["4.4", 3, "ILLEGAL_GENERATION", 3400],
+  ["3.9", 3, "UNKNOWN_MEMBER_ID", 328],
+] as const)(
+  "Kafka %s refuses TxnOffsetCommit %i for an unknown group with %s",
+  async (kafka, version, name, operations) => {
+    const { call } = await served({ kafka })
+    const sender = { transactionalId: "x", groupId }
+    const producer = { ...sender, ...(await call(3, "InitProducerId", { ...sender, transactionTimeoutMs: 600_000 })) }
+    await call(3, "AddOffsetsToTxn", producer)
+    const [{ topicId = "" } = {}] = (await call(1, "Metadata", { topics }))?.topics ?? []
+    const commit = { ...producer, memberId: "m", generationIdOrMemberEpoch: 1, topics: [{ ...topics[0], topicId }] }
+    expect(await call(2, "TxnOffsetCommit", commit, version)).toMatchObject(ofPartition(error(name)))
+    const described = await call(2, "DescribeGroups", { groups: [groupId], includeAuthorizedOperations: true }, 5)
+    expect(described?.groups[0]?.authorizedOperations).toBe(operations)
+  },
+)
+
+test("a group is empty as soon as its last member has left, although an id is pending", async () => {
+  const { call, cluster } = await served()
+  const { memberId = "" } = (await call(2, "JoinGroup", unreadable, 3)) ?? {}
+  await call(2, "JoinGroup", unreadable, 4)
+  await call(2, "LeaveGroup", { groupId, members: [{ memberId }] })
+  expect(cluster.status().groups.g).toMatchObject({ state: "Empty", generation: 2 })
+})
+
+test.each([
+  ["4.4", 2],
+  ["3.9", 1],
+])("Kafka %s lists a repeated topic %i times", async (kafka, count) => {
+  const { call } = await served({ kafka })
+  expect((await call(2, "OffsetCommit", { groupId, topics: [...topics, ...topics] }))?.topics).toHaveLength(count)
+})
+
+test("no group has offsets before the offsets topic exists", async () => {
+  expect((await served({}, [])).cluster.committedOffsets(groupId)).toEqual({})
+})

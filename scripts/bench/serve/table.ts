@@ -49,6 +49,11 @@ function rate(url: string, size: number, batches: number, topic = "orders"): num
   return Number(execFileSync(python, [...args, serversIn(url), `${size}`, `${batches}`, topic]))
 }
 
+function wear(dist: string): readonly (readonly [number, number])[] {
+  const args = [join(import.meta.dirname, "wear.ts"), join(dist, "src/serve/index.js"), "1000000"]
+  return JSON.parse(`${execFileSync(process.execPath, ["--expose-gc", "--import=tsx", ...args])}`)
+}
+
 /** Each pair is the figure and what it is compared with. */
 async function round(dist: string): Promise<readonly (readonly [number, number])[]> {
   const [first, further] = ourStarts(dist)
@@ -76,12 +81,15 @@ const rows = [
   ["Requests with one record", "a second", "librdkafka's mock"],
   ["Records in batches of 1,000", "a second", "librdkafka's mock"],
   ["A request at 200 partitions and 100,000 more batches", "µs", "before, at 4 partitions"],
+  ["Heap after a million offset commits and a lost disk on each broker", "kB", "after 10,000"],
+  ["Creating and deleting the 1,000th topic", "µs", "the 10th"],
 ]
 
-/** The speed of a served cluster. Each row is the round with the median ratio. */
+/** The speed of a served cluster. Each row is the round with the median ratio. The last two are measured once. */
 export async function serveTable(dist: string, rounds: number): Promise<readonly string[]> {
   const measured: Awaited<ReturnType<typeof round>>[] = []
-  while (measured.length < rounds) measured.push(await round(dist))
+  const worn = wear(dist)
+  while (measured.length < rounds) measured.push([...(await round(dist)), ...worn])
   const lines = rows.map(([what, unit, other], row) => {
     const pairs = measured.map((one) => one[row] as readonly [number, number]).sort((a, b) => a[0] / a[1] - b[0] / b[1])
     const [ours, theirs] = pairs[Math.floor(rounds / 2)] as readonly [number, number]

@@ -3,7 +3,6 @@ import { override } from "../../formats/spec/overrides.ts"
 import type { GroupsConfig } from "../../model/groups/config.ts"
 import { consumerBehaviour } from "../../model/groups/consumer/behaviour.ts"
 import type { KraftClusterConfig } from "../../model/kraft/config.ts"
-import { quorumBehaviour } from "../../model/kraft/quorum/behaviour.ts"
 import { type OpenRules, openRules } from "../../model/open/cluster.ts"
 import { words } from "../../model/schedule.ts"
 import { QuorateError } from "../../support/errors.ts"
@@ -12,14 +11,14 @@ import { profileOf, systemCalled } from "../release.ts"
 
 const keysOf = (part: string, names: string): readonly string[] => words(names).map((name) => `${part}.${name}`)
 
-/** Choices of the model's own clients, of its voters, and of steps that an open cluster does not take. */
-const withoutEffect = new Set([
+/** Choices of the model's own clients, of changing voters, and of steps that an open cluster does not take. */
+export const withoutEffect = new Set([
   ...Object.keys(consumerBehaviour).map((name) => `group.${name}`),
   ...keysOf("group", "grain lateJoin lateHeartbeat"),
-  ...keysOf(
-    "kraft",
-    `grain ${Object.keys(quorumBehaviour).join(" ")} snapshotLoad failedDirectory failoverSessions fencedFollower`,
-  ),
+  ...keysOf("kraft", "grain snapshotLoad failedDirectory fencedFollower preVoteAfterResignation laterRecords"),
+  ...keysOf("kraft", "voterChange voterIdentity newcomerFlush snapshotFlush missingSnapshot failedReplay"),
+  ...keysOf("kraft", "soleVoterFlush removedLeader removedVoter observerElection lateRemoval lastOtherVoter"),
+  "kraft.addVoterAnswer",
   ...keysOf("kafka", "producer consumer consumerReplica consumerValidation offsetReset metadataEpoch metadataRecovery"),
   ...keysOf(
     "kafka",
@@ -59,6 +58,11 @@ export function openRulesOf(
         `expected a broker setting or a rule, found ${key}${suggestion(key, [...otherKeys, ...valid])}`,
       )
   }
+  if (set.get("kraft.checkQuorum") === "evenAlone")
+    throw new QuorateError(
+      "USAGE",
+      "kraft.checkQuorum: evenAlone only keeps a single controller from starting. Choose on or off",
+    )
   const configOf = (name: "kraft" | "consumer-groups", start: object) => {
     const found = release === undefined ? undefined : profileOf(name, release)
     if (typeof found === "string") throw new QuorateError("USAGE", `kafka: ${found}`)

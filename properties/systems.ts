@@ -22,6 +22,7 @@ import { cluster, clusterConfig, clusterTransactions } from "../src/model/zk-mod
 import { zooKeeper, zooKeeperConfig } from "../src/model/zookeeper/index.ts"
 import { zooKeeperSettings } from "../src/model/zookeeper/known-settings.ts"
 import { administrationProperties } from "./administration/index.ts"
+import { exactlyOnceSystem } from "./exactly-once/system.ts"
 import { groupProperties } from "./groups/index.ts"
 import { expectationsOf } from "./kafka/expectations.ts"
 import { kafkaProperties } from "./kafka/index.ts"
@@ -166,7 +167,7 @@ export const systems: readonly System[] = [
     knownSettings: groupSettings,
     newerFeatures: newerInGroups,
     model: consumerGroups,
-    revision: () => 2,
+    revision: () => 3,
     notes: notesOnClients,
     promptGroups: Object.keys(promptInGroups),
     storedTraces: groupsFitting,
@@ -176,6 +177,7 @@ export const systems: readonly System[] = [
     }),
     ...byNeeds((config) => groupProperties(groupWorld(config)), needsOfGroups),
   }),
+  exactlyOnceSystem,
   ...publishedSpecs.map(({ name, about, model }) =>
     system({ name, about, config: publishedConfig, model, properties: () => publishedProperties }),
   ),

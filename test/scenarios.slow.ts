@@ -13,6 +13,7 @@ const verdicts: Readonly<Record<string, string>> = {
   "consumer-groups": "passed",
   default: "passed",
   ensemble: "passed",
+  "exactly-once": "passed",
   groups: "passed",
   growing: "passed",
   "kip-101": "violated",

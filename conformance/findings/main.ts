@@ -4,6 +4,7 @@ import { parseArgs } from "node:util"
 import { QuorateError } from "../../src/support/errors.ts"
 import { runCommand } from "../run-command.ts"
 import { abortedSuccessor } from "./aborted-successor.ts"
+import { backgroundRejoin } from "./background-rejoin.ts"
 import { earlyAnswer } from "./early-answer.ts"
 import type { Finding } from "./finding.ts"
 import { groupFinding } from "./groups/group-stage.ts"
@@ -47,6 +48,7 @@ const findings: Readonly<Record<string, Finding>> = {
   "offline-partition": offlinePartition,
   "unnoticed-truncation": unnoticedTruncation,
   "kafkajs-lost-record": kafkajsLostRecord,
+  "background-rejoin": backgroundRejoin,
   ...Object.fromEntries(Object.entries(groupScripts).map(([name, script]) => [name, groupFinding(script)])),
 }
 

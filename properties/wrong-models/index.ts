@@ -1,6 +1,7 @@
 import type { Property } from "../../src/engine/index.ts"
 import { clusterWrongModels } from "./cluster.ts"
 import { consumerGroupWrongModels } from "./consumer-groups.ts"
+import { exactlyOnceWrongModels } from "./exactly-once.ts"
 import { groupWrongModels } from "./groups.ts"
 import { healingWrongModels } from "./healing.ts"
 import { judged } from "./judged.ts"
@@ -38,6 +39,7 @@ export const wrongModels: readonly WrongModel[] = [
   ...publishedTxnWrongModels,
   ...groupWrongModels,
   ...consumerGroupWrongModels,
+  ...exactlyOnceWrongModels,
 ]
 
 /**

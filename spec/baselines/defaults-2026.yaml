@@ -463,7 +463,7 @@
     coordinatorEpoch: raised
     preparedAbort: awaited
 
-- models: [transactions]
+- models: [transactions, exactly-once]
   withTransactions: [cluster, kraft]
   later:
     transactions.epochBeforeVerification: { was: checked, now: checked }
@@ -471,11 +471,6 @@
     transactions.commitAfterAbort: { was: stateError, now: stateError }
     transactions.olderCoordinator: { was: fenced, now: fenced }
   frozen:
-    transactions.transactionalId: app
-    transactions.producers: [{ protocol: KIP-890 }, { protocol: KIP-890 }]
-    transactions.producers.*.protocol: KIP-890
-    transactions.recordsPerTransaction: 2
-    transactions.isolationLevel: read_committed
     transactions.maxEpoch: 32767
     transactions.version: KIP-890
     transactions.failedStateWrite: forgotten
@@ -496,14 +491,9 @@
     transactions.epochAfterFailure: raised
     transactions.oldEpochError: abortable
     transactions.unknownIdError: fatal
-    transactions.application: none
-    transactions.inputs: 2
-    transactions.offsetReset: earliest
     transactions.afterAbort: rewinds
     transactions.txnOffsetCommit: namesMember
     transactions.pendingOffsets: awaited
-    transactions.autoCommit: inPoll
-    transactions.waitingCommits: refused
     transactions.load: toLogEnd
     transactions.loadedState: confirmed
     transactions.expiredId: initialised
@@ -512,6 +502,21 @@
     transactions.retryAtLastEpoch: fails
     transactions.repeatedMarker: appended
     transactions.epochAfterTransaction: kept
+
+- models: [transactions]
+  withTransactions: [cluster, kraft]
+  later:
+  frozen:
+    transactions.transactionalId: app
+    transactions.producers: [{ protocol: KIP-890 }, { protocol: KIP-890 }]
+    transactions.producers.*.protocol: KIP-890
+    transactions.recordsPerTransaction: 2
+    transactions.isolationLevel: read_committed
+    transactions.application: none
+    transactions.inputs: 2
+    transactions.offsetReset: earliest
+    transactions.autoCommit: inPoll
+    transactions.waitingCommits: refused
     transactions.offsetFetch: anyCoordinator
 
 - models: [transactions]
@@ -534,7 +539,7 @@
     budgets.coordinatorChanges: 1
     budgets.leaderChanges: 0
 
-- models: [consumer-groups]
+- models: [consumer-groups, exactly-once]
   later:
     group.epochZero: { was: accepted, now: accepted }
     group.revokedAndWanted: { was: returned, now: returned }
@@ -550,12 +555,7 @@
     kafka.topics: { orders: {} }
     kafka.topics.*.partitions: 2
     consumers: { a: {}, b: {} }
-    consumers.*.client: java
     consumers.*.protocol: classic
-    consumers.*.autoCommit: true
-    consumers.*.commitOnRevoke: false
-    consumers.*.offsetReset: latest
-    consumers.*.handler: quick
     consumers.*.starts: first
     prompt: []
     group.newcomer: getsIdFirst
@@ -584,7 +584,6 @@
     group.commitCheck: member
     group.commitEpoch: sinceAssignment
     group.commitAnswer: afterReplication
-    group.grain: log
     group.lateJoin: handled
     group.lateHeartbeat: handled
     group.rejoinEnds: atSync
@@ -610,6 +609,30 @@
     budgets.lateRequests: 0
     budgets.earlyHeartbeats: 0
     budgets.delayedAssignments: 0
+
+- models: [consumer-groups]
+  later:
+  frozen:
+    consumers.*.client: java
+    consumers.*.autoCommit: true
+    consumers.*.commitOnRevoke: false
+    consumers.*.offsetReset: latest
+    consumers.*.handler: quick
+    group.grain: log
     budgets.coordinatorChanges: 0
     budgets.brokerCrashes: 0
     budgets.sessionExpiries: 0
+
+- models: [exactly-once]
+  later:
+  frozen:
+    budgets.lateMarkers: 0
+    budgets.failedSends: 0
+    budgets.transactionTimeouts: 0
+    budgets.stateWriteTimeouts: 0
+    budgets.idExpiries: 0
+    budgets.applicationAborts: 0
+    budgets.leaderChanges: 0
+    budgets.coordinatorChanges: 1
+    group.fencedRejoin: inBackground
+    consumers.*.listener: false

@@ -1,5 +1,5 @@
 name: kafka-3.9
-system: [cluster, kraft, transactions, consumer-groups]
+system: [cluster, kraft, transactions, consumer-groups, exactly-once]
 version: 3.9.0
 about: >-
   The last release line with ZooKeeper.

@@ -97,6 +97,29 @@
     - { is: anonymous, until: 2.5.0, see: KAFKA-9365 }
   status: modelled
 
+- id: offsets.group-metadata
+  says: >-
+    A transaction commits its offsets with the last member id and generation that its consumer has had, even if the consumer has
+    lost its membership since.
+  details: >-
+    A classic consumer updates them in the poll that applies an assignment. A `KIP-848` consumer updates them in the background, with
+    each new member epoch.
+  source: { document: Apache Kafka 4.4.0, section: ConsumerCoordinator.onJoinComplete and AsyncKafkaConsumer.updateGroupMetadata }
+  also: [KIP-447]
+  status: modelled
+
+- id: offsets.fenced-rejoin
+  says: >-
+    A fenced `KIP-848` consumer without a rebalance listener drops its partitions and rejoins in its background thread.
+  details: >-
+    With a listener, it first runs onPartitionsLost in the next poll. Under `inPoll`, which no release has, it always waits for that poll.
+  source: { document: Apache Kafka 4.4.0, section: ConsumerMembershipManager.invokeOnPartitionsLostCallback }
+  choice: group.fencedRejoin
+  status: modelled
+  coarse: >-
+    Only the model exactly-once has consumers without a listener. They revoke partitions as those with a listener do, in every release.
+  hides: none found
+
 - id: offsets.stable-fetch
   says: >-
     The coordinator rejects a consumer's OffsetFetch while the partition has a pending offset, and the consumer retries.
@@ -237,7 +260,7 @@
   also: [KIP-345, KIP-429]
   status: out of scope
   reason: >-
-    In the models with transactions, one step stands for a whole rebalance. The model consumer-groups has the protocol, but
+    With `transactions.application`, one step stands for a whole rebalance. The model consumer-groups has the protocol, but
     not the old rules of the bugs below.
   hides:
     - see: KAFKA-10284
@@ -275,7 +298,7 @@
   also: [KIP-848]
   status: out of scope
   reason: >-
-    In the models with transactions, members have no epochs of their own. The model consumer-groups has the protocol, but
+    With `transactions.application`, members have no epochs of their own. The model consumer-groups has the protocol, but
     not the old rules of the bugs below.
   hides:
     - see: KAFKA-16147

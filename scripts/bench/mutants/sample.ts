@@ -12,6 +12,7 @@ const scenariosByFolder: Readonly<Record<string, readonly string[]>> = {
   "zk-mode/": ["default"],
   "zookeeper/": ["ensemble"],
   "quorum/": ["ensemble"],
+  "groups/exactly-once/": ["exactly-once"],
   "groups/": ["consumer-groups"],
   "transactions/replicated/": ["transactions-kraft"],
   "transactions/": ["transactions"],
@@ -22,7 +23,7 @@ export const scenariosOf = (file: string): readonly string[] =>
 
 /** Tests, the words of stories, the rules of old releases, and the code that configures a model and puts it together. */
 const withoutRules =
-  /\.(test|slow|variants)\.ts$|story|behaviour|config|known-settings|\/(index|model|names|ids|paths|participants|schedule|support|sweep|symmetry)\.ts$|^(broker|kraft|zk-mode)\/requests\.ts$|^groups\/(history|replicas)\.ts$/
+  /\.(test|slow|variants)\.ts$|story|behaviour|config|known-settings|\/(index|model|names|ids|paths|participants|schedule|support|sweep|symmetry)\.ts$|^(broker|kraft|zk-mode)\/requests\.ts$|^groups\/(history|layer|replicas|shared-log|coordinator\/compaction)\.ts$/
 
 /** The mutants of the current rules of all models. Their files are relative to `modelFolder`. */
 export const allMutants = (): readonly Mutant[] =>

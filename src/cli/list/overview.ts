@@ -10,6 +10,7 @@ const mainScenarios = [
   ["ensemble", "ZooKeeper alone, under every fault type"],
   ["transactions", "transactional producers and their coordinator"],
   ["consumer-groups", "rebalances and offset commits, classic and KIP-848"],
+  ["exactly-once", "transactions in a group that rebalances"],
   ["smallest", "an exhaustive search of a two-broker cluster"],
   ["kip-101", "a counterexample: how Kafka lost records before 0.11"],
 ] as const

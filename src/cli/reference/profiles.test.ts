@@ -68,6 +68,7 @@ test("profiles says which profiles a recording backs, for the model of its mode"
     { system: "kraft", tapes: [{ release: "kafka-3.9.1", file: "spec/tapes/one.jsonl" }] },
     { system: "transactions", tapes: [] },
     { system: "consumer-groups", tapes: [] },
+    { system: "exactly-once", tapes: [] },
   ])
 })
 

@@ -49,6 +49,7 @@ test("frozen values never change", () => {
   expect({ ...frozen, "format-1": digest(addedInFormat1) }, advice).toEqual({
     cluster: "107b4531",
     "consumer-groups": "1e325c24",
+    "exactly-once": "2a3edc35",
     kraft: "a32fdd12",
     zookeeper: "ca2614bf",
     "kafka/published/kafka-truncate-to-high-watermark": "6c05f80f",

@@ -85,50 +85,53 @@ export const promptInGroups = {
   heartbeats: ["SendGroupHeartbeat"],
 } as const
 
-/** Configuration of the model `consumer-groups`. */
-export const groupsConfig = z
-  .strictObject({
-    kafka: z
-      .strictObject({
-        topics: z
-          .record(name, z.strictObject({ partitions: count(1, 8, 2, "The number of partitions at the start") }))
-          .prefault({ orders: {} })
-          .describe("The topics that the group reads, by name"),
-        profile: brokersAndClients.shape.profile,
-      })
-      .prefault({})
-      .describe("The cluster"),
-    group: coordinatorBehaviour
-      .extend({
-        grain: choice(
-          { log: "setting", replicas: "setting" },
-          "What stores __consumer_offsets: one log, or three brokers with KRaft.",
-        ),
-        ...consumerBehaviour,
-      })
-      .prefault({})
-      .describe("The rules of the coordinator and the consumers. Consumer settings given here apply to all consumers"),
-    consumers: z.record(name, consumer).prefault({ a: {}, b: {} }).describe("The consumers of the group, by name"),
-    prompt: z
-      .array(z.enum(Object.keys(promptInGroups) as (keyof typeof promptInGroups)[]))
-      .default([])
-      .describe(
-        "Which events happen as soon as they are possible. This leaves far fewer states, but some interleavings cannot occur. `log`: the coordinator's records are replicated and loaded. `requests` and `answers` arrive. `callbacks` end. `polls`: a consumer takes part in a rebalance, and looks up its offsets. `heartbeats` are sent.",
+const sections = z.strictObject({
+  kafka: z
+    .strictObject({
+      topics: z
+        .record(name, z.strictObject({ partitions: count(1, 8, 2, "The number of partitions at the start") }))
+        .prefault({ orders: {} })
+        .describe("The topics that the group reads, by name"),
+      profile: brokersAndClients.shape.profile,
+    })
+    .prefault({})
+    .describe("The cluster"),
+  group: coordinatorBehaviour
+    .extend({
+      grain: choice(
+        { log: "setting", replicas: "setting" },
+        "What stores __consumer_offsets: one log, or three brokers with KRaft.",
       ),
-    budgets: budgets.prefault({}).describe("How often each fault and request can happen in one run"),
-  })
-  .superRefine(({ kafka, consumers }, context) => {
-    const refuse = (message: string, ...path: string[]): void => context.addIssue({ code: "custom", path, message })
-    for (const [all, ...path] of [
-      [consumers, "consumers"],
-      [kafka.topics, "kafka", "topics"],
-    ] as const) {
-      const { length } = Object.keys(all)
-      if (length < 1 || length > 6) refuse(`expected 1 to 6 of them, found ${length}`, ...path)
-    }
-    for (const [name, one] of Object.entries(consumers))
-      for (const [key, message] of mistakesOf(one, Object.keys(kafka.topics))) refuse(message, "consumers", name, key)
-  })
+      ...consumerBehaviour,
+    })
+    .prefault({})
+    .describe("The rules of the coordinator and the consumers. Consumer settings given here apply to all consumers"),
+  consumers: z.record(name, consumer).prefault({ a: {}, b: {} }).describe("The consumers of the group, by name"),
+  prompt: z
+    .array(z.enum(Object.keys(promptInGroups) as (keyof typeof promptInGroups)[]))
+    .default([])
+    .describe(
+      "Which events happen as soon as they are possible. This leaves far fewer states, but some interleavings cannot occur. `log`: the coordinator's records are replicated and loaded. `requests` and `answers` arrive. `callbacks` end. `polls`: a consumer takes part in a rebalance, and looks up its offsets. `heartbeats` are sent.",
+    ),
+  budgets: budgets.prefault({}).describe("How often each fault and request can happen in one run"),
+})
+
+/** Configuration of the model `consumer-groups`. */
+export const groupsConfig = sections.superRefine(checkConsumers)
+
+/** Reports the consumer settings that do not fit together. */
+export function checkConsumers({ kafka, consumers }: GroupsConfig, context: z.RefinementCtx): void {
+  const refuse = (message: string, ...path: string[]): void => context.addIssue({ code: "custom", path, message })
+  for (const [all, ...path] of [
+    [consumers, "consumers"],
+    [kafka.topics, "kafka", "topics"],
+  ] as const) {
+    const { length } = Object.keys(all)
+    if (length < 1 || length > 6) refuse(`expected 1 to 6 of them, found ${length}`, ...path)
+  }
+  for (const [name, one] of Object.entries(consumers))
+    for (const [key, message] of mistakesOf(one, Object.keys(kafka.topics))) refuse(message, "consumers", name, key)
+}
 
 function mistakesOf(
   one: ConsumerSettings,
@@ -160,7 +163,7 @@ function mistakesOf(
   )
 }
 
-export type GroupsConfig = z.output<typeof groupsConfig>
+export type GroupsConfig = z.output<typeof sections>
 export type ConsumerSettings = z.output<typeof consumer>
 
 const usualAssignors = {

@@ -159,6 +159,8 @@ export interface GroupWorld {
   readonly log: OffsetsLog
   /** Of the consumers, sorted. */
   readonly names: readonly string[]
+  /** Whether the consumers wait for pending offsets. Only transactions make any. */
+  readonly requireStable?: boolean
 }
 
 export const idleConsumer = (status: Consumer["status"]): Consumer => ({

@@ -1,11 +1,12 @@
+import type { Draft } from "immer"
 import type { BrokerId, PartitionName } from "../broker/ids.ts"
 import type { Budgets } from "../budgets.ts"
 import { upTo } from "../up-to.ts"
 import type { Rules } from "./config.ts"
-import { type MemberOffset, offsetsLog, type Protocol, type TransactionalId } from "./entries.ts"
+import { type MemberOffset, offsetsLog, type Protocol, type Result, type TransactionalId } from "./entries.ts"
 import type { Logs } from "./logs.ts"
 import type { ProducerNumber, TransactionError } from "./requests.ts"
-import type { CallName } from "./state.ts"
+import type { CallName, Transactional, View } from "./state.ts"
 
 /** The transactions of a cluster, as their actions and properties use them. */
 export interface Transactions {
@@ -24,7 +25,9 @@ export interface Transactions {
   /** The names of all requests that can be in flight, by their senders. */
   readonly calls: Readonly<Record<"producers" | "markers" | "late", readonly CallName[]>>
   /** The check of a whole group coordinator, where one takes the place of the group with one input partition. */
-  readonly checkOffsets?: (broker: BrokerId, committed: MemberOffset) => TransactionError | null
+  readonly checkOffsets?: (broker: BrokerId, committed: MemberOffset, state: View) => TransactionError | null
+  /** Tells the application of such a group that its call to commit or abort has returned. */
+  readonly onEnd?: (draft: Draft<Transactional>, producer: ProducerNumber, result: Result) => void
 }
 
 /** More late requests than these are never in flight together. */

@@ -22,7 +22,7 @@ export const nextCall = (state: GroupView, consumer: string): GroupCall | undefi
 
 /** How requests reach a coordinator, and what it does on its own. */
 export function groupCoordinatorActions(world: GroupWorld): readonly Action<Grouped>[] {
-  const { log, names, config } = world
+  const { log, names } = world
   const brokers = log.brokers.map((broker) => ({ broker }))
   const choices = names.flatMap((consumer) => brokers.map((at) => ({ consumer, ...at })))
   const arrives = (state: GroupView, { consumer, broker }: Arrival): boolean =>
@@ -36,12 +36,7 @@ export function groupCoordinatorActions(world: GroupWorld): readonly Action<Grou
     const call = calls.find(({ response }) => response === "sent") as Draft<GroupCall>
     connection.calls = calls.map((one) => (one === call ? { ...one, response: "held" } : one))
     connection.broker = broker
-    const late = connection.late?.kind
-    if (
-      (late === "JoinGroup" && config.group.lateJoin === "dropped") ||
-      (late === "ConsumerGroupHeartbeat" && config.group.lateHeartbeat === "dropped")
-    )
-      connection.late = null
+    if (dropsOvertaken(world, connection.late)) connection.late = null
     noteArrival(draft, consumer, call.request)
     execute(world, draft, broker, call.request, consumer, { mayAssign })
   }
@@ -139,3 +134,8 @@ export function groupCoordinatorActions(world: GroupWorld): readonly Action<Grou
     }),
   ]
 }
+
+/** The fixes of KAFKA-20985 and `late-heartbeat`: the coordinator drops a request that a later one has overtaken. */
+const dropsOvertaken = ({ config: { group } }: GroupWorld, late: GroupRequest | null): boolean =>
+  (late?.kind === "JoinGroup" && group.lateJoin === "dropped") ||
+  (late?.kind === "ConsumerGroupHeartbeat" && group.lateHeartbeat === "dropped")

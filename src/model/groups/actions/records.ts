@@ -3,7 +3,7 @@ import type { PartitionName, TopicName } from "../../broker/ids.ts"
 import { partitionName, topicOf } from "../../broker/names.ts"
 import { holdersIn } from "../codec.ts"
 import { isCooperative, partitionsOfTopics } from "../config.ts"
-import { mayCommit, sendCommit, withoutPosition } from "../consumer/positions.ts"
+import { mayCommit, offsetFetchOf, sendCommit, withoutPosition } from "../consumer/positions.ts"
 import { awaits, doFirst, type Process, type Seen, send } from "../consumer/process.ts"
 import { consumerAction, endTask, isCallback, protocolOf } from "../consumer/thread.ts"
 import { partitionsIn } from "../coordinator/group.ts"
@@ -61,14 +61,7 @@ export function recordActions(world: GroupWorld): readonly Action<Grouped>[] {
       // Without records, positions would only add states.
       choices: budgets.records > 0 ? [{}] : [],
       guard: (it) => withoutPosition(it.own).length > 0 && !awaits(it, "OffsetFetch") && isPolling(it),
-      effect(it) {
-        const { memberId, epoch } = it.own
-        send(it, {
-          kind: "OffsetFetch",
-          member: it.settings.protocol === "consumer" ? { memberId, epoch } : null,
-          partitions: withoutPosition(it.own),
-        })
-      },
+      effect: (it) => send(it, offsetFetchOf(world, it)),
     }),
     consumerAction(world, "PollRecord", {
       kind: "protocol",
@@ -82,15 +75,10 @@ export function recordActions(world: GroupWorld): readonly Action<Grouped>[] {
         own.positions = { ...own.positions, [partition]: offset + 1 }
         own.uncommitted = union(own.uncommitted, [partition])
         doFirst(it, { does: "collected", partition, offset })
-        if (it.settings.protocol === "classic" || it.rules.revocation === "inPoll") endTask(it)
+        if (!revokesInBackground(it)) endTask(it)
       },
     }),
-    consumerAction(world, "ReturnCollectedRecord", {
-      kind: "protocol",
-      cites: ["groups.revocation"],
-      guard: ({ own }) => own.tasks[0]?.does === "collected",
-      effect: endTask,
-    }),
+    returnCollectedRecord(world),
     consumerAction(world, "ProcessRecord", {
       kind: "protocol",
       cites: ["groups.poll"],
@@ -130,3 +118,16 @@ export function recordActions(world: GroupWorld): readonly Action<Grouped>[] {
     }),
   ]
 }
+
+/** KAFKA-20332: a partition can be revoked after a poll has collected its record. */
+const revokesInBackground = ({ settings, rules }: Seen): boolean =>
+  settings.protocol === "consumer" && rules.revocation === "inBackground"
+
+/** Only then is the end of the poll a step of its own. */
+const returnCollectedRecord = (world: GroupWorld): Action<Grouped> =>
+  consumerAction(world, "ReturnCollectedRecord", {
+    kind: "protocol",
+    cites: ["groups.revocation"],
+    guard: ({ own }) => own.tasks[0]?.does === "collected",
+    effect: endTask,
+  })

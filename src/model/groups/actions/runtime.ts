@@ -24,7 +24,8 @@ import {
 
 // Connects the coordinator runtime to the state of a search.
 
-const viewAt = ({ config }: GroupWorld, state: GroupView, broker: BrokerId): ShardView => ({
+/** What the decisions of a broker's coordinator read. */
+export const viewAt = ({ config }: GroupWorld, state: GroupView, broker: BrokerId): ShardView => ({
   context: () => ({ rules: config.group, codec: textCodec, partitions: partitionsIn(state.ends) }),
   entry: () => current(groupAt(state, broker)),
 })

@@ -2,7 +2,8 @@ import type { PartitionName } from "../../broker/ids.ts"
 import { noteDropped } from "../causes.ts"
 import type { GroupResponse, OffsetCommit, OffsetFetch } from "../coordinator/requests.ts"
 import { noteAcknowledged, noteStart, noteUnsaved, uncommittedOf } from "../history.ts"
-import { type Consumer, union, without } from "../state.ts"
+import { type Consumer, type GroupWorld, union, without } from "../state.ts"
+import { commitsWhileSyncing, keepsPositions, resetsAfterFailure } from "./positions.variants.ts"
 import { awaits, doFirst, identityOf, type Process, type Seen, send } from "./process.ts"
 
 export function dropPositions({ own }: Process, partitions: readonly PartitionName[]): void {
@@ -12,8 +13,7 @@ export function dropPositions({ own }: Process, partitions: readonly PartitionNa
 
 export function giveUp(it: Process, partitions: readonly PartitionName[]): void {
   it.own.owned = without(it.own.owned, partitions)
-  // Consumers with this older rule kept their positions until the next assignment.
-  if (it.rules.rejoinEnds !== "atJoin") dropPositions(it, partitions)
+  if (!keepsPositions(it)) dropPositions(it, partitions)
 }
 
 /** Others may own its partitions already, so it does not commit them. */
@@ -26,8 +26,7 @@ export function loseAll(it: Process): void {
 }
 
 /** A classic client rejects a commit between its JoinGroup and the response to its SyncGroup (sendOffsetCommitRequest). */
-export const mayCommit = ({ own, rules }: Seen): boolean =>
-  own.phase === "stable" || (own.phase === "syncing" && rules.refusedCommit === "resets")
+export const mayCommit = (it: Seen): boolean => it.own.phase === "stable" || commitsWhileSyncing(it)
 
 /** Returns whether a request left. Java commits every position; the others only those that a record has moved. */
 export function sendCommit(it: Process, partitions: readonly PartitionName[]): boolean {
@@ -84,10 +83,22 @@ function noteSaved({ draft, name, own, connection }: Process, offsets: OffsetCom
 export const withoutPosition = ({ owned, positions }: Consumer): PartitionName[] =>
   owned.filter((one) => !(one in positions))
 
+/** Asks for the offsets of all partitions without a position. */
+export const offsetFetchOf = ({ requireStable }: GroupWorld, { own, settings }: Seen): OffsetFetch => ({
+  kind: "OffsetFetch",
+  member: settings.protocol === "consumer" ? { memberId: own.memberId, epoch: own.epoch } : null,
+  partitions: withoutPosition(own),
+  ...(requireStable && { requireStable }),
+})
+
 /** A partition starts at its committed offset. auto.offset.reset applies only if there is none (updateFetchPositions). */
-export function offsetsAnswer(it: Process, { partitions }: OffsetFetch, { error, offsets }: GroupResponse): void {
+export function offsetsAnswer(
+  it: Process,
+  { partitions }: OffsetFetch,
+  { error, offsets, unstable = [] }: GroupResponse,
+): void {
   const { own, settings, draft } = it
-  if (error !== "NONE" && it.rules.failedOffsetFetch === "repeated") return
+  if ((error !== "NONE" || unstable.length > 0) && !resetsAfterFailure(it)) return
   for (const partition of withoutPosition(own).filter((one) => partitions.includes(one))) {
     const committed = offsets?.[partition] ?? -1
     const reset = settings.offsetReset === "earliest" ? 0 : (draft.ends[partition] ?? 0)

@@ -82,7 +82,7 @@ export const revoke = ({ settings }: Seen, partitions: readonly PartitionName[])
 
 /** The automatic commit before a rebalance, and at the end. */
 export const lastCommit = ({ settings, own, rules }: Seen): Task[] =>
-  those<Task>([settings.autoCommit && rules.commitBeforeRevoking === "sent", { does: "commit", partitions: own.owned }])
+  those<Task>([settings.autoCommit && !skipsLastCommit(rules), { does: "commit", partitions: own.owned }])
 
 export function closeConnection({ connection }: Process): void {
   Object.assign(connection, {
@@ -104,3 +104,6 @@ export function endAbruptly(it: Process, status: "crashed" | "failed"): void {
   Object.assign(it.own, idleConsumer(status))
   closeConnection(it)
 }
+
+/** Wrong: the next owner processes the last records again. */
+const skipsLastCommit = (rules: Seen["rules"]): boolean => rules.commitBeforeRevoking === "skipped"

@@ -1,5 +1,5 @@
 import type { Step } from "../../../engine/model.ts"
-import type { Happening } from "../../../engine/story.ts"
+import type { Happening, Story } from "../../../engine/story.ts"
 import type { BrokerId } from "../../broker/ids.ts"
 import { indexOf } from "../../broker/names.ts"
 import { type Deeds, deedIn, listed, type StoryPart } from "../../story-parts.ts"
@@ -11,8 +11,15 @@ import { type Consumer, type Grouped, type GroupWorld, groupAt } from "../state.
 import { consumerNews, groupNews } from "./news.ts"
 import { groupPlace, groupReasons } from "./reasons.ts"
 
-const coordinatorName = (broker: BrokerId | null | undefined): string =>
-  broker ? `coordinator ${broker}` : "coordinator"
+/** The column of a coordinator without a broker number. It is `group` beside a transaction coordinator. */
+type Lane = "coordinator" | "group"
+
+const laneOf = (lane: Lane, broker: BrokerId | null | undefined): string => (broker ? `coordinator ${broker}` : lane)
+
+function subjectOf(lane: Lane, broker: BrokerId | undefined): string {
+  if (broker) return laneOf(lane, broker)
+  return lane === "group" ? "the group coordinator" : "the coordinator"
+}
 
 const deeds: Deeds = {
   StartConsumer: ["consumer {consumer}", "starts"],
@@ -51,19 +58,22 @@ const deeds: Deeds = {
 }
 
 /** What a trace shows of a group. Each consumer has a column. */
-export const groupStory = (world: GroupWorld): StoryPart<Grouped> => ({
+export const groupStory = (
+  world: GroupWorld,
+  lane: Lane = "coordinator",
+): StoryPart<Grouped> & Pick<Story<Grouped>, "summary"> => ({
   summary: (state) =>
     Object.fromEntries([
       ...world.names.map((name) => [`consumer ${name}`, consumerCell(world, state.consumers[name] as Consumer)]),
-      ...world.log.brokers.map((broker) => [coordinatorName(broker), groupCell(groupAt(state, broker).group)]),
+      ...world.log.brokers.map((broker) => [laneOf(lane, broker), groupCell(groupAt(state, broker).group)]),
     ]),
   happenings: (before, after, step) => [
-    ...deedOf(world, before, after, step),
+    ...deedOf(world, lane, before, after, step),
     ...world.log.brokers.flatMap((broker) =>
       (before.groupCoordinators[broker] && after.groupCoordinators[broker]
         ? groupNews(groupAt(before, broker), groupAt(after, broker))
         : []
-      ).map((does) => ({ who: subjectOf(broker), does })),
+      ).map((does) => ({ who: subjectOf(lane, broker), does })),
     ),
     ...world.names.flatMap((name) =>
       consumerNews(seenIn(world, before, name), seenIn(world, after, name), step).map((does) => ({
@@ -78,7 +88,9 @@ export const groupStory = (world: GroupWorld): StoryPart<Grouped> => ({
     "A consumer's column has the partitions that it owns. g2 is generation 2 of a classic group, and e2 is epoch 2 of KIP-848. orders-0@1 is the record at offset 1.",
 })
 
-const subjectOf = (broker: BrokerId | undefined): string => (broker ? coordinatorName(broker) : "the coordinator")
+/** The record that a consumer has polled and not finished. */
+export const recordInHand = ({ consumers }: Grouped, consumer: string): string =>
+  consumers[consumer]?.tasks.flatMap((task) => ("offset" in task ? recordName(task) : []))[0] ?? "a record"
 
 function consumerCell({ config }: GroupWorld, { status, owned }: Consumer): string {
   const names = Object.keys(config.kafka.topics).length > 1 ? owned : owned.map((one) => `p${indexOf(one)}`)
@@ -92,23 +104,21 @@ function groupCell(group: Group | null): string {
     : `e${group.groupEpoch}`
 }
 
-function deedOf({ config }: GroupWorld, before: Grouped, after: Grouped, step: Step): readonly Happening[] {
+function deedOf({ config }: GroupWorld, lane: Lane, before: Grouped, after: Grouped, step: Step): readonly Happening[] {
   const choice = step.choice as { readonly consumer?: string; readonly broker?: BrokerId; readonly lost?: number }
   const { consumer = "", broker, lost } = choice
   const connection = before.connections[consumer]
-  const recordIn = ({ consumers }: Grouped): string | undefined =>
-    consumers[consumer]?.tasks.flatMap((task) => ("offset" in task ? recordName(task) : []))[0]
   const fields = {
-    coordinator: subjectOf(broker),
+    coordinator: subjectOf(lane, broker),
     request: connection?.calls[0]?.request.kind ?? "request",
     late: connection?.late?.kind ?? "request",
     topics: listed(after.consumers[consumer]?.topics ?? []),
-    record: recordIn(before) ?? "a record",
-    polled: recordIn(after) ?? "a record",
+    record: recordInHand(before, consumer),
+    polled: recordInHand(after, consumer),
     limit: config.consumers[consumer]?.client === "kafkajs" ? "its session timeout" : "max.poll.interval.ms",
     lacking: lost ? ", which lacks the end of the log" : ", which has the whole log",
   }
-  const [client, server] = [`consumer ${consumer}`, coordinatorName(broker ?? connection?.broker)]
+  const [client, server] = [`consumer ${consumer}`, laneOf(lane, broker ?? connection?.broker)]
   const arrow = {
     HandleGroupRequest: { from: client, to: server, says: nextCall(before, consumer)?.request.kind ?? "" },
     HandleLateGroupRequest: { from: client, to: server, says: fields.late },

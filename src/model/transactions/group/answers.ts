@@ -29,7 +29,7 @@ export function refusalOfGroup(
   const committed = offsetIn(request)
   if (committed === null) return null
   const error = checkOffsets
-    ? checkOffsets(broker, committed)
+    ? checkOffsets(broker, committed, state)
     : memberError(current(logs.leader(state, broker, offsetsLog)?.entries ?? []), committed)
   if (error === null) return null
   return request.kind === "Produce" && rules.txnOffsetCommit === "anonymous" ? null : { error }
@@ -56,11 +56,12 @@ export function receiveOffsetAnswer(
 
 /** The transaction for an input has ended. An abort does not move the consumer back, so the application must do that. */
 export function endProcessing(
-  { rules }: Transactions,
+  { rules, onEnd }: Transactions,
   draft: Draft<Transactional>,
   member: ProducerNumber,
   result: Result,
 ): void {
+  onEnd?.(draft, member, result)
   const own = draft.members[member]
   if (!own || own.input === null || rules.application !== "exactly-once") return
   own.input = null

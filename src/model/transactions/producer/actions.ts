@@ -31,6 +31,12 @@ function listsOf(partitions: readonly PartitionName[], most: number): readonly (
 const isRunning = (state: View, producer: ProducerNumber): boolean =>
   ["initialising", "ready", "inTransaction"].includes(state.producers[producer]?.status ?? "")
 
+/** A request that is on its way dies with the producer. One that has arrived continues. */
+export function crashProducer(draft: Draft<Transactional>, producer: ProducerNumber): void {
+  draft.producers[producer] = ended("crashed") as Draft<Producer>
+  if (isOnItsWay(draft.calls[producerCall(producer)])) draft.calls[producerCall(producer)] = null
+}
+
 /** What applications and their producers do by themselves. */
 export function producerActions(transactions: Transactions): readonly Action<Transactional>[] {
   const each = transactions.producers.map((producer) => ({ producer }))
@@ -63,17 +69,13 @@ export function producerActions(transactions: Transactions): readonly Action<Tra
         begin(transactions, draft, producer, writes, result)
       },
     }),
-    // A request that is on its way dies with the producer. One that has arrived continues.
     action<Transactional, One>("CrashProducer", {
       kind: "fault",
       spends: "producerCrashes",
       cites: ["transactions.producer"],
       choices: each,
       guard: (state, { producer }) => isRunning(state, producer),
-      effect(draft, { producer }) {
-        draft.producers[producer] = ended("crashed") as Draft<Producer>
-        if (isOnItsWay(draft.calls[producerCall(producer)])) draft.calls[producerCall(producer)] = null
-      },
+      effect: (draft, { producer }) => crashProducer(draft, producer),
     }),
     // The next record never leaves the client, as when it is too large.
     action<Transactional, One>("RefuseRecord", {

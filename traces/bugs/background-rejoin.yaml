@@ -1,0 +1,177 @@
+# background-rejoin: With KIP-848, a fenced consumer rejoins in the background, so its transaction commits a second output for an input.
+# 1. A consumer without a rebalance listener polls a record, and pauses beyond its session timeout. Another member gets the partition, and commits the record's output.
+# 2. The first consumer resumes, and is fenced. It has no callback to wait for, so its background thread rejoins while the application still has the record.
+# 3. groupMetadata() now returns a valid member epoch. The coordinator does not check who owns the partition, so the transaction commits a second output.
+# Fixed: No release has a fix. In the model, a fenced consumer rejoins only in its next poll, as it does with a rebalance listener.
+#
+# Violated: background-rejoin: With KIP-848, a fenced consumer rejoins in the background, so its transaction commits a second output for an input.
+# by 11 steps.
+# See it happen: quorate replay traces/bugs/background-rejoin.yaml
+
+property: one-output-per-input
+says: "background-rejoin: With KIP-848, a fenced consumer rejoins in the background, so its transaction commits a second output for an input."
+model: exactly-once
+baseline: defaults-2026
+config:
+  kafka: { topics: { orders: { partitions: 1 } } }
+  consumers: { a: { protocol: consumer, starts: first, listener: false },
+    b: { protocol: consumer, starts: first, listener: false } }
+  prompt: [ log, requests, answers, callbacks, polls, heartbeats, writes, markers ]
+  budgets: { consumerStarts: 0, consumerCloses: 0, consumerCrashes: 0, consumerPauses: 1, coordinatorChanges: 0 }
+found: { by: exhaustive, states: 132, depth: 12, shortest: true }
+where: { record: orders-0@0 }
+steps:
+  - action: AppendRecord # 1
+    choice: { partition: orders-0 }
+    changes:
+      ends.orders-0: 0 → 1
+      budgets.records: 1 → 0
+  - action: PollRecord # 2
+    choice: { consumer: a, partition: orders-0 }
+    changes:
+      consumers.a.positions.orders-0: 0 → 1
+      consumers.a.uncommitted: "[] → [orders-0]"
+      consumers.a.tasks: "+ {does: process, partition: orders-0, offset: 0}"
+  - action: PauseConsumer # 3
+    choice: { consumer: a }
+    changes:
+      consumers.a.status: running → paused
+      budgets.consumerPauses: 1 → 0
+  - action: ExpireMember # 4
+    choice: { consumer: a, timer: session, broker: 0 }
+    changes:
+      consumers.b.epoch: 3 → 4
+      consumers.b.owned: "[] → [orders-0]"
+      consumers.b.positions: "{} → {orders-0: 0}"
+      consumers.b.applied: "[] → [orders-0]"
+      groupCoordinators.0.groups.app.group.groupEpoch: 3 → 4
+      groupCoordinators.0.groups.app.group.assignmentEpoch: 3 → 4
+      groupCoordinators.0.groups.app.group.members: "[{memberId: a.1, instanceId: none, epoch: 3, previousEpoch: 2, state:… → [{memberId: b.1, instanceId: none, epoch: 4, previousEpoch: 3, state:…"
+      applications.b.metadata.generation: 3 → 4
+      logs.__consumer_offsets-0.highWatermark: 3 → 5
+      logs.__consumer_offsets-0.entries: "+ {epoch: 0, content: {groupId: app, group: {type: consumer, groupEpoch…  + {epoch: 0, content: {groupId: app, group: {type: consumer, grou…"
+      history.{evicted,displaced}: "[] → [a]"
+  - action: PollRecord # 5
+    choice: { consumer: b, partition: orders-0 }
+    changes:
+      consumers.b.positions.orders-0: 0 → 1
+      consumers.b.uncommitted: "[] → [orders-0]"
+      consumers.b.tasks: "+ {does: process, partition: orders-0, offset: 0}"
+  - action: ProcessAndCommit # 6
+    choice: { consumer: b }
+    changes:
+      producers.2.status: ready → inTransaction
+      producers.2.sequences.output-0: absent → 1
+      producers.2.sequences.__consumer_offsets-0: absent → 1
+      producers.2.transaction: "none → {number: 1, writes: [], result: commit, partitions: [__consumer_offse…"
+      coordinators.0.ids.app-b.state.status: Empty → Ongoing
+      coordinators.0.ids.app-b.state.partitions: "[] → [__consumer_offsets-0, output-0]"
+      coordinators.0.ids.app-b.state.protocol: KIP-98 → KIP-890
+      calls.producer2: "none → {request: {kind: EndTxn, producer: 2, id: app-b, identity: {producerI…"
+      issued.transactions: 0 → 1
+      groupCoordinators.0.groups.app.pending: "+ {producerId: 2, partition: orders-0, commit: 1}"
+      applications.b.transaction: none → open
+      logs.__transaction_state-0.highWatermark: 2 → 4
+      logs.__transaction_state-0.entries: "+ {epoch: 0, content: {kind: state, id: app-b, state: {producerId: 2, p…  + {epoch: 0, content: {kind: state, id: app-b, state: {producerId…"
+      logs.output-0.highWatermark: 0 → 1
+      logs.output-0.entries: "+ {epoch: 0, content: {kind: record, value: 1, input: 0, source: orders…"
+      logs.__consumer_offsets-0.highWatermark: 5 → 6
+      logs.__consumer_offsets-0.entries: "+ {epoch: 0, content: {kind: offset, offset: 1, member: 2, generation: …"
+      history.begun.1: "absent → {producer: 2, writes: [{partition: output-0, payload: {kind: record, …"
+      history.group.acknowledged: "none → {at: 5, leaderEpoch: 0, offset: 1}"
+  - action: HandleEndTxn # 7
+    choice: { call: producer2, broker: 0 }
+    changes:
+      producers.2.status: inTransaction → ready
+      producers.2.identity.producerEpoch: 0 → 1
+      producers.2.sequences.output-0: 1 → absent
+      producers.2.sequences.__consumer_offsets-0: 1 → absent
+      producers.2.transaction: "{number: 1, writes: [], result: commit, partitions: [__consumer_offse… → none"
+      coordinators.0.ids.app-b.state.producerEpoch: 0 → 1
+      coordinators.0.ids.app-b.state.status: Ongoing → CompleteCommit
+      coordinators.0.ids.app-b.state.partitions: "[__consumer_offsets-0, output-0] → []"
+      coordinators.0.ids.app-b.state.lastEpoch: none → 0
+      calls.producer2: "{request: {kind: EndTxn, producer: 2, id: app-b, identity: {producerI… → none"
+      consumers.b.uncommitted: "[orders-0] → []"
+      consumers.b.tasks: "− {does: process, partition: orders-0, offset: 0}"
+      groupCoordinators.0.groups.app.offsets: "{} → {orders-0: 1}"
+      groupCoordinators.0.groups.app.pending: "− {producerId: 2, partition: orders-0, commit: 1}"
+      applications.b.transaction: open → none
+      logs.__transaction_state-0.highWatermark: 4 → 6
+      logs.__transaction_state-0.entries: "+ {epoch: 0, content: {kind: state, id: app-b, state: {producerId: 2, p…  + {epoch: 0, content: {kind: state, id: app-b, state: {producerId…"
+      logs.output-0.highWatermark: 1 → 2
+      logs.{output-0,__consumer_offsets-0}.entries: "+ {epoch: 0, content: {kind: marker, producerId: 2, producerEpoch: 1, r…"
+      logs.__consumer_offsets-0.highWatermark: 6 → 7
+      history.begun.1.hasSucceeded: false → true
+      history.identities.2: "+ {producerId: 2, producerEpoch: 1}"
+  - action: ResumeConsumer # 8
+    choice: { consumer: a }
+    changes:
+      consumers.a.status: paused → running
+      consumers.a.phase: stable → unjoined
+      consumers.a.epoch: 3 → -1
+      consumers.a.applied: "[orders-0] → none"
+  - action: RejoinInBackground # 9
+    choice: { consumer: a }
+    changes:
+      consumers.a.phase: unjoined → stable
+      consumers.a.epoch: -1 → 5
+      consumers.a.owned: "[orders-0] → []"
+      consumers.a.positions: "{orders-0: 1} → {}"
+      consumers.a.uncommitted: "[orders-0] → []"
+      consumers.a.tasks: "+ {does: assigned, partitions: []}  + {does: acknowledge, partitions: []}"
+      consumers.b.epoch: 4 → 5
+      groupCoordinators.0.groups.app.group.groupEpoch: 4 → 5
+      groupCoordinators.0.groups.app.group.assignmentEpoch: 4 → 5
+      groupCoordinators.0.groups.app.group.members: "[{memberId: b.1, instanceId: none, epoch: 4, previousEpoch: 3, state:… → [{memberId: b.1, instanceId: none, epoch: 5, previousEpoch: 4, state:…"
+      applications.a.metadata.generation: 3 → 5
+      applications.b.metadata.generation: 4 → 5
+      logs.__consumer_offsets-0.highWatermark: 7 → 9
+      logs.__consumer_offsets-0.entries: "+ {epoch: 0, content: {groupId: app, group: {type: consumer, groupEpoch…  + {epoch: 0, content: {groupId: app, group: {type: consumer, grou…"
+      history.{evicted,displaced}: "[a] → []"
+  - action: ProcessAndCommit # 10
+    choice: { consumer: a }
+    changes:
+      producers.1.status: ready → inTransaction
+      producers.1.sequences.output-0: absent → 1
+      producers.1.sequences.__consumer_offsets-0: absent → 1
+      producers.1.transaction: "none → {number: 2, writes: [], result: commit, partitions: [__consumer_offse…"
+      coordinators.0.ids.app-a.state.status: Empty → Ongoing
+      coordinators.0.ids.app-a.state.partitions: "[] → [__consumer_offsets-0, output-0]"
+      coordinators.0.ids.app-a.state.protocol: KIP-98 → KIP-890
+      calls.producer1: "none → {request: {kind: EndTxn, producer: 1, id: app-a, identity: {producerI…"
+      issued.transactions: 1 → 2
+      groupCoordinators.0.groups.app.pending: "+ {producerId: 1, partition: orders-0, commit: 1}"
+      applications.a.transaction: none → open
+      logs.__transaction_state-0.highWatermark: 6 → 8
+      logs.__transaction_state-0.entries: "+ {epoch: 0, content: {kind: state, id: app-a, state: {producerId: 1, p…  + {epoch: 0, content: {kind: state, id: app-a, state: {producerId…"
+      logs.output-0.highWatermark: 2 → 3
+      logs.output-0.entries: "+ {epoch: 0, content: {kind: record, value: 1, input: 0, source: orders…"
+      logs.__consumer_offsets-0.highWatermark: 9 → 10
+      logs.__consumer_offsets-0.entries: "+ {epoch: 0, content: {kind: offset, offset: 1, member: 1, generation: …"
+      history.begun.2: "absent → {producer: 1, writes: [{partition: output-0, payload: {kind: record, …"
+      history.group.acknowledged.at: 5 → 9
+  - action: HandleEndTxn # 11
+    choice: { call: producer1, broker: 0 }
+    changes:
+      producers.1.status: inTransaction → ready
+      producers.1.identity.producerEpoch: 0 → 1
+      producers.1.sequences.output-0: 1 → absent
+      producers.1.sequences.__consumer_offsets-0: 1 → absent
+      producers.1.transaction: "{number: 2, writes: [], result: commit, partitions: [__consumer_offse… → none"
+      coordinators.0.ids.app-a.state.producerEpoch: 0 → 1
+      coordinators.0.ids.app-a.state.status: Ongoing → CompleteCommit
+      coordinators.0.ids.app-a.state.partitions: "[__consumer_offsets-0, output-0] → []"
+      coordinators.0.ids.app-a.state.lastEpoch: none → 0
+      calls.producer1: "{request: {kind: EndTxn, producer: 1, id: app-a, identity: {producerI… → none"
+      consumers.a.tasks: "− {does: process, partition: orders-0, offset: 0}  − {does: assigned, partitions: []}  − {does: acknowledge, partitions: []}"
+      consumers.a.applied: none → []
+      groupCoordinators.0.groups.app.pending: "− {producerId: 1, partition: orders-0, commit: 1}"
+      applications.a.transaction: open → none
+      logs.__transaction_state-0.highWatermark: 8 → 10
+      logs.__transaction_state-0.entries: "+ {epoch: 0, content: {kind: state, id: app-a, state: {producerId: 1, p…  + {epoch: 0, content: {kind: state, id: app-a, state: {producerId…"
+      logs.output-0.highWatermark: 3 → 4
+      logs.{output-0,__consumer_offsets-0}.entries: "+ {epoch: 0, content: {kind: marker, producerId: 1, producerEpoch: 1, r…"
+      logs.__consumer_offsets-0.highWatermark: 10 → 11
+      history.begun.2.hasSucceeded: false → true
+      history.identities.1: "+ {producerId: 1, producerEpoch: 1}"

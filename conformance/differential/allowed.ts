@@ -12,7 +12,9 @@ export interface Allowed {
   /** Matches a path such as `Fetch.responses[orders].partitions[0].errorCode`. */
   readonly path: RegExp
   /** Narrows the row to some values or requests. */
-  readonly when?: (difference: Difference, exchange: Exchange) => boolean
+  readonly when?: (difference: Difference, exchange: Exchange, run: readonly Exchange[]) => boolean
+  /** The servers have made different choices, so nothing can be compared from this response on. */
+  readonly endsRun?: true
 }
 
 const isNow = (time: unknown): boolean => Math.abs(Date.now() - Number(time)) < 600_000
@@ -31,6 +33,18 @@ const isOfLoggers = ({ kafka }: Difference, { response }: Exchange): boolean =>
   (kafka as Struct | null)?.configSource === 6 ||
   (kafka === -1 &&
     (response as Answers["DescribeConfigs"]).results.some((one) => one.resourceType === 8 && one.errorCode === -1))
+
+function isNewLeader({ kafka }: Difference, exchange: Exchange, run: readonly Exchange[]): boolean {
+  const { request, response } = exchange as Exchange<"JoinGroup">
+  const joins = run.filter(({ api }) => api === "JoinGroup") as Exchange<"JoinGroup">[]
+  const last = joins.findLast(
+    (one) =>
+      one.request.groupId === request.groupId &&
+      one.response?.errorCode === 0 &&
+      one.response.generationId < Number(response?.generationId),
+  )
+  return last !== undefined && last.response?.leader !== kafka
+}
 
 const notOffered = [
   // Delegation tokens, quotas, SCRAM credentials, changes of features and nodes, and telemetry.
@@ -52,6 +66,13 @@ export const allowed: readonly Allowed[] = [
     fields: "The order of topics, partitions, groups, members and settings",
     reason: "Kafka lists them in the order of its hash tables",
     path: /(?<!replicas|replicaNodes|synonyms|records|headers|recordErrors|abortedTransactions)\.order$/,
+  },
+  {
+    fields: "The successor of a group's leader",
+    reason: "Kafka picks it by the hashes of random member ids",
+    path: /^JoinGroup\.leader$/,
+    when: isNewLeader,
+    endsRun: true,
   },
   {
     fields: "Times that a broker sets",
@@ -102,5 +123,6 @@ export const allowed: readonly Allowed[] = [
   },
 ]
 
-export const isAllowed = (difference: Difference, exchange: Exchange): boolean =>
-  allowed.some(({ path, when }) => path.test(difference.path) && (when?.(difference, exchange) ?? true))
+/** The row that allows a difference, if any. */
+export const rowFor = (difference: Difference, exchange: Exchange, run: readonly Exchange[]): Allowed | undefined =>
+  allowed.find(({ path, when }) => path.test(difference.path) && (when?.(difference, exchange, run) ?? true))

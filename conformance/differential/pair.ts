@@ -1,4 +1,5 @@
 import { randomBytes } from "node:crypto"
+import { once } from "node:events"
 import { setTimeout as sleep } from "node:timers/promises"
 import { errorsIn } from "../../src/commands/test/kafka/terms/refusals.ts"
 import type { Address } from "../../src/wire/dial.ts"
@@ -6,7 +7,7 @@ import type { Struct } from "../../src/wire/kafka/codec.ts"
 import { Connection } from "../../src/wire/kafka/connection.ts"
 import type { Answers, Api, Requests } from "../../src/wire/kafka/messages.ts"
 import { commonVersions } from "../../src/wire/kafka/negotiation.ts"
-import { isAllowed } from "./allowed.ts"
+import { rowFor } from "./allowed.ts"
 import { differencesIn } from "./compare.ts"
 import type { Exchange } from "./exchange.ts"
 import { Ids } from "./ids.ts"
@@ -43,8 +44,8 @@ export class Pair {
   readonly exchanges: Exchange[] = []
   /** Chooses the versions of the current call: 0 is the newest. */
   age = 0
-  /** The servers may be in different states, so further requests are not sent. */
-  hasDiverged = false
+  readonly #divergence = new AbortController()
+  readonly #diverged = once(this.#divergence.signal, "abort")
   readonly #prefix = `run${randomBytes(4).toString("hex")}-`
   readonly #addresses: Both<Address>
   readonly #ids = new Ids()
@@ -64,6 +65,11 @@ export class Pair {
     return new Pair(release, addresses, aside)
   }
 
+  /** The servers may be in different states, so further requests are not sent. */
+  get hasDiverged(): boolean {
+    return this.#divergence.signal.aborted
+  }
+
   /** A name for a topic, a group or a transactional id that no other run has. */
   named(name: string | number): string {
     return this.#prefix + name
@@ -81,7 +87,7 @@ export class Pair {
   async call<A extends Api>(api: A, request: Requests[A], versions?: Versions): Promise<Answers[A] | undefined> {
     const exchange = await this.send(api, request, versions)
     if (exchange?.isHeld) {
-      await this.#inFlight.get(exchange)?.first
+      await Promise.race([this.#inFlight.get(exchange)?.first, this.#diverged])
       await this.#inTurn(() => this.#collect())
     }
     return exchange?.response
@@ -145,9 +151,11 @@ export class Pair {
     const [kafka, served] = [await Promise.race([responses.kafka, late]), await Promise.race([responses.served, late])]
     const all = differencesIn({ path: exchange.api, kafka, served }, this.#ids, this.#isForeign)
     exchange.response = typeof kafka === "string" ? undefined : (kafka as Answers[Api])
-    exchange.differences = all.filter((one) => !isAllowed(one, exchange))
+    const rows = all.map((one) => rowFor(one, exchange, this.exchanges))
+    if (rows.some((row) => row?.endsRun)) this.#divergence.abort()
+    if (!this.hasDiverged) exchange.differences = all.filter((_, index) => rows[index] === undefined)
     exchange.isHeld = false
-    this.hasDiverged ||= exchange.differences.length > 0 && !onlyReads.test(exchange.api)
+    if (exchange.differences.length > 0 && !onlyReads.test(exchange.api)) this.#divergence.abort()
     this.#inFlight.delete(exchange)
     if (typeof kafka === "string" || typeof served === "string") disconnect(connections)
     else this.#idle.push(connections)

@@ -7,7 +7,8 @@ import { type ErrorName, errorCode } from "../wire/kafka/errors.ts"
 import { type StructOf, uuid } from "../wire/kafka/fields.ts"
 import type { Answers, Api, apis, Sparse } from "../wire/kafka/messages.ts"
 import type { Server } from "./server.ts"
-import { type Refused, type Topic, topicsAt } from "./topics.ts"
+import { type Topic, topicsAt } from "./topic-index.ts"
+import type { Refused } from "./topics.ts"
 
 /** Where and how a request has arrived. */
 export interface Arrived {

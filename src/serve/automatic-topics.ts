@@ -2,7 +2,8 @@ import { topicOf } from "../model/broker/names.ts"
 import { offsetsLog, transactionLog } from "../model/transactions/entries.ts"
 import type { Server } from "./server.ts"
 import type { Settings } from "./settings.ts"
-import { addTopic, isInternal, type Refused, topicsAt, type WantedTopic } from "./topics.ts"
+import { topicsAt } from "./topic-index.ts"
+import { addTopic, isInternal, type Refused, type WantedTopic } from "./topics.ts"
 
 /** The partition whose leader is the coordinator. */
 export const coordinatorLogs = { groups: offsetsLog, transactions: transactionLog }

@@ -9,7 +9,8 @@ import { suggestion } from "../support/nearest.ts"
 import { readBatches, withoutAborted } from "../wire/kafka/records.ts"
 import { assignedIn } from "./consumer-codec.ts"
 import type { Server } from "./server.ts"
-import { isInternal, type Topic, topicsAt } from "./topics.ts"
+import { type Topic, topicsAt } from "./topic-index.ts"
+import { isInternal } from "./topics.ts"
 import type { ClusterStatus, GroupStatus, RecordOptions, StoredRecord } from "./types.ts"
 
 function topicNamed(server: Server, name: string): Topic {

@@ -23,8 +23,6 @@ export const metadataTopic = "__cluster_metadata"
 
 export const isInternal = (topic: string): boolean => internalTopics.includes(topic)
 
-export { type Topic, topicsAt } from "./topic-index.ts"
-
 /** An error of Kafka, and its message. */
 export type Refused = readonly [error: ErrorName, message?: string]
 

@@ -6,12 +6,13 @@ import { transactionsOf } from "./transactions.ts"
 
 const where = { topic: topicChoice, partitions: partitionsChoice }
 
+/** Kafka counts deleted records until it removes their segment, and a served cluster frees them at once. */
 const inspect = step(
   14,
   { ...where, api: fc.constantFrom("DescribeProducers", "DescribeProducers", "DescribeLogDirs") },
-  (run: Producers, { api, topic, partitions }) => {
+  async (run: Producers, { api, topic, partitions }) => {
     const topics = [{ ...topicFields(run, topic), partitions, partitionIndexes: partitions }]
-    return run.pair.call(api, { topics })
+    if (run.pair.exchanges.every((one) => one.api !== "DeleteRecords")) await run.pair.call(api, { topics })
   },
 )
 

@@ -91,7 +91,11 @@ const alter = step(
       ...settingOf(kind === "logger" ? "topic" : kind, one.setting),
       configOperation: one.configOperation,
     }))
-    return pair.call(api, { resources: Array(times).fill({ ...resourceOf(pair, given), configs }), validateOnly })
+    // Kafka never responds to an AlterConfigs that names a resource twice.
+    return pair.call(api, {
+      resources: Array(api === "AlterConfigs" ? 1 : times).fill({ ...resourceOf(pair, given), configs }),
+      validateOnly,
+    })
   },
 )
 
@@ -114,7 +118,18 @@ const list = step(1, { resourceTypes: fc.subarray([2, 4, 8, 16, 32]), unknown: m
   pair.call("ListConfigResources", { resourceTypes: [...given.resourceTypes, ...given.unknown] }),
 )
 
-const steps = subject((pair) => createLogs(pair).then(() => pair), { alter, describe, list })
+/** Each run compares the whole catalogue. */
+async function begin(pair: Pair): Promise<Pair> {
+  await createLogs(pair)
+  for (const resourceType of [2, 4, 32])
+    await pair.call("DescribeConfigs", {
+      resources: [resourceOf(pair, { resourceType, name: "t" })],
+      includeSynonyms: true,
+    })
+  return pair
+}
+
+const steps = subject(begin, { alter, describe, list })
 
 /** Later runs use the same Kafka. */
 async function restore({ aside: { kafka }, release }: Pair, client: string): Promise<void> {

@@ -95,7 +95,9 @@ const metadata = step(
   async (run: Topics, { references, ...rest }) => {
     const topics = references?.map((one) => referenceOf(run, one)) ?? null
     const min = topics?.some(({ name }) => name === null) ? 10 : Number(topics === null)
-    remember(run, (await run.pair.call("Metadata", { topics, ...rest }, { min }))?.topics)
+    // An entry without a name makes Kafka 3.9 fail halfway, and it then never creates the request's other topics.
+    const allowAutoTopicCreation = rest.allowAutoTopicCreation && !references?.some(({ by }) => by === "neither")
+    remember(run, (await run.pair.call("Metadata", { topics, ...rest, allowAutoTopicCreation }, { min }))?.topics)
   },
 )
 

@@ -1,21 +1,19 @@
 import { groupedBy } from "../../support/collections.ts"
-import { type AnswerOf, type Arrived, errorFields, forwarded, type RequestOf, serves } from "../api.ts"
+import { type AnswerOf, type Arrived, errorFields, forwarded, serves } from "../api.ts"
 import type { Server } from "../server.ts"
-import type { Kind, Setting } from "../settings/catalogue.ts"
+import type { Kind } from "../settings/catalogue.ts"
+import { type Change, mistakeInChanges, mistakeInListChanges, operations, withChanges } from "../settings/changes.ts"
 import { mistakeInBrokerOverrides, mistakeInOverrides } from "../settings/checks.ts"
 import { kindOf, mistakeInResource, type Resource } from "../settings/resources.ts"
 import { allBrokers, type Overrides } from "../settings.ts"
-import { applySettings, overSettingsLimit, type Refused, topicsAt } from "../topics.ts"
-
-type Change = RequestOf<"IncrementalAlterConfigs">["resources"][number]["configs"][number]
+import { topicsAt } from "../topic-index.ts"
+import { applySettings, overSettingsLimit, type Refused } from "../topics.ts"
 
 interface Alteration extends Resource {
   readonly configs: readonly Change[]
   /** The settings that the request does not name are removed. */
   readonly replacesAll?: boolean
 }
-
-const operations = ["set", "delete", "append", "subtract"] as const
 
 export const serveIncrementalAlterConfigs = serves(
   "IncrementalAlterConfigs",
@@ -49,65 +47,28 @@ type Result = ReturnType<typeof errorFields>
 
 const invalid = (why: string): Result => errorFields(["INVALID_REQUEST", why])
 
-/** The broker checks the form of a request, and its own settings (ConfigAdminManager.preprocess). */
-function alter(
-  at: Arrived,
-  { resourceType, resourceName, configs, replacesAll }: Alteration,
-  validateOnly: boolean,
-): Result {
-  const [{ settings }, kind] = [at.server.plan, kindOf(at, resourceType)]
-  if (new Set(configs.map(({ name }) => name)).size < configs.length)
-    return invalid("the request names a setting twice")
-  if (configs.some(({ configOperation, value }) => value === null && operations[configOperation] !== "delete"))
-    return invalid("a value is null")
-  if (configs.some(({ configOperation }) => !operations[configOperation])) return invalid("an operation is unknown")
+/** The broker checks the request and its own settings (ConfigAdminManager.preprocess). The controller checks the rest. */
+function alter(at: Arrived, alteration: Alteration, validateOnly: boolean): Result {
+  const { resourceType, resourceName: name, configs, replacesAll } = alteration
+  const [{ server }, kind, malformed] = [at, kindOf(at, resourceType), mistakeInChanges(configs)]
+  const { settings } = server.plan
+  if (malformed !== undefined) return invalid(malformed)
   if (kind === undefined || (kind === "logger" && replacesAll)) return invalid(`${resourceType} is not a resource type`)
-  const misnamed = mistakeInResource(at, kind, resourceName)
+  const misnamed = mistakeInResource(at, kind, name)
   if (kind === "logger")
     return errorFields(misnamed ?? (configs.length > 0 ? ["INVALID_CONFIG", "a served broker has no loggers"] : null))
   if (kind === "broker" && misnamed) return errorFields(misnamed)
-  // Kafka's controller knows only the types of broker and topic settings.
-  const after = changed(
-    kind === "broker" || kind === "topic" ? settings.catalogue(kind) : new Map(),
-    replacesAll ? new Map() : settings.overrides(kind, resourceName),
-    configs,
-  )
-  if (typeof after === "string") return errorFields(["INVALID_CONFIG", after])
-  if (misnamed) return resourceName === "" ? invalid("the name is empty") : errorFields(misnamed)
-  const mistake = kind === "broker" && mistakeInBrokerOverrides(settings, resourceName, after)
+  const notList = mistakeInListChanges(settings, kind, configs)
+  if (notList) return errorFields(notList)
+  if (misnamed) return name === "" ? invalid("the name is empty") : errorFields(misnamed)
+  const after = withChanges(settings.catalogue(kind), replacesAll ? new Map() : settings.overrides(kind, name), configs)
+  const mistake = kind === "broker" && mistakeInBrokerOverrides(settings, name, after)
   if (mistake) return invalid(mistake)
   return forwarded(at, () => {
     const refused =
-      kind === "broker"
-        ? minIsrConflict(at.server, resourceName, after, configs)
-        : refusal(at.server, kind, resourceName, after)
-    return refused ?? (validateOnly ? null : store(at.server, kind, resourceName, after))
+      kind === "broker" ? minIsrConflict(server, name, after, configs) : refusal(server, kind, name, after)
+    return refused ?? (validateOnly ? null : store(server, kind, name, after))
   })
-}
-
-/** The overrides after some changes, or why they are not possible. A list without an override begins with Kafka's default. */
-function changed(
-  catalogue: ReadonlyMap<string, Setting>,
-  before: Overrides,
-  changes: readonly Change[],
-): Overrides | string {
-  const after = new Map(before)
-  for (const { name, configOperation, value } of changes) {
-    const [operation, setting] = [operations[configOperation], catalogue.get(name)]
-    if (operation === "delete" || value === null) after.delete(name)
-    else if (operation === "set") after.set(name, value)
-    else if (setting?.type !== "list") return `${name} takes no append or subtract`
-    else {
-      const items = (before.get(name) ?? setting.fallback ?? "").split(",").filter(Boolean)
-      const [known, given] = [new Set(items), new Set(value.split(","))]
-      const added = [...given].filter((one) => !known.has(one))
-      after.set(
-        name,
-        (operation === "append" ? [...items, ...added] : items.filter((one) => !given.delete(one))).join(),
-      )
-    }
-  }
-  return after
 }
 
 /** Eligible leader replicas need one `min.insync.replicas` for all brokers (KIP-966). */
@@ -127,9 +88,12 @@ function minIsrConflict(
 }
 
 function refusal(server: Server, kind: Kind, resource: string, after: Overrides): Refused | null {
-  const mistake = mistakeInOverrides(server.plan.settings, kind, after)
-  if (mistake !== undefined)
-    return [kind === "metrics" && !mistake.startsWith("match:") ? "INVALID_REQUEST" : "INVALID_CONFIG", mistake]
+  const { settings } = server.plan
+  // In a subscription, only a wrong pattern counts as an invalid setting.
+  const malformed = kind === "metrics" && mistakeInOverrides(settings, kind, new Map([...after, ["match", ""]]))
+  if (malformed) return ["INVALID_REQUEST", malformed]
+  const mistake = mistakeInOverrides(settings, kind, after)
+  if (mistake !== undefined) return ["INVALID_CONFIG", mistake]
   return kind === "topic" && !topicsAt(server).byName.get(resource) ? ["UNKNOWN_TOPIC_OR_PARTITION"] : null
 }
 

@@ -1,7 +1,8 @@
 import { withMorePartitions } from "../../model/kraft/controller/topics.ts"
 import { groupedBy } from "../../support/collections.ts"
 import { forwarded, serves } from "../api.ts"
-import { overPartitionLimit, topicsAt } from "../topics.ts"
+import { topicsAt } from "../topic-index.ts"
+import { overPartitionLimit } from "../topics.ts"
 
 export const serveCreatePartitions = serves("CreatePartitions", [0, 3], ({ topics, validateOnly }, at) => ({
   results: [...groupedBy(topics, ({ name }) => name)].map(([name, [{ count, assignments }, twice]]) => ({

@@ -2,7 +2,8 @@ import { randomUUID } from "node:crypto"
 import { groupedBy } from "../../support/collections.ts"
 import { type AnswerOf, type Arrived, errorFields, forwarded, type RequestOf, serves } from "../api.ts"
 import { type Settings, sources } from "../settings.ts"
-import { addTopic, mistakeInTopic, type Refused, topicsAt } from "../topics.ts"
+import { topicsAt } from "../topic-index.ts"
+import { addTopic, mistakeInTopic, type Refused } from "../topics.ts"
 
 type Asked = RequestOf<"CreateTopics">["topics"][number]
 type Result = NonNullable<AnswerOf<"CreateTopics">["topics"]>[number]

@@ -2,7 +2,8 @@ import { withoutTopic } from "../../model/kraft/controller/topics.ts"
 import { groupedBy } from "../../support/collections.ts"
 import { uuid } from "../../wire/kafka/fields.ts"
 import { type AnswerOf, type Arrived, errorFields, forwarded, serves, type TopicReference } from "../api.ts"
-import { type Refused, type Topic, topicsAt } from "../topics.ts"
+import { type Topic, topicsAt } from "../topic-index.ts"
+import type { Refused } from "../topics.ts"
 
 type Reference = Required<TopicReference>
 type Result = NonNullable<AnswerOf<"DeleteTopics">["responses"]>[number]

@@ -1,6 +1,6 @@
 import type { Answers, Sparse } from "../../wire/kafka/messages.ts"
 import { code, findTopic, serves } from "../api.ts"
-import { topicsAt } from "../topics.ts"
+import { topicsAt } from "../topic-index.ts"
 import { allOperations, describedTopic, missingTopic } from "./metadata.ts"
 
 export const serveDescribeTopicPartitions = serves("DescribeTopicPartitions", [0, 0], (request, at) => {

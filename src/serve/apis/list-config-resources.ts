@@ -1,6 +1,6 @@
 import { type Arrived, code, liveBrokers, serves } from "../api.ts"
 import { type ResourceKind, resourceTypes } from "../settings/resources.ts"
-import { topicsAt } from "../topics.ts"
+import { topicsAt } from "../topic-index.ts"
 
 /** Version 0 lists only the subscriptions to client metrics. */
 export const serveListConfigResources = serves("ListConfigResources", [0, 1], ({ resourceTypes: asked }, at) => {

@@ -53,6 +53,8 @@ export const serveAlterReplicaLogDirs = serves("AlterReplicaLogDirs", [0, 2], ({
 }))
 
 function obstacleToMove(at: Arrived, path: string, name: string, index: number): AnyError | null {
+  // The directory of a moving replica has a suffix of 40 characters.
+  if (`${name}-${index}`.length + 40 > 255) return "INVALID_TOPIC_EXCEPTION"
   if (path !== logDirOf(at)) return "LOG_DIR_NOT_FOUND"
   const found = findPartition(at, { name }, index)
   if (typeof found === "string") return found

@@ -3,7 +3,8 @@ import type { PartitionRegistration } from "../../model/kraft/controller/partiti
 import { uuid } from "../../wire/kafka/fields.ts"
 import { type AnswerOf, type Arrived, code, findTopic, forwarded, liveBrokers, type RequestOf, serves } from "../api.ts"
 import { autoCreate } from "../automatic-topics.ts"
-import { isInternal, mistakeInName, type Topic, topicsAt } from "../topics.ts"
+import { type Topic, topicsAt } from "../topic-index.ts"
+import { isInternal, mistakeInName } from "../topics.ts"
 
 /** Without an authorizer, a client may do all that an ACL could allow. Each bit is an `AclOperation`. */
 export const allOperations = { topic: 0b0_1101_1111_1000, cluster: 0b1_1111_1010_0000 }

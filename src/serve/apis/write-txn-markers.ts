@@ -43,7 +43,7 @@ async function write(at: Arrived, marker: Marker, name: string, index: number): 
   if (typeof found === "string" || found.replica === null) return "UNKNOWN_TOPIC_OR_PARTITION"
   if (!Number.isSafeInteger(marker.producerId) || marker.producerId < 0 || marker.producerEpoch < 0)
     return "INVALID_REQUEST"
-  if (server.store.free === 0) return "KAFKA_STORAGE_ERROR"
+  if (!server.store.hasRoom(Buffer.alloc(0), 1)) return "KAFKA_STORAGE_ERROR"
   const request = {
     kind: "WriteTxnMarkers",
     coordinator: broker,

@@ -4,7 +4,7 @@ import { errorResponse } from "../../wire/kafka/error-response.ts"
 import { errorCode, errorNames } from "../../wire/kafka/errors.ts"
 import type { Received } from "../../wire/kafka/server-side.ts"
 import { type Arrived, liveBrokers } from "../api.ts"
-import { topicsAt } from "../topics.ts"
+import { topicsAt } from "../topic-index.ts"
 import { refuse } from "../usage.ts"
 
 /** The code of an error that a user has chosen. A number need not be one of Kafka's, since clients must cope with new ones. */

@@ -45,7 +45,7 @@ function conflictInGroup(value: (name: string) => string): string | undefined {
 }
 
 /** These have always been dynamic, although Kafka called them read-only before 4.3. */
-const throttles = /throttled\.rate$|^replica\.alter\./
+export const throttles = /throttled\.rate$|^replica\.alter\./
 const keyStores = /^ssl\.(keystore|truststore|key)\./
 const threadPools = /^(num\.(io|network|recovery)\.threads|num\.replica\.fetchers|(background|log\.cleaner)\.threads)/
 

@@ -1,0 +1,57 @@
+import type { RequestOf } from "../api.ts"
+import type { Overrides, Settings } from "../settings.ts"
+import type { Refused } from "../topics.ts"
+import type { Kind, Setting } from "./catalogue.ts"
+import { throttles } from "./checks.ts"
+
+/** One operation on one setting (KIP-339). */
+export type Change = RequestOf<"IncrementalAlterConfigs">["resources"][number]["configs"][number]
+
+/** In the order of their numbers. */
+export const operations = ["set", "delete", "append", "subtract"] as const
+
+/** Why a list of changes is malformed, whatever it is applied to. */
+export function mistakeInChanges(changes: readonly Change[]): string | undefined {
+  if (new Set(changes.map(({ name }) => name)).size < changes.length) return "the request names a setting twice"
+  for (const { name, configOperation, value } of changes) {
+    const operation = operations[configOperation]
+    if (operation === undefined) return `${name}: ${configOperation} is not an operation`
+    if (value === null && operation !== "delete") return `${name}: ${operation} needs a value`
+  }
+  return undefined
+}
+
+/** Only lists take append and subtract, and the controller knows only those of brokers and topics. */
+export function mistakeInListChanges(settings: Settings, kind: Kind, changes: readonly Change[]): Refused | null {
+  for (const { name } of changes.filter(({ configOperation }) => configOperation >= operations.indexOf("append"))) {
+    const type = settings.catalogue(kind).get(name)?.type
+    if (type === "list" && (kind === "broker" || kind === "topic")) continue
+    const isUnknown = kind === "broker" && (type === undefined || throttles.test(name))
+    return [isUnknown ? "UNKNOWN_SERVER_ERROR" : "INVALID_CONFIG", `${name} takes no append or subtract`]
+  }
+  return null
+}
+
+/** A list without an override begins with Kafka's default, and not with the broker's value. */
+export function withChanges(
+  catalogue: ReadonlyMap<string, Setting>,
+  before: Overrides,
+  changes: readonly Change[],
+): Overrides {
+  const after = new Map(before)
+  for (const { name, configOperation, value } of changes) {
+    const operation = operations[configOperation]
+    if (operation === "delete" || value === null) after.delete(name)
+    else if (operation === "set") after.set(name, value)
+    else {
+      const items = (before.get(name) ?? catalogue.get(name)?.fallback ?? "").split(",").filter(Boolean)
+      const [known, given] = [new Set(items), new Set(value.replace(/,$/, "").split(","))]
+      const added = [...given].filter((one) => !known.has(one))
+      after.set(
+        name,
+        (operation === "append" ? [...items, ...added] : items.filter((one) => !given.delete(one))).join(),
+      )
+    }
+  }
+  return after
+}

@@ -89,7 +89,7 @@ export class GroupCalls {
     this.#topics.set(shard, topics)
     const isDeleted = (topic: string): boolean =>
       !(topic in topics) || (before?.[topic] ?? topics[topic])?.topicId !== topics[topic]?.topicId
-    if (before === undefined || changedKeys(before, topics).some(isDeleted)) shard.deleteTopics(isDeleted)
+    shard.deleteTopics((before === undefined ? shard.storedTopics() : changedKeys(before, topics)).filter(isDeleted))
   }
 
   #follow(broker: BrokerId): void {

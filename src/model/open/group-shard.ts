@@ -14,7 +14,7 @@ import {
 import type { GroupAnswer, GroupInput } from "../groups/coordinator/requests.ts"
 import { checkPendingCommit, completeOperation, runOperation, type Shard } from "../groups/coordinator/runtime.ts"
 import { offsetsLog } from "../transactions/entries.ts"
-import { unstableIn } from "../transactions/group/offset-store.ts"
+import { storedIn } from "../transactions/group/offset-store.ts"
 import type { LeaderLog } from "../transactions/logs.ts"
 import type { TransactionError } from "../transactions/requests.ts"
 import type { OpenCluster } from "./cluster.ts"
@@ -86,11 +86,14 @@ export class GroupShard {
   }
 
   /** The broker has read the deletion of some topics. */
-  deleteTopics(isDeleted: (topic: TopicName) => boolean): void {
-    for (const [groupId, entry] of this.#replay()) {
-      const topics = [...Object.keys(entry.offsets), ...unstableIn(entry)].map(topicOf).filter(isDeleted)
-      if (topics.length > 0) this.execute(groupId, { kind: "TopicsDeleted", topics })
-    }
+  deleteTopics(topics: readonly TopicName[]): void {
+    if (topics.length === 0) return
+    for (const groupId of this.#replay().keys()) this.execute(groupId, { kind: "TopicsDeleted", topics })
+  }
+
+  /** The topics that have offsets. A new coordinator may have missed their deletion. */
+  storedTopics(): readonly TopicName[] {
+    return [...new Set([...this.#replay().values()].flatMap(storedIn).map(topicOf))]
   }
 
   /** Reads what earlier coordinators and transactions have appended. */

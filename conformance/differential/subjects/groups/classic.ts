@@ -1,11 +1,11 @@
 import fc from "fast-check"
 import { oneOf } from "../../../../src/oracle/strict/core/feature.ts"
-import { waitFor } from "../../../../src/servers/waiting.ts"
 import { errorCode } from "../../../../src/wire/kafka/errors.ts"
 import type { Requests } from "../../../../src/wire/kafka/messages.ts"
 import { ask } from "../../kafka.ts"
 import { mostly, step } from "../../subject.ts"
 import {
+  awaitKafka,
   type Client,
   clientAt,
   clientsOf,
@@ -13,6 +13,7 @@ import {
   groupChoice,
   groupIdOf,
   isAmong,
+  isTargetDue,
   membershipOf,
   type Run,
   senderChoices,
@@ -83,7 +84,8 @@ export const join = step(
     suffixes: mostly([""], ["-unknown"], ["", "-unknown"], ["", ""], []),
     owned: fc.subarray([0, 1]),
   },
-  (run: Run, { who, flaw, restarts, assignors, form, suffixes, owned }) => {
+  async (run: Run, { who, flaw, restarts, assignors, form, suffixes, owned }) => {
+    if (suffixes.length === 0 && (await isTargetDue(run))) return
     const client = clientAt(run, who, "classic")
     const topic = run.logs.name
     const metadata = subscriptionBytes(
@@ -91,7 +93,7 @@ export const join = step(
       suffixes.map((suffix) => topic + suffix),
       [{ topic, partitions: owned }],
     )
-    return sendJoin(run, client, {
+    await sendJoin(run, client, {
       protocols: assignors.map((name) => ({ name, metadata })),
       ...(restarts && client.instanceId !== null && { memberId: "" }),
       ...joinFlaws[flaw],
@@ -184,12 +186,10 @@ export const leave = step(
     const abandonsSync = run.clients.some((one) => one.sync?.isHeld && isAmong(members, senderOf(one, "none")))
     if (abandonsSync || (await electsAtRandom(run, members))) return
     await run.pair.call("LeaveGroup", { groupId: groupIdOf(run, group), memberId: members[0]?.memberId ?? "", members })
-    await waitFor("the end of an empty rebalance", () => hasNoEmptyRebalance(run), { pause: 1 })
+    // A rebalance that begins without members ends by a timeout of 0.
+    await awaitKafka(
+      run,
+      async (server) => (await ask(server, "DescribeGroups", { groups: [run.groupId] })).groups[0]?.groupState,
+    )
   },
 )
-
-/** A rebalance without members has a timeout of 0, which Kafka handles in another thread. */
-async function hasNoEmptyRebalance({ pair, groupId }: Run): Promise<boolean> {
-  const { groups } = await ask(pair.aside.kafka, "DescribeGroups", { groups: [groupId] })
-  return groups.every(({ groupState, members }) => groupState !== "PreparingRebalance" || members.length > 0)
-}

@@ -1,4 +1,6 @@
+import { setTimeout as sleep } from "node:timers/promises"
 import fc from "fast-check"
+import type { Connection } from "../../../../src/wire/kafka/connection.ts"
 import { errorName } from "../../../../src/wire/kafka/errors.ts"
 import type { Answers } from "../../../../src/wire/kafka/messages.ts"
 import type { Exchange } from "../../exchange.ts"
@@ -147,4 +149,16 @@ export async function electsAtRandom(run: Run, leaving: readonly Identity[], suc
       others.every(({ isClassic }) => isClassic) && members.filter(({ isClassic }) => isClassic).length + successors > 1
     )
   return successors === 0 && members.length > 2 && !others.some(({ memberId }) => memberId === run.leader)
+}
+
+/** Waits for work that Kafka does in another thread. If it never agrees with the served cluster, later requests show that. */
+export async function awaitKafka({ pair }: Run, read: (server: Connection) => Promise<unknown>): Promise<void> {
+  const served = await read(pair.aside.served)
+  for (let tries = 0; tries < 500 && (await read(pair.aside.kafka)) !== served; tries += 1) await sleep(2)
+}
+
+/** A newcomer without topics must wait then, because Kafka 4.4.0 computes that target as if all members had the same topics. */
+export async function isTargetDue({ pair, groupId }: Run): Promise<boolean> {
+  const { groups } = await ask(pair.aside.kafka, "ConsumerGroupDescribe", { groupIds: [groupId] })
+  return groups[0]?.groupState === "Assigning"
 }

@@ -1,13 +1,11 @@
-import { setTimeout as sleep } from "node:timers/promises"
 import fc from "fast-check"
 import { oneOf } from "../../../../src/oracle/strict/core/feature.ts"
-import type { Connection } from "../../../../src/wire/kafka/connection.ts"
 import { errorName } from "../../../../src/wire/kafka/errors.ts"
 import type { Requests } from "../../../../src/wire/kafka/messages.ts"
 import { ask } from "../../kafka.ts"
 import { mostly, type Step, step } from "../../subject.ts"
 import { topicFields } from "../logs.ts"
-import { clientAt, electsAtRandom, type Run, senderChoices, senderOf } from "./clients.ts"
+import { awaitKafka, clientAt, electsAtRandom, isTargetDue, type Run, senderChoices, senderOf } from "./clients.ts"
 
 const malformed: readonly Requests["ConsumerGroupHeartbeat"][] = [
   { groupId: "" },
@@ -54,6 +52,7 @@ export const consumerHeartbeat = ({ assignors, hasPattern = false }: Options): S
       { who, flaw, changes, forcedEpoch, isFull, suffixes, pattern, claims, rackId, assignor, missesResponse },
     ) => {
       const { pair, groupId, logs } = run
+      // That release refuses each of them.
       if (pair.release === "3.9.1" && who > 0) return
       const client = clientAt(run, who, "consumer")
       // These ids sort after all that a server generates.
@@ -80,6 +79,7 @@ export const consumerHeartbeat = ({ assignors, hasPattern = false }: Options): S
         }),
         ...changes,
       }
+      if (joins && !request.subscribedTopicNames?.length && (await isTargetDue(run))) return
       const response = await pair.call("ConsumerGroupHeartbeat", request)
       if (request.subscribedTopicRegex) await awaitPattern(run)
       if (response === undefined || missesResponse) return
@@ -101,10 +101,8 @@ export const joinWithoutId = step(1, {}, ({ pair, logs }: Run) =>
   }),
 )
 
-/** Kafka resolves a pattern in another thread. If it never reaches the served epoch, the next request shows the difference. */
-async function awaitPattern({ pair, groupId }: Run): Promise<void> {
-  const epochAt = async (server: Connection): Promise<number> =>
-    (await ask(server, "ConsumerGroupDescribe", { groupIds: [groupId] })).groups[0]?.groupEpoch ?? 0
-  const served = await epochAt(pair.aside.served)
-  for (let tries = 0; tries < 500 && (await epochAt(pair.aside.kafka)) < served; tries += 1) await sleep(2)
-}
+const awaitPattern = (run: Run): Promise<void> =>
+  awaitKafka(
+    run,
+    async (server) => (await ask(server, "ConsumerGroupDescribe", { groupIds: [run.groupId] })).groups[0]?.groupEpoch,
+  )

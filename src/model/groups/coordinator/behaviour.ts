@@ -147,6 +147,6 @@ export const coordinatorBehaviour = z.strictObject({
 })
 
 export type CoordinatorRules = z.output<typeof coordinatorBehaviour> & {
-  /** The coordinator before Kafka 4.0. It is no choice, because it differs only in requests that no scenario sends. */
+  /** The coordinator before Kafka 4.0. Only a served cluster sets it, and no search. */
   readonly isOldCoordinator?: boolean
 }

@@ -105,8 +105,8 @@ const staticJoin = (memberId: string, topic = "t") => ({
 const sync = { kind: "SyncGroup", memberId: "a", instanceId: "s", generation: 1, assignments: [] } as const
 
 /** A stable classic group, led by the static member a. */
-function stableGroup() {
-  const it = newCoordinator()
+function stableGroup(rules = {}) {
+  const it = newCoordinator(rules)
   for (const input of [staticJoin(""), { kind: "Timeout", timer: "initialDelay", memberIds: [] }, sync] as const)
     it.ask("a", input)
   return it
@@ -153,3 +153,13 @@ test.each([false, true])(
     expect(it.groups.g?.group === null).toBe(isOldCoordinator)
   },
 )
+
+test.each([
+  ["PreparingRebalance", false],
+  ["Stable", true],
+])("a pending member leaves a stable group in %s (old coordinator: %s)", (state, isOldCoordinator) => {
+  const it = stableGroup({ isOldCoordinator })
+  it.ask("b", { ...staticJoin(""), instanceId: null })
+  it.ask("b", { kind: "LeaveGroup", memberId: "b", instanceId: null })
+  expect(it.groups.g?.group).toMatchObject({ state, pendingMembers: [] })
+})

@@ -2,6 +2,7 @@ import type { PartitionName, TopicName } from "../../broker/ids.ts"
 import { topicOf } from "../../broker/names.ts"
 import { type OffsetStore, storedIn } from "../../transactions/group/offset-store.ts"
 import { type ClassicGroup, type ConsumerGroup, type Group, groupState, type Held, metadataOf } from "./group.ts"
+import { endsWithLastOffset } from "./old-coordinator.variants.ts"
 import type { Operation, Reply } from "./operation.ts"
 import { subscribedTopics } from "./subscription.ts"
 
@@ -30,7 +31,7 @@ function deleteChosen(
   store: OffsetStore<unknown>,
   isChosen: (partition: PartitionName) => boolean,
 ): void {
-  if (endsWithLastOffset(op) && storedIn(store).every(isChosen)) deleteGroup(op, store)
+  if (endsWithLastOffset(op, store) && storedIn(store).every(isChosen)) deleteGroup(op, store)
   else writeTombstones(op, store, isChosen)
 }
 
@@ -85,7 +86,3 @@ function markDeleted(group: ConsumerGroup, topics: readonly TopicName[]): void {
     member.revoking = markHeld(member.revoking)
   }
 }
-
-/** The old coordinator removed an empty group whenever a deletion left it without offsets (cleanupGroupMetadata). */
-const endsWithLastOffset = ({ rules, group }: Operation): boolean =>
-  group !== null && groupState(group) === "Empty" && rules.isOldCoordinator === true

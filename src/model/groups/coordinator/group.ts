@@ -58,6 +58,8 @@ export interface ClassicGroup {
   pendingSessionMs?: Readonly<Record<string, number>>
   /** Members of this generation that have not sent SyncGroup. */
   pendingSync: string[]
+  /** The rebalance timeout when the join phase began. Only for real clients. */
+  joinMs?: number
   /** The subscribed topics when this generation began, or null if they are unreadable. Only for real clients. */
   topics?: readonly TopicName[] | null
 }
@@ -177,6 +179,10 @@ export function selectProtocol(members: readonly ClassicMember[]): string | null
   const count = (name: string): number => votes.filter((vote) => vote === name).length
   return [...new Set(votes)].sort((a, b) => count(b) - count(a))[0] ?? null
 }
+
+/** A group waits as long as its most patient member. */
+export const rebalanceMsOf = ({ members }: ClassicGroup): number =>
+  Math.max(0, ...members.map(({ profile }) => profile?.rebalanceMs ?? 0))
 
 export const metadataOf = ({ protocols }: ClassicMember, protocolName: string | null): string =>
   (protocols.find(({ name }) => name === protocolName) ?? protocols[0])?.metadata ?? ""

@@ -10,6 +10,7 @@ import {
   validateMember,
 } from "./group.ts"
 import { generationOf } from "./group.variants.ts"
+import { lacksNotFoundError } from "./old-coordinator.variants.ts"
 import type { Operation, Reply } from "./operation.ts"
 import type { GroupError, OffsetCommit, OffsetFetch } from "./requests.ts"
 import { isBefore } from "./requests.ts"
@@ -86,6 +87,3 @@ const ignoresGeneration = (rules: CoordinatorRules): boolean => rules.commitChec
 
 /** Before KIP-1251. */
 const needsExactEpoch = (rules: CoordinatorRules): boolean => rules.commitEpoch === "exact"
-
-/** The old coordinator never used the errors of version 9. */
-const lacksNotFoundError = (rules: CoordinatorRules): boolean => rules.isOldCoordinator === true

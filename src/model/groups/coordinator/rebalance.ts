@@ -1,6 +1,6 @@
 import { keepsGeneration } from "./classic.variants.ts"
 import { noteSubscribedTopics } from "./deletion.ts"
-import { type ClassicGroup, type ClassicMember, metadataOf, selectProtocol } from "./group.ts"
+import { type ClassicGroup, type ClassicMember, metadataOf, rebalanceMsOf, selectProtocol } from "./group.ts"
 import { updateFixNotes } from "./group.variants.ts"
 import { type Operation, release, writeGroup } from "./operation.ts"
 import { asWritten } from "./records.ts"
@@ -19,6 +19,7 @@ export function rebalance(op: Operation, group: ClassicGroup): void {
       member.assignment = ""
       release(op, member, "awaitingSync", "REBALANCE_IN_PROGRESS")
     }
+  if (group.state !== "PreparingRebalance" && group.members[0]?.profile) group.joinMs = rebalanceMsOf(group)
   group.pendingSync = []
   group.state = "PreparingRebalance"
   if (!isInInitialDelay(group) && hasAllJoined(group)) completeJoin(op, group)
@@ -30,6 +31,7 @@ export function completeJoin(op: Operation, group: ClassicGroup): void {
   const joined = group.members.filter(({ awaitingJoin }) => awaitingJoin !== null)
   const leader = joined.find(({ memberId }) => memberId === group.leader) ?? joined[0]
   if (leader === undefined && group.members.length > 0) return
+  delete group.joinMs
   group.leader = leader?.memberId ?? null
   if (!keepsGeneration(op.rules, group)) group.generation += 1
   updateFixNotes(op.rules, group)

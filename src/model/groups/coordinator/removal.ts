@@ -1,6 +1,7 @@
 import { keepsStaleTarget } from "./consumer-group.variants.ts"
 import { type ConsumerGroup, type Identity, staticMember, validateMember } from "./group.ts"
 import { downgrade, hasOnlyClassicMembers } from "./migration.ts"
+import { ignoresPendingLeave, removesOneByOne } from "./old-coordinator.variants.ts"
 import type { Operation } from "./operation.ts"
 import { rebalance, removeFromClassic } from "./rebalance.ts"
 import type { GroupError } from "./requests.ts"
@@ -18,7 +19,7 @@ export function removeMembers(op: Operation, leaving: readonly Identity[]): read
     const isPending = group.type === "classic" && group.pendingMembers.includes(memberId)
     if (typeof member === "string" && !isPending) return member
     if (group.type === "classic") removeFromClassic(op, group, [memberId])
-    removed.push(memberId)
+    if (!isPending || !ignoresPendingLeave(op)) removed.push(memberId)
     return "NONE"
   })
   if (removed.length === 0) return errors
@@ -36,7 +37,3 @@ export function fenceMembers(op: Operation, group: ConsumerGroup, memberIds: rea
     if (group.members.length === 0 && !keepsStaleTarget(op.rules)) group.assignmentEpoch = group.groupEpoch
   }
 }
-
-/** The old coordinator began a rebalance for each member of the list. */
-const removesOneByOne = ({ rules }: Operation, leaving: readonly Identity[]): boolean =>
-  leaving.length > 1 && rules.isOldCoordinator === true

@@ -1,4 +1,5 @@
 import type { Group } from "./group.ts"
+import { rebalanceMsOf } from "./group.ts"
 import type { Operation } from "./operation.ts"
 import { completeJoin, hasAllJoined, isInInitialDelay, rebalance, removeFromClassic } from "./rebalance.ts"
 import { fenceMembers } from "./removal.ts"
@@ -39,14 +40,13 @@ export function expire(op: Operation, { timer, memberIds }: Timeout): void {
   }
 }
 
-/** How long one of `timersOf` runs, for a caller with a clock. A whole group waits as long as its most patient member. */
+/** How long one of `timersOf` runs, for a caller with a clock. */
 export function durationOf(group: Group, { timer, memberIds: [id = ""] }: Timeout, initialDelayMs: number): number {
   const profile = group.members.find(({ memberId }) => memberId === id)?.profile
   if (timer === "session") return profile?.sessionMs ?? 0
   if (group.type === "consumer") return profile?.rebalanceMs ?? 0
   if (timer === "pendingId") return group.pendingSessionMs?.[id] ?? 0
-  const longest = Math.max(0, ...group.members.map((one) => one.profile?.rebalanceMs ?? 0))
-  return timer === "initialDelay" ? Math.min(longest, initialDelayMs) : longest
+  return timer === "initialDelay" ? initialDelayMs : (group.joinMs ?? rebalanceMsOf(group))
 }
 
 /** A timer starts again when its name changes. So a new generation renews the sessions of all members, even of absent ones. */

@@ -1,0 +1,21 @@
+import type { OffsetStore } from "../../transactions/group/offset-store.ts"
+import type { CoordinatorRules } from "./behaviour.ts"
+import { groupState, type Identity } from "./group.ts"
+import type { Operation } from "./operation.ts"
+
+// Where the coordinator before Kafka 4.0 decided differently (GroupCoordinator.scala).
+
+/** It began a rebalance for each member in the list of a LeaveGroup. */
+export const removesOneByOne = ({ rules }: Operation, leaving: readonly Identity[]): boolean =>
+  leaving.length > 1 && rules.isOldCoordinator === true
+
+/** A pending member that left could end a join phase, but began none. */
+export const ignoresPendingLeave = ({ rules, group }: Operation): boolean =>
+  group !== null && groupState(group) !== "PreparingRebalance" && rules.isOldCoordinator === true
+
+/** An empty group outside any transaction ended when a deletion left it without offsets (cleanupGroupMetadata). */
+export const endsWithLastOffset = ({ rules, group }: Operation, { pending }: OffsetStore<unknown>): boolean =>
+  group !== null && groupState(group) === "Empty" && pending.length === 0 && rules.isOldCoordinator === true
+
+/** It never gave GROUP_ID_NOT_FOUND for a commit. */
+export const lacksNotFoundError = (rules: CoordinatorRules): boolean => rules.isOldCoordinator === true

@@ -147,8 +147,10 @@ export class Settings {
   /** The value that a topic or a group inherits from a broker setting, in the unit of that setting. */
   inherited(setting: string, broker = allBrokers): Sourced | undefined {
     const [first] = this.layers(setting, broker)
-    const unit = first && first.name !== setting && units[first.name.replace(/.*\./, "")]
-    return unit ? { ...first, value: `${Math.max(-1, Number(first.value) * unit)}` } : first
+    if (first === undefined) return undefined
+    if (setting === "log.retention.ms" && Number(first.value) < 0) return { ...first, value: "-1" }
+    const unit = first.name !== setting && units[first.name.replace(/.*\./, "")]
+    return unit ? { ...first, value: `${Number(first.value) * unit}` } : first
   }
 }
 

@@ -85,14 +85,16 @@ const alter = step(
     times: mostly(1, 1, 1, 2),
     validateOnly: mostly(false, true),
   },
-  (pair: Pair, { api, changes, times, validateOnly, ...given }) => {
+  async (pair: Pair, { api, changes, times, validateOnly, ...given }) => {
     const kind = resourceTypes.get(given.resourceType)?.kind ?? "topic"
+    // Kafka 3.9 cannot list its loggers here.
+    if (kind === "logger" && pair.release === "3.9.1") return
     const configs = changes.map((one) => ({
       ...settingOf(kind === "logger" ? "topic" : kind, one.setting),
       configOperation: one.configOperation,
     }))
     // Kafka never responds to an AlterConfigs that names a resource twice.
-    return pair.call(api, {
+    await pair.call(api, {
       resources: Array(api === "AlterConfigs" ? 1 : times).fill({ ...resourceOf(pair, given), configs }),
       validateOnly,
     })

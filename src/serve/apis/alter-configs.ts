@@ -2,7 +2,14 @@ import { groupedBy } from "../../support/collections.ts"
 import { type AnswerOf, type Arrived, errorFields, forwarded, serves } from "../api.ts"
 import type { Server } from "../server.ts"
 import type { Kind } from "../settings/catalogue.ts"
-import { type Change, mistakeInChanges, mistakeInListChanges, operations, withChanges } from "../settings/changes.ts"
+import {
+  type Change,
+  isListChange,
+  mistakeInChanges,
+  mistakeInListChanges,
+  operations,
+  withChanges,
+} from "../settings/changes.ts"
 import { mistakeInBrokerOverrides, mistakeInOverrides } from "../settings/checks.ts"
 import { kindOf, mistakeInResource, type Resource } from "../settings/resources.ts"
 import { allBrokers, type Overrides } from "../settings.ts"
@@ -55,8 +62,7 @@ function alter(at: Arrived, alteration: Alteration, validateOnly: boolean): Resu
   if (malformed !== undefined) return invalid(malformed)
   if (kind === undefined || (kind === "logger" && replacesAll)) return invalid(`${resourceType} is not a resource type`)
   const misnamed = mistakeInResource(at, kind, name)
-  if (kind === "logger")
-    return errorFields(misnamed ?? (configs.length > 0 ? ["INVALID_CONFIG", "a served broker has no loggers"] : null))
+  if (kind === "logger") return errorFields(misnamed ?? refusalOfLoggers(configs))
   if (kind === "broker" && misnamed) return errorFields(misnamed)
   const notList = mistakeInListChanges(settings, kind, configs)
   if (notList) return errorFields(notList)
@@ -70,6 +76,9 @@ function alter(at: Arrived, alteration: Alteration, validateOnly: boolean): Resu
     return refused ?? (validateOnly ? null : store(server, kind, name, after))
   })
 }
+
+const refusalOfLoggers = ([first]: readonly Change[]): Refused | null =>
+  first ? [isListChange(first) ? "INVALID_REQUEST" : "INVALID_CONFIG", "a served broker has no loggers"] : null
 
 /** Eligible leader replicas need one `min.insync.replicas` for all brokers (KIP-966). */
 function minIsrConflict(

@@ -10,6 +10,9 @@ export type Change = RequestOf<"IncrementalAlterConfigs">["resources"][number]["
 /** In the order of their numbers. */
 export const operations = ["set", "delete", "append", "subtract"] as const
 
+/** Whether it is an append or a subtract. */
+export const isListChange = ({ configOperation }: Change): boolean => configOperation >= operations.indexOf("append")
+
 /** Why a list of changes is malformed, whatever it is applied to. */
 export function mistakeInChanges(changes: readonly Change[]): string | undefined {
   if (new Set(changes.map(({ name }) => name)).size < changes.length) return "the request names a setting twice"
@@ -23,10 +26,11 @@ export function mistakeInChanges(changes: readonly Change[]): string | undefined
 
 /** Only lists take append and subtract, and the controller knows only those of brokers and topics. */
 export function mistakeInListChanges(settings: Settings, kind: Kind, changes: readonly Change[]): Refused | null {
-  for (const { name } of changes.filter(({ configOperation }) => configOperation >= operations.indexOf("append"))) {
+  for (const { name } of changes.filter(isListChange)) {
     const type = settings.catalogue(kind).get(name)?.type
     if (type === "list" && (kind === "broker" || kind === "topic")) continue
-    const isUnknown = kind === "broker" && (type === undefined || throttles.test(name))
+    // Kafka 3 fails at a name that is not in its table.
+    const isUnknown = kind === "broker" && settings.release < 400 && (type === undefined || throttles.test(name))
     return [isUnknown ? "UNKNOWN_SERVER_ERROR" : "INVALID_CONFIG", `${name} takes no append or subtract`]
   }
   return null

@@ -1,6 +1,6 @@
 import { allBrokers, isTrue, type Overrides, type Settings } from "../settings.ts"
 import { baseName, type Kind } from "./catalogue.ts"
-import { mistakeInValue } from "./values.ts"
+import { itemsIn, mistakeInValue } from "./values.ts"
 
 const valueLengthMax = 32_767
 
@@ -37,7 +37,11 @@ function conflictInTopic(value: (name: string) => string): string | undefined {
   return isTrue(value("remote.storage.enable")) ? "a served cluster has no tiered storage" : undefined
 }
 
+const isSet = (list: string): boolean => new Set(itemsIn(list).filter(Boolean)).size === itemsIn(list).length
+
 function conflictInGroup(value: (name: string) => string): string | undefined {
+  if (value("errors.deadletterqueue.topic.name").startsWith("__")) return "a dead-letter topic cannot be internal"
+  if (!isSet(value("streams.rack.aware.assignment.tags"))) return "a tag is empty or repeated"
   const protocol = ["consumer", "share", "streams"].find(
     (one) => Number(value(`${one}.session.timeout.ms`)) <= Number(value(`${one}.heartbeat.interval.ms`)),
   )
@@ -47,7 +51,7 @@ function conflictInGroup(value: (name: string) => string): string | undefined {
 /** These have always been dynamic, although Kafka called them read-only before 4.3. */
 export const throttles = /throttled\.rate$|^replica\.alter\./
 const keyStores = /^ssl\.(keystore|truststore|key)\./
-const threadPools = /^(num\.(io|network|recovery)\.threads|num\.replica\.fetchers|(background|log\.cleaner)\.threads)/
+const threadPools = /\.threads|\.thread\.pool\.size$|^num\.replica\.fetchers$/
 
 /** Why a broker refuses these dynamic settings (DynamicBrokerConfig.validate). It accepts unknown names, which may be a plugin's. */
 export function mistakeInBrokerOverrides(settings: Settings, broker: string, overrides: Overrides): string | undefined {
@@ -58,10 +62,18 @@ export function mistakeInBrokerOverrides(settings: Settings, broker: string, ove
       return `${name} cannot change while a broker runs`
     if (keyStores.test(name)) return `${name} needs the prefix listener.name.NAME.`
     if (setting.isPerBroker && broker === allBrokers) return `${name} can only be set for a single broker`
-    const threads = threadPools.test(name) && Number(settings.inherited(name, broker)?.value)
-    const valid = threads ? `${Math.max(1, threads >> 1)}..${threads * 2}` : setting.valid
+    if (setting.type === "list" && settings.release >= 402 && !isSet(value))
+      return `${name}: an item is empty or repeated`
+    const valid = dynamicRange(settings, broker, name) ?? setting.valid
     const mistake = mistakeInValue(name, { ...setting, valid }, value)
     if (mistake !== undefined) return mistake
   }
   return undefined
+}
+
+/** One change can at most halve or double a thread pool. */
+function dynamicRange(settings: Settings, broker: string, name: string): string | undefined {
+  if (name.startsWith("group.")) return groupRange(settings, name.slice("group.".length))
+  const threads = threadPools.test(name) && Number(settings.inherited(name, broker)?.value)
+  return threads ? `${Math.max(1, threads >> 1)}..${threads * 2}` : undefined
 }

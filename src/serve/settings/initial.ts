@@ -1,9 +1,12 @@
+import { requiresMoreThanExist } from "../../model/broker/replica/leader.variants.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { releaseOf } from "../releases.ts"
 import type { ServerPlan } from "../server.ts"
 import { allBrokers, type BrokerSetting, effectiveSettings, type Overrides, Settings } from "../settings.ts"
 import { catalogueOf, tableOf } from "./catalogue.ts"
 import { mistakeInValue } from "./values.ts"
+
+type Plan = Pick<ServerPlan, "rules" | "version" | "brokers">
 
 /** The names in any release, from which a typo gets its suggestion. */
 export const brokerSettingNames = (): readonly string[] => [...new Set(tableOf("broker").map(({ name }) => name))]
@@ -23,11 +26,15 @@ const fixed: Overrides = new Map([
 ])
 
 /** The defaults that differ from Kafka's, so that a test is quick and survives the loss of one broker. */
-function testDefaults(brokers: number, given: Overrides): Partial<Record<BrokerSetting, number>> {
+function testDefaults({ brokers, rules }: Plan, given: Overrides): Partial<Record<BrokerSetting, number>> {
   const replicas = Math.min(brokers, 3)
+  // Older releases would wait for a second replica that a pasted replication factor of 1 rules out.
+  const needsOne =
+    requiresMoreThanExist(rules.cluster.kafka) &&
+    [...given].some(([name, value]) => name.endsWith(".replication.factor") && Number(value) === 1)
   return {
     "default.replication.factor": replicas,
-    "min.insync.replicas": replicas < 3 ? 1 : 2,
+    "min.insync.replicas": replicas < 3 || needsOne ? 1 : 2,
     "offsets.topic.replication.factor": replicas,
     "transaction.state.log.replication.factor": replicas,
     "transaction.state.log.min.isr":
@@ -47,7 +54,7 @@ const hasEffect = (name: string): boolean => effectiveSettings.includes(name as 
 /** The settings with which a cluster starts, and the names in `given` that change nothing. Throws if a value is invalid. */
 export function initialSettings(
   given: Overrides,
-  plan: Pick<ServerPlan, "rules" | "version" | "brokers">,
+  plan: Plan,
 ): { readonly settings: Settings; readonly withoutEffect: readonly string[] } {
   const release = releaseOf(plan)
   // A Compose file may leave a value to a variable.
@@ -60,7 +67,7 @@ export function initialSettings(
     const mistake = mistakeInValue(name, { ...setting, valid }, value)
     if (mistake !== undefined) throw new QuorateError("USAGE", mistake)
   }
-  const defaults = Object.entries(testDefaults(plan.brokers, given)).map(([name, value]) => [name, `${value}`] as const)
+  const defaults = Object.entries(testDefaults(plan, given)).map(([name, value]) => [name, `${value}`] as const)
   const settings = new Settings(release, new Map([...defaults, ...usable, ...fixed]))
   // With KIP-966, the controller makes this a dynamic default, so that all brokers agree on it.
   if (plan.rules.cluster.kraft.eligibleLeaderReplicas === "on")

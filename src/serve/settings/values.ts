@@ -80,7 +80,9 @@ function expected({ type, valid }: Values): string {
   if (valid === "") return width ? `${number} of up to ${width} bits` : `a ${type}`
   const choices = valid.split("|").map((choice) => {
     const [least, most] = choice.split("..")
-    return most === undefined ? choice : `${number} from ${least} to ${most || 2n ** BigInt((width ?? 64) - 1) - 1n}`
+    return most === undefined
+      ? choice
+      : `${number} ${least ? `from ${least}` : "up"} to ${most || 2n ** BigInt((width ?? 64) - 1) - 1n}`
   })
   return `${type === "list" ? "a list of " : ""}${choices.join(" or ")}`
 }

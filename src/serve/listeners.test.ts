@@ -34,6 +34,7 @@ test("each listener advertises its own addresses, also with mapped ports", async
   const { docker } = cluster.listeners
   expect(await brokersVia(cluster)).toEqual(["localhost:22555", "localhost:22556"])
   expect(await brokersVia(docker)).toEqual(docker?.bound.map((one) => one.replace("127.0.0.1", "[::1]")))
+  await expect(cluster.listen("overlapping", splitAddress(`${cluster.bound[1]}`))).rejects.toThrow("needed twice")
   await docker?.close()
   expect(Object.keys(cluster.listeners)).toEqual(["main"])
   await cluster.stop()

@@ -76,6 +76,10 @@ export class Listeners {
 
   /** Binds one port, which closes with the cluster. */
   async bind(address: Address, accept: Parameters<typeof listen>[0]): Promise<Listener> {
+    if ([...this.#bound].some((one) => addressText(one.address) === addressText(address)))
+      refuse(
+        `${addressText(address)} is needed twice. A listener takes one port for each broker, so choose ports further apart`,
+      )
     const listener = await listen(accept, address).catch((cause: NodeJS.ErrnoException) => {
       const reason = reasons[`${cause.code}`] ?? cause.message
       throw new QuorateError("USAGE", `cannot listen on ${addressText(address)}: ${reason}`, { cause })

@@ -32,14 +32,14 @@ Listeners and security
   --host ADDRESS         the listen address (default 127.0.0.1), also of the HTTP API, which has no authentication
   --advertise ADDRESS    the HOST that clients connect to (default: --host), or HOST:PORT if broker 1's port is mapped.
                          NAME://HOST[:PORT] is for that --listener; may be repeated
-  --listener LISTENER    another listener, as NAME://HOST:PORT; may be repeated. The names PLAINTEXT, SSL,
-                         SASL_PLAINTEXT and SASL_SSL also choose its security protocol
-  --protocol NAME        the security protocol of --port (default: what --tls and --user imply)
+  --listener LISTENER    a listener beside the main one, as NAME://HOST:PORT, with one port per broker; may be repeated.
+                         The names PLAINTEXT, SSL, SASL_PLAINTEXT and SASL_SSL also choose its security protocol
+  --protocol NAME        the security protocol of the main listener (default: what --tls and --user imply)
   --tls                  require TLS, with a generated certificate
   --write-ca FILE        write that certificate's CA to FILE, for clients to trust
   --tls-cert FILE        require TLS, with your PEM certificate
   --tls-key FILE         its unencrypted PEM key (default: in the same file)
-  --user NAME:PASSWORD   require SASL with PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512; may be repeated
+  --user NAME:PASSWORD   require SASL with PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512; may be repeated, also for one NAME
 
 Commands to type while the cluster runs
 ${consoleHelp}

@@ -1,4 +1,3 @@
-import { requiresMoreThanExist } from "../../model/broker/replica/leader.variants.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { releaseOf } from "../releases.ts"
 import type { ServerPlan } from "../server.ts"
@@ -30,7 +29,7 @@ function testDefaults({ brokers, rules }: Plan, given: Overrides): Partial<Recor
   const replicas = Math.min(brokers, 3)
   // Older releases would wait for a second replica that a pasted replication factor of 1 rules out.
   const needsOne =
-    requiresMoreThanExist(rules.cluster.kafka) &&
+    rules.cluster.kafka.minInsyncReplicasLimit === "asConfigured" &&
     [...given].some(([name, value]) => name.endsWith(".replication.factor") && Number(value) === 1)
   return {
     "default.replication.factor": replicas,

@@ -11,21 +11,20 @@ type Place = Pick<Arrived, "server" | "broker">
 const keyOf = ({ server, broker }: Place, groupId: string, group: Group, timeout: Omit<Timeout, "kind">): string =>
   JSON.stringify([server.driver.groups.at(broker)?.leaderEpoch, groupId, timerName(group, timeout)])
 
-/** Puts the model's timers of one group on the clock. */
-const timersOfGroup = (at: Place, id: string, group: Group): readonly Timer[] =>
-  timersOf(group).map((timeout) => ({
-    kind: timeout.timer,
-    id,
-    memberIds: timeout.memberIds,
-    key: keyOf(at, id, group, timeout),
-    ms: durationOf(group, timeout, at.server.number("group.initial.rebalance.delay.ms")),
-    fire: () => at.server.driver.groups.timeOut(at.broker, id, timeout),
-  }))
+/** Puts a timer of the model on the clock. */
+const timerOf = (at: Place, id: string, group: Group, timeout: Timeout): Timer => ({
+  kind: timeout.timer,
+  id,
+  memberIds: timeout.memberIds,
+  key: keyOf(at, id, group, timeout),
+  ms: durationOf(group, timeout, at.server.number("group.initial.rebalance.delay.ms")),
+  fire: () => at.server.driver.groups.timeOut(at.broker, id, timeout),
+})
 
 export function* groupTimers(server: Server): Iterable<Timer> {
   for (const broker of server.driver.brokers)
     for (const [id, { group }] of server.driver.groups.at(broker)?.groups ?? [])
-      if (group !== null) yield* timersOfGroup({ server, broker }, id, group)
+      if (group !== null) for (const timeout of timersOf(group)) yield timerOf({ server, broker }, id, group, timeout)
 }
 
 export function restartSession(at: Place, groupId: string, group: Group, memberId: string): void {
@@ -34,8 +33,7 @@ export function restartSession(at: Place, groupId: string, group: Group, memberI
 
 /** A join phase without any time to wait ends at once, not at the next tick. */
 export function endDueJoinPhase(at: Place, groupId: string, group: Group | undefined): void {
-  if (group?.type !== "classic" || group.state !== "PreparingRebalance") return
-  timersOfGroup(at, groupId, group)
-    .find(({ kind, ms }) => (kind === "initialDelay" || kind === "join") && ms === 0)
-    ?.fire()
+  const timeout = group && timersOf(group).find(({ timer }) => timer === "initialDelay" || timer === "join")
+  const timer = timeout && timerOf(at, groupId, group, timeout)
+  if (timer?.ms === 0) timer.fire()
 }

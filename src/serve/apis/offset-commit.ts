@@ -1,10 +1,21 @@
-import { serves } from "../api.ts"
+import { code, findPartition, serves } from "../api.ts"
 import { commitWith } from "../commits.ts"
 import { askGroup } from "../groups.ts"
 
-/** Ignores the retention time and the commit timestamp, because offsets never expire. Version 0 wrote to ZooKeeper. */
-export const serveOffsetCommit = serves("OffsetCommit", [0, 10], (request, at) =>
-  commitWith(at, request, async (commit) =>
-    at.version === 0 ? "UNSUPPORTED_VERSION" : (await askGroup(at, request.groupId, commit)).error,
-  ),
-)
+/** Ignores the retention time and the commit timestamp, because offsets never expire. */
+export const serveOffsetCommit = serves("OffsetCommit", [0, 10], (request, at) => {
+  const { groupId, topics } = request
+  const needsZooKeeper =
+    at.version === 0 &&
+    topics.some((topic) =>
+      topic.partitions.some((one) => typeof findPartition(at, topic, one.partitionIndex) !== "string"),
+    )
+  if (!needsZooKeeper) return commitWith(at, request, async (commit) => (await askGroup(at, groupId, commit)).error)
+  const errorCode = code("UNSUPPORTED_VERSION")
+  return {
+    topics: topics.map(({ name, partitions }) => ({
+      name,
+      partitions: partitions.map((one) => ({ ...one, errorCode })),
+    })),
+  }
+})

@@ -3,6 +3,7 @@ import { oneOf } from "../../../../src/oracle/strict/core/feature.ts"
 import { step } from "../../subject.ts"
 import { createLogs } from "../logs.ts"
 import { groupIdOf, type Run } from "./clients.ts"
+import { afterDeletion } from "./offsets.ts"
 
 const groups = fc.oneof(fc.constant(["own"]), fc.array(oneOf("own", "own", "other", ""), { maxLength: 3 }))
 
@@ -43,5 +44,6 @@ export const recreateTopic = step(1, { happens: oneOf(false, false, true) }, asy
   if (!happens) return
   run.pair.age = 0
   await run.pair.call("DeleteTopics", { timeoutMs: 60_000, topics: [{ name: run.logs.name }] })
+  await afterDeletion(run)
   run.logs = await createLogs(run.pair)
 })

@@ -73,10 +73,19 @@ const commitInTransaction = step(3, { ...commitChoices, isAdded: mostly(true, fa
   await publish(run, given)
 })
 
-const endTransaction = step(1, { committed: oneOf(true, true, false) }, async (run: Run, { committed }) => {
+async function end(run: Run, committed: boolean): Promise<void> {
   const response = await run.pair.call("EndTxn", { ...(await producerOf(run)), committed })
   if (response?.errorCode === 0 && response.producerEpoch >= 0) run.producer = response
-})
+}
+
+const endTransaction = step(1, { committed: oneOf(true, true, false) }, (run: Run, { committed }) =>
+  end(run, committed),
+)
+
+/** Kafka 3.9 remembers a transaction whose offsets were deleted, and so keeps an empty group at the next deletion. The model does not. */
+export async function afterDeletion(run: Run): Promise<void> {
+  if (run.pair.release === "3.9.1" && run.producer) await end(run, true)
+}
 
 const fetchOffsets = step(
   4,
@@ -106,14 +115,15 @@ const fetchOffsets = step(
   },
 )
 
-const deleteOffsets = step(2, where, (run: Run, { group, topics, partitions }) =>
-  run.pair.call("OffsetDelete", {
+const deleteOffsets = step(2, where, async (run: Run, { group, topics, partitions }) => {
+  await run.pair.call("OffsetDelete", {
     groupId: groupIdOf(run, group),
     topics: topics.map((topic) => ({
       ...topicFields(run.logs, topic),
       partitions: partitions.map((partitionIndex) => ({ partitionIndex })),
     })),
-  }),
-)
+  })
+  await afterDeletion(run)
+})
 
 export const offsetSteps = { commit, commitInTransaction, endTransaction, fetchOffsets, deleteOffsets }

@@ -163,3 +163,14 @@ test.each([
   it.ask("b", { kind: "LeaveGroup", memberId: "b", instanceId: null })
   expect(it.groups.g?.group).toMatchObject({ state, pendingMembers: [] })
 })
+
+test("an upgrade fails while a member lacks the assignor of the last generation", () => {
+  const { ask } = stableGroup()
+  const protocols = ["x", "y"].map((name) => ({ name, metadata: "t" }))
+  ask("a", { ...staticJoin("a"), protocols })
+  ask("b", { ...staticJoin(""), instanceId: "other", protocols: protocols.slice(1) })
+  expect(ask("c", heartbeat("c", 0)).map(({ error }) => error)).toEqual([
+    "REBALANCE_IN_PROGRESS",
+    "UNKNOWN_SERVER_ERROR",
+  ])
+})

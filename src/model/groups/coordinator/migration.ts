@@ -37,8 +37,9 @@ export function upgrade(op: Operation, classic: ClassicGroup): ConsumerGroup | G
     release(op, member, "awaitingJoin", "REBALANCE_IN_PROGRESS")
     release(op, member, "awaitingSync", "REBALANCE_IN_PROGRESS")
   }
-  if (protocolName === null && classic.members.length > 0 && !upgradesWithoutAssignor(rules))
-    return "UNKNOWN_SERVER_ERROR"
+  // Kafka reads each subscription under the group's assignor. During a rebalance there may be none, or a member may lack it.
+  const hasAssignor = classic.members.every(({ protocols }) => protocols.some(({ name }) => name === protocolName))
+  if (!hasAssignor && !upgradesWithoutAssignor(rules)) return "UNKNOWN_SERVER_ERROR"
   const members = classic.members.flatMap((member) => upgradedMember(op, classic, member) ?? [])
   if (members.length < classic.members.length) return "GROUP_ID_NOT_FOUND"
   const partitions = subscribedPartitions(op, members)

@@ -12,7 +12,7 @@ import {
 } from "./group.ts"
 import type { Operation } from "./operation.ts"
 
-/** An unreleased fix: a classic group can be upgraded before it has chosen an assignor. */
+/** An unreleased fix: a classic group can be upgraded before it has chosen an assignor that all members have. */
 export const upgradesWithoutAssignor = ({ earlyUpgrade }: CoordinatorRules): boolean => earlyUpgrade === "works"
 
 /** An unreleased fix: a removed KIP-848 member whose group has become classic gets an error that it can recover from. */

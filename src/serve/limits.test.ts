@@ -38,8 +38,9 @@ test("a damaged batch that is accepted can be read", () => {
     const batch = writeBatch(["a", "b"]).fill(byte, at, at + 1)
     batch.writeUInt32BE(crc32c(batch.subarray(21)), 17)
     const one = onlyBatch(batch, true)
-    const time = typeof one === "string" ? one : inspectBatch(one, { bytesMax: 1000, needsKeys: false, times: null })
-    return typeof time !== "number" || readBatches(batch)[0]?.records.length === 2
+    const isRejected =
+      typeof one === "string" || "error" in inspectBatch(one, { bytesMax: 1000, needsKeys: false, times: null })
+    return isRejected || readBatches(batch)[0]?.records.length === 2
   })
   fc.assert(property, { seed: 1, numRuns: 500 })
 })

@@ -1,4 +1,6 @@
 import { groupedBy } from "../support/collections.ts"
+import { uuid } from "../wire/kafka/fields.ts"
+import { type Arrived, type FoundPartition, findPartition, type TopicReference, type Unknown } from "./api.ts"
 
 type Named = Partial<Readonly<Record<"name" | "topic" | "topicId", string>>>
 
@@ -14,3 +16,7 @@ export function distinctPartitions<Topic extends Named, Entry>(
     .map((same) => [same[0], [...new Map(same.flatMap(entriesOf).map((one) => [indexOf(one), one])).values()]] as const)
     .filter(([, entries]) => entries.length > 0)
 }
+
+/** From version 13 on, Produce and Fetch name topics only by id. So the id zero is unknown like any other. */
+export const findLog = (at: Arrived, topic: TopicReference, index: number): FoundPartition | Unknown =>
+  at.version >= 13 && topic.topicId === uuid.fallback ? "UNKNOWN_TOPIC_ID" : findPartition(at, topic, index)

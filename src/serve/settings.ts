@@ -21,6 +21,7 @@ export const effectiveSettings = [
   "log.message.timestamp.after.max.ms",
   "log.message.timestamp.before.max.ms",
   "log.message.timestamp.type",
+  "log.message.timestamp.difference.max.ms",
   "max.connections",
   "max.request.partition.size.limit",
   "message.max.bytes",

@@ -13,12 +13,12 @@ async function transactional(options: ClusterOptions = {}) {
   return {
     cluster,
     initError: async (broker = 3) => errorName((await init(broker))?.errorCode ?? -1),
-    add: () =>
+    add: (partitions = [0]) =>
       call(3, "AddPartitionsToTxn", {
         transactionalId,
         producerId,
         producerEpoch,
-        topics: [{ name: "orders", partitions: [0] }],
+        topics: [{ name: "orders", partitions }],
       }),
     send: (sequence: number, id: string | null = transactionalId) =>
       write("v", { transactionalId: id, producer: { id: producerId, epoch: producerEpoch, sequence } }),
@@ -54,4 +54,10 @@ test("each retriable error has its cause", async () => {
   expect([await initError(), await initError()]).toEqual(["CONCURRENT_TRANSACTIONS", "NONE"])
   for (const broker of [1, 2]) cluster.crash(broker)
   expect(await initError()).toBe("COORDINATOR_NOT_AVAILABLE")
+})
+
+test("adding no partition begins a transaction too", async () => {
+  const { add, described } = await transactional()
+  await add([])
+  expect(await described()).toMatchObject({ transactionState: "Ongoing", topics: [] })
 })

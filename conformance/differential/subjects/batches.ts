@@ -41,6 +41,8 @@ const flaws = {
   firstOffset: (batch) =>
     write(batch, { firstOffset: 5, lastOffset: batch.lastOffset + 5, records: shifted(batch, 5) }),
   lastOffset: (batch) => write(batch, { lastOffset: batch.lastOffset + 1 }),
+  sameOffsets: (batch) =>
+    write(batch, { compression: "none", records: batch.records.map((one) => ({ ...one, offset: 0 })) }),
   maxTimestamp: (batch) => write(batch, { maxTimestamp: origin + 15 }),
   appendTime: (batch) => write(batch, { timestampType: "append" }),
   leaderEpoch: (batch) => write(batch, { leaderEpoch: 7 }),

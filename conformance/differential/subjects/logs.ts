@@ -1,5 +1,6 @@
 import fc from "fast-check"
 import { oneOf } from "../../../src/oracle/strict/core/feature.ts"
+import { uuid } from "../../../src/wire/kafka/fields.ts"
 import type { Pair, Versions } from "../pair.ts"
 import { mostly, step } from "../subject.ts"
 import { origin } from "./batches.ts"
@@ -8,7 +9,7 @@ import { origin } from "./batches.ts"
 export interface Logs {
   readonly pair: Pair
   readonly name: string
-  readonly topicId: string
+  topicId: string
   /** The offset of the last batch that was written to each partition. */
   readonly lastOffsets: number[]
   /** A search by time would depend on the clocks. */
@@ -22,7 +23,7 @@ export async function createLogs(pair: Pair): Promise<Logs> {
     { topics: [{ name, numPartitions: 2, replicationFactor: 1 }] },
     { max: 4 },
   )
-  const listed = created && (await pair.call("Metadata", { topics: [{ name }] }))
+  const listed = created && (await pair.call("Metadata", { topics: [{ name }] }, { min: 10 }))
   return { pair, name, topicId: listed?.topics[0]?.topicId ?? "", lastOffsets: [], hasBrokerTimes: false }
 }
 
@@ -32,7 +33,11 @@ export const topicChoice = fc.oneof(fc.constant("own"), mostly("own", "unknown",
 export function topicFields({ name, topicId }: Logs, choice: string): Record<"name" | "topic" | "topicId", string> {
   if (choice === "own") return { name, topic: name, topicId }
   const other = choice === "unknown" ? `${name}-unknown` : "a b"
-  return { name: other, topic: other, topicId: "12345678-1234-1234-1234-123456789abc" }
+  return {
+    name: other,
+    topic: other,
+    topicId: choice === "unknown" ? "12345678-1234-1234-1234-123456789abc" : uuid.fallback,
+  }
 }
 
 export const partitionsChoice = fc.oneof(
@@ -123,6 +128,7 @@ export const configure = step(
       "message.timestamp.type=LogAppendTime",
       "message.timestamp.before.max.ms=86400000",
       "message.timestamp.after.max.ms=1000",
+      "message.timestamp.difference.max.ms=86400000",
       "min.insync.replicas=2",
     ),
   },
@@ -134,6 +140,13 @@ export const configure = step(
     })
   },
 )
+
+/** Producers and transactions go on with a new topic of the same name. */
+export const recreate = step(1, { isDue: oneOf(false, false, true) }, async (logs: Logs, { isDue }) => {
+  if (!isDue) return
+  await logs.pair.call("DeleteTopics", { topicNames: [logs.name] }, { max: 5 })
+  logs.topicId = (await createLogs(logs.pair)).topicId
+})
 
 export interface Write {
   readonly topic: string

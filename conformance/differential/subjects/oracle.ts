@@ -35,7 +35,7 @@ export const oracle: Subject = {
       { prefix: pair.named("o"), timeout: 60_000, access: {}, allowAdvertised: false, allowShared: true },
     )
     const isOver = (): boolean => pair.hasDiverged
-    const client = clientOn(brokers.newLink(isOver, oldFormats))
+    const client = clientOn(brokers.newLink(isOver, [...oldFormats, "ConsumerGroupHeartbeat v0"]))
     const features = kafkaModel.features.filter(({ lacks }) => lacks?.(brokers.offer) === undefined)
     try {
       await new Run(client, { isOver, patience: () => 0 }).all({ ...kafkaModel, features }, brokers.offer, calls)
@@ -51,6 +51,9 @@ async function forward(pair: Pair, socket: Socket): Promise<void> {
   for await (const message of messagesOf(socket)) {
     const received = readRequest(message)
     const { api, version, request } = received
+    // The default assignor follows the order of hash tables. This one sorts by member id, which the client chooses from version 1 on.
+    if (api === "ConsumerGroupHeartbeat" && request.memberEpoch === 0)
+      Object.assign(request, { serverAssignor: "range" })
     const response =
       api === "ApiVersions" ? pair.aside.served.offered : await pair.call(api, request, { min: version, max: version })
     if (response !== undefined) socket.write(writeAnswer(received, response))

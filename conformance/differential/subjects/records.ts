@@ -22,4 +22,13 @@ export const records = subject(createLogs, {
   epochEnd,
   deleteRecords,
   configure,
+  changeInternal: step(1, { batch: batchPlan }, async ({ pair }: Logs, { batch }) => {
+    const name = "__consumer_offsets"
+    await pair.call(
+      "Produce",
+      { acks: 1, topicData: [{ name, partitionData: [{ records: bytesOf(batch) }] }] },
+      { min: 3, max: 12 },
+    )
+    await pair.call("DeleteRecords", { topics: [{ name, partitions: [{ offset: 0 }] }] })
+  }),
 })

@@ -2,7 +2,16 @@ import fc from "fast-check"
 import { firstProtocol } from "../../../src/wire/kafka/apis/transactions.ts"
 import type { Pair, Versions } from "../pair.ts"
 import { mostly, type Step, type Subject, step, subject } from "../subject.ts"
-import { createLogs, deleteRecords, fetch, listOffsets, partitionsChoice, topicChoice, topicFields } from "./logs.ts"
+import {
+  createLogs,
+  deleteRecords,
+  fetch,
+  listOffsets,
+  partitionsChoice,
+  recreate,
+  topicChoice,
+  topicFields,
+} from "./logs.ts"
 import {
   adopt,
   type Identity,
@@ -66,6 +75,8 @@ const produce = step(
     goesOnPlain: mostly(false, true),
   },
   async (run: Transactions, { adds, lacksId, goesOnPlain, ...write }) => {
+    // In an open transaction, Kafka 3.9 accepts a future epoch. It then rejects the marker, and the transaction never ends.
+    if (write.epoch > 0 && run.pair.release === "3.9.1") return
     const sender = senderFields(run, write)
     if (adds && !run.followsKip890)
       await run.pair.call("AddPartitionsToTxn", {
@@ -132,6 +143,7 @@ export function transactionsOf(protocol: "KIP-98" | "KIP-890", others: Record<st
     fetch,
     listOffsets,
     deleteRecords,
+    recreate,
     ...others,
   })
 }

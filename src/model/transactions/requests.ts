@@ -20,8 +20,8 @@ export interface AddPartitionsToTxn extends FromProducer {
   readonly kind: "AddPartitionsToTxn"
   readonly identity: Identity
   readonly partition: PartitionName
-  /** The other partitions of the request. */
-  readonly more?: readonly PartitionName[]
+  /** A producer outside the model names any number of partitions. These then count in place of `partition`. */
+  readonly all?: readonly PartitionName[]
 }
 
 export interface EndTxn extends FromProducer {

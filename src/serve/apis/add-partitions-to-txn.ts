@@ -8,11 +8,11 @@ export const serveAddPartitionsToTxn = serves("AddPartitionsToTxn", [0, 3], asyn
       isInternal(topic.name) ? "TOPIC_AUTHORIZATION_FAILED" : findPartition(at, topic, index),
     ),
   )
-  const [partition, ...more] = found.flat().flatMap((one) => (typeof one === "string" ? [] : one.partition))
+  const all = found.flat().flatMap((one) => (typeof one === "string" ? [] : one.partition))
   const { error } =
-    partition === undefined || more.length + 1 < found.flat().length
+    all.length < found.flat().length
       ? ({ error: "OPERATION_NOT_ATTEMPTED" } as const)
-      : await askTransaction(at, { kind: "AddPartitionsToTxn", ...senderOf(request), partition, more })
+      : await askTransaction(at, { kind: "AddPartitionsToTxn", ...senderOf(request), partition: all[0] ?? "", all })
   return {
     resultsByTopic: request.topics.map(({ name, partitions }, row) => ({
       name,

@@ -9,13 +9,12 @@ import {
   type Arrived,
   code,
   type FoundPartition,
-  findPartition,
   type RequestOf,
   seenWith,
   serves,
   type Unknown,
 } from "../api.ts"
-import { distinctPartitions } from "../partition-lists.ts"
+import { distinctPartitions, findLog } from "../partition-lists.ts"
 import { isInternal } from "../topics.ts"
 import { reportedEnd } from "../transactions.ts"
 
@@ -40,7 +39,7 @@ export const serveFetch = serves("Fetch", [4, 18], async (request, at) => {
       topic,
       topicId,
       partitions: partitions.map((asked) =>
-        readPartition(at, read, findPartition(at, { name: topic, topicId }, asked.partition), asked),
+        readPartition(at, read, findLog(at, { name: topic, topicId }, asked.partition), asked),
       ),
     }))
     const left = start + (at.server.endsLongPolls ? 20 : request.maxWaitMs) - performance.now()

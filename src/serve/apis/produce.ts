@@ -12,17 +12,8 @@ import {
   type Rejection,
   withTime,
 } from "../../wire/kafka/records/produced.ts"
-import {
-  type AnyError,
-  type Arrived,
-  code,
-  type FoundPartition,
-  findPartition,
-  type RequestOf,
-  serves,
-  type Unknown,
-} from "../api.ts"
-import { distinctPartitions } from "../partition-lists.ts"
+import { type AnyError, type Arrived, code, type FoundPartition, type RequestOf, serves, type Unknown } from "../api.ts"
+import { distinctPartitions, findLog } from "../partition-lists.ts"
 import { timeOfBatch } from "../record-times.ts"
 import { modelId, type Server } from "../server.ts"
 import { isInternal } from "../topics.ts"
@@ -38,7 +29,7 @@ export const serveProduce = serves("Produce", [3, 13], async (request, at) => {
   )
   const writes = topics.map(([topic, partitions]) =>
     partitions.map(({ index, records }) =>
-      refusal ? refused(index, refusal) : write(at, request, findPartition(at, topic, index), index, records),
+      refusal ? refused(index, refusal) : write(at, request, findLog(at, topic, index), index, records),
     ),
   )
   const responses = []
@@ -109,6 +100,11 @@ async function write(
 
 function demandsOf(server: Server, topic: string): Demands {
   const setting = (name: string): string => server.plan.settings.ofTopic(topic, name)
+  // In Kafka 3, an older setting applies to a direction without a limit.
+  function limit(name: string): number {
+    const own = Number(setting(name))
+    return own < 2 ** 63 ? own : Number(setting("message.timestamp.difference.max.ms"))
+  }
   const now = Date.now()
   return {
     bytesMax: Number(setting("max.message.bytes")),
@@ -116,10 +112,7 @@ function demandsOf(server: Server, topic: string): Demands {
     times:
       setting("message.timestamp.type") === "LogAppendTime"
         ? null
-        : [
-            now - Number(setting("message.timestamp.before.max.ms")),
-            now + Number(setting("message.timestamp.after.max.ms")),
-          ],
+        : [now - limit("message.timestamp.before.max.ms"), now + limit("message.timestamp.after.max.ms")],
   }
 }
 
@@ -133,16 +126,16 @@ function stored(
 ): number | Failure {
   if (Math.abs(acks) > 1) return { error: "INVALID_REQUIRED_ACKS" }
   const error = isInternal(topic.name) ? "INVALID_TOPIC_EXCEPTION" : requestError(replica, null)
-  const largestTime = error ? ({ error } as const) : inspectBatch(batch, demands)
-  if (typeof largestTime !== "number") return largestTime
-  if (!server.store.hasRoom(batch.bytes, batch.count)) {
+  const checked = error ? ({ error } as const) : inspectBatch(batch, demands)
+  if ("error" in checked) return checked
+  if (!server.store.hasRoom(checked.bytes, batch.count)) {
     server.warn(
       "Records have reached the memory limit, so writes get KAFKA_STORAGE_ERROR. Delete records, or raise the limit.",
     )
     return { error: "KAFKA_STORAGE_ERROR" }
   }
-  const time = demands.times ? largestTime : Date.now()
-  return server.store.add(withTime(batch.bytes, time, demands.times ? "create" : "append"), batch.count, time)
+  const time = demands.times ? checked.maxTimestamp : Date.now()
+  return server.store.add(withTime(checked.bytes, time, demands.times ? "create" : "append"), batch.count, time)
 }
 
 /** Hands a batch to the model, and returns its first offset. Each of its records has the number of the batch as its value. */

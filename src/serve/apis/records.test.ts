@@ -3,7 +3,7 @@ import { served } from "../../../test/served.ts"
 import { errorCode } from "../../wire/kafka/errors.ts"
 import type { Requests } from "../../wire/kafka/messages.ts"
 import { type Batch, type NewRecord, newBatch } from "../../wire/kafka/records/batch.ts"
-import { writeBatches } from "../../wire/kafka/records.ts"
+import { readRecords, writeBatches } from "../../wire/kafka/records.ts"
 
 /* The expected responses are those of Kafka 4.4.0. */
 
@@ -85,4 +85,12 @@ test("a fetch beyond the end diverges if it names an epoch", async () => {
 test("a consumer can fetch an internal topic", async () => {
   const { fetch } = await log()
   expect(await fetch({ topic: "__consumer_offsets", partitions: [{}] })).toMatchObject({ errorCode: 0 })
+})
+
+test("wrong offsets inside a compressed batch are repaired", async () => {
+  const { produce, fetch } = await log()
+  const { records } = newBatch([record])
+  await produce([record, record], { compression: "gzip", records: [...records, ...records] })
+  const fetched = await fetch({ partitions: [{}] })
+  expect(readRecords(fetched?.records ?? null).map(([offset]) => offset)).toEqual([0, 1])
 })

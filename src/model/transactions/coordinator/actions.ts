@@ -97,7 +97,7 @@ export function decisionOn(context: Context, request: CoordinatorRequest | Produ
     case "InitProducerId":
       return initProducerId(context, request)
     case "AddPartitionsToTxn":
-      return addPartition(context, request.identity, request.partition, "KIP-98", request.more)
+      return addPartition(context, request.identity, request.partition, "KIP-98", request.all)
     case "EndTxn":
       return endTxn(context, request)
     case "Produce":

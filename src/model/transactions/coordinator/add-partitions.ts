@@ -9,15 +9,15 @@ export function addPartition(
   identity: Identity,
   partition: PartitionName,
   protocol: Protocol,
-  more: readonly PartitionName[] = [],
+  all: readonly PartitionName[] = [partition],
 ): Decision {
   if (known === undefined) return refuse("INVALID_PRODUCER_ID_MAPPING")
   if (isBusy(known)) return refuse("CONCURRENT_TRANSACTIONS")
   const { state } = known
   const error = mismatch(state, identity)
   if (error !== null) return refuse(error)
-  const partitions = [...new Set([...state.partitions, partition, ...more])].sort()
-  if (partitions.length === state.partitions.length) return { answer: success }
+  const partitions = [...new Set([...state.partitions, ...all])].sort()
+  if (state.status === "Ongoing" && partitions.length === state.partitions.length) return { answer: success }
   return { answer: success, write: changedTo(state, { status: "Ongoing", partitions, protocol }) }
 }
 

@@ -4,7 +4,7 @@ import type { Batch } from "./batch.ts"
 import { codeOf, decompress } from "./compression.ts"
 import { crc32c } from "./crc32c.ts"
 import { appendTime, timestampTypeIn } from "./frame.ts"
-import { kindOf } from "./record-batch.ts"
+import { kindOf, readRecordBatch, writeRecordBatch } from "./record-batch.ts"
 
 /** Where the fields of a batch with magic 2 begin. */
 const at = {
@@ -77,6 +77,11 @@ export interface Demands {
   readonly times: readonly [earliest: number, latest: number] | null
 }
 
+export interface Accepted {
+  readonly bytes: Buffer
+  readonly maxTimestamp: number
+}
+
 export interface Rejection {
   readonly error: "MESSAGE_TOO_LARGE" | "CORRUPT_MESSAGE" | "INVALID_RECORD" | "INVALID_TIMESTAMP"
   /** The records at fault (KIP-467). */
@@ -92,8 +97,8 @@ const invalid: Rejection = { error: "INVALID_RECORD" }
 const lacksKey = "A record needs a key, because the topic is compacted"
 const hasWrongTime = "The timestamp does not fit the topic's message.timestamp settings"
 
-/** Checks a batch and each of its records without copying them, and returns their largest time (UnifiedLog.analyzeAndValidateRecords, LogValidator). */
-export function inspectBatch(batch: Produced, demands: Demands): number | Rejection {
+/** Checks a batch and each of its records without copying them (UnifiedLog.analyzeAndValidateRecords, LogValidator). */
+export function inspectBatch(batch: Produced, demands: Demands): Accepted | Rejection {
   const { bytes, count, kind, producer } = batch
   if (bytes.readBigInt64BE() !== 0n) return invalid
   if (bytes.length > demands.bytesMax) return { error: "MESSAGE_TOO_LARGE" }
@@ -108,7 +113,7 @@ export function inspectBatch(batch: Produced, demands: Demands): number | Reject
   }
 }
 
-function inspectRecords({ bytes, count }: Produced, { needsKeys, times }: Demands): number | Rejection {
+function inspectRecords({ bytes, count }: Produced, { needsKeys, times }: Demands): Accepted | Rejection {
   const attributes = bytes.readInt16BE(at.attributes)
   const claimsAppendTime = timestampTypeIn(attributes) === "append"
   const baseTime = Number(bytes.readBigInt64BE(claimsAppendTime ? at.maxTimestamp : at.firstTimestamp))
@@ -116,12 +121,12 @@ function inspectRecords({ bytes, count }: Produced, { needsKeys, times }: Demand
     times && time !== -1 ? time < times[0] || time > times[1] : claimsAppendTime
   const from = new ByteReader(decompress(attributes, bytes.subarray(at.records), new Room(unpackedMegabytesMax)).bytes)
   const recordErrors: RecordError[] = []
-  let maxTimestamp = -1
+  let [maxTimestamp, isInOrder] = [-1, true]
   for (let batchIndex = 0; batchIndex < count; batchIndex += 1) {
     const end = from.zigzag() + from.skip(1)
     const delta = from.zigzag()
     const time = claimsAppendTime ? baseTime : baseTime + delta
-    if (from.zigzag() !== batchIndex) return invalid
+    if (from.zigzag() !== batchIndex) isInOrder = false
     const fault = skipsNull(from) && needsKeys ? lacksKey : isWrong(time) && hasWrongTime
     if (fault && recordErrors.length < recordErrorsMax) recordErrors.push({ batchIndex, batchIndexErrorMessage: fault })
     maxTimestamp = Math.max(maxTimestamp, time)
@@ -129,9 +134,21 @@ function inspectRecords({ bytes, count }: Produced, { needsKeys, times }: Demand
     if (from.position !== end) return invalid
   }
   if (from.left > 0) return invalid
-  if (recordErrors.length === 0) return maxTimestamp
+  return recordErrors.length > 0
+    ? rejectionFor(recordErrors)
+    : { maxTimestamp, bytes: isInOrder ? bytes : renumbered(bytes) }
+}
+
+function rejectionFor(recordErrors: readonly RecordError[]): Rejection {
   const isAboutTime = recordErrors.some((one) => one.batchIndexErrorMessage === hasWrongTime)
   return { error: isAboutTime ? "INVALID_TIMESTAMP" : "INVALID_RECORD", recordErrors }
+}
+
+/** Some old clients give all records the same offset. Kafka repairs that only in a compressed batch. */
+function renumbered(bytes: Buffer): Buffer {
+  const batch = readRecordBatch(0, bytes.subarray(at.leaderEpoch), new Room(unpackedMegabytesMax))
+  const records = batch.records.map((record, offset) => ({ ...record, offset }))
+  return batch.compression === "none" ? bytes : writeRecordBatch({ ...batch, records })
 }
 
 function skipValueAndHeaders(from: ByteReader): void {

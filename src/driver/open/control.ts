@@ -1,5 +1,5 @@
 import { brokerProcess } from "../../model/broker/names.ts"
-import { append } from "../../model/kraft/metadata-log.ts"
+import { append, newestVersion } from "../../model/kraft/metadata-log.ts"
 import { controllerProcess } from "../../model/kraft/names.ts"
 import type { Metadata } from "../../model/kraft/state.ts"
 import { arriving } from "../../model/network/channels.ts"
@@ -20,13 +20,7 @@ const brokerSteps = [
   "HandleAlterPartitionResponse",
 ] as const
 
-const voterSteps = [
-  "FetchMetadataLog",
-  "CommitAlone",
-  "ResignWithoutMajority",
-  "LeaveEpoch",
-  "StandForElection",
-] as const
+const electionSteps = ["ResignWithoutMajority", "LeaveEpoch", "StandForElection"] as const
 
 /** Some older rules look at each version that a broker has missed. */
 const versionsKept = 50
@@ -36,6 +30,7 @@ export class Control {
   readonly #open: OpenCluster
   readonly #brokerSteps: readonly ((typeof brokerSteps)[number] | "ExpireLostSession")[]
   readonly #afterStep: () => void
+  #mayElect = true
 
   /** `afterStep` hears of each step that may have begun or ended a leadership. */
   constructor(open: OpenCluster, fencesAtOnce: boolean, afterStep: () => void) {
@@ -54,6 +49,11 @@ export class Control {
         arriving(state.controllerChannels, state.links, brokerProcess(broker), controllerProcess),
       )
     )
+  }
+
+  /** Only a fault or its repair can start an election. */
+  noteFault(): void {
+    this.#mayElect = true
   }
 
   take<Name extends keyof Steps>(name: Name, choice: Steps[Name]): boolean {
@@ -98,16 +98,21 @@ export class Control {
 
   /** Each controller gets its turn. Otherwise one that has lost a pre-vote would stand again before the others miss their leader. */
   #quorumRound(): boolean {
-    const { voters } = this.#open
+    const { voters, state } = this.#open
+    if (!this.#mayElect && state.metadataLog.committed === newestVersion(state).offset) return false
     let hasMoved = false
     const take = <Name extends keyof Steps>(name: Name, choice: Steps[Name]): void => {
       if (!attempt(this.#open, name, choice)) return
       this.#seal()
       hasMoved = true
     }
-    for (const name of voterSteps) for (const voter of voters) take(name, { voter, upTo: "newest" })
+    for (const voter of voters)
+      take(voters.length === 1 ? "CommitAlone" : "FetchMetadataLog", { voter, upTo: "newest" })
+    if (!this.#mayElect) return hasMoved
+    for (const name of electionSteps) for (const voter of voters) take(name, { voter })
     for (const name of ["RequestVote", "AnnounceLeader"] as const)
       for (const from of voters) for (const to of voters) if (to !== from) take(name, { from, to })
+    this.#mayElect = hasMoved
     return hasMoved
   }
 

@@ -110,6 +110,7 @@ export class OpenDriver extends ClusterView {
   /** Takes the step of a fault or a timer, if it is possible. */
   happen<Name extends keyof Events>(name: Name, choice: Events[Name]): boolean {
     if (!this.#control.take(name, choice as never)) return false
+    this.#control.noteFault()
     this.#disturb("partition" in choice ? choice.partition : undefined)
     return true
   }
@@ -117,6 +118,7 @@ export class OpenDriver extends ClusterView {
   /** Cuts or repairs the link between two processes, in both directions. */
   setLink(one: ProcessName, other: ProcessName, isUp: boolean): void {
     for (const link of [linkName(one, other), linkName(other, one)]) this.#open.state.links[link] = isUp
+    this.#control.noteFault()
     this.#disturb()
   }
 

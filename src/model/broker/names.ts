@@ -1,8 +1,16 @@
-import { memoizeOne, memoizeTwo } from "../memoized.ts"
+import { memoizeOne } from "../memoized.ts"
 import type { ProcessName } from "../network/state.ts"
 import type { BrokerId, PartitionName, ReplicaName, TopicName } from "./state.ts"
 
-export const brokerProcess = memoizeOne((broker: BrokerId): ProcessName => `broker${broker}`)
+/** Each step needs several of these names, and an array by broker is the fastest table. */
+const brokerProcesses: ProcessName[] = []
+const replicaNames = memoizeOne((_: PartitionName): ReplicaName[] => [])
+
+export function brokerProcess(broker: BrokerId): ProcessName {
+  brokerProcesses[broker] ??= `broker${broker}`
+  return brokerProcesses[broker]
+}
+
 export const clientProcess = memoizeOne((client: number): ProcessName => `client${client}`)
 
 export const partitionName = (topic: TopicName, index: number): PartitionName => `${topic}-${index}`
@@ -10,6 +18,9 @@ export const topicOf = memoizeOne(
   (partition: PartitionName): TopicName => partition.slice(0, partition.lastIndexOf("-")),
 )
 export const indexOf = (partition: PartitionName): number => Number(partition.slice(partition.lastIndexOf("-") + 1))
-export const replicaName = memoizeTwo(
-  (broker: BrokerId, partition: PartitionName): ReplicaName => `${broker}/${partition}`,
-)
+
+export function replicaName(broker: BrokerId, partition: PartitionName): ReplicaName {
+  const names = replicaNames(partition)
+  names[broker] ??= `${broker}/${partition}`
+  return names[broker]
+}

@@ -1,5 +1,7 @@
+import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { readBatches, writeBatch } from "../../src/wire/kafka/records.ts"
+import { allowed } from "./allowed.ts"
 import { differencesIn } from "./compare.ts"
 import { Ids } from "./ids.ts"
 
@@ -28,4 +30,9 @@ test("ids are mapped one to one", () => {
 
 test("records are compared field by field", () => {
   expect(paths({ records: writeBatch(["a"]) }, { records: writeBatch(["b"]) })).toContain(".records[0].records[].value")
+})
+
+test("the manual lists exactly the allowed differences", () => {
+  const rows = allowed.map(({ fields, reason }) => `| ${fields} | ${reason} |\n`)
+  expect(readFileSync("docs/reference/serve.md", "utf8")).toContain(`|---|---|\n${rows.join("")}\n`)
 })

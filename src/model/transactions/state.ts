@@ -4,7 +4,7 @@ import type { Budgets } from "../budgets.ts"
 import type { Identity, Payload, Result, TransactionalId, TransactionState } from "./entries.ts"
 import type { Member } from "./group/state.ts"
 import type { TransactionHistory } from "./history.ts"
-import type { Answer, OutsideAnswer, ProducerNumber, Request } from "./requests.ts"
+import type { Answer, OutsideAnswer, Produce, ProducerNumber, Request } from "./requests.ts"
 
 /** Names a request in flight by its sender: `producer1`, `late1`, or a coordinator's marker for one partition. */
 export type CallName = string
@@ -87,10 +87,8 @@ export interface Producer {
 }
 
 /** The lowest batch for which a leader has begun a verification since the producer's last append (VerificationStateEntry). */
-export interface FirstAttempt {
+export interface FirstAttempt extends Pick<Produce, "written" | "protocol"> {
   readonly leaderEpoch: number
-  readonly producerEpoch: number
-  readonly sequence: number
 }
 
 /** The part of a state that transactions add, whatever keeps the logs. */

@@ -141,7 +141,7 @@ function appendChecked(
   awaitCommit(transactions, draft, { call, broker }, request.partition, offset + more.length)
   if (check !== "append") return
   removeGuards(transactions, draft, broker, request)
-  if (logs.isPlain) forgetAttempts(draft, contentOf(request), request.partition)
+  if (logs.isPlain) forgetAttempts(transactions.rules, draft, contentOf(request), request.partition)
 }
 
 /** The coordinator's response about a record is worth nothing once its transaction may have ended (UnifiedLog.updateProducers). */

@@ -67,8 +67,11 @@ export function checkMarker(rules: Rules, known: ProducerState<Marker> | null, m
 }
 
 /** A record or marker ends the guard of its producer id, except the marker of KIP-890 that has begun the guard's epoch. */
-export const keepsGuard = (rules: Rules, { written, protocol }: Produce, marker: Marker | null): boolean =>
-  protocol === "KIP-890" && marker?.producerEpoch === written.producerEpoch && !removesEveryGuard(rules)
+export const keepsGuard = (
+  rules: Rules,
+  { written, protocol }: Pick<Produce, "written" | "protocol">,
+  marker: Marker | null,
+): boolean => protocol === "KIP-890" && marker?.producerEpoch === written.producerEpoch && !removesEveryGuard(rules)
 
 /** Only with `repeatedMarker: recognised` do markers name their decision. */
 const isRecognised = ({ decidedAt, coordinatorEpoch }: Marker, last: Marker): boolean =>

@@ -1,9 +1,11 @@
 import type { Draft } from "immer"
 import type { BrokerId, PartitionName } from "../../broker/ids.ts"
-import type { Identity } from "../entries.ts"
+import type { Rules } from "../config.ts"
+import type { Identity, Marker, Written } from "../entries.ts"
 import type { Logs } from "../logs.ts"
 import type { Produce } from "../requests.ts"
 import type { Transactional, View } from "../state.ts"
+import { keepsGuard } from "./checks.ts"
 
 /*
  * A log takes any sequence number from a producer that it does not know. So if the verification of a first batch fails for a
@@ -13,15 +15,19 @@ import type { Transactional, View } from "../state.ts"
 const keyOf = ({ producerId }: Identity, partition: PartitionName): string => `${producerId} ${partition}`
 
 /** VerificationStateEntry.maybeUpdateLowestSequenceAndEpoch. */
-export function noteAttempt(draft: Draft<Transactional>, { written, partition }: Produce, leaderEpoch: number): void {
+export function noteAttempt(
+  draft: Draft<Transactional>,
+  { written, partition, protocol }: Produce,
+  leaderEpoch: number,
+): void {
   const { producerEpoch, sequence } = written
   draft.firstAttempts ??= {}
   const known = draft.firstAttempts[keyOf(written, partition)]
   const isFirst =
     known?.leaderEpoch !== leaderEpoch ||
-    producerEpoch > known.producerEpoch ||
-    (producerEpoch === known.producerEpoch && sequence < known.sequence)
-  if (isFirst) draft.firstAttempts[keyOf(written, partition)] = { leaderEpoch, producerEpoch, sequence }
+    producerEpoch > known.written.producerEpoch ||
+    (producerEpoch === known.written.producerEpoch && sequence < known.written.sequence)
+  if (isFirst) draft.firstAttempts[keyOf(written, partition)] = { leaderEpoch, written, protocol }
 }
 
 /** Whether this leader has seen an earlier batch that is not in its log. */
@@ -29,15 +35,19 @@ export function overtakes(logs: Logs, state: View, broker: BrokerId, { written, 
   const first = state.firstAttempts?.[keyOf(written, partition)]
   return (
     !!first &&
-    first.sequence < written.sequence &&
+    first.written.sequence < written.sequence &&
     first.leaderEpoch === logs.leader(state, broker, partition)?.leaderEpoch
   )
 }
 
+/** An attempt is remembered as long as its guard. */
 export function forgetAttempts(
+  rules: Rules,
   { firstAttempts }: Draft<Transactional>,
-  appended: Identity,
+  appended: Written | Marker,
   partition: PartitionName,
 ): void {
-  delete firstAttempts?.[keyOf(appended, partition)]
+  const key = keyOf(appended, partition)
+  const first = firstAttempts?.[key]
+  if (first && !keepsGuard(rules, first, appended.kind === "marker" ? appended : null)) delete firstAttempts[key]
 }

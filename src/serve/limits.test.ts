@@ -100,6 +100,15 @@ test("past the limit of memory, records stay, and deleting makes room", async ()
   expect([await write("d"), values()]).toEqual([2, ["b", "d"]])
 })
 
+test("commits do not count toward the limit of memory", async () => {
+  const { cluster, call } = await served({ memory: 2000 })
+  for (let committedOffset = 1n; committedOffset <= 10; committedOffset += 1n) {
+    const topics = [{ name: "orders", partitions: [{ committedOffset, committedMetadata: "x".repeat(1000) }] }]
+    await call(2, "OffsetCommit", { groupId: "billing", generationIdOrMemberEpoch: -1, topics })
+  }
+  expect(cluster.committedOffsets("billing")).toEqual({ "orders-0": 10 })
+})
+
 test("partitions and connections have limits", async () => {
   const { call, dial, write } = await served({ set: { "max.connections": 1 } })
   const answer = await call(2, "CreateTopics", {

@@ -53,7 +53,7 @@ export function* runningTimers(server: Server): Iterable<Timer> {
       yield {
         kind: "election",
         key: partition,
-        ms: server.number("unclean.leader.election.interval.ms"),
+        ms: Number(server.plan.settings.static.get("unclean.leader.election.interval.ms") ?? 0),
         fire: () => driver.happen("ElectPeriodically", { partition }),
       }
   yield* groupTimers(server)

@@ -46,7 +46,7 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["servers", "wire support node", "Downloads real releases, and starts them"],
   [
     "serve",
-    "driver model engine/data wire support node zod yaml re2js",
+    "driver model wire support node zod yaml re2js",
     "Gives the model sockets, bytes and a clock. It imports no oracle",
   ],
   [

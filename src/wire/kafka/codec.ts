@@ -50,7 +50,7 @@ function write(to: ByteWriter, field: Field<unknown>, value: unknown, encoding: 
   const { type } = field
   switch (type.kind) {
     case "bigint":
-      to.bigint(value as bigint)
+      to.bigint(BigInt(value as bigint | number))
       break
     case "uuid":
       to.bytes(Buffer.from(String(value).replaceAll("-", ""), "hex"))

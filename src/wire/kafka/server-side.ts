@@ -21,7 +21,8 @@ export function readRequest(message: Buffer): Received & { readonly clientId: st
   const from = new ByteReader(message)
   const [key, version, id] = [from.number("int16"), from.number("int16"), from.number("int32")]
   const api = apisByKey.get(key)
-  if (api === undefined) throw new Garbled(`no known API has the key ${key}`)
+  if (api === undefined)
+    throw new Garbled(`the API with key ${key} is not served (see "What is missing" in docs/reference/serve.md)`)
   const clientId = from.utf8(Math.max(from.number("int16"), 0))
   if (version < 0 || version > apis[api].versions[1]) {
     // A client learns the versions from the refusal of this request.

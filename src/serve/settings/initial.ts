@@ -43,7 +43,6 @@ function testDefaults({ brokers, rules }: Plan, given: Overrides): Partial<Recor
     "group.initial.rebalance.delay.ms": 0,
     "group.consumer.heartbeat.interval.ms": 500,
     "group.consumer.min.heartbeat.interval.ms": 500,
-    "unclean.leader.election.interval.ms": 0,
     "max.connections": 1000,
   }
 }

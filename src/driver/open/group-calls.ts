@@ -89,7 +89,8 @@ export class GroupCalls {
     this.#topics.set(shard, topics)
     const isDeleted = (topic: string): boolean =>
       !(topic in topics) || (before?.[topic] ?? topics[topic])?.topicId !== topics[topic]?.topicId
-    shard.deleteTopics((before === undefined ? shard.storedTopics() : changedKeys(before, topics)).filter(isDeleted))
+    const deleted = (before === undefined ? shard.storedTopics() : changedKeys(before, topics)).filter(isDeleted)
+    shard.deleteTopics({ kind: "TopicsDeleted", topics: deleted, ids: deleted.map((one) => before?.[one]?.topicId) })
   }
 
   #follow(broker: BrokerId): void {

@@ -11,7 +11,7 @@ import {
   replayInto,
   unknownGroup,
 } from "../groups/coordinator/records.ts"
-import type { GroupAnswer, GroupInput } from "../groups/coordinator/requests.ts"
+import type { GroupAnswer, GroupInput, TopicsDeleted } from "../groups/coordinator/requests.ts"
 import { checkPendingCommit, completeOperation, runOperation, type Shard } from "../groups/coordinator/runtime.ts"
 import { offsetsLog } from "../transactions/entries.ts"
 import { storedIn } from "../transactions/group/offset-store.ts"
@@ -86,9 +86,9 @@ export class GroupShard {
   }
 
   /** The broker has read the deletion of some topics. */
-  deleteTopics(topics: readonly TopicName[]): void {
-    if (topics.length === 0) return
-    for (const groupId of this.#replay().keys()) this.execute(groupId, { kind: "TopicsDeleted", topics })
+  deleteTopics(input: TopicsDeleted): void {
+    if (input.topics.length === 0) return
+    for (const groupId of this.#replay().keys()) this.execute(groupId, input)
   }
 
   /** The topics that have offsets. A new coordinator may have missed their deletion. */

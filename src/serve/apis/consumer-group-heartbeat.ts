@@ -1,4 +1,5 @@
 import { partitionName } from "../../model/broker/names.ts"
+import { deletedTopic } from "../../model/groups/coordinator/group.ts"
 import type { ConsumerGroupHeartbeat } from "../../model/groups/coordinator/requests.ts"
 import { type Arrived, code, type RequestOf, serves } from "../api.ts"
 import { askGroup, assignmentOf, newConsumerId } from "../groups.ts"
@@ -27,8 +28,10 @@ function inputOf(request: RequestOf<"ConsumerGroupHeartbeat">, at: Arrived): Con
   const { memberId, instanceId, memberEpoch, rackId, serverAssignor: assignor, topicPartitions } = request
   const { rebalanceTimeoutMs: rebalanceMs, subscribedTopicNames: topics, subscribedTopicRegex: regex } = request
   const { byUuid } = topicsAt(at.server, at.broker)
+  // A UUID ends with the id that the model has given its topic.
+  const nameOf = (uuid: string): string => byUuid.get(uuid)?.name ?? deletedTopic(Number.parseInt(uuid.slice(-8), 16))
   const owned = topicPartitions?.flatMap(({ topicId, partitions }) =>
-    partitions.map((index) => partitionName(byUuid.get(topicId)?.name ?? topicId, index)),
+    partitions.map((index) => partitionName(nameOf(topicId), index)),
   )
   return {
     kind: "ConsumerGroupHeartbeat",

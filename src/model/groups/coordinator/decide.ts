@@ -75,7 +75,7 @@ function handle(op: Operation, input: GroupInput<unknown>, entry: GroupEntry<unk
     case "OffsetDelete":
       return deleteOffsets(op, entry, input.partitions)
     case "TopicsDeleted":
-      return deleteTopicOffsets(op, entry, input.topics)
+      return deleteTopicOffsets(op, entry, input)
     case "Timeout":
       expire(op, input)
       return null

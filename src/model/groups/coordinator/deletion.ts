@@ -1,9 +1,18 @@
 import type { PartitionName, TopicName } from "../../broker/ids.ts"
-import { topicOf } from "../../broker/names.ts"
+import { indexOf, partitionName, topicOf } from "../../broker/names.ts"
 import { type OffsetStore, storedIn } from "../../transactions/group/offset-store.ts"
-import { type ClassicGroup, type ConsumerGroup, type Group, groupState, type Held, metadataOf } from "./group.ts"
+import {
+  type ClassicGroup,
+  type ConsumerGroup,
+  deletedTopic,
+  type Group,
+  groupState,
+  type Held,
+  metadataOf,
+} from "./group.ts"
 import { endsWithLastOffset } from "./old-coordinator.variants.ts"
 import type { Operation, Reply } from "./operation.ts"
+import type { TopicsDeleted } from "./requests.ts"
 import { subscribedTopics } from "./subscription.ts"
 
 /** Writes a tombstone for each committed or pending offset of the chosen partitions. */
@@ -68,15 +77,18 @@ export function noteSubscribedTopics(op: Operation, group: ClassicGroup): void {
 }
 
 /** Offsets end with their topic, so a new topic of that name starts without any (OffsetMetadataManager.onPartitionsDeleted). */
-export function deleteTopicOffsets(op: Operation, store: OffsetStore<unknown>, topics: readonly TopicName[]): Reply {
-  deleteChosen(op, store, (one) => topics.includes(topicOf(one)))
-  if (op.group?.type === "consumer") markDeleted(op.group, topics)
+export function deleteTopicOffsets(op: Operation, store: OffsetStore<unknown>, input: TopicsDeleted): Reply {
+  deleteChosen(op, store, (one) => input.topics.includes(topicOf(one)))
+  if (op.group?.type === "consumer") markDeleted(op.group, input)
   return null
 }
 
-/** KIP-848 assigns by topic id. So the deleted partitions get names that no topic can have, and members must revoke them. */
-function markDeleted(group: ConsumerGroup, topics: readonly TopicName[]): void {
-  const mark = (one: PartitionName): PartitionName => (topics.includes(topicOf(one)) ? `deleted ${one}` : one)
+/** Members must revoke the deleted partitions, even if a new topic has taken their names. */
+function markDeleted(group: ConsumerGroup, { topics, ids }: TopicsDeleted): void {
+  function mark(one: PartitionName): PartitionName {
+    const at = topics.indexOf(topicOf(one))
+    return at < 0 ? one : partitionName(deletedTopic(ids?.[at] ?? 0), indexOf(one))
+  }
   const markHeld = (held: Held): Held =>
     Object.fromEntries(Object.entries(held).map(([one, epoch]) => [mark(one), epoch]))
   group.partitions = group.partitions.map(mark)

@@ -144,6 +144,10 @@ export const newConsumerMember = (from: Member): ConsumerMember => ({
   protocols: null,
 })
 
+/** KIP-848 assigns by topic id. So a member holds the partitions of a deleted topic under a name that no new topic can have. */
+export const deletedTopic = (topicId: number): TopicName => `#${topicId}`
+export const isOfDeletedTopic = (partition: PartitionName): boolean => partition.startsWith("#")
+
 export const partitionsIn = (held: Held): PartitionName[] => Object.keys(held).sort()
 export const heldSince = (epoch: number, partitions: readonly PartitionName[]): Held =>
   Object.fromEntries(partitions.map((partition) => [partition, epoch]))

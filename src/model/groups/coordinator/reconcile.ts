@@ -17,6 +17,7 @@ import {
   heldSince,
   type Identity,
   isHeldByOther,
+  isOfDeletedTopic,
   newConsumerMember,
   partitionsIn,
   staticMember,
@@ -61,7 +62,9 @@ export function reconcile(
   const isSubscribed = (partition: PartitionName): boolean =>
     topics.includes(topicOf(partition)) || keepsUnsubscribedTopics(rules)
   const stays = member.state === "STABLE" ? member.epoch === group.assignmentEpoch : claimsAny(member.revoking)
-  const wanted = (stays ? partitionsIn(member.assigned) : member.target).filter(isSubscribed)
+  const wanted = stays
+    ? partitionsIn(member.assigned).filter((one) => isOfDeletedTopic(one) || isSubscribed(one))
+    : member.target.filter(isSubscribed)
   const leaving = only(member.assigned, (one) => !wanted.includes(one))
   if (stays && partitionsIn(leaving).length === 0) return
 

@@ -100,11 +100,18 @@ export interface PatternResolved {
   readonly topics: readonly TopicName[]
 }
 
+export interface TopicsDeleted {
+  readonly kind: "TopicsDeleted"
+  readonly topics: readonly TopicName[]
+  /** Their ids, if the coordinator has known them. */
+  readonly ids?: readonly (number | undefined)[]
+}
+
 /** What an administrator deletes. */
 export type Deletion =
   | RemoveMembers
   | { readonly kind: "DeleteGroups" }
-  | { readonly kind: "TopicsDeleted"; readonly topics: readonly TopicName[] }
+  | TopicsDeleted
   | { readonly kind: "OffsetDelete"; readonly partitions: readonly PartitionName[] }
 
 export type GroupInput<C = number> = GroupRequest<C> | Deletion | Timeout | Stored

@@ -31,10 +31,11 @@ test("a vote that changes the assignor brings a new target, whose ranges follow 
   expect(it.groups.g?.group).toMatchObject({ groupEpoch: 4, members: [{ target: ["t-1"] }, { target: ["t-0"] }] })
 })
 
-test("a topic that is replaced between two heartbeats is assigned again", () => {
+test("a topic that is replaced between two heartbeats is revoked, and then assigned again", () => {
   const { ask } = newCoordinator()
   ask("a", heartbeat("a", 0))
-  ask("", { kind: "TopicsDeleted", topics: ["t"] })
+  ask("", { kind: "TopicsDeleted", topics: ["t"], ids: [7] })
+  expect(ask("a", heartbeat("a", 2, ["#7-0"]))).toMatchObject([{ generation: 2, partitions: [] }])
   expect(ask("a", { ...heartbeat("a", 2), isFull: false })).toMatchObject([
     { generation: 3, partitions: ["t-0", "t-1"] },
   ])

@@ -32,7 +32,7 @@ export const exactlyOnceWrongModels: readonly WrongModel[] = [
     property: "one-output-per-input",
     system,
     wrong: "the group does not check the generation in TxnOffsetCommit",
-    config: small({ a: { instanceId: "s" }, b: { starts: "later" } }, { consumerStarts: 1, consumerPauses: 1 }, 2),
+    config: small({ a: { instanceId: "s" }, b: { starts: "later" } }, { consumerStarts: 1, slowPolls: 1 }, 2),
     set: { "group.commitCheck": "anyGeneration" },
   },
   {

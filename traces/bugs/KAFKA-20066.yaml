@@ -50,7 +50,7 @@ steps:
       groupCoordinators.0.groups.app.group.groupEpoch: 2 → 3
       groupCoordinators.0.groups.app.group.assignmentEpoch: 2 → 3
       groupCoordinators.0.groups.app.group.members: "[{memberId: a.1, instanceId: none, epoch: 2, previousEpoch: 0, state:… → [{memberId: a.1, instanceId: none, epoch: 3, previousEpoch: 2, state:…"
-      groupCoordinators.0.waiting: "+ {end: 1, records: [{groupId: app, group: {type: consumer, groupEpoch:…  + {end: 2, records: [{groupId: app, group: {type: consumer, group…"
+      groupCoordinators.0.waiting: "+ {groupId: app, end: 1, records: [{groupId: app, group: {type: consume…  + {groupId: app, end: 2, records: [{groupId: app, group: {type: c…"
       budgets.consumerStarts: 1 → 0
   - action: ReplicateGroupRecord # 4
     choice: {}
@@ -78,7 +78,7 @@ steps:
       connections.b.calls.0.request.memberEpoch: 0 → 3
       connections.b.calls.0.request.topics: "[orders] → none"
       connections.b.calls.0.request.isFull: true → false
-      groupCoordinators.0.waiting: "− {end: 0, records: [{groupId: app, group: {type: consumer, groupEpoch:…  + {end: 0, records: [], deferred: [{to: b.0, error: NONE, memberI…"
+      groupCoordinators.0.waiting: "− {groupId: app, end: 0, records: [{groupId: app, group: {type: consume…  + {groupId: app, end: 0, records: [], deferred: [{to: b.0, error:…"
   - action: ProcessRecord # 7
     choice: { consumer: a }
     changes:
@@ -93,6 +93,6 @@ steps:
       consumers.a.epoch: 2 → 3
       consumers.a.tasks: "[{does: awaitCommit}] → []"
       connections.a.calls: "− {request: {kind: ConsumerGroupHeartbeat, memberId: a.1, instanceId: n…  − {request: {kind: OffsetCommit, memberId: a.1, instanceId: none,…"
-      groupCoordinators.0.waiting: "− {end: 0, records: [{groupId: app, group: {type: consumer, groupEpoch:…"
+      groupCoordinators.0.waiting: "− {groupId: app, end: 0, records: [{groupId: app, group: {type: consume…"
       history.incidents.dropped: "absent → {consumer: a, what: gets STALE_MEMBER_EPOCH for a commit}"
       history.unsavedOffsets: "{} → {orders-0: 1}"

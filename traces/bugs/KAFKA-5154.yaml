@@ -48,7 +48,7 @@ steps:
       groupCoordinators.0.groups.app.group.state: Stable → CompletingRebalance
       groupCoordinators.0.groups.app.group.generation: 1 → 2
       groupCoordinators.0.groups.app.group.members: "[{memberId: a.1, instanceId: none, protocols: [{name: range, metadata… → [{memberId: a.1, instanceId: none, protocols: [{name: range, metadata…"
-      groupCoordinators.0.waiting: "+ {end: 1, records: [{groupId: app, group: {type: classic, state: Stabl…"
+      groupCoordinators.0.waiting: "+ {groupId: app, end: 1, records: [{groupId: app, group: {type: classic…"
       budgets.consumerStarts: 1 → 0
   - action: DisconnectConsumer # 3
     choice: { consumer: a }

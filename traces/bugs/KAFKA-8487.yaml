@@ -39,7 +39,7 @@ steps:
       consumers.a.rejoinNeeded: false → true
       connections.a.calls: "+ {request: {kind: OffsetCommit, memberId: a.1, instanceId: none, gener…"
       groupCoordinators.0.groups.app.offsets: "{} → {orders-0: 0}"
-      groupCoordinators.0.waiting: "+ {end: 1, records: [{groupId: app, offsets: {orders-0: 0}}], deferred:…"
+      groupCoordinators.0.waiting: "+ {groupId: app, end: 1, records: [{groupId: app, offsets: {orders-0: 0…"
   - action: ReplicateGroupRecord # 4
     choice: {}
     changes:
@@ -116,7 +116,7 @@ steps:
       groupCoordinators.0.groups.app.group.state: CompletingRebalance → Stable
       groupCoordinators.0.groups.app.group.members.0.assignment: orders-0 → orders-0,orders-1
       groupCoordinators.0.groups.app.group.members.0.awaitingSync: a.0 → none
-      groupCoordinators.0.waiting: "− {end: 0, records: [{groupId: app, group: {type: classic, state: Stabl…"
+      groupCoordinators.0.waiting: "− {groupId: app, end: 0, records: [{groupId: app, group: {type: classic…"
   - action: ExpireMember # 12
     choice: { consumer: a, timer: session, broker: 0 }
     changes:
@@ -126,5 +126,5 @@ steps:
       groupCoordinators.0.groups.app.group.protocolName: cooperative-sticky → none
       groupCoordinators.0.groups.app.group.leader: a.1 → none
       groupCoordinators.0.groups.app.group.members: "− {memberId: a.1, instanceId: none, protocols: [{name: cooperative-stic…"
-      groupCoordinators.0.waiting: "+ {end: 1, records: [{groupId: app, group: {type: classic, state: Empty…"
+      groupCoordinators.0.waiting: "+ {groupId: app, end: 1, records: [{groupId: app, group: {type: classic…"
       history.incidents: "{} → {timeout: {timer: session}}"

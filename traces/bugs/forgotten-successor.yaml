@@ -72,7 +72,7 @@ steps:
       groupCoordinators.0.groups.app.group.members.0.protocols.0.metadata: orders|||1 → orders|||-1
       groupCoordinators.0.groups.app.group.members.0.protocols.1.metadata: orders|||1 → orders|||-1
       groupCoordinators.0.groups.app.group.members.0.awaitingSync: none → a.0
-      groupCoordinators.0.waiting: "+ {end: 1, records: [{groupId: app, group: {type: classic, state: Stabl…"
+      groupCoordinators.0.waiting: "+ {groupId: app, end: 1, records: [{groupId: app, group: {type: classic…"
       history.evicted: "[a] → []"
   - action: MoveGroupCoordinator # 5
     choice: { lost: 1 }

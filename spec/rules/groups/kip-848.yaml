@@ -141,7 +141,7 @@
 
 - id: groups.early-upgrade
   says: >-
-    An upgrade reads each member's metadata for the chosen assignor, and throws if none is chosen yet.
+    An upgrade reads each member's metadata for the chosen assignor, and throws if none is chosen yet or a member lacks it.
   source: { document: Apache Kafka 4.4.0, section: ConsumerGroup.fromClassicGroup }
   choice: group.earlyUpgrade
   status: modelled

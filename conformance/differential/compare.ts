@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util"
 import type { Struct } from "../../src/wire/kafka/codec.ts"
+import { uuid } from "../../src/wire/kafka/fields.ts"
 import { readBatches } from "../../src/wire/kafka/records.ts"
 import type { Difference } from "./exchange.ts"
 import { type Ids, isId } from "./ids.ts"
@@ -24,6 +25,12 @@ const keyFields = [
 const isStruct = (value: unknown): value is Struct =>
   typeof value === "object" && value !== null && !Buffer.isBuffer(value)
 
+/** Kafka shuffles the results of DeleteTopics, which can have one name several times. */
+function unshuffled(results: unknown): readonly Struct[] {
+  const rank = ({ errorCode, topicId }: Struct): number => 2 * Number(errorCode) + Number(topicId === uuid.fallback)
+  return (results as Struct[]).toSorted((a, b) => rank(a) - rank(b))
+}
+
 /** Compares every field of two responses. `isForeign` tells the names that other runs have left on Kafka. */
 export function differencesIn(responses: Difference, ids: Ids, isForeign: (name: string) => boolean): Difference[] {
   function compare(path: string, field: string, kafka: unknown, served: unknown): Difference[] {
@@ -32,6 +39,7 @@ export function differencesIn(responses: Difference, ids: Ids, isForeign: (name:
         ...compareLists(path, readBatches(kafka), readBatches(served)),
         ...compare(`${path}.size`, "", kafka.length, served.length),
       ]
+    if (path === "DeleteTopics.responses") return compareLists(path, unshuffled(kafka), unshuffled(served))
     if (Array.isArray(kafka) && Array.isArray(served)) return compareLists(path, kafka, served)
     if (isStruct(kafka) && isStruct(served)) {
       // Different errors explain the other differences of an entry.

@@ -4,9 +4,13 @@ import { type Described, describeBroker, describeResource } from "../settings/de
 import { kindOf, mistakeInResource, type ResourceKind } from "../settings/resources.ts"
 import type { Overrides } from "../settings.ts"
 
+/** Enough for all topics. It bounds the response to a request that repeats a resource. */
+const describedMax = 100_000
+
 /** `includeDocumentation` is ignored. */
 export const serveDescribeConfigs = serves("DescribeConfigs", [0, 4], ({ resources, includeSynonyms }, at) => {
   const areTypesKnown = resources.every(({ resourceType }) => kindOf(at, resourceType))
+  let room = describedMax
   return {
     results: resources.map(({ configurationKeys, ...resource }) => {
       const [kind, name] = [kindOf(at, resource.resourceType), resource.resourceName]
@@ -15,8 +19,11 @@ export const serveDescribeConfigs = serves("DescribeConfigs", [0, 4], ({ resourc
       const topic = kind === "topic" && findTopic(at, { name })
       const refused = mistakeInResource(at, kind, name) ?? (typeof topic === "string" ? ([topic] as const) : null)
       if (refused !== null) return { ...resource, ...errorFields(refused) }
-      const wanted = new Set(configurationKeys)
-      const configs = settingsOf(at, kind, name).filter((one) => wanted.size === 0 || wanted.has(one.name))
+      if (room <= 0) return { ...resource, ...errorFields(["POLICY_VIOLATION", "ask for fewer resources at a time"]) }
+      const all = settingsOf(at, kind, name)
+      room -= all.length
+      const wanted = new Set(kind === "metrics" && at.server.plan.settings.release < 400 ? [] : configurationKeys)
+      const configs = all.filter((one) => wanted.size === 0 || wanted.has(one.name))
       return { ...resource, configs: includeSynonyms ? configs : configs.map((one) => ({ ...one, synonyms: [] })) }
     }),
   }

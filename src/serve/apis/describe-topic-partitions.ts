@@ -6,8 +6,11 @@ import { allOperations, describedTopic, missingTopic } from "./metadata.ts"
 export const serveDescribeTopicPartitions = serves("DescribeTopicPartitions", [0, 0], (request, at) => {
   const { topicName, partitionIndex } = request.cursor ?? { topicName: "", partitionIndex: 0 }
   const asked = new Set(request.topics.map(({ name }) => name))
-  if (partitionIndex < 0 || (request.cursor && asked.size > 0 && !asked.has(topicName)))
-    return { topics: request.topics.map(({ name }) => ({ name, errorCode: code("INVALID_REQUEST") })) }
+  // Without a cursor, Kafka mistakes an empty name for the cursor's topic, and fails.
+  if (request.cursor ? partitionIndex < 0 || (asked.size > 0 && !asked.has(topicName)) : asked.has("")) {
+    const errorCode = code(request.cursor ? "INVALID_REQUEST" : "UNKNOWN_SERVER_ERROR")
+    return { topics: request.topics.map(({ name }) => ({ name, errorCode })) }
+  }
   const names = asked.size > 0 ? asked : topicsAt(at.server, at.broker).byName.keys()
   const topics: Sparse<Answers["DescribeTopicPartitions"]["topics"][number]>[] = []
   let room = Math.max(1, Math.min(request.responsePartitionLimit, at.server.number("max.request.partition.size.limit")))

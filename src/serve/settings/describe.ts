@@ -1,6 +1,6 @@
 import { allBrokers, type Overrides, type Settings, type Sourced, sources } from "../settings.ts"
 import { baseName, type Kind, type Setting } from "./catalogue.ts"
-import { parsed, types } from "./values.ts"
+import { itemsIn, parsed, types } from "./values.ts"
 
 /** An entry of a DescribeConfigs response. */
 export interface Described {
@@ -35,6 +35,7 @@ export function describeResource(
   return shown.map((setting) => {
     const { name, synonym, fallback } = setting
     const value = printed(
+      settings,
       setting,
       overrides.get(name) ?? (synonym ? settings.inherited(synonym, broker)?.value : fallback),
     )
@@ -62,7 +63,7 @@ export function describeBroker(settings: Settings, broker: string, identity: Ove
     const value = synonyms[0]?.value ?? null
     const isParsed = broker !== allBrokers && setting?.name === name
     return {
-      ...described(name, setting, isParsed ? printed(setting, value) : value, synonyms),
+      ...described(name, setting, isParsed ? printed(settings, setting, value) : value, synonyms),
       readOnly: !catalogue.get(name)?.isDynamic,
     }
   })
@@ -75,8 +76,12 @@ function synonymsOf(settings: Settings, name: string, broker: string): readonly 
   return first < 0 ? [] : all.slice(first)
 }
 
-const printed = (setting: Setting, value: string | null = null): string | null =>
-  value === null || setting.isInternal ? value : (parsed(setting, value) ?? value)
+/** Kafka prints the parsed value, and from 4.2 on drops the repeated items of a list. */
+function printed({ release }: Settings, setting: Setting, value: string | null = null): string | null {
+  if (value === null || setting.isInternal) return value
+  const isSet = setting.type === "list" && release >= 402 && !setting.name.endsWith("throttled.replicas")
+  return isSet ? [...new Set(itemsIn(value))].join() : (parsed(setting, value) ?? value)
+}
 
 /** A setting of unknown type may be a password. */
 function described(

@@ -14,12 +14,13 @@ type Request = Pick<
 export async function commitWith(
   at: Arrived,
   { memberId, groupInstanceId: instanceId, generationIdOrMemberEpoch: generation, topics }: Request,
+  hasIds: boolean,
   send: (commit: OffsetCommit<Commit>) => Promise<AnyError | null>,
 ): Promise<Pick<Answers["OffsetCommit"], "topics">> {
   const offsets: Record<PartitionName, Commit> = {}
   const metadataLengthMax = at.server.number("offset.metadata.max.bytes")
   let hasKnown = false
-  const read = topicsToChange(at, topics).map(({ topic, entries }) => ({
+  const read = topicsToChange(at, topics, hasIds).map(({ topic, entries }) => ({
     topic,
     partitions: entries.map(({ entry, found }) => {
       const { partitionIndex, committedOffset: offset, committedLeaderEpoch: leaderEpoch } = entry

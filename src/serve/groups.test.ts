@@ -82,8 +82,12 @@ test.each([
     const [{ topicId = "" } = {}] = (await call(1, "Metadata", { topics }))?.topics ?? []
     const commit = { ...producer, memberId: "m", generationIdOrMemberEpoch: 1, topics: [{ ...topics[0], topicId }] }
     expect(await call(2, "TxnOffsetCommit", commit, version)).toMatchObject(ofPartition(error(name)))
+    const tooLarge = [{ name: "orders", partitions: [{ committedMetadata: "m".repeat(4097) }] }]
+    expect(await call(2, "TxnOffsetCommit", { ...producer, topics: tooLarge }, 3)).toMatchObject(
+      ofPartition(error("OFFSET_METADATA_TOO_LARGE")),
+    )
     const described = await call(2, "DescribeGroups", { groups: [groupId], includeAuthorizedOperations: true }, 5)
-    expect(described?.groups[0]?.authorizedOperations).toBe(operations)
+    expect(described?.groups).toMatchObject([{ groupState: "Empty", authorizedOperations: operations }])
   },
 )
 
@@ -105,4 +109,9 @@ test.each([
 
 test("no group has offsets before the offsets topic exists", async () => {
   expect((await served({}, [])).cluster.committedOffsets(groupId)).toEqual({})
+})
+
+test("a commit without a topic id is one with an unknown id", async () => {
+  const { call } = await served()
+  expect(await call(2, "OffsetCommit", { groupId, topics }, 10)).toMatchObject(ofPartition(error("UNKNOWN_TOPIC_ID")))
 })

@@ -1,4 +1,5 @@
 import { groupedBy } from "../support/collections.ts"
+import { uuid } from "../wire/kafka/fields.ts"
 import {
   type Arrived,
   type FoundPartition,
@@ -9,7 +10,7 @@ import {
 } from "./api.ts"
 import { hasOldCoordinator } from "./groups.ts"
 
-// The topics and partitions of a request about offsets, as its response lists them.
+// The topics and partitions of a request about offsets, as its response lists them. `hasIds`: its version names topics by id.
 
 interface Asked extends TopicReference {
   readonly partitions: readonly { readonly partitionIndex: number }[]
@@ -21,14 +22,22 @@ interface Listed<Topic extends Asked> {
 }
 
 /** For OffsetFetch. The old coordinator reads the request into a map. */
-export function topicsToFetch<Topic extends Asked>(at: Arrived, topics: readonly Topic[]): readonly Listed<Topic>[] {
-  const all = lookUp(at, topics)
+export function topicsToFetch<Topic extends Asked>(
+  at: Arrived,
+  topics: readonly Topic[],
+  hasIds = false,
+): readonly Listed<Topic>[] {
+  const all = lookUp(at, topics, hasIds)
   return hasOldCoordinator(at) ? merged(all, lastOfEach).filter(({ entries }) => entries.length > 0) : all
 }
 
 /** For commits and OffsetDelete. The broker responds for unknown partitions itself, and adds the coordinator's response by topic. */
-export function topicsToChange<Topic extends Asked>(at: Arrived, topics: readonly Topic[]): readonly Listed<Topic>[] {
-  const all = lookUp(at, topics).filter(
+export function topicsToChange<Topic extends Asked>(
+  at: Arrived,
+  topics: readonly Topic[],
+  hasIds = false,
+): readonly Listed<Topic>[] {
+  const all = lookUp(at, topics, hasIds).filter(
     ({ topic, entries }) => entries.length > 0 || typeof findTopic(at, topic) === "string",
   )
   const isUnknown = ({ found }: { readonly found: unknown }): boolean => typeof found === "string"
@@ -41,10 +50,14 @@ export function topicsToChange<Topic extends Asked>(at: Arrived, topics: readonl
 
 type Entries<Topic extends Asked> = Listed<Topic>["entries"]
 
-const lookUp = <Topic extends Asked>(at: Arrived, topics: readonly Topic[]): readonly Listed<Topic>[] =>
+const lookUp = <Topic extends Asked>(at: Arrived, topics: readonly Topic[], hasIds = false): readonly Listed<Topic>[] =>
   topics.map((topic) => ({
     topic,
-    entries: topic.partitions.map((entry) => ({ entry, found: findPartition(at, topic, entry.partitionIndex) })),
+    entries: topic.partitions.map((entry) => ({
+      entry,
+      found:
+        hasIds && topic.topicId === uuid.fallback ? "UNKNOWN_TOPIC_ID" : findPartition(at, topic, entry.partitionIndex),
+    })),
   }))
 
 const merged = <Topic extends Asked>(

@@ -10,7 +10,8 @@ export const serveOffsetCommit = serves("OffsetCommit", [0, 10], (request, at) =
     topics.some((topic) =>
       topic.partitions.some((one) => typeof findPartition(at, topic, one.partitionIndex) !== "string"),
     )
-  if (!needsZooKeeper) return commitWith(at, request, async (commit) => (await askGroup(at, groupId, commit)).error)
+  if (!needsZooKeeper)
+    return commitWith(at, request, at.version >= 10, async (commit) => (await askGroup(at, groupId, commit)).error)
   const errorCode = code("UNSUPPORTED_VERSION")
   return {
     topics: topics.map(({ name, partitions }) => ({

@@ -29,6 +29,7 @@ async function offsetsOf(
       ...topic,
       partitions: topic.partitionIndexes.map((partitionIndex) => ({ partitionIndex })),
     })),
+    at.version >= 10,
   )
   const member = memberId === null && epoch < 0 ? null : { memberId: memberId ?? "", epoch }
   const partitions = asked.flatMap(({ entries }) =>

@@ -40,3 +40,11 @@ test("a topic that is replaced between two heartbeats is revoked, and then assig
     { generation: 3, partitions: ["t-0", "t-1"] },
   ])
 })
+
+test("a new partition counts at once, even beside a pattern that is not resolved yet", () => {
+  const partitions = ["t-0"]
+  const { ask } = newCoordinator({}, partitions)
+  ask("a", heartbeat("a", 0))
+  partitions.push("t-1")
+  expect(ask("a", { ...heartbeat("a", 2), regex: "u" })).toMatchObject([{ generation: 3, partitions }])
+})

@@ -34,10 +34,13 @@ export function updateSubscription(
   if (topics !== null) member.topics = [...new Set(topics)].sort()
   if (regex !== undefined) subscribeToPattern(group, member, regex)
   if (profile !== undefined) member.profile = { ...member.profile, ...profile }
-  const partitions = subscribedPartitions(op, group.members)
   // A new pattern counts only once it is resolved.
-  const hasOtherPartitions =
-    member.pattern?.topics !== null && !sameData([before.pattern, group.partitions], [member.pattern, partitions])
+  const counted = member.pattern?.topics === null ? before : member
+  const partitions = subscribedPartitions(
+    op,
+    group.members.map((one) => (one === member ? counted : one)),
+  )
+  const hasOtherPartitions = !sameData([before.pattern, group.partitions], [counted.pattern, partitions])
   const hasOtherWishes = !sameData(before.topics, member.topics) || before.assignor !== preferredAssignor(group)
   if (hasOtherPartitions || hasOtherWishes || leavesEpochZero(op.rules, group)) raiseGroupEpoch(op, group)
   resolvePattern(op, member)

@@ -1,7 +1,7 @@
 import { isNotYet } from "../../src/commands/test/kafka/refusal.ts"
 import { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
 import { waitFor } from "../../src/servers/waiting.ts"
-import type { Connection } from "../../src/wire/kafka/connection.ts"
+import { Connection } from "../../src/wire/kafka/connection.ts"
 import { errorName } from "../../src/wire/kafka/errors.ts"
 import type { Answers, Api, Requests } from "../../src/wire/kafka/messages.ts"
 
@@ -51,6 +51,16 @@ export async function ask<A extends Api>(server: Connection, api: A, request: Re
   const response = await server.call(api, request)
   if (typeof response === "string") throw new Error(`${api} got no response: ${response}`)
   return response
+}
+
+/** Whether `startKafka` has started the broker at a port with that release. The test would delete the topics of any other. */
+export async function isTestBroker(port: number, release: Release): Promise<boolean> {
+  const kafka = await Connection.open({ host: "127.0.0.1", port }).catch(() => undefined)
+  if (kafka === undefined) return false
+  const resources = [{ resourceType: 4, resourceName: "1", configurationKeys: ["log.dirs"] }]
+  const { results } = await ask(kafka, "DescribeConfigs", { resources }).finally(() => kafka.close())
+  const isOfRelease = kafka.levelOf("transaction.version") > 0 === (release === "4.4.0")
+  return isOfRelease && `${results[0]?.configs[0]?.value}`.includes("quorate-servers-")
 }
 
 const often = { pause: 1 }

@@ -1,7 +1,7 @@
 import { parseArgs } from "node:util"
 import { z } from "zod"
 import { compareWithKafka } from "./campaign.ts"
-import { releases, startKafka } from "./kafka.ts"
+import { isTestBroker, releases, startKafka } from "./kafka.ts"
 import { findingsText, summaryText } from "./report.ts"
 import { subjects } from "./subjects/index.ts"
 
@@ -15,7 +15,7 @@ Sends the same generated requests to real Kafka and to a served cluster, and com
   --all            List all distinct differences instead of stopping at the first
   --shrinks N      The most runs for shrinking one difference (default: 150)
   --start          Only start Kafka, print its port, and keep it running
-  --port N         Use the Kafka that --start runs. The test deletes its topics and groups`
+  --port N         Use the Kafka that --start runs`
 
 const whole = z.coerce.number().int().nonnegative()
 const schema = z.object({
@@ -29,7 +29,7 @@ const schema = z.object({
   port: whole.max(65_535).optional(),
 })
 
-function readOptions(): z.infer<typeof schema> {
+async function readOptions(): Promise<z.infer<typeof schema>> {
   const [text, flag] = [{ type: "string" }, { type: "boolean" }] as const
   const options = {
     kafka: text,
@@ -42,14 +42,16 @@ function readOptions(): z.infer<typeof schema> {
     port: text,
   }
   try {
-    return schema.parse(parseArgs({ options }).values)
+    const read = schema.parse(parseArgs({ options }).values)
+    if (read.port === undefined || (await isTestBroker(read.port, read.kafka))) return read
+    throw new Error(`Port ${read.port} is not one that --start --kafka ${read.kafka} has printed.`)
   } catch (error) {
     process.stderr.write(`${error instanceof z.ZodError ? z.prettifyError(error) : error}\n\n${usage}\n`)
     return process.exit(64)
   }
 }
 
-const { kafka: release, subject, all: listsAll, start, ...given } = readOptions()
+const { kafka: release, subject, all: listsAll, start, ...given } = await readOptions()
 const kafka = given.port === undefined ? await startKafka(release) : undefined
 const port = Number(given.port ?? kafka?.port(1))
 if (start) process.stdout.write(`Process ${process.pid} runs Kafka. Use it with --kafka ${release} --port ${port}\n`)

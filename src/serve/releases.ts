@@ -74,14 +74,16 @@ const kept: ByApi = {
 }
 
 /** The versions of a handler that a release has. Those of KIP-890 follow the model's rule, which came with 4.0. The range may be empty. */
-export function versionsIn(
-  plan: Pick<ServerPlan, "rules" | "version">,
-  { api, versions: [first, last] }: ServedApi,
-): ServedApi["versions"] {
+export function versionsIn(plan: Pick<ServerPlan, "rules" | "version">): (served: ServedApi) => ServedApi["versions"] {
   const release = releaseOf(plan)
-  const later = Object.entries(added).flatMap(([since, apis]) => (Number(since) > release ? (apis[api] ?? []) : []))
-  const ofProtocol = (plan.rules.transactions.version === "KIP-98" && firstProtocol[api]) || last
-  return [Math.max(first, release < 400 ? 0 : (kept[api] ?? 0)), Math.min(ofProtocol, Math.min(...later) - 1)]
+  const later = Object.entries(added).filter(([since]) => Number(since) > release)
+  const firstMissing: ByApi = Object.assign({}, ...later.map(([, apis]) => apis).reverse())
+  const oldest = release < 400 ? {} : kept
+  const newest = plan.rules.transactions.version === "KIP-98" ? firstProtocol : {}
+  return ({ api, versions: [first, last] }) => [
+    Math.max(first, oldest[api] ?? 0),
+    Math.min(newest[api] ?? last, (firstMissing[api] ?? Number.POSITIVE_INFINITY) - 1),
+  ]
 }
 
 /** The newest `metadata.version` of each release (MetadataVersion.LATEST_PRODUCTION). */

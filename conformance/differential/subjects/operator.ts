@@ -43,7 +43,8 @@ const writeMarker = step(
     transactionVersion: fc.constantFrom(0, 1, 2),
   },
   (run: Producers, given) => {
-    const topics = [{ ...topicFields(run, given.topic), partitionIndexes: given.partitions }]
+    // Kafka never responds if a partition is named twice.
+    const topics = [{ ...topicFields(run, given.topic), partitionIndexes: [...new Set<number>(given.partitions)] }]
     return run.pair.call("WriteTxnMarkers", { markers: [{ ...given, ...identityOf(run, given), topics }] })
   },
 )

@@ -27,7 +27,7 @@ export function activeProducers({ log, deletedBatches = [] }: Replica): Readonly
     const known = producers.get(id) ?? { ...unknown }
     producers.set(id, known)
     const lastSequence = sequence ?? (producerEpoch === known.producerEpoch ? known.lastSequence : -1)
-    return Object.assign(known, { producerEpoch, lastSequence, lastOffset })
+    return Object.assign(known, { producerEpoch, lastSequence: lastSequence % 2 ** 31, lastOffset })
   }
   for (const { id, epoch, sequence, offset, offsetDelta = 0 } of deletedBatches)
     note(id, epoch, sequence, offset - offsetDelta)

@@ -96,8 +96,9 @@ const all = [
 /** The APIs of a cluster, with the versions of its release. */
 export function offeredApis(plan: Pick<ServerPlan, "rules" | "version">): ReadonlyMap<Api, ServedApi> {
   const offered = new Map<Api, ServedApi>()
+  const versionsOf = versionsIn(plan)
   for (const served of [...all, ...(releaseOf(plan) < 400 ? previewApis : []), serveApiVersions(offered)]) {
-    const versions = versionsIn(plan, served)
+    const versions = versionsOf(served)
     if (versions[0] <= versions[1]) offered.set(served.api, { ...served, versions })
   }
   return offered

@@ -83,8 +83,8 @@ test.concurrent.for(["SIGINT", "SIGKILL"] as const)(
 test.concurrent.for(["own-offset", "latest"])(
   "the bug %s is found, and its fixed version is not blamed",
   async (name, { expect }) => {
-    const { failure } = await testMistake(name, false, { parallel: 4, faults: ["kill", "stop"] })
-    expect(failure?.promise).toBe(mistakes[name]?.[1])
+    const { failure, ...rest } = await testMistake(name, false, { parallel: 4, faults: ["kill", "stop"] })
+    expect(failure?.promise, JSON.stringify(rest)).toBe(mistakes[name]?.[1])
     expect((await testMistake(name, true, { plan: failure?.plan, runs: 2 })).failure).toBeUndefined()
   },
 )

@@ -43,6 +43,9 @@ function senderFields(
 const versionsOf = ({ followsKip890 }: Transactions, api: string): Versions =>
   followsKip890 ? { min: Number(firstProtocol[api]) + 1 } : { max: Number(firstProtocol[api]) }
 
+/** In an open transaction, Kafka 3.9 accepts a future epoch. It then rejects the marker, and the transaction never ends. */
+const mayHang = ({ pair }: Transactions, { epoch }: Sender): boolean => epoch > 0 && pair.release === "3.9.1"
+
 const init = step(
   3,
   { ...who, isNew: fc.boolean(), transactionTimeoutMs: mostly(timeoutMs, 0, 900_000, 900_000, 900_001) },
@@ -75,8 +78,7 @@ const produce = step(
     goesOnPlain: mostly(false, true),
   },
   async (run: Transactions, { adds, lacksId, goesOnPlain, ...write }) => {
-    // In an open transaction, Kafka 3.9 accepts a future epoch. It then rejects the marker, and the transaction never ends.
-    if (write.epoch > 0 && run.pair.release === "3.9.1") return
+    if (mayHang(run, write)) return
     const sender = senderFields(run, write)
     if (adds && !run.followsKip890)
       await run.pair.call("AddPartitionsToTxn", {
@@ -95,6 +97,7 @@ const produce = step(
 )
 
 const sendOffset = step(3, { ...who, adds: fc.boolean(), offset: fc.nat(9) }, async (run: Transactions, given) => {
+  if (mayHang(run, given)) return
   const sender = { ...senderFields(run, given), groupId: run.pair.named("g") }
   if (given.adds) await run.pair.call("AddOffsetsToTxn", sender)
   const topics = [{ ...topicFields(run, "own"), partitions: [{ committedOffset: BigInt(given.offset) }] }]

@@ -154,7 +154,7 @@ function readBatches(
     read.bytes += bytes.length
     fetch.offset = first + count
   }
-  const records = Buffer.concat(batches)
+  const records = batches.length > 1 ? Buffer.concat(batches) : (batches[0] ?? noRecords)
   if (!read.kafka.transactions) return { records }
   const aborted =
     batches.length === 0 ? [] : transactionIndexOf(replica).abortedBetween(asked.fetchOffset, fetch.offset)

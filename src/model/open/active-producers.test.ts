@@ -4,7 +4,7 @@ import { activeProducers } from "./active-producers.ts"
 
 const after = (...contents: object[]) =>
   activeProducers({ log: contents.map((content) => ({ content })) } as unknown as Replica).get("7")
-const record = (sequence: number) => ({ kind: "record", producerId: 7, producerEpoch: 0, sequence })
+const record = (sequence: number) => ({ kind: "record", transaction: 0, producerId: 7, producerEpoch: 0, sequence })
 const marker = (producerEpoch: number) => ({ kind: "marker", producerId: 7, producerEpoch, coordinatorEpoch: 3 })
 
 test("a transaction is open from its first record to its marker", () => {

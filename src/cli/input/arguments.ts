@@ -26,7 +26,9 @@ export function parse<const T extends Options>(command: string, args: readonly s
     throw new QuorateError("USAGE", `${command}: expected two hyphens, found a longer dash in ${dash}; write ${meant}`)
   }
   try {
-    return parseArgs({ args: [...args], options: all, allowPositionals: true, strict: true })
+    // An item pasted from a YAML list would look like an option.
+    const words = args.map((word, at) => (args[at - 1] === "--set" ? word.replace(/^- +/, "") : word))
+    return parseArgs({ args: words, options: all, allowPositionals: true, strict: true })
   } catch (error) {
     throw new QuorateError("USAGE", mistake(command, error, Object.keys(all), args), { cause: error })
   }

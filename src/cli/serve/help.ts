@@ -22,7 +22,7 @@ Options
   --controllers N        from 1 to 5 (default 3)
   --topic NAME[:P[:R]]   create a topic with P partitions and replication factor R; may be repeated
   --kafka RELEASE        behave like this Kafka release, such as 3.9 (default: the newest)
-  --set KEY=VALUE        a broker setting, also as KAFKA_NAME=VALUE, or a model rule (see quorate rules); may be repeated
+  --set KEY=VALUE        a broker setting, also as KAFKA_KEY, or a model rule (see quorate rules); may be repeated
   --set-file FILE        read broker settings from a Compose file, an env file or a server.properties
   --http PORT            serve an HTTP API to inject faults, read records and stop. 0 picks a free port (default: off)
   --memory SIZE          the memory limit for records (default 512m)

@@ -1,5 +1,4 @@
 import { errorsIn } from "../../src/commands/test/kafka/terms/refusals.ts"
-import type { Struct } from "../../src/wire/kafka/codec.ts"
 import type { Answers, Requests } from "../../src/wire/kafka/messages.ts"
 import type { Batch } from "../../src/wire/kafka/records/batch.ts"
 import { readBatches } from "../../src/wire/kafka/records.ts"
@@ -28,11 +27,10 @@ function isBeyondLastBatch({ path, kafka, served }: Difference, { response }: Ex
   )
 }
 
-/** Kafka 3.9 fails to list its loggers with the logging configuration of these tests. */
 const isOfLoggers = ({ kafka }: Difference, { response }: Exchange): boolean =>
-  (kafka as Struct | null)?.configSource === 6 ||
-  (kafka === -1 &&
-    (response as Answers["DescribeConfigs"]).results.some((one) => one.resourceType === 8 && one.errorCode === -1))
+  (response as Answers["DescribeConfigs"] | undefined)?.results.some(
+    ({ resourceType, configs }) => resourceType === 8 && configs.some((logger) => logger === kafka),
+  ) ?? false
 
 function isNewLeader({ kafka }: Difference, exchange: Exchange, run: readonly Exchange[]): boolean {
   const { request, response } = exchange as Exchange<"JoinGroup">

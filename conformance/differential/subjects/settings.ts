@@ -87,8 +87,6 @@ const alter = step(
   },
   async (pair: Pair, { api, changes, times, validateOnly, ...given }) => {
     const kind = resourceTypes.get(given.resourceType)?.kind ?? "topic"
-    // Kafka 3.9 cannot list its loggers here.
-    if (kind === "logger" && pair.release === "3.9.1") return
     const configs = changes.map((one) => ({
       ...settingOf(kind === "logger" ? "topic" : kind, one.setting),
       configOperation: one.configOperation,

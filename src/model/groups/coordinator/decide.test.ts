@@ -174,3 +174,11 @@ test("an upgrade fails while a member lacks the assignor of the last generation"
     "UNKNOWN_SERVER_ERROR",
   ])
 })
+
+test("a group that waits only for a pending member is not empty, so it takes no commit without a member", () => {
+  const { ask } = stableGroup()
+  ask("b", { ...staticJoin(""), instanceId: null })
+  ask("a", { kind: "LeaveGroup", memberId: "a", instanceId: "s" })
+  const commit = { kind: "OffsetCommit", memberId: "", instanceId: null, generation: -1, offsets: {} } as const
+  expect(ask("", commit)).toMatchObject([{ error: "UNKNOWN_MEMBER_ID" }])
+})

@@ -7,6 +7,7 @@ import {
   type ConsumerMember,
   emptyClassicGroup,
   type Group,
+  groupState,
   validateMember,
 } from "./group.ts"
 import { generationOf } from "./group.variants.ts"
@@ -27,7 +28,7 @@ export function commitOffsets(op: Operation, request: OffsetCommit<unknown>): Re
 /** A commit without a member needs an empty group, or a transaction (validateOffsetCommit). */
 function validateCommit({ group, rules }: Operation, request: OffsetCommit<unknown>): GroupError {
   const { generation, isTransactional, memberId, instanceId } = request
-  if (generation < 0 && !group?.members.length) return "NONE"
+  if (generation < 0 && (group === null || groupState(group) === "Empty")) return "NONE"
   if (group === null)
     return isOldCommit(request) || lacksNotFoundError(rules) ? "ILLEGAL_GENERATION" : "GROUP_ID_NOT_FOUND"
   const lacksGeneration = group.type === "classic" ? generation < 0 : generation === -1

@@ -3,6 +3,12 @@ import type { Answers, Requests } from "../../src/wire/kafka/messages.ts"
 import type { Batch } from "../../src/wire/kafka/records/batch.ts"
 import { readBatches } from "../../src/wire/kafka/records.ts"
 import type { Difference, Exchange } from "./exchange.ts"
+import type { Release } from "./kafka.ts"
+
+interface Run {
+  readonly release: Release
+  readonly exchanges: readonly Exchange[]
+}
 
 export interface Allowed {
   /** For the manual. */
@@ -11,7 +17,7 @@ export interface Allowed {
   /** Matches a path such as `Fetch.responses[orders].partitions[0].errorCode`. */
   readonly path: RegExp
   /** Narrows the row to some values or requests. */
-  readonly when?: (difference: Difference, exchange: Exchange, run: readonly Exchange[]) => boolean
+  readonly when?: (difference: Difference, exchange: Exchange, run: Run) => boolean
   /** The servers have made different choices, so nothing can be compared from this response on. */
   readonly endsRun?: true
 }
@@ -32,9 +38,9 @@ const isOfLoggers = ({ kafka }: Difference, { response }: Exchange): boolean =>
     ({ resourceType, configs }) => resourceType === 8 && configs.some((logger) => logger === kafka),
   ) ?? false
 
-function isNewLeader({ kafka }: Difference, exchange: Exchange, run: readonly Exchange[]): boolean {
+function isNewLeader({ kafka }: Difference, exchange: Exchange, run: Run): boolean {
   const { request, response } = exchange as Exchange<"JoinGroup">
-  const joins = run.filter(({ api }) => api === "JoinGroup") as Exchange<"JoinGroup">[]
+  const joins = run.exchanges.filter(({ api }) => api === "JoinGroup") as Exchange<"JoinGroup">[]
   const last = joins.findLast(
     (one) =>
       one.request.groupId === request.groupId &&
@@ -42,6 +48,14 @@ function isNewLeader({ kafka }: Difference, exchange: Exchange, run: readonly Ex
       one.response.generationId < Number(response?.generationId),
   )
   return last !== undefined && last.response?.leader !== kafka
+}
+
+/** GroupMetadata.failPendingTxnOffsetCommit drops a pending offset by its producer id, whatever the epoch. */
+function mayHaveLostOffset({ release, exchanges }: Run): boolean {
+  const commits = exchanges.filter(({ api }) => api === "TxnOffsetCommit") as Exchange<"TxnOffsetCommit">[]
+  const sendersWith = (error: string | undefined): unknown[] =>
+    commits.filter(({ response }) => errorsIn(response)[0]?.error === error).map(({ request }) => request.producerId)
+  return release === "3.9.1" && sendersWith("INVALID_PRODUCER_EPOCH").some((id) => sendersWith(undefined).includes(id))
 }
 
 const notOffered = [
@@ -98,6 +112,12 @@ export const allowed: readonly Allowed[] = [
     path: /^Fetch.*\.currentLeader\./,
   },
   {
+    fields: "OffsetFetch after a fenced producer's TxnOffsetCommit",
+    reason: "Kafka 3.9.1 has a bug: it then forgets the pending offset of the producer's successor",
+    path: /^OffsetFetch.*\.topics/,
+    when: (_difference, _exchange, run) => mayHaveLostOffset(run),
+  },
+  {
     fields: "ApiVersions: some APIs, versions and features",
     reason: "A served cluster does not offer [what is missing](#what-is-missing)",
     path: /^ApiVersions\./,
@@ -122,5 +142,5 @@ export const allowed: readonly Allowed[] = [
 ]
 
 /** The row that allows a difference, if any. */
-export const rowFor = (difference: Difference, exchange: Exchange, run: readonly Exchange[]): Allowed | undefined =>
+export const rowFor = (difference: Difference, exchange: Exchange, run: Run): Allowed | undefined =>
   allowed.find(({ path, when }) => path.test(difference.path) && (when?.(difference, exchange, run) ?? true))

@@ -151,7 +151,7 @@ export class Pair {
     const [kafka, served] = [await Promise.race([responses.kafka, late]), await Promise.race([responses.served, late])]
     const all = differencesIn({ path: exchange.api, kafka, served }, this.#ids, this.#isForeign)
     exchange.response = typeof kafka === "string" ? undefined : (kafka as Answers[Api])
-    const rows = all.map((one) => rowFor(one, exchange, this.exchanges))
+    const rows = all.map((one) => rowFor(one, exchange, this))
     if (rows.some((row) => row?.endsRun)) this.#divergence.abort()
     if (!this.hasDiverged) exchange.differences = all.filter((_, index) => rows[index] === undefined)
     exchange.isHeld = false

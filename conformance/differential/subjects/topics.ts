@@ -59,7 +59,8 @@ const create = step(
   },
   async (run: Topics, { names, assigned, brokerIds, settings, validateOnly, ...sizes }) => {
     const assignments = assigned.map((partitionIndex) => ({ partitionIndex, brokerIds }))
-    const configs = settings.map((one) => settingOf("topic", one))
+    // Kafka accepts an index that is too small for one entry, and then cannot open the log.
+    const configs = settings.map((one) => settingOf("topic", one)).filter(({ name }) => name !== "segment.index.bytes")
     const topics = names.map((name) => ({ name: nameOf(run, name), assignments, configs, ...sizes }))
     remember(run, (await run.pair.call("CreateTopics", { topics, validateOnly }))?.topics)
   },

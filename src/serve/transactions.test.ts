@@ -12,6 +12,7 @@ async function transactional(options: ClusterOptions = {}) {
   const { producerId = -1n, producerEpoch = -1 } = (await init()) ?? {}
   return {
     cluster,
+    call,
     initError: async (broker = 3) => errorName((await init(broker))?.errorCode ?? -1),
     add: (partitions = [0]) =>
       call(3, "AddPartitionsToTxn", {
@@ -60,4 +61,14 @@ test("adding no partition begins a transaction too", async () => {
   const { add, described } = await transactional()
   await add([])
   expect(await described()).toMatchObject({ transactionState: "Ongoing", topics: [] })
+})
+
+test("a new topic of the same name knows nothing of a rejected batch", async () => {
+  const { send, call } = await transactional()
+  expect(await send(-1)).toBe("INVALID_RECORD")
+  await call(1, "DeleteTopics", { topicNames: ["orders"] })
+  await call(1, "CreateTopics", {
+    topics: [{ name: "orders", numPartitions: -1, replicationFactor: -1, assignments: [{ brokerIds: [1, 2, 3] }] }],
+  })
+  expect(await send(0)).toBe(0)
 })

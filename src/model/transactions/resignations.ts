@@ -19,6 +19,9 @@ export function forgetEndedLeaderships(transactions: Transactions, draft: Draft<
     return epoch !== undefined && hasEnded(broker, transactionLog, epoch)
   })
   for (const broker of resigned) draft.coordinators[broker] = null
+  const attempts = (logs.isPlain && draft.firstAttempts) || {}
+  for (const [key, { broker, partition, leaderEpoch }] of Object.entries(attempts))
+    if (hasEnded(broker, partition, leaderEpoch)) delete attempts[key]
   for (const name of [...calls.producers, ...calls.markers, ...calls.late]) {
     const call = draft.calls[name]
     if (!call || outlivesLeadership(transactions, draft, call)) continue

@@ -87,7 +87,8 @@ export interface Producer {
 }
 
 /** The lowest batch for which a leader has begun a verification since the producer's last append (VerificationStateEntry). */
-export interface FirstAttempt extends Pick<Produce, "written" | "protocol"> {
+export interface FirstAttempt extends Pick<Produce, "partition" | "written" | "protocol"> {
+  readonly broker: BrokerId
   readonly leaderEpoch: number
 }
 

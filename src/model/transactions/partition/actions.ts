@@ -64,7 +64,7 @@ export function partitionActions(transactions: Transactions): readonly Action<Tr
         else {
           const leaderEpoch = logs.leader(draft, broker, request.partition)?.leaderEpoch ?? 0
           move(draft, call, { atLeader: { broker, leaderEpoch, stage: "received", hasGuard: true } })
-          if (isOutsideCall(call)) noteAttempt(draft, request, leaderEpoch)
+          if (isOutsideCall(call)) noteAttempt(draft, request, broker, leaderEpoch)
         }
       },
     }),
@@ -126,7 +126,7 @@ function appendChecked(
   ofLog: Check,
 ): void {
   const { logs } = transactions
-  const isEarly = isOutsideCall(call) && request.kind === "Produce" && overtakes(logs, draft, broker, request)
+  const isEarly = isOutsideCall(call) && request.kind === "Produce" && overtakes(draft, broker, request)
   const check =
     (ofLog === "append" && (isEarly ? outOfOrder : refusalOfGroup(transactions, draft, broker, request))) || ofLog
   if (check !== "append" && "error" in check) {

@@ -2,7 +2,6 @@ import type { Draft } from "immer"
 import type { BrokerId, PartitionName } from "../../broker/ids.ts"
 import type { Rules } from "../config.ts"
 import type { Identity, Marker, Written } from "../entries.ts"
-import type { Logs } from "../logs.ts"
 import type { Produce } from "../requests.ts"
 import type { Transactional, View } from "../state.ts"
 import { keepsGuard } from "./checks.ts"
@@ -18,6 +17,7 @@ const keyOf = ({ producerId }: Identity, partition: PartitionName): string => `$
 export function noteAttempt(
   draft: Draft<Transactional>,
   { written, partition, protocol }: Produce,
+  broker: BrokerId,
   leaderEpoch: number,
 ): void {
   const { producerEpoch, sequence } = written
@@ -27,17 +27,13 @@ export function noteAttempt(
     known?.leaderEpoch !== leaderEpoch ||
     producerEpoch > known.written.producerEpoch ||
     (producerEpoch === known.written.producerEpoch && sequence < known.written.sequence)
-  if (isFirst) draft.firstAttempts[keyOf(written, partition)] = { leaderEpoch, written, protocol }
+  if (isFirst) draft.firstAttempts[keyOf(written, partition)] = { broker, leaderEpoch, partition, written, protocol }
 }
 
 /** Whether this leader has seen an earlier batch that is not in its log. */
-export function overtakes(logs: Logs, state: View, broker: BrokerId, { written, partition }: Produce): boolean {
+export function overtakes(state: View, broker: BrokerId, { written, partition }: Produce): boolean {
   const first = state.firstAttempts?.[keyOf(written, partition)]
-  return (
-    !!first &&
-    first.written.sequence < written.sequence &&
-    first.leaderEpoch === logs.leader(state, broker, partition)?.leaderEpoch
-  )
+  return first?.broker === broker && first.written.sequence < written.sequence
 }
 
 /** An attempt is remembered as long as its guard. */

@@ -49,10 +49,9 @@ export function settingOf(
   const { name, fallback, valid } = pick([...rows, ...lists, unknown], choice.row)
   const ends = valid.split(/\||\.\./).filter(Boolean)
   const near = ends.flatMap((end) => (/^-?\d+$/.test(end) ? [-1, 0, 1].map((by) => `${Number(end) + by}`) : end))
-  return {
-    name,
-    value: pick(choice.isOdd && kind !== "metrics" ? oddValues : [fallback || "9000000", ...near], choice.value),
-  }
+  const value = pick(choice.isOdd && kind !== "metrics" ? oddValues : [fallback || "9000000", ...near], choice.value)
+  // Kafka accepts a group's number with spaces around it, and then fails to apply it.
+  return { name, value: kind === "group" && value ? value.trim() : value }
 }
 
 const pick = <Item>(items: readonly Item[], place: number): Item => items[place % items.length] as Item

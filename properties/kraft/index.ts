@@ -16,7 +16,7 @@ import { registrationsLast } from "./registrations-last.ts"
 /** The properties of a cluster with KRaft. */
 export const kraftClusterProperties = (config: KraftClusterConfig): readonly Property<KraftCluster>[] => [
   answeredIsCommitted,
-  isrMembersAreLive,
+  isrMembersAreLive(config.kafka.uncleanElection === "on"),
   eligibleReplicasAreComplete,
   eligibleReplicasAreApart,
   eligibleReplicasStay,

@@ -96,3 +96,23 @@ test("after a loss, only the retry of a lost record may come late", () => {
   expect(recordsKeepTheirOrder.broken(endsWith(1))).toBeNull()
   expect(recordsKeepTheirOrder.broken(endsWith(2))).toMatchObject({ record: 2, after: 3 })
 })
+
+describe("a record of a lost epoch that the leader still has", () => {
+  const topics = { orders: { replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0 } }
+  const model = clusterOf(
+    { zookeeper: { servers: 1 }, kafka: { brokers: 2, clients: 1, topics, offsetReset: "earliest" } },
+    { records: 2, brokerCrashes: 1, lostDisks: 1 },
+  )
+  const lost = goOn(model, run(model, oneByOne(model, model.initial, produce), crash, loseDisk))
+  const replaced = (state: ClusterState): ClusterState =>
+    changed(state, ({ replicas }) => {
+      Object.assign(replicas["1/orders-0"]?.log[0] ?? {}, { value: 9 })
+    })
+
+  test("must stay once a consumer has read a later one", () => {
+    const written = oneByOne(model, lost, produce)
+    expect(
+      [written, replaced(lost), replaced(written)].map((state) => consumersReadWhatStays.broken(state)),
+    ).toMatchObject([null, null, { read: 1, now: 9 }])
+  })
+})

@@ -31,11 +31,6 @@ export const consumersNoticeTruncation = always<KafkaCluster>({
  */
 function isUndetectable(state: KafkaCluster, stored: Stored, { replaced }: UnnoticedRead): boolean {
   if (replaced === undefined) return false
-  const [read, found] = replaced.epochs
-  const epoch = Math.min(read, found)
-  return (
-    read === found ||
-    mayBeRewritten(state, stored, { epoch }) ||
-    (replaced.isAtFollower && epoch <= lastLostEpoch(state, stored))
-  )
+  const epoch = Math.min(...replaced.epochs)
+  return mayBeRewritten(state, stored, { epoch }) || (replaced.isAtFollower && epoch <= lastLostEpoch(state, stored))
 }

@@ -5,8 +5,8 @@ import {
   copyOf,
   deletedBelow,
   guaranteedBelow,
-  isAfterLosses,
   type KafkaCluster,
+  mustStayAtLeader,
   storedPartitions,
 } from "./stored-partitions.ts"
 
@@ -25,7 +25,7 @@ export const consumersReadWhatStays = always<KafkaCluster>({
       const end = guaranteedBelow(state, stored)
       const kept = deletedBelow(state, stored, leader)
       const mustStay = (read: ReadRecord): boolean =>
-        read.topicId === topicId && (read.offset < end || isAfterLosses(state, stored, read))
+        read.topicId === topicId && (read.offset < end || mustStayAtLeader(state, stored, read))
       for (const [index, read] of consumed.entries()) {
         if (!mustStay(read)) continue
         const other = consumed.slice(0, index).find((earlier) => earlier.offset === read.offset && mustStay(earlier))

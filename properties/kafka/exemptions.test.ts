@@ -10,6 +10,7 @@ import { run } from "../../test/drivers/zookeeper.ts"
 import { inSyncReplicasHoldAcknowledgedRecords } from "./acknowledged-records-survive.ts"
 import { acknowledgementsNeedMinInsyncReplicas } from "./acknowledgements-need-min-insync-replicas.ts"
 import { consumersNoticeTruncation } from "./consumers-notice-truncation.ts"
+import { consumersReadWhatStays } from "./consumers-read-what-stays.ts"
 import { followersKeepWhatTheirLeaderHas } from "./followers-keep-what-their-leader-has.ts"
 import { idempotentRecordsAppearOnce } from "./idempotent-records-appear-once.ts"
 import { latestOffsetsNeverFall } from "./latest-offsets-never-fall.ts"
@@ -109,10 +110,9 @@ test("a leader keeps its high watermark in a new epoch, unless another broker ma
   expect(highWatermarkNeverFalls.broken(before, after(2), step)).toBeNull()
 })
 
-test("a consumer must notice a loss at the leader, unless it has reset its offset or the epochs are equal", () => {
+test("a consumer must notice a loss at the leader, unless it has reset its offset", () => {
   expect(readsOn(1, 0, [])).not.toBeNull()
   expect(readsOn(1, null, [])).toBeNull()
-  expect(readsOn(1, 2, [])).toBeNull()
   expect(readsOn(1, 2, [], 1)).not.toBeNull()
 })
 
@@ -195,4 +195,26 @@ test("a disk loss exempts a broker at that restart, but not at the next", () => 
   const isExempt = (state: KraftCluster): boolean =>
     storedPartitions(state).some((one) => awaitsRegistration(state, one, 2))
   expect([lost, again].map(isExempt)).toEqual([true, false])
+})
+
+test("within its epoch, only the leader's loss explains that consumers miss a record", () => {
+  const committedEpoch = storedPartitions(settled)[0]?.leaderEpoch ?? 0
+  const lostBy = (broker: number): readonly (Where | null)[] => {
+    const withLatest = (offset: number): KraftCluster =>
+      changed(afterLoss(0, []), ({ history }) => {
+        history.consumed["orders-0"] = [{ topicId: 1, offset: 0, value: 1, committedEpoch }]
+        history.latestOffsets["client1/orders-0"] = { topicId: 1, offset, committedEpoch }
+        Object.assign(history, { rewritten: [], lostEpochs: { [`${broker}/1/orders-0`]: committedEpoch } })
+      })
+    return [
+      consumersReadWhatStays.broken(withLatest(0)),
+      latestOffsetsNeverFall.broken(withLatest(1), withLatest(0), step),
+    ]
+  }
+  expect(lostBy(1)).toEqual([null, null])
+  expect(lostBy(2)).toMatchObject([{ read: 1 }, { latest: 0 }])
+})
+
+test("a loss in an earlier epoch explains no replaced record within one epoch", () => {
+  expect(readsOn(1, 2, ["1/orders-0"])).toMatchObject({ record: 3 })
 })

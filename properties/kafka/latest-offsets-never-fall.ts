@@ -1,5 +1,5 @@
 import { alwaysNext } from "../../src/engine/index.ts"
-import { guaranteedBelow, isAfterLosses, type KafkaCluster, storedPartitions } from "./stored-partitions.ts"
+import { guaranteedBelow, type KafkaCluster, mustStayAtLeader, storedPartitions } from "./stored-partitions.ts"
 
 /** A consumer may start at the latest offset, or measure its lag by it. A change of leader must not send it back. */
 export const latestOffsetsNeverFall = alwaysNext<KafkaCluster>({
@@ -14,10 +14,10 @@ export const latestOffsetsNeverFall = alwaysNext<KafkaCluster>({
       if (!old || !now || old.topicId !== now.topicId || now.offset >= old.offset) continue
       const [client, partition] = name.split("/")
       const stored = storedPartitions(after).find((each) => each.partition === partition)
-      // A loss explains a decrease only down to the first lost offset, and none of an offset from a later epoch.
+      // A loss explains a decrease only down to the first lost offset, and only if it can have reached the leader.
       if (
         stored?.topicId === now.topicId &&
-        (now.offset < guaranteedBelow(after, stored) || isAfterLosses(after, stored, old))
+        (now.offset < guaranteedBelow(after, stored) || mustStayAtLeader(after, stored, old))
       )
         return { client, partition, latest: now.offset, before: old.offset }
     }

@@ -102,6 +102,11 @@ export const isSparedByLosses = (
     (one) => (state.history.lostEpochs[`${one}/${stored.topicId}/${stored.partition}`] ?? -1) < committedEpoch,
   )
 
+/** Whether no data loss explains that the current leader lacks a committed record. */
+export const mustStayAtLeader = (state: KafkaCluster, stored: Stored, record: AfterLoss): boolean =>
+  isAfterLosses(state, stored, record) ||
+  (stored.leader !== null && isSparedByLosses(state, stored, stored.leader, record))
+
 /** Whether an entry is from an epoch in which a leader may have used an offset twice. Later epochs are not affected. */
 export const mayBeRewritten = (
   state: KafkaCluster,

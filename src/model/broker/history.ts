@@ -3,7 +3,7 @@ import type { BrokerId, PartitionName, TopicName } from "./ids.ts"
 
 /** What tells records that were committed after a data loss from the lost ones. */
 export interface AfterLoss {
-  /** The leader epoch of the committed record. Absent unless an in-sync replica had lost data before. */
+  /** The leader epoch of the committed record, or of a later one that was read from the same log. Absent unless an in-sync replica had lost data before. */
   readonly committedEpoch?: number
 }
 

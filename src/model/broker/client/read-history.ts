@@ -26,8 +26,26 @@ export function recordRead(draft: Draft<DataPlane>, reader: Reader, record: Read
       ...consumed,
       { ...record, ...(source && afterLoss(history, partition, source, offset)) },
     ]
+  if (source) recordSurvivors(draft, partition, source, offset)
   if (source) recordUnnoticed(draft, reader, record, source)
   history.lastRead[`${client}/${partition}`] = record
+}
+
+/**
+ * A record that is committed after a data loss commits all records before it. So earlier reads that this log still has must stay
+ * again. That does not hold once a leader has used an offset twice, because replicas may then differ below a common record.
+ */
+function recordSurvivors(
+  { history }: Draft<DataPlane>,
+  partition: PartitionName,
+  source: Replica,
+  offset: number,
+): void {
+  const { committedEpoch } = afterLoss(history, partition, source, offset)
+  if (committedEpoch === undefined || history.rewritten.includes(`${source.topicId}/${partition}`)) return
+  for (const read of history.consumed[partition] ?? [])
+    if (read.topicId === source.topicId && read.offset <= offset && source.log[read.offset]?.value === read.value)
+      read.committedEpoch = Math.max(committedEpoch, read.committedEpoch ?? -1)
 }
 
 /** Records whether the log has another record before this one than the one that the consumer read last. */

@@ -124,3 +124,17 @@ test("a lower commit replaces one whose response is on its way, but no later one
     .forge((draft) => Object.assign(groupAt(draft, 0).offsets, offsets))
   expect(run.shows("acknowledged-offsets-survive")).toBe(true)
 })
+
+test("before the covering commit, each repeat of a record needs its own crash", () => {
+  const read = (run: GroupRun): GroupRun =>
+    run.step("PollRecord", { consumer: "a", partition }).step("ProcessRecord", "a")
+  const readAfterCrash = (run: GroupRun): GroupRun => read(run.step("CrashConsumer", "a").step("StartConsumer", "a"))
+  const run = new GroupRun({
+    consumers: { a: { ...earliest, instanceId: "s" } },
+    budgets: { consumerCrashes: 2, consumerStarts: 2 },
+  })
+  readAfterCrash(readAfterCrash(read(run.step("AppendRecord", { partition }))))
+  expect([run.shows("a-record-is-processed-again"), run.shows("clean-handover")]).toEqual([true, false])
+  expect(run.state.history.unsavedOffsets).toEqual({ [partition]: 1 })
+  expect(run.forge((draft) => noteProcessed(draft, "a", { partition, offset: 0 })).shows("clean-handover")).toBe(true)
+})

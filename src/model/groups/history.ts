@@ -33,16 +33,33 @@ export const recordName = ({
   readonly offset: number
 }): string => `${partition}@${offset}`
 
-/** These positions will not be committed, so the records before them may be processed again. */
-export function noteUnsaved({ history: { unsavedOffsets } }: Draft<Grouped>, positions: Offsets): void {
-  for (const [partition, offset] of Object.entries(positions))
+type Place = Parameters<typeof recordName>[0]
+
+/** These positions will not be committed, so the records before them may be processed once more. */
+export function noteUnsaved(draft: Draft<Grouped>, positions: Offsets): void {
+  const { unsavedOffsets } = draft.history
+  for (const [partition, offset] of Object.entries(positions)) {
     if (offset > (unsavedOffsets[partition] ?? 0)) unsavedOffsets[partition] = offset
+    forgetRepeats(draft, { partition, offset })
+  }
+}
+
+function forgetRepeats({ history }: Draft<Grouped>, end: Place): void {
+  const kept = current(history.repeated).filter(
+    ({ partition, offset }) => partition !== end.partition || offset >= end.offset,
+  )
+  if (kept.length < history.repeated.length) history.repeated = kept
 }
 
 export const uncommittedOf = ({ positions, uncommitted }: Consumer): Offsets =>
   Object.fromEntries(uncommitted.map((one) => [one, positions[one] ?? 0]))
 
-export function noteProcessed(draft: Draft<Grouped>, consumer: string, record: Parameters<typeof recordName>[0]): void {
+export function noteProcessed(
+  draft: Draft<Grouped>,
+  consumer: string,
+  record: Place,
+  own: Consumer | undefined = draft.consumers[consumer],
+): void {
   const { history } = draft
   const where = { consumer, record: recordName(record) }
   if (!history.processed.includes(where.record)) {
@@ -51,11 +68,38 @@ export function noteProcessed(draft: Draft<Grouped>, consumer: string, record: P
   }
   note(draft, "repeat", where)
   // A consumer that was refused or displaced keeps reading until it gets the error.
-  const isUnsaved = [
-    history.unsavedOffsets,
-    ...[...Object.keys(history.refusals), ...history.displaced].map((name) => draft.consumers[name]?.positions),
-  ].some((offsets) => record.offset < (offsets?.[record.partition] ?? 0))
-  if (!isUnsaved) note(draft, "needlessRepeat", where)
+  const { partition, offset } = record
+  const outsiders = [...Object.keys(history.refusals), ...history.displaced]
+  if (outsiders.some((name) => offset < (draft.consumers[name]?.positions[partition] ?? 0))) return
+  if (
+    offset >= (history.unsavedOffsets[partition] ?? 0) ||
+    history.repeated.some((one) => recordName(one) === where.record)
+  )
+    note(draft, "needlessRepeat", where)
+  else if (own && mayStillCommit(own, partition) && !isAwaitedElsewhere(draft, consumer, record))
+    history.repeated = [...current(history.repeated), { partition, offset }].sort((a, b) =>
+      recordName(a) < recordName(b) ? -1 : 1,
+    )
+}
+
+const mayStillCommit = ({ uncommitted, tasks }: Consumer, partition: PartitionName): boolean =>
+  uncommitted.includes(partition) && !tasks.some(({ does }) => does === "lost")
+
+/** Whether the same cause can make another consumer process this record: it has, awaits or commits a position that is not past it. */
+function isAwaitedElsewhere({ consumers, connections }: Grouped, consumer: string, record: Place): boolean {
+  const { partition } = record
+  const isBehind = (offset: number | undefined): boolean => offset !== undefined && offset <= record.offset
+  const goesBack = ({ request }: GroupCall): boolean =>
+    request.kind === "OffsetFetch"
+      ? request.partitions.includes(partition)
+      : request.kind === "OffsetCommit" && isBehind(request.offsets[partition])
+  return Object.entries(consumers).some(
+    ([name, { positions, tasks }]) =>
+      name !== consumer &&
+      (isBehind(positions[partition]) ||
+        tasks.some((task) => "offset" in task && task.partition === partition && isBehind(task.offset)) ||
+        connections[name]?.calls.some(goesBack)),
+  )
 }
 
 /** `committed` is what the coordinator has answered: −1 for none. */
@@ -68,11 +112,12 @@ export function noteStart(
   if (committed !== -1 && committed !== start.position) note(draft, "blindReset", start)
 }
 
-export function noteAcknowledged({ history }: Draft<Grouped>, consumer: string, offsets: Offsets): void {
-  const { acknowledgedOffsets, overtaken } = history
+export function noteAcknowledged(draft: Draft<Grouped>, consumer: string, offsets: Offsets): void {
+  const { acknowledgedOffsets, overtaken, unsavedOffsets } = draft.history
   for (const [partition, offset] of Object.entries(offsets)) {
     const kept = Math.min(offset, overtaken[consumer]?.[partition] ?? offset)
     acknowledgedOffsets[partition] = Math.max(kept, acknowledgedOffsets[partition] ?? 0)
+    if (offset >= (unsavedOffsets[partition] ?? Number.POSITIVE_INFINITY)) forgetRepeats(draft, { partition, offset })
   }
 }
 

@@ -107,6 +107,8 @@ export interface GroupHistory {
   readonly overtaken: Readonly<Record<string, Offsets>>
   /** The highest position in each partition that a consumer could not commit, until a commit covers it. */
   readonly unsavedOffsets: Offsets
+  /** The records below those positions that were processed again, so that another repeat needs a new cause. */
+  readonly repeated: readonly { readonly partition: PartitionName; readonly offset: number }[]
   /** The last holder of each partition in the committed records. */
   readonly holders: Readonly<
     Record<PartitionName, { readonly holder: string; readonly epoch: number; readonly type: Group["type"] }>
@@ -201,6 +203,7 @@ export const noGroupHistory: GroupHistory = {
   fallenOffsets: {},
   overtaken: {},
   unsavedOffsets: {},
+  repeated: [],
   holders: {},
 }
 

@@ -71,7 +71,7 @@ export function endTask(it: Process): void {
       doFirst(it, { ...task, does: "process" })
       break
     case "process":
-      noteProcessed(it.draft, it.name, task)
+      noteProcessed(it.draft, it.name, task, it.own)
       if (!it.settings.autoCommit || it.settings.client === "kafkajs")
         doFirst(it, { does: "commit", partitions: own.owned })
       break

@@ -13,6 +13,7 @@ interface Failure {
   readonly transactions: Transactions
   readonly state: Transactional
   readonly producer: ProducerNumber
+  readonly error: TransactionError
 }
 
 /** Whether something has happened that can cause this error of this producer. */
@@ -22,7 +23,7 @@ export function hasCause(
   producer: ProducerNumber,
   error: TransactionError,
 ): boolean {
-  const failure = { transactions, state, producer }
+  const failure = { transactions, state, producer, error }
   switch (error) {
     case "PRODUCER_FENCED":
     case "INVALID_PRODUCER_EPOCH":
@@ -139,10 +140,26 @@ function mayBeStale(failure: Failure, partition: PartitionName, sinceEpoch = 0):
       (!endingEpochs.includes(name) || latestLog(transactions, state, partition)?.leaderEpoch !== sinceEpoch),
   )
   if (faults.length === 0) return false
+  if (faults.some((name) => !endingLeaderships.includes(name))) return true
   return (
-    faults.some((name) => !endingLeaderships.includes(name)) ||
-    latestLog(transactions, state, partition) === null ||
-    !transactions.logs.hasKeptLeader?.(state, partition)
+    followsFromLeaderChange(failure, partition) &&
+    (latestLog(transactions, state, partition) === null || !transactions.logs.hasKeptLeader?.(state, partition))
+  )
+}
+
+/** A new leader has every committed entry. So once its predecessor has resigned, a leader change explains only a few errors. */
+function followsFromLeaderChange({ transactions, state, producer, error }: Failure, partition: PartitionName): boolean {
+  const context = state.history.errorContexts?.[producer]
+  if (context?.deposed.includes(partition)) return true
+  // A partition that has lost data is not among `partitions`, and an offline one looks deleted.
+  if (partition !== transactionLog)
+    return !transactions.partitions.includes(partition) || error === "UNKNOWN_TOPIC_OR_PARTITION"
+  // A new coordinator may not recognise the retry of an epoch bump or of a change of the producer id. It also repeats markers, which
+  // ends the verification of a write.
+  return (
+    context?.request === "InitProducerId" ||
+    state.issued.producerIds > transactions.ids.length ||
+    (context?.request === "Produce" && error === "INVALID_TXN_STATE")
   )
 }
 

@@ -1,8 +1,11 @@
 import { expect, test } from "vitest"
 import { type Always, changed } from "../../src/engine/index.ts"
+import { kraftClusterConfig, kraftTransactions } from "../../src/model/kraft/index.ts"
+import { noteError } from "../../src/model/transactions/history.ts"
 import { oneLogConfig } from "../../src/model/transactions/one-log/config.ts"
 import { oneLogTransactions } from "../../src/model/transactions/one-log/model.ts"
 import type { Transactional } from "../../src/model/transactions/state.ts"
+import { invariant } from "../../src/support/errors.ts"
 import { ReplicatedRun } from "../../test/drivers/replicated.ts"
 import { TransactionRun } from "../../test/drivers/transactions.ts"
 import { hasCause } from "./error-causes.ts"
@@ -86,6 +89,9 @@ test.each([
     .settle()
   run.state = changed(run.state, ({ history }) => {
     history.producerErrors[1] = error
+    history.errorContexts = {
+      1: { request: "Produce", deposed: [broker === 1 ? "__transaction_state-0" : "orders-0"] },
+    }
   })
   expect(run.broken()).toEqual(violated)
 })
@@ -146,6 +152,7 @@ test.each(["kraft", "cluster"] as const)(
       const run = new ReplicatedRun(mode, { budgets: { brokerCrashes: 1 } })
       run.state = changed(run.do("CrashBroker", { broker }).state, ({ history }) => {
         history.producerErrors[1] = "PRODUCER_FENCED"
+        history.errorContexts = { 1: { request: "InitProducerId", deposed: [] } }
       })
       return run.broken()
     }
@@ -159,4 +166,29 @@ test.each(["kraft", "cluster"] as const)("in %s, no marker may wait for a delete
   run.do("DeleteTopic", { topic: "orders" }).settle("AppendMarker", "SkipUnknownPartition")
   expect(run.broken("afterHealing")).toEqual(["transactions-end"])
   expect(run.settle().broken("afterHealing")).toEqual([])
+})
+
+test.each([
+  ["INVALID_PRODUCER_EPOCH", 1],
+  ["INVALID_PRODUCER_ID_MAPPING", 1],
+  ["OUT_OF_ORDER_SEQUENCE_NUMBER", 3],
+] as const)("a leader change explains %s only if it came before broker %i resigned", (error, broker) => {
+  const run = new ReplicatedRun("kraft", { budgets: { sessionExpiries: 1 } })
+  const topics = { orders: {}, payments: {} }
+  const transactions = kraftTransactions(kraftClusterConfig.parse({ kafka: { topics }, transactions: {} }))
+  const expiry = run.model.actions.find(({ spends }) => spends === "sessionExpiries")?.name ?? ""
+  run.do("BeginTransaction", { partitions: ["orders-0"] })
+  const request = Object.values(run.state.calls).find((call) => call !== null)?.request
+  invariant(transactions && request?.kind === "Produce", "the producer sends a record")
+  const violatedByError = (): readonly string[] => {
+    run.state = changed(run.state, (draft) => noteError(transactions, draft, request, error))
+    return run.settle().broken()
+  }
+  const ofBroker = run.model.actions.map(({ name }) => [name, { broker }] as const)
+  run
+    .settle()
+    .do(expiry, { broker })
+    .settle(...ofBroker)
+  expect(violatedByError()).toEqual([])
+  expect(violatedByError()).toEqual(["producers-fail-for-a-reason"])
 })

@@ -1,9 +1,17 @@
 import type { Draft } from "immer"
 import type { PartitionName } from "../broker/ids.ts"
 import type { Rules } from "./config.ts"
-import type { Identity, Result, Status, TransactionalId, TransactionState } from "./entries.ts"
+import {
+  type Identity,
+  type Result,
+  type Status,
+  type TransactionalId,
+  type TransactionState,
+  transactionLog,
+} from "./entries.ts"
 import { type GroupHistory, noGroupHistory } from "./group/state.ts"
-import type { ProducerNumber, Request, TransactionError } from "./requests.ts"
+import type { Logs } from "./logs.ts"
+import type { CoordinatorRequest, Produce, ProducerNumber, Request, TransactionError } from "./requests.ts"
 import type { Transactional, Write } from "./state.ts"
 
 /** A transaction as its application has seen it. */
@@ -34,6 +42,13 @@ export interface IllegalTransition {
   readonly producerEpoch: number
 }
 
+/** The moment at which a producer got an error. */
+export interface ErrorContext {
+  readonly request: Request["kind"]
+  /** The logs that the request depends on, and that a deposed leader was still serving. */
+  readonly deposed: readonly PartitionName[]
+}
+
 /** Facts that no process knows. They are recorded for the properties. Guards and choices never read them. */
 export interface TransactionHistory {
   /** By the number of the transaction. */
@@ -46,6 +61,8 @@ export interface TransactionHistory {
   readonly illegalTransition: IllegalTransition | null
   /** The last error that has made each producer abort or fail. */
   readonly producerErrors: Readonly<Record<ProducerNumber, TransactionError>>
+  /** The context of each of those errors. Absent without replicas, where no deposed leader responds. */
+  readonly errorContexts?: Readonly<Record<ProducerNumber, ErrorContext>>
   /** A producer whose old epoch a leader has answered with another error than INVALID_PRODUCER_EPOCH. */
   readonly misled?: { readonly producer: ProducerNumber; readonly error: TransactionError }
   /** The timeouts and expiries so far, each as `budget/id`. Absent with a single transactional id, where the budgets show them. */
@@ -83,6 +100,23 @@ export function noteIdentity({ history }: Noted, producer: ProducerNumber, id: T
 
 const isAfter = (one: Identity, other: Identity): boolean =>
   (one.producerId - other.producerId || one.producerEpoch - other.producerEpoch) > 0
+
+/** A deposed leader soon resigns, so later states do not show whether one can have sent an error. */
+export function noteError(
+  { logs }: { readonly logs: Logs },
+  draft: Draft<Transactional>,
+  request: CoordinatorRequest | Produce,
+  error: TransactionError,
+): void {
+  const { history } = draft
+  history.producerErrors[request.producer] = error
+  if (logs.hasKeptLeader === undefined) return
+  const deposed = [transactionLog, ...(request.kind === "Produce" ? [request.partition] : [])].filter((partition) =>
+    logs.brokers.some((one) => logs.leader(draft, one, partition) !== null && !logs.isLatest(draft, one, partition)),
+  )
+  history.errorContexts ??= {}
+  history.errorContexts[request.producer] = { request: request.kind, deposed }
+}
 
 export function noteRefusalOfFenced({ history }: Noted, producer: ProducerNumber, error: TransactionError): void {
   if (error !== "INVALID_PRODUCER_EPOCH") history.misled = { producer, error }

@@ -1,6 +1,7 @@
 import type { Draft } from "immer"
 import type { Rules } from "../config.ts"
 import { isMemberError } from "../group/answers.ts"
+import { noteError } from "../history.ts"
 import type { CoordinatorRequest, Produce, ProducerNumber, TransactionError } from "../requests.ts"
 import type { Call, Producer, Transactional } from "../state.ts"
 import { protocolOf, type Transactions } from "../transactions.ts"
@@ -29,7 +30,7 @@ export function receiveError(
   const { rules } = transactions
   const { producer } = request
   const isRecord = request.kind === "Produce" && request.written.kind === "record"
-  draft.history.producerErrors[producer] = error
+  noteError(transactions, draft, request, error)
   if (isMemberError(error)) abort(transactions, draft, producer)
   else if (isRecord && error !== "INVALID_PRODUCER_ID_MAPPING" && !failsOnOldEpoch(rules, error))
     failSend(transactions, draft, producer)

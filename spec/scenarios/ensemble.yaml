@@ -72,7 +72,10 @@ allowedLosses:
     remembered-transactions-have-no-gaps, servers-start-from-their-disks, sequential-names-are-new, writes-keep-their-order,
     clients-never-go-back, ephemerals-have-a-session, watches-fire-once-and-first, proposals-are-settled, trees-converge,
     syncs-are-fresh, up-to-date-servers-take-every-client, majorities-have-a-leader, one-client-holds-the-lock]
-  memberChanges: [all]
+  # Two leaders can commit different histories. Each server still keeps its own tree and each session's order intact.
+  memberChanges: [no-split-brain-in-zookeeper, acknowledged-writes-survive, servers-agree, followers-serve-what-is-decided,
+    applied-transactions-are-logged, watches-fire-once-and-first, trees-converge, syncs-are-fresh,
+    up-to-date-servers-take-every-client, majorities-have-a-leader, one-client-holds-the-lock]
 
 run:
   runs: 2000

@@ -116,8 +116,9 @@ allowedLosses:
   # A process without any records takes the id of the last in-sync replica.
   secondBrokers: [acknowledged-records-survive, in-sync-replicas-hold-acknowledged-records,
     consumers-read-what-stays, latest-offsets-never-fall, replicas-agree]
-  # Committed metadata can be lost, and every property rests on it.
-  serverDiskLosses: [all]
+  # Committed metadata can be lost, so epochs and topic ids can repeat. Only the rules within one process still hold.
+  serverDiskLosses: [all, except leaders-are-voted-for, except leaders-are-joined-when-heard, except votes-only-improve,
+    except proposed-epochs-are-new, except high-watermark-never-falls]
 
 run:
   runs: 920

@@ -10,11 +10,14 @@ import { everyAlternative, type Variations } from "./variations.ts"
 /** The key `allowedLosses` of a scenario. */
 export const allowedLossesSchema = z.record(z.string(), z.array(z.string())).meta({
   description:
-    "Faults and requests that violate properties by design, as a map from budget to property names. Once a run has used that budget, those properties are no longer checked in it. `all` means every property.",
+    "Faults and requests that violate properties by design, as a map from budget to property names. Once a run has used that budget, those properties are no longer checked in it. `all` means every property, and `except NAME` keeps one checked.",
 })
 
 /** By budget: the properties that it may break. */
 export type AllowedLosses = Readonly<Record<string, readonly string[]>>
+
+/** The property in an entry `except NAME`. Unlike a list of names, `all` with exceptions also covers properties that `--set` adds. */
+const exceptionIn = (entry: string): string | undefined => /^except (?!all$)(.+)/.exec(entry)?.[1]
 
 /** Fails with BAD_SPEC where a budget or a property does not exist. */
 export function checkAllowedLosses(
@@ -37,7 +40,9 @@ export function checkAllowedLosses(
   }
   const problems = Object.entries(losses).flatMap(([budget, names]) => [
     ...problemOf("budget", budget, ["allowedLosses", budget]),
-    ...names.flatMap((name, index) => problemOf("property", name, ["allowedLosses", budget, index])),
+    ...names.flatMap((name, index) =>
+      problemOf("property", exceptionIn(name) ?? name, ["allowedLosses", budget, index]),
+    ),
   ])
   if (problems.length > 0) throw refusal("BAD_SPEC", document.file, problems)
 }
@@ -50,8 +55,10 @@ export function withAllowedLosses(
 ): readonly Property<object>[] {
   const allowed = Object.entries(losses).filter(([budget]) => budgetLeft(initial, budget) > 0)
   return properties.map((property) => {
+    const isAmong = (names: readonly string[]): boolean => propertiesNamed([property], names).length > 0
     const budgets = allowed
-      .filter(([, names]) => names.includes("all") || propertiesNamed([property], names).length > 0)
+      .filter(([, names]) => names.includes("all") || isAmong(names))
+      .filter(([, names]) => !isAmong(names.flatMap((one) => exceptionIn(one) ?? [])))
       .map(([name]) => name)
     if (budgets.length === 0) return property
     return unless(property, (state) => budgets.some((name) => budgetLeft(state, name) < budgetLeft(initial, name)))

@@ -32,7 +32,7 @@ const notAllowed = {
 
 const bugs = readBugs(join(packageRoot, "spec/bugs"))
 
-describe.each(["default", "kraft", "ensemble", "transactions", "consumer-groups"])("%s", (name) => {
+describe.each(["default", "kraft", "ensemble", "transactions", "consumer-groups", "exactly-once"])("%s", (name) => {
   const plan = planOf(scenario(name), {})
   const { system } = plan
   const corpus = newCorpus(plan)

@@ -167,7 +167,7 @@ export const systems: readonly System[] = [
     knownSettings: groupSettings,
     newerFeatures: newerInGroups,
     model: consumerGroups,
-    revision: () => 3,
+    revision: () => 4,
     notes: notesOnClients,
     promptGroups: Object.keys(promptInGroups),
     storedTraces: groupsFitting,

@@ -30,3 +30,8 @@ test("every trace in traces/ still tells its story", () => {
     expect([file, judgeTrace(trace).kind]).toEqual([file, told])
   }
 })
+
+test("a follower's new process counts for an acknowledgement, while the client still reaches the old one", () => {
+  const trace = readTrace(join(packageRoot, "test/replaced-follower.yaml"), systems)
+  expect(judgeTrace(trace).kind).toBe("fixed")
+})

@@ -19,7 +19,7 @@ export const startsSecondProcess = ({ action, choice }: Step, broker: BrokerId):
   action === "StartSecondBroker" && (choice as { readonly broker: BrokerId }).broker === broker
 
 /** The parts of a state that the processes of brokers hold. */
-export type BrokerProcesses = Pick<DataPlane, "brokers" | "metadata" | "replicas" | "replaced">
+export type BrokerProcesses = Pick<DataPlane, "brokers" | "metadata" | "replicas" | "replaced" | "newestReplicas">
 
 /** The old processes that a client is connected to. */
 export const reachedBy = ({ replaced = [] }: BrokerProcesses, client: number): readonly ReplacedProcess[] =>
@@ -31,6 +31,7 @@ export const withProcess = <S extends BrokerProcesses>(state: S, old: ReplacedPr
   brokers: { ...state.brokers, [old.broker]: old.process },
   metadata: { ...state.metadata, [old.broker]: old.metadata },
   replicas: { ...state.replicas, ...old.replicas },
+  newestReplicas: state.newestReplicas ?? state.replicas,
 })
 
 /**

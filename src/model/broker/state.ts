@@ -105,6 +105,8 @@ export interface DataPlane {
   readonly clientChannels: Channels<ClientMessage>
   /** Only where `budgets.secondBrokers` lets a second process start. */
   readonly replaced?: readonly ReplacedProcess[]
+  /** Only in a view of `withProcess`: the replicas of the processes that have the ids now. */
+  readonly newestReplicas?: DataPlane["replicas"]
   /** The last topic id, and the number of the last record. */
   readonly counters: { readonly topicIds: number; readonly records: number }
   readonly history: KafkaHistory

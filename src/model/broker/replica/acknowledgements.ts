@@ -90,14 +90,18 @@ function hasStored(
   { topicId, leadership, log }: Replica,
   { offset, value }: WaitingProduce,
 ): boolean {
-  const copy = state.replicas[replicaName(broker, partition)]
-  const exists = copy?.topicId === topicId
-  if (exists && (copy.log[offset]?.value === value || offset < copy.logStart)) return true
+  const name = replicaName(broker, partition)
+  const holds = (copy?: Replica | null): boolean =>
+    copy?.topicId === topicId && (copy.log[offset]?.value === value || offset < copy.logStart)
+  if (holds(state.replicas[name])) return true
+  // A client may still reach a follower's old process, while the leader replicates to the new one.
+  const copy = (state.newestReplicas ?? state.replicas)[name]
+  if (holds(copy)) return true
   if (leadership === null) return false
   const isInSync = maximalIsr(leadership).includes(broker)
   const lostEpoch = state.history.lostEpochs[`${broker}/${topicId}/${partition}`]
   if (isInSync && lostEpoch !== undefined && lostEpoch >= (log[offset]?.epoch ?? -1)) return true
   // The retry of a record from an earlier epoch is acknowledged without a new fetch.
   const hasFetched = (leadership.followers[broker] ?? 0) > offset || (isInSync && offset < leadership.startOffset)
-  return !exists && hasFetched
+  return copy?.topicId !== topicId && hasFetched
 }

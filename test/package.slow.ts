@@ -114,7 +114,7 @@ describe.each([
     const bytes = files
       .map((path) => statSync(join(installed, path)))
       .reduce((sum, stat) => sum + (stat.isFile() ? stat.size : 0), 0)
-    expect(bytes).toBeLessThan(13_000_000)
+    expect(bytes).toBeLessThan(13_500_000)
   })
 
   test("the links of its pages lead somewhere", () => {

@@ -52,7 +52,6 @@ export class Server {
         for (const [wake, partitions] of this.longPolls) if (partition === null || partitions.has(partition)) wake()
       },
     })
-    this.driver.settle()
   }
 
   get clusterId(): string {

@@ -12,6 +12,7 @@ import { emptyHistory, type OpenCluster, type OpenRules, openCluster, type Sizes
 import type { Commit } from "../../model/open/group-shard.ts"
 import { cleanLogs } from "../../model/open/log-cleaner.ts"
 import { type Marker, offsetsLog } from "../../model/transactions/entries.ts"
+import { cached } from "../../support/collections.ts"
 import { Control } from "./control.ts"
 import { GroupCalls } from "./group-calls.ts"
 import { Replication } from "./replication.ts"
@@ -37,6 +38,9 @@ export interface Surroundings {
 /** What only the driver calls on its parts. */
 type Scheduling = "advance" | "collect" | "followLeaders"
 
+/** A test suite starts many equal clusters. Only the first needs to elect a controller and register its brokers. */
+const bootedStates = new WeakMap<OpenRules, Map<string, string>>()
+
 /**
  * Drives an open cluster. A server hands it requests, faults and timeouts, and then calls `settle`, which follows one fair schedule.
  * Unlike `Driver`, it changes one private state in place, and tries only the steps that an event can have made possible. So a request
@@ -60,14 +64,17 @@ export class OpenDriver extends ClusterView {
 
   /** A test can pass its own `start`, to see the state. */
   constructor(rules: OpenRules, sizes: Sizes, outside: Surroundings, start = openCluster) {
-    const open = start(rules, sizes, {
+    const booted = cached(bootedStates, rules, () => new Map<string, string>())
+    const kind = `${sizes.brokers} ${sizes.controllers} ${outside.fencesAtOnce}`
+    const hooks: Parameters<typeof start>[2] = {
       checkOffsets: (broker, committed) => this.#groups.check(broker, committed as PendingCommit<Commit>),
       appending: (partition, first) => {
         this.#appended(partition)
         if (first.kind === "record") return first.value
         return first.kind === "marker" && partition !== offsetsLog ? outside.numberOf(first) : 0
       },
-    })
+    }
+    const open = start(rules, sizes, hooks, booted.get(kind))
     super(open)
     this.rules = rules
     this.#open = open
@@ -88,6 +95,8 @@ export class OpenDriver extends ClusterView {
       outside.changed(null)
     })
     this.#settledMetadata = this.metadata
+    this.settle()
+    cached(booted, kind, () => JSON.stringify(open.state))
   }
 
   get transactions(): Omit<TransactionCalls, Scheduling> {

@@ -92,8 +92,13 @@ const topicConfigs = computed<TopicConfig>(
 export const emptyHistory = (): Draft<OpenState["history"]> =>
   JSON.parse(JSON.stringify({ ...noKafkaHistory, ...noTransactionHistory }))
 
-/** Brokers and controllers that have just been started, without any topic. */
-export function openCluster(rules: OpenRules, { brokers, controllers }: Sizes, hooks: Hooks): OpenCluster {
+/** Brokers and controllers that have just been started, without any topic. `booted` is the JSON of an equal cluster's first state at rest. */
+export function openCluster(
+  rules: OpenRules,
+  { brokers, controllers }: Sizes,
+  hooks: Hooks,
+  booted?: string,
+): OpenCluster {
   const voters = upTo(controllers)
   const config: KraftClusterConfig = {
     ...rules.cluster,
@@ -108,7 +113,7 @@ export function openCluster(rules: OpenRules, { brokers, controllers }: Sizes, h
   const kraft = { ...fixed, kafka }
   const state: Draft<OpenState> = {
     // No object may stand in two places.
-    ...JSON.parse(JSON.stringify(coldStart(config, kafka, voters))),
+    ...JSON.parse(booted ?? JSON.stringify(coldStart(config, kafka, voters))),
     ...{ producers: {}, members: {}, coordinators: {}, calls: {}, slowReads: {}, outbox: [] },
     issued: { transactions: 0, producerIds: 0 },
     budgets: Object.fromEntries(unlimited.map((name) => [name, Number.POSITIVE_INFINITY])),

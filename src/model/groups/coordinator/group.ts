@@ -60,6 +60,8 @@ export interface ClassicGroup {
   pendingSync: string[]
   /** The rebalance timeout when the join phase began. Only for real clients. */
   joinMs?: number
+  /** How often the initial delay has been extended, and whether a member has joined since. Only for real clients. */
+  delay?: { readonly extensions: number; readonly hasNewMember: boolean }
   /** The subscribed topics when this generation began, or null if they are unreadable. Only for real clients. */
   topics?: readonly TopicName[] | null
 }

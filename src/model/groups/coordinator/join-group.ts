@@ -18,7 +18,7 @@ import {
   validateMember,
 } from "./group.ts"
 import { type Operation, type Reply, release, writeGroup } from "./operation.ts"
-import { joinResponse, rebalance, removeFromClassic, removePendingIds } from "./rebalance.ts"
+import { joinResponse, noteNewMember, rebalance, removeFromClassic, removePendingIds } from "./rebalance.ts"
 import { asWritten } from "./records.ts"
 import type { JoinGroup } from "./requests.ts"
 import { isBefore } from "./requests.ts"
@@ -82,6 +82,7 @@ function joinAsNewcomer(op: Operation, group: ClassicGroup, request: JoinGroup):
 function addMember(op: Operation, group: ClassicGroup, request: JoinGroup): null {
   const isOverlooked = overlooksPendingMember(op.rules, group, request.memberId)
   removePendingIds(group, [request.memberId])
+  if (request.profile) noteNewMember(op, group)
   group.members.push({ ...newClassicMember(request, request.protocols), awaitingJoin: op.ticket })
   group.protocolType = request.protocolType
   if (!isOverlooked) rebalance(op, group)

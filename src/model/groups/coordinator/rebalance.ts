@@ -12,6 +12,12 @@ export const isInInitialDelay = ({ state, protocolName }: ClassicGroup): boolean
 export const hasAllJoined = ({ members, pendingMembers }: ClassicGroup): boolean =>
   pendingMembers.length === 0 && members.every(({ awaitingJoin }) => awaitingJoin !== null)
 
+/** A member that joins during the initial delay extends it. Before Kafka 4.0, that holds only for the first generation (newMemberAdded). */
+export function noteNewMember({ rules }: Operation, group: ClassicGroup): void {
+  if (isInInitialDelay(group) && (group.generation === 0 || !rules.isOldCoordinator))
+    group.delay = { extensions: group.delay?.extensions ?? 0, hasNewMember: true }
+}
+
 /** Begins a rebalance unless one is being prepared, and ends its joining if nobody is missing (maybePrepareRebalanceOrCompleteJoin). */
 export function rebalance(op: Operation, group: ClassicGroup): void {
   if (group.state === "CompletingRebalance")
@@ -32,6 +38,7 @@ export function completeJoin(op: Operation, group: ClassicGroup): void {
   const leader = joined.find(({ memberId }) => memberId === group.leader) ?? joined[0]
   if (leader === undefined && group.members.length > 0) return
   delete group.joinMs
+  delete group.delay
   group.leader = leader?.memberId ?? null
   if (!keepsGeneration(op.rules, group)) group.generation += 1
   updateFixNotes(op.rules, group)

@@ -37,3 +37,19 @@ test("timers run as long as their members have asked, and nothing stays of a mem
   for (const _ of ["join", "pendingId"]) expireLast()
   expect(JSON.stringify(it.groups)).not.toMatch(/member-|clientId/)
 })
+
+test.each([
+  [0, [8]],
+  [1, [8, 8]],
+  [3, [8, 8, 4, 0]],
+])("%i later members make the initial delay %j, within the rebalance timeout", (later, expected) => {
+  const it = newCoordinator()
+  const group = () => it.groups.g?.group as Group
+  it.ask("first", { ...join(""), profile, apiVersion: 3 })
+  for (const [round, ms] of expected.entries()) {
+    if (round < later) it.ask(`later-${round}`, { ...join(""), profile, apiVersion: 3 })
+    expect(timersOf(group()).map((one) => [one.timer, durationOf(group(), one, 8)])).toEqual([["initialDelay", ms]])
+    it.ask("", timersOf(group())[0] as GroupInput)
+  }
+  expect(group()).toMatchObject({ state: "CompletingRebalance", generation: 1, members: { length: later + 1 } })
+})

@@ -31,6 +31,8 @@ export function expire(op: Operation, { timer, memberIds }: Timeout): void {
   const { group } = op
   if (group === null) return
   if (group.type === "consumer") fenceMembers(op, group, memberIds)
+  else if (timer === "initialDelay" && group.delay?.hasNewMember)
+    group.delay = { extensions: group.delay.extensions + 1, hasNewMember: false }
   else if (timer === "initialDelay" || timer === "join") completeJoin(op, group)
   else {
     removeFromClassic(op, group, memberIds)
@@ -46,13 +48,18 @@ export function durationOf(group: Group, { timer, memberIds: [id = ""] }: Timeou
   if (timer === "session") return profile?.sessionMs ?? 0
   if (group.type === "consumer") return profile?.rebalanceMs ?? 0
   if (timer === "pendingId") return group.pendingSessionMs?.[id] ?? 0
-  return timer === "initialDelay" ? initialDelayMs : (group.joinMs ?? rebalanceMsOf(group))
+  const joinMs = group.joinMs ?? rebalanceMsOf(group)
+  if (timer !== "initialDelay") return joinMs
+  // Extensions end at the rebalance timeout (tryCompleteInitialRebalanceElseSchedule).
+  const spentMs = (group.delay?.extensions ?? 0) * initialDelayMs
+  return spentMs === 0 ? initialDelayMs : Math.min(initialDelayMs, Math.max(joinMs - spentMs, 0))
 }
 
 /** A timer starts again when its name changes. So a new generation renews the sessions of all members, even of absent ones. */
 export function timerName(group: Group, { timer, memberIds: [id] }: Omit<Timeout, "kind">): string {
   if (timer === "pendingId") return `${timer} ${id}`
-  if (group.type === "classic") return `${timer} ${group.generation} ${timer === "session" ? id : ""}`
+  if (group.type === "classic")
+    return `${timer} ${group.generation} ${timer === "session" ? id : (group.delay?.extensions ?? 0)}`
   return `${timer} ${timer === "session" ? "" : group.members.find(({ memberId }) => memberId === id)?.epoch} ${id}`
 }
 

@@ -19,6 +19,15 @@ services:
 })
 
 test.each([
+  ["environment:\n  KAFKA_A: 9223372036854775807", "9223372036854775807"],
+  ["  KAFKA_A: A://:1,\n    B://:2", "A://:1, B://:2"],
+  ["services:\n  ui: { image: kafka-ui }\n  b: { image: apache/kafka:4.1.0, environment: [KAFKA_A=1] }", "1"],
+])("%j has the value %s", (text, value) => {
+  expect(settingsIn(text, "a.yml")).toEqual({ KAFKA_A: value })
+})
+
+test.each([
+  ["services:\n  a: { env_file: a.env }", "in its env_file. Pass that file"],
   ["num.partitions", "a.yml: expected KEY=VALUE"],
   ["services:\n  a: { image: a }\n  b: { image: b }", "expected a service with a broker's environment"],
   ["environment:\n  A: [", /^a.yml: .*line 2/],

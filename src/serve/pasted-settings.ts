@@ -10,7 +10,8 @@ type Assignment = readonly [name: string, value: string]
 const yaml = (): typeof import("yaml") => createRequire(import.meta.url)("yaml")
 
 /** A heading, an anchor or a value that continues below: lines alone do not show what it means. */
-const needsYaml = /^[ \t]*(?:(?:services|environment|<<):|[\w.-]+:[ \t]+[|>][-+]?[ \t]*$)/m
+const needsYaml =
+  /^[ \t]*(?:(?:services|environment|<<):|[\w.-]+:[ \t]+[|>][-+]?[ \t]*$|[A-Z\d_]+:[ \t][^#\n]*,[ \t]*$)/m
 
 /**
  * The settings in a Compose file, in lines of its `environment`, in an env file or in a server.properties. `${NAME:-default}` takes
@@ -20,7 +21,7 @@ export function settingsIn(text: string, source: string): Record<string, string>
   const lines = text.replaceAll(/\r\n?/g, "\n")
   try {
     const found = needsYaml.test(lines)
-      ? environmentOf(yaml().parse(lines, { merge: true, uniqueKeys: false, logLevel: "error" }))
+      ? environmentOf(yaml().parse(lines, { merge: true, intAsBigInt: true, uniqueKeys: false, logLevel: "error" }))
       : entriesIn(lines).map((entry) => assignmentIn(entry.text))
     return Object.fromEntries(found.map(([name, value]) => [name, interpolated(value, () => undefined).value.trim()]))
   } catch (error) {
@@ -50,13 +51,15 @@ function environmentOf(part: unknown): readonly Assignment[] {
   if ("environment" in part) return environmentOf(part.environment)
   if (!Object.values(part).some(isMap)) return Object.entries(part).map(([name, value]) => [name, `${value ?? ""}`])
   const services = Object.values(isMap(part.services) ? part.services : part).filter(isMap)
-  const environments = services.map(({ environment }) => environmentOf(environment))
-  return (
-    environments.find((one) => environments.length === 1 || isOfBroker(one)) ??
+  const broker =
+    services.find(({ environment }) => services.length === 1 || isOfBroker(environmentOf(environment))) ??
+    services.find(({ image }) => /kafka(-native)?(:|@|$)/.test(`${image}`)) ??
     refuse(
       "expected a service with a broker's environment, such as KAFKA_LISTENERS. Pass only the lines of its settings",
     )
-  )
+  if (broker.env_file && !broker.environment)
+    refuse("the broker's settings are in its env_file. Pass that file instead")
+  return environmentOf(broker.environment)
 }
 
 const isOfBroker = (environment: readonly Assignment[]): boolean =>

@@ -167,3 +167,10 @@ test("a port that is taken is named", async () => {
   const port = (await served()).addresses[0]?.port
   await expect(startCluster({ port })).rejects.toThrow(`${port}: another program has that port`)
 })
+
+test("the log tells a missing API from a missing version", async () => {
+  const { call, lines } = await served({ brokers: 1, kafka: "3.9" }, [])
+  await call(1, "AlterClientQuotas", {}, 0)
+  await call(1, "EndTxn", {}, 5)
+  expect(lines.join()).toMatch(/AlterClientQuotas is not served\..*EndTxn is not served in version 5/)
+})

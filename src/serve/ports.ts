@@ -146,10 +146,8 @@ export class Ports {
     const received = readRequest(message)
     const { api, version, clientId } = received
     const served = this.offered.get(api)
-    if (
-      served === undefined ||
-      (api !== "ApiVersions" && (version < served.versions[0] || version > served.versions[1]))
-    )
+    if (served === undefined) throw new Garbled(`${api} is not served`)
+    if (api !== "ApiVersions" && (version < served.versions[0] || version > served.versions[1]))
       throw new Garbled(`${api} is not served in version ${version}`)
     const at: Arrived = { server: this.#server, addresses, broker, version, clientId, clientHost, isOpen }
     const handle = login?.handlerOf(api, served.handle) ?? served.handle

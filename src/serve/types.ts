@@ -116,7 +116,7 @@ export interface ClusterOptions extends ListenerOptions {
   readonly settings?: string | undefined
   /** The port of the HTTP API. 0 picks a free port. Default: off. */
   readonly http?: number | undefined
-  /** The memory limit for records, in bytes. Groups and transactions share a second limit of this size. Default: 512 MiB. */
+  /** The memory limit for records, in bytes. The live state of groups and transactions has no limit. Default: 512 MiB. */
   readonly memory?: number | undefined
   /** Called with a message when settings have no effect, an `at` command fires, a limit is reached, or the cluster closes a connection. */
   readonly log?: ((line: string) => void) | undefined

@@ -12,7 +12,12 @@ export function chosenError(given: string | number): number {
   const name = errorNames.find((one) => one === `${given}`.toUpperCase())
   const code = name ? errorCode(name) : Number(given)
   if (Number.isInteger(code) && code !== 0 && Math.abs(code) < 2 ** 15) return code
-  const hint = Number.isNaN(code) ? suggestion(`${given}`, errorNames) : ""
+  const hint = Number.isNaN(code)
+    ? suggestion(
+        `${given}`,
+        errorNames.filter((one) => one !== "NONE"),
+      )
+    : ""
   return refuse(`expected a Kafka error such as NOT_COORDINATOR or 16, found ${given}${hint}`)
 }
 

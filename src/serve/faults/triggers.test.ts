@@ -53,6 +53,7 @@ test("a failed request takes effect only if the error comes at a later moment", 
   cluster.run("at Produce error -1")
   expect([await write("c", { acks: 0 }), await write("d"), values()]).toEqual(["closed", 1, ["b", "d"]])
   expect(() => cluster.run("at Produce error NOT_CORDINATOR")).toThrow("did you mean NOT_COORDINATOR?")
+  expect(() => cluster.run("at Produce error NOPE")).toThrow(/found NOPE(?!.*NONE)/)
 })
 
 test("an error of Metadata waits for a request with topics, and keeps the brokers", async () => {

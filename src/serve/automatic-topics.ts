@@ -1,4 +1,6 @@
+import type { BrokerId } from "../model/broker/ids.ts"
 import { topicOf } from "../model/broker/names.ts"
+import { activeBrokers, placed } from "../model/kraft/controller/placement.ts"
 import { offsetsLog, transactionLog } from "../model/transactions/entries.ts"
 import type { Server } from "./server.ts"
 import type { Settings } from "./settings.ts"
@@ -11,8 +13,7 @@ export const coordinatorLogs = { groups: offsetsLog, transactions: transactionLo
 /** Creates a topic that a request needs, with the brokers' defaults (AutoTopicCreationManager). */
 export function autoCreate(server: Server, name: string): Refused | null {
   if (!isInternal(name)) return addTopic(server, { name })
-  const layout = name === topicOf(offsetsLog) ? offsetsTopic : transactionsTopic
-  const refused = addTopic(server, { name, partitions: 1, ...layout(server.plan.settings) })
+  const refused = addTopic(server, { name, ...layoutOf(server, name) })
   // A client sees only COORDINATOR_NOT_AVAILABLE.
   if (refused?.[0] === "INVALID_REPLICATION_FACTOR") server.warn(`Cannot create ${name}: ${refused[1]}.`)
   return refused
@@ -27,10 +28,29 @@ export function ensureInternalTopic(server: Server, kind: keyof typeof coordinat
   return refused === null
 }
 
-type Layout = Omit<WantedTopic, "name">
+/** The coordinator or, while its topic does not exist, the broker that would become it. */
+export function expectedCoordinator(server: Server, kind: keyof typeof coordinatorLogs): BrokerId | null {
+  const { kraft, metadata } = server.driver
+  const partition = metadata.partitions[coordinatorLogs[kind]]
+  if (partition !== undefined) return partition.leader
+  const layout = layoutOf(server, topicOf(coordinatorLogs[kind]))
+  const start = { startIndex: layout.startIndex, shift: 0, firstPartition: 0 }
+  return placed(kraft.kafka, metadata, layout, start)?.[0]?.[0] ?? null
+}
+
+type Layout = Pick<WantedTopic, "settings"> &
+  Readonly<Record<"partitions" | "replicationFactor" | "startIndex", number>>
+
+/** Placement counts only active brokers. The start follows that, so that the loss of another broker does not change the leader. */
+function layoutOf({ plan, driver }: Server, name: string): Layout {
+  const layout = name === topicOf(offsetsLog) ? offsetsTopic(plan.settings) : transactionsTopic(plan.settings)
+  const active = activeBrokers(driver.kraft.kafka, driver.metadata)
+  return { ...layout, startIndex: active.filter((broker) => broker <= layout.startIndex % plan.brokers).length }
+}
 
 /** Broker 2 leads it, so that a fault of the first topic's leader spares the coordinator. */
 const offsetsTopic = (settings: Settings): Layout => ({
+  partitions: 1,
   startIndex: 1,
   replicationFactor: settings.number("offsets.topic.replication.factor"),
   settings: new Map([
@@ -41,6 +61,7 @@ const offsetsTopic = (settings: Settings): Layout => ({
 })
 
 const transactionsTopic = (settings: Settings): Layout => ({
+  partitions: 1,
   startIndex: 2,
   replicationFactor: settings.number("transaction.state.log.replication.factor"),
   settings: new Map([

@@ -3,10 +3,11 @@ import { topicOf } from "../model/broker/names.ts"
 import type { Replica } from "../model/broker/replica/state.ts"
 import { type ClassicMember, type ConsumerMember, type Group, groupState } from "../model/groups/coordinator/group.ts"
 import { stableEndOf, transactionIndexOf } from "../model/open/transaction-index.ts"
-import { offsetsLog, transactionLog } from "../model/transactions/entries.ts"
+import { offsetsLog } from "../model/transactions/entries.ts"
 import { QuorateError } from "../support/errors.ts"
 import { suggestion } from "../support/nearest.ts"
 import { readBatches, withoutAborted } from "../wire/kafka/records.ts"
+import { expectedCoordinator } from "./automatic-topics.ts"
 import { assignedIn } from "./consumer-codec.ts"
 import type { Server } from "./server.ts"
 import { type Topic, topicsAt } from "./topic-index.ts"
@@ -98,7 +99,7 @@ const groupStatus = (group: Group): GroupStatus => ({
 export function clusterStatus(server: Server, withInternal = false): Omit<ClusterStatus, "triggers" | "faults"> {
   const { driver } = server
   const { metadata, brokers, quorum } = driver
-  const leaderOf = (partition: PartitionName): number | null => metadata.partitions[partition]?.leader ?? null
+  const groups = expectedCoordinator(server, "groups")
   function statusOf(broker: BrokerId): ClusterStatus["brokers"][number] {
     if (!driver.isServing(broker)) return driver.isUp(broker) ? "starting" : "down"
     return metadata.brokers[broker]?.isFenced ? "fenced" : "up"
@@ -108,7 +109,7 @@ export function clusterStatus(server: Server, withInternal = false): Omit<Cluste
     controllers: Object.fromEntries(
       quorum.voters.map(({ id, isUp }) => [id, id === quorum.leader ? "active" : isUp ? "standby" : "down"]),
     ),
-    coordinators: { groups: leaderOf(offsetsLog), transactions: leaderOf(transactionLog) },
+    coordinators: { groups, transactions: expectedCoordinator(server, "transactions") },
     partitions: Object.fromEntries(
       Object.entries(metadata.partitions)
         .filter(([name]) => withInternal || !isInternal(topicOf(name)))
@@ -124,7 +125,7 @@ export function clusterStatus(server: Server, withInternal = false): Omit<Cluste
         ]),
     ),
     groups: Object.fromEntries(
-      [...(driver.groups.at(leaderOf(offsetsLog) ?? 0)?.groups ?? [])].flatMap(([id, { group }]) =>
+      [...(driver.groups.at(groups ?? 0)?.groups ?? [])].flatMap(([id, { group }]) =>
         group ? [[id, groupStatus(group)]] : [],
       ),
     ),

@@ -80,3 +80,15 @@ test("API versions follow the release, and Produce is listed from 0 on", async (
     errorCode: errorCode("INVALID_REQUEST"),
   })
 })
+
+test("the status names the coordinators before their topics exist, also after a crash", async () => {
+  const { cluster } = await served({}, [])
+  expect(cluster.status().coordinators).toEqual({ groups: 2, transactions: 3 })
+  cluster.crash(2)
+  const { coordinators, partitions } = cluster.status({ internal: true })
+  expect([Object.keys(partitions), coordinators]).toEqual([["orders-0"], { groups: 3, transactions: 3 }])
+  expect(coordinators).toEqual({
+    groups: cluster.coordinatorOf("groups"),
+    transactions: cluster.coordinatorOf("transactions"),
+  })
+})

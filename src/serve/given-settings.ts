@@ -18,7 +18,7 @@ export function givenSettings({ settings = "", set = {} }: ClusterOptions): read
   return [...Object.entries(settingsIn(settings, "settings")), ...Object.entries(set)].map(
     ([written, given]): Given => {
       const value = `${given}`
-      if (!/^[A-Z_][A-Z\d]*(_|$)/.test(written))
+      if (!/^[A-Z_][A-Z\d]*(_|$)|^[a-z]+_proxy$/.test(written))
         return { written, name: written, value, kind: isBrokerSetting(written) ? "setting" : "rule" }
       const name = propertyName(/^KAFKA_(?:CFG_)?(.*)/.exec(written)?.[1] ?? "")
       return { written, name, value, kind: value !== "" && isBrokerSetting(name) ? "setting" : "variable" }

@@ -42,10 +42,13 @@ test("pasted settings take effect, one note names the others, and their listener
     KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
     KAFKA_LISTENERS: PLAINTEXT://0.0.0.0:9092
     KAFKA_SSL_KEY_PASSWORD: secret
+    no_proxy: localhost
     CLUSTER_ID: abc`
   const { cluster, lines } = await served({ settings, set: { "default.replication.factor": 2 }, topics: { a: {} } })
   expect(cluster.status().partitions["a-1"]?.replicas).toHaveLength(2)
-  expect(lines).toEqual([expect.stringContaining("no effect: KAFKA_LISTENERS, KAFKA_SSL_KEY_PASSWORD, CLUSTER_ID.")])
+  expect(lines).toEqual([
+    expect.stringContaining("no effect: KAFKA_LISTENERS, KAFKA_SSL_KEY_PASSWORD, no_proxy, CLUSTER_ID."),
+  ])
   expect(Object.values(cluster.listeners).flatMap(({ bound }) => bound)).toEqual(
     Array(3).fill(expect.stringMatching(/^127\./)),
   )

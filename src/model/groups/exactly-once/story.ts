@@ -19,11 +19,23 @@ const places: Readonly<Record<string, string>> = {
   "every-input-gets-an-output": "{record} never gets {what}",
 }
 
+/** What every transaction and every rebalance does. It would bury the race that a trace is about. */
+const routine =
+  /^(adds |begins t|appends a record|asks to commit|writes (Empty|Prepare|Complete)|accepts the InitProducerId.*no epoch|sends the \w+ marker|gets epoch|learns that|reports that|finds no committed)/
+
+const withoutRoutine = (story: StoryPart<ExactlyOnce>): StoryPart<ExactlyOnce> => ({
+  ...story,
+  happenings: (...given) =>
+    (story.happenings?.(...given) ?? []).map((one) => (routine.test(one.does) ? { ...one, isMinor: true } : one)),
+})
+
 /** What a trace shows of the application, its group and its transactions. */
 export const exactlyOnceStory = (world: ExactlyOnceWorld): Story<ExactlyOnce> => {
   const [group, transactions] = [groupStory(world, "group"), oneLogStory(world.transactions)]
   // Both have a column `group`. The state of the group says more than its log.
-  return combined<ExactlyOnce>(applicationStory(world), group, transactions, { summary: group.summary })
+  return combined<ExactlyOnce>(applicationStory(world), withoutRoutine(group), withoutRoutine(transactions), {
+    summary: group.summary,
+  })
 }
 
 const applicationStory = (world: ExactlyOnceWorld): StoryPart<ExactlyOnce> => ({

@@ -1,4 +1,3 @@
-
 property: acknowledgements-need-min-insync-replicas
 says: A record is acknowledged with acks=all only if at least min.insync.replicas replicas have stored it, or all replicas if there are fewer
 model: kraft

@@ -21,7 +21,8 @@ test("a person types a fault, and sees what changes", async () => {
 test("it runs without input until a signal comes", async () => {
   const child = serve("--json", "--http", "0")
   child.stdin.end()
-  const { httpUrl } = JSON.parse(`${await once(child.stdout, "data")}`)
+  const { httpUrl, ...rest } = JSON.parse(`${await once(child.stdout, "data")}`)
+  expect(Object.keys(rest)).toEqual(["url", "brokers", "bootstrapServers"])
   expect(await (await fetch(`${httpUrl}/status`)).json()).toMatchObject({ brokers: { 3: "up" } })
   child.kill("SIGTERM")
   const [code, signal] = await once(child, "close")

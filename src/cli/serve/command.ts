@@ -64,7 +64,9 @@ function writeCa({ listeners }: ServedCluster, file: string | undefined, io: Io)
 
 /** Scripts wait for the first line on stdout. */
 function announce(cluster: ServedCluster, kafka: string | undefined, isJson: boolean, io: Io): void {
-  const { url, brokers, bootstrapServers, httpUrl, ca, listeners } = cluster
+  const { url, brokers, bootstrapServers, httpUrl, ca } = cluster
+  // Fixtures without a JSON parser search the line for a name, so a single listener must not repeat its fields.
+  const listeners = Object.keys(cluster.listeners).length > 1 ? cluster.listeners : undefined
   io.out(isJson ? JSON.stringify({ url, brokers, bootstrapServers, httpUrl, ca, listeners }) : `kafka://${brokers[0]}`)
   if (httpUrl !== undefined && !isJson) io.out(httpUrl)
   noteRelease(kafka, io)

@@ -1,5 +1,6 @@
-import type { ClusterOptions, StoredRecord } from "../../serve/index.ts"
 import type { applicationProperties, faultKinds } from "./catalogue.ts"
+
+export type { ChaosOptions, InputRecord } from "./options/types.ts"
 
 /** A fault type, as results and saved files name it. `quorate help chaos` describes each. */
 export type FaultKind = keyof typeof faultKinds
@@ -46,55 +47,46 @@ export interface ApplicationContext {
  */
 export type Application = readonly string[] | ((context: ApplicationContext) => unknown)
 
-/** A record for Quorate to produce to the input topic. */
-export interface InputRecord {
-  readonly key: string
-  readonly value: string | null
-  /** Needed if keys repeat. It must be a word in the value of the output. */
-  readonly id?: string | undefined
-  readonly headers?: Readonly<Record<string, string>> | undefined
+/** An event on a timeline. Times are in seconds from the start of the run. */
+export interface RunTimelineEntry {
+  /** `life` spans an instance from start to end. `record` is a step of the affected record. */
+  readonly kind: "life" | "fault" | "record" | "error" | "note"
+  readonly at: number
+  readonly until?: number | undefined
+  /** The lanes that it affects. A `record` entry with two lanes moves from the first to the second. */
+  readonly lanes: readonly string[]
+  readonly says: string
 }
 
-/** Options for testing an application. Times are in seconds. */
-export interface ChaosOptions extends Pick<ClusterOptions, "brokers" | "port" | "topics" | "kafka" | "set"> {
-  /** The topic that Quorate writes, and the application reads. */
-  readonly input?: string | undefined
-  /** The topics that the application writes. */
-  readonly output?: string | readonly string[] | undefined
-  /** Your own input records. Default: generated records with keys such as `order-4`. */
-  readonly records?: readonly InputRecord[] | undefined
-  /** Returns the id of the input that an output record belongs to. Default: its key, or else a word of its value. */
-  readonly match?: ((output: StoredRecord) => string) | undefined
-  /** Properties to check in addition to the default ones. */
-  readonly properties?: readonly ApplicationProperty[] | undefined
-  /** @deprecated Use `properties`. If both are set, both lists are checked. */
-  readonly promises?: readonly ApplicationProperty[] | undefined
-  /** The fault types to inject. `default` means all except `poison`, `isolate-broker` and `unclean-election`. */
-  readonly faults?: readonly (FaultName | "default")[] | undefined
-  /** Runs only this plan, such as `failure.plan` of an earlier report. */
-  readonly plan?: FaultPlan<FaultName> | undefined
-  /** The number of runs. Default: 40, or with `budget` as many as fit. */
-  readonly runs?: number | undefined
-  /** No run begins after this time. */
-  readonly budget?: number | undefined
-  /** The same seed generates the same fault plans. Default: 1. */
-  readonly seed?: number | undefined
-  /** The number of concurrent runs. Default: 8, or 1 with `port`. */
-  readonly parallel?: number | undefined
-  /** How long a slow record takes. Default: 3. */
-  readonly slow?: number | undefined
-  /** How long an outage lasts. Default: 3. */
-  readonly outage?: number | undefined
-  /** How long to wait for progress after the last fault. Default: 30. */
-  readonly timeout?: number | undefined
-  /** @deprecated Use `timeout`, which takes precedence. */
-  readonly patience?: number | undefined
-  readonly onProgress?: ((line: string) => void) | undefined
-  /** Polled during the test. Return true to stop early. */
-  readonly shouldStop?: (() => boolean) | undefined
+/** A line that an instance or one of your commands printed. */
+export interface RunLogLine {
+  readonly at: number
+  readonly source: string
+  readonly line: string
 }
 
-export interface ApplicationFailure {
+/** One run, as the HTML report draws it. */
+export interface RunTimeline {
+  readonly seconds: number
+  /** Such as `instance 1`, `broker 2` and `dependency 127.0.0.1:5432`. */
+  readonly lanes: readonly string[]
+  /** The id of the affected record. */
+  readonly record?: string | undefined
+  readonly entries: readonly RunTimelineEntry[]
+  /** Up to 2,000 lines. Errors and lines that name the record are relevant. */
+  readonly log: readonly (RunLogLine & { readonly isRelevant: boolean })[]
+}
+
+/** What shows the cause of a verdict other than `passed`. */
+export interface RunEvidence {
+  /** The file with the full log of the run. Its folder has the logs of the other runs that did not pass. */
+  readonly logs?: string | undefined
+  /** The relevant lines of that log. */
+  readonly excerpt?: readonly string[] | undefined
+  readonly timeline?: RunTimeline | undefined
+}
+
+export interface ApplicationFailure extends RunEvidence {
   /** The violated property. */
   readonly promise: ApplicationProperty
   /** What went wrong, such as "order-4 is missing from invoices". */
@@ -108,7 +100,7 @@ export interface ApplicationFailure {
 }
 
 /** The result of `runFaultPlan`. */
-export interface FaultRun {
+export interface FaultRun extends RunEvidence {
   readonly verdict: "passed" | "violated" | "undecided"
   readonly failure?: ApplicationFailure
   /** Why it is undecided. */
@@ -119,18 +111,29 @@ export interface FaultRun {
   readonly checks: Readonly<Partial<Record<ApplicationProperty, number>>>
 }
 
+/** A failure with the smallest plan that showed it. */
+export interface ShrunkFailure extends ApplicationFailure {
+  readonly plan: FaultPlan
+  /** The number of faults before shrinking. */
+  readonly shrunkFrom: number
+  readonly reruns: number
+  /** How many of the `reruns` reproduced the failure. */
+  readonly repeats: number
+  /** The seconds until a run first showed it. */
+  readonly foundAfter: number
+}
+
 /** The result of `testApplication`. */
-export interface ChaosReport extends Pick<FaultRun, "verdict" | "checks"> {
-  readonly failure?: ApplicationFailure & {
-    readonly plan: FaultPlan
-    /** The number of faults before shrinking. */
-    readonly shrunkFrom: number
-    readonly reruns: number
-    /** How many of the `reruns` reproduced the failure. */
-    readonly repeats: number
-    /** The seconds until a run first showed it. */
-    readonly foundAfter: number
-  }
+export interface ChaosReport extends Pick<FaultRun, "verdict" | "checks">, RunEvidence {
+  readonly failure?: ShrunkFailure
+  /** With `keepGoing`, the distinct failures after the first. */
+  readonly otherFailures?: readonly ShrunkFailure[]
+  /** What the verdict does not cover, and what Quorate has adapted to. */
+  readonly notes?: readonly string[]
+  /** The number of records in each output, over all runs. */
+  readonly outputs?: Readonly<Record<string, number>>
+  /** For each enabled fault type that was never injected, the cause. */
+  readonly unfired?: Readonly<Partial<Record<FaultKind, string>>>
   /** Reasons why the result may be inconclusive. */
   readonly doubts: readonly string[]
   /** How often each enabled fault type was injected. */

@@ -1,7 +1,7 @@
 import { printable } from "../../support/printable.ts"
 import { counted, grouped, wrapped } from "../../support/text.ts"
 import { applicationProperties, faultLabel } from "./catalogue.ts"
-import type { ChaosReport } from "./types.ts"
+import type { ApplicationFailure, ChaosReport } from "./types.ts"
 
 /** A report in sentences, for the terminal, a page or an error. */
 export interface ChaosWords {
@@ -56,8 +56,13 @@ export function chaosWords({ verdict, failure, doubts, checks, fired, runs, seed
   }
 }
 
-export function chaosLines(report: ChaosReport, width = 120): readonly string[] {
-  const { verdict, says, story, remarks } = chaosWords(report)
+export const chaosLines = (report: ChaosReport, width = 120): readonly string[] => linesOf(chaosWords(report), width)
+
+/** A failure as it is first seen. */
+export const sightingLines = ({ promise, story }: ApplicationFailure, width = 120): readonly string[] =>
+  linesOf({ verdict: "A run failed", says: `${promise}. Shrinking and confirming it now`, story, remarks: [] }, width)
+
+function linesOf({ verdict, says, story, remarks }: ChaosWords, width: number): readonly string[] {
   const steps = story.flatMap((line, index) =>
     wrapped(printable(line), width, `${`${index + 1}`.padStart(4)}  `, "      "),
   )

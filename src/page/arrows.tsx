@@ -9,12 +9,15 @@ const middle = (lane: number, count: number): number => ((lane + 0.5) / count) *
 
 const percent = (value: number): string => `${Math.round(value * 1000) / 1000}%`
 
+/** The middle of a lane, as an SVG coordinate. */
+export const laneX = (lane: number, count: number): string => percent(middle(lane, count))
+
 /** The lines that the arrows lead to. */
 export function Lifelines({ count }: { readonly count: number }) {
   return (
     <svg class="lifelines" aria-hidden="true">
       {Array.from({ length: count }, (_, lane) => {
-        const x = percent(middle(lane, count))
+        const x = laneX(lane, count)
         return <line key={lane} x1={x} x2={x} y1="0" y2="100%" />
       })}
     </svg>
@@ -30,7 +33,7 @@ const padding = 4
 /** The upright parts of the late messages in a step. */
 export function WaitingLines({ lanes, step }: { readonly lanes: readonly string[]; readonly step: DrawnStep }) {
   const line = (track: Track, top: number, bottom: number | string) => {
-    const x = percent(middle(placeOf(track, lanes), lanes.length))
+    const x = laneX(placeOf(track, lanes), lanes.length)
     return <line key={`${x} ${top}`} x1={x} x2={x} y1={top} y2={bottom} />
   }
   return (
@@ -74,7 +77,8 @@ const textOf = ({ says, count, link }: DrawnArrow): string => {
   return count > 1 ? `${says} × ${count}` : says
 }
 
-function ArrowLine({
+/** An arrow between two lanes, at the height `y`. */
+export function ArrowLine({
   lanes,
   arrow,
   y,

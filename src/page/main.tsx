@@ -1,6 +1,7 @@
 import { hydrate } from "preact"
 import { renderToString } from "preact-render-to-string"
-import { ChaosView } from "./chaos-page.tsx"
+import chaosStyle from "./chaos/style.css"
+import { ChaosView } from "./chaos/view.tsx"
 import { HistoryView } from "./history-page.tsx"
 import type { PageData } from "./page-data.ts"
 import style from "./style.css"
@@ -18,7 +19,7 @@ function view(page: PageData) {
 // The command line draws the page once, so that it can be read without scripts. A browser then takes over.
 if (typeof document === "undefined")
   Object.assign(globalThis, {
-    style,
+    styleOf: (kind: PageData["kind"]): string => (kind === "chaos" ? style + chaosStyle : style),
     draw: (page: string): string => renderToString(view(JSON.parse(page) as PageData)),
   })
 else {

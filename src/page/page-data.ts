@@ -1,6 +1,7 @@
 import type { Where } from "../engine/index.ts"
 import type { DrawnStep, Picture } from "../formats/picture/picture.ts"
 import type { Timeline } from "../oracle/history/timeline.ts"
+import type { ChaosPage } from "./chaos/data.ts"
 import type { TestPage } from "./test-page-data.ts"
 
 /** What a page is about, in plain data: it is in the file, and the page draws itself from it. */
@@ -126,13 +127,6 @@ export interface DrawnStory {
 /** An event, and what happened on its own until the cluster was at rest. */
 export interface StoryStep extends DrawnStep {
   readonly happened: readonly string[]
-}
-
-/** The page of an application under faults. */
-export interface ChaosPage extends Pick<TracePage, "title" | "says" | "verdict" | "isBroken" | "notes" | "source"> {
-  readonly kind: "chaos"
-  readonly story: readonly string[]
-  readonly remarks: readonly string[]
 }
 
 export type PageData = ChaosPage | TracePage | HistoryPage | SurvivePage | TestPage

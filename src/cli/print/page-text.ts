@@ -11,7 +11,7 @@ import { packageRoot } from "../../support/package-root.ts"
 /** What the page's code offers outside a browser. */
 interface PageCode {
   readonly code: string
-  readonly style: string
+  readonly styleOf: (kind: PageData["kind"]) => string
   /** The page as HTML, where every text stays a text. */
   readonly draw: (data: string) => string
 }
@@ -24,7 +24,8 @@ let known: PageCode | undefined
  */
 export function pageText(data: PageData): string {
   known ??= pageCode()
-  const { code, style, draw } = known
+  const { code, styleOf, draw } = known
+  const style = styleOf(data.kind)
   const json = JSON.stringify(data).replaceAll("<", "\\u003c")
   // The page of a test is only read, so it needs neither the code nor the models in it.
   const isStatic = data.kind === "test" || data.kind === "chaos"
@@ -56,7 +57,7 @@ function pageCode(): PageCode {
   const code = bundle().replaceAll("</script", "<\\/script").replaceAll("<!--", "<\\!--")
   const context = createContext({ TextEncoder, TextDecoder, structuredClone, URL })
   runInContext(code, context)
-  return { code, ...(context as { readonly style: string; readonly draw: PageCode["draw"] }) }
+  return { code, ...(context as Omit<PageCode, "code">) }
 }
 
 /** The code of the page, with the engine and the models. A package has it ready, and a clone bundles its current sources. */

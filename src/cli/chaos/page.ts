@@ -1,0 +1,99 @@
+import {
+  applicationProperties,
+  faultKinds,
+  faultLabel,
+  faultNames,
+  propertyNames,
+} from "../../commands/chaos/catalogue.ts"
+import type { ChaosReport, RunEvidence, ShrunkFailure } from "../../commands/chaos/types.ts"
+import { chaosWords } from "../../commands/chaos/words.ts"
+import type { ChaosPage, ShownRun, Tally } from "../../page/chaos/data.ts"
+import { printable } from "../../support/printable.ts"
+import { counted, grouped } from "../../support/text.ts"
+import { drawnTimeline } from "./page-rows.ts"
+
+/** The page of a report. `replayCommands` has one command for each failure, in the report's order. */
+export function chaosPage(report: ChaosReport, source: string, replayCommands: readonly string[]): ChaosPage {
+  const { failure, otherFailures = [], doubts, notes = [], runs, seed, seconds } = report
+  const { verdict, says } = chaosWords(report)
+  const failures = failure ? [failure, ...otherFailures] : []
+  return {
+    kind: "chaos",
+    title: `${report.verdict} · Quorate`,
+    verdict,
+    isBroken: report.verdict === "violated",
+    says: printable(says),
+    notes: [
+      ...doubts.filter((doubt) => doubt !== says).map((doubt) => `Also: ${doubt}`),
+      ...notes.map((note) => `Note: ${note}`),
+      `${counted(runs, "run")} with seed ${seed}, ${Math.round(seconds)} s`,
+    ].map(printable),
+    source,
+    runs: failure ? failures.map((one, index) => failedRun(one, replayCommands[index])) : undecidedRuns(report),
+    tallies: [propertyTally(report, failures), outputTally(report), faultTally(report)].filter(
+      ({ rows }) => rows.length > 0,
+    ),
+  }
+}
+
+function failedRun(failure: ShrunkFailure, replayCommand: string | undefined): ShownRun {
+  const { promise: property, says, story, cure, plan, shrunkFrom, repeats, reruns, timeline } = failure
+  const faults = plan.map(({ kind }) => faultLabel(kind)).join(", ") || "none"
+  const shrunk = shrunkFrom > plan.length ? `, shrunk from ${shrunkFrom}` : ""
+  return {
+    title: printable(`${property}: ${says}`),
+    story: story.map(printable),
+    facts: [
+      { name: "The usual fix", says: cure },
+      { name: "Faults", says: `${faults}${shrunk}. Reproduced in ${repeats} of ${counted(reruns, "rerun")}.` },
+      { name: "Run again", says: replayCommand, isCode: true },
+      ...logFacts(failure),
+    ],
+    timeline: timeline && drawnTimeline(timeline, says),
+  }
+}
+
+function undecidedRuns(report: ChaosReport): readonly ShownRun[] {
+  const facts = logFacts(report)
+  const timeline = report.timeline && drawnTimeline(report.timeline)
+  return timeline || facts.some(({ says }) => says) ? [{ title: "The undecided run", story: [], facts, timeline }] : []
+}
+
+/** A timeline has the lines of the excerpt already. */
+const logFacts = ({ logs, excerpt, timeline }: RunEvidence): ShownRun["facts"] => [
+  { name: "Relevant log lines", says: timeline ? undefined : excerpt?.map(printable).join("\n"), isCode: true },
+  { name: "Full log", says: logs, isCode: true },
+]
+
+function propertyTally({ checks }: ChaosReport, failures: readonly ShrunkFailure[]): Tally {
+  const rows = propertyNames
+    .filter((name) => name in checks)
+    .map((name) => ({
+      name: failures.some(({ promise }) => promise === name) ? `✗ ${name}` : name,
+      count: grouped(checks[name] ?? 0),
+      says: applicationProperties[name].says,
+      warning: checks[name] ? undefined : "Nothing to check",
+    }))
+  return { heads: ["Property", "Checks"], rows }
+}
+
+function outputTally({ outputs = {} }: ChaosReport): Tally {
+  const rows = Object.entries(outputs).map(([name, count]) => ({
+    name,
+    count: grouped(count),
+    warning: count > 0 ? undefined : "Stayed empty",
+  }))
+  return { heads: ["Output", "Records"], rows }
+}
+
+function faultTally({ fired, unfired = {} }: ChaosReport): Tally {
+  const rows = faultNames
+    .filter((kind) => kind in fired || kind in unfired)
+    .map((kind) => ({
+      name: faultLabel(kind),
+      count: grouped(fired[kind] ?? 0),
+      says: faultKinds[kind].says,
+      warning: fired[kind] ? undefined : ["Never injected", unfired[kind] ?? []].flat().join(": "),
+    }))
+  return { heads: ["Fault", "Injected"], rows }
+}

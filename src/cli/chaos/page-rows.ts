@@ -7,7 +7,7 @@ import { cut } from "../../support/text.ts"
 type Event = Omit<RunTimelineEntry, "kind"> & Pick<TimelineRow, "kind">
 
 /** A pause of this many seconds gets its own row, because rows are not to scale. */
-const longWait = 1
+const longWait = 2
 /** Characters of a log line. The log file has the rest. */
 const lineMax = 1000
 

@@ -56,7 +56,8 @@ export class Producer {
       const givesUp = !retriable.test(error) || performance.now() >= deadline
       // The sequence is in doubt after a failure, and after an unclean election. A new producer id starts again.
       if (givesUp || /SEQUENCE|PRODUCER/.test(error)) this.#stamps.delete(partition)
-      if (givesUp) refuse(`the record${key === null ? "" : ` ${key}`} cannot be written to ${partition}: ${error}`)
+      if (givesUp)
+        refuse(`the record${typeof key === "string" ? ` ${key}` : ""} cannot be written to ${partition}: ${error}`)
       await server.clock.sleep(backoffMs)
     }
   }

@@ -14,9 +14,9 @@ export interface StoredRecord {
 export interface NewRecord {
   /** Default: 0. */
   readonly partition?: number | undefined
-  readonly key?: string | null | undefined
-  readonly value: string | null
-  readonly headers?: Readonly<Record<string, string>> | undefined
+  readonly key?: string | Uint8Array | null | undefined
+  readonly value: string | Uint8Array | null
+  readonly headers?: Readonly<Record<string, string | Uint8Array | null>> | undefined
 }
 
 export interface RecordOptions {

@@ -39,7 +39,7 @@ const saved = z
     topics: z.record(z.string(), z.any()),
     kafka: name,
     set: z.record(z.string(), z.any()),
-    input: name,
+    input: z.union([name, z.array(name).max(1)]),
     output: z.union([name, z.array(name)]),
     records: z.array(inputRecord).min(1).max(recordsMax),
     promises: z.array(z.enum(propertyNames)),
@@ -69,6 +69,7 @@ const schema = saved
     seed: z.int(),
     parallel: z.int().min(1).max(64),
     match: z.unknown(),
+    onFailure: z.unknown(),
     onProgress: z.unknown(),
     shouldStop: z.unknown(),
   })
@@ -76,6 +77,8 @@ const schema = saved
 
 /** The options with their defaults. */
 export interface Setup extends Omit<ChaosOptions, "promises" | "patience"> {
+  readonly input?: string | undefined
+  readonly records?: readonly InputRecord[] | undefined
   readonly plan: FaultPlan | undefined
   readonly application: Application
   readonly output: readonly string[]
@@ -118,6 +121,8 @@ export function setupOf(application: Application, options: ChaosOptions, platfor
   const setup = {
     ...options,
     application,
+    input: [options.input].flat()[0],
+    records: options.records as Setup["records"],
     output: [...new Set([output].flat())],
     properties,
     plan: options.plan && withFaultIds(options.plan),

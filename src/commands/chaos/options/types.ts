@@ -1,23 +1,53 @@
 import type { ClusterOptions, StoredRecord } from "../../../serve/index.ts"
-import type { ApplicationProperty, FaultName, FaultPlan } from "../types.ts"
+import type { ApplicationFailure, ApplicationProperty, FaultName, FaultPlan } from "../types.ts"
 
-/** A record for Quorate to produce to the input topic. */
-export interface InputRecord {
-  readonly key: string
-  readonly value: string | null
-  /** Needed if keys repeat. It must be a word in the value of the output. */
+/** A record for Quorate to produce to an input topic. */
+export interface InputRecord<Data = string> {
+  readonly key: Data
+  readonly value: Data | null
+  /** A unique word by which outputs name this record. Default: its key, or a field that identifies it. */
   readonly id?: string | undefined
-  readonly headers?: Readonly<Record<string, string>> | undefined
+  readonly headers?: Readonly<Record<string, Data>> | undefined
+  /** Default: the first input topic. */
+  readonly topic?: string | undefined
 }
 
 /** Options for testing an application. Times are in seconds. */
 export interface ChaosOptions extends Pick<ClusterOptions, "brokers" | "port" | "topics" | "kafka" | "set"> {
-  /** The topic that Quorate writes, and the application reads. */
-  readonly input?: string | undefined
+  /** The topics that Quorate writes, and the application reads. */
+  readonly input?: string | readonly string[] | undefined
   /** The topics that the application writes. */
   readonly output?: string | readonly string[] | undefined
+  /** An input that arrives in one of these topics counts as handled. `*.DLT`, `*-dlq` and `dead*` need no option. */
+  readonly deadLetter?: string | readonly string[] | undefined
   /** Your own input records. Default: generated records with keys such as `order-4`. */
-  readonly records?: readonly InputRecord[] | undefined
+  readonly records?: readonly InputRecord<string | Uint8Array | null>[] | undefined
+  /** A shell command that supplies each run's input: it produces to `{brokers}`, or sends HTTP requests to `{port}`. */
+  readonly load?: string | undefined
+  /** A shell command that prints one stored row per line. It is polled, and the rows count as outputs. */
+  readonly results?: string | undefined
+  /** A log line that matches counts as an output: its first group, or else the whole line. */
+  readonly processed?: string | RegExp | undefined
+  /** Whether each input must reach any output (default), each output, or the same outputs as without faults. */
+  readonly expect?: "any-output" | "each-output" | "baseline" | undefined
+  /** Where an output names its input: `key`, a JSON field such as `order.id`, `header NAME`, `column 2` or `word 3`. */
+  readonly idField?: string | undefined
+  /** Fields, named like `idField`, that are not compared with the baseline. */
+  readonly ignore?: readonly string[] | undefined
+  /** Lets a number exceed the baseline after a redelivery, as an at-least-once counter does. */
+  readonly allowOvercount?: boolean | undefined
+  /** Environment variables, with placeholders such as `{brokers}`. An empty value removes a default variable. */
+  readonly env?: Readonly<Record<string, string>> | undefined
+  /** A shell command that resets outside state before each run. */
+  readonly beforeRun?: string | undefined
+  /** A dependency to inject faults into: `HOST:PORT`, which is then reached at `{proxy}`, or `LISTENPORT:HOST:PORT`. */
+  readonly proxy?: string | readonly string[] | undefined
+  /** The service's HTTP port, if it cannot take `{port}`. */
+  readonly servicePort?: number | undefined
+  /** When an instance that has exited is restarted. Default: `on-failure`. */
+  readonly restart?: "on-failure" | "always" | "never" | undefined
+  /** How long an instance may take to start. Default: 120. */
+  readonly startTimeout?: number | undefined
   /** Returns the id of the input that an output record belongs to. Default: its key, or else a word of its value. */
   readonly match?: ((output: StoredRecord) => string) | undefined
   /** Properties to check in addition to the default ones. */
@@ -26,15 +56,19 @@ export interface ChaosOptions extends Pick<ClusterOptions, "brokers" | "port" | 
   readonly promises?: readonly ApplicationProperty[] | undefined
   /** The fault types to inject. `default` means all except `poison`, `isolate-broker` and `unclean-election`. */
   readonly faults?: readonly (FaultName | "default")[] | undefined
+  /** The fault types to leave out. */
+  readonly skipFaults?: readonly FaultName[] | undefined
+  /** Continues after a failure, and lists the distinct ones. */
+  readonly keepGoing?: boolean | undefined
   /** Runs only this plan, such as `failure.plan` of an earlier report. */
   readonly plan?: FaultPlan<FaultName> | undefined
-  /** The number of runs. Default: 40, or with `budget` as many as fit. */
+  /** The number of runs. Default: each applicable fault once, then up to 40 runs, or as many as fit in `budget`. */
   readonly runs?: number | undefined
   /** No run begins after this time. */
   readonly budget?: number | undefined
   /** The same seed generates the same fault plans. Default: 1. */
   readonly seed?: number | undefined
-  /** The number of concurrent runs. Default: 8, or 1 with `port`. */
+  /** The number of concurrent runs. Default: up to 8, or 1 with a fixed port. */
   readonly parallel?: number | undefined
   /** How long a slow record takes. Default: 3. */
   readonly slow?: number | undefined
@@ -44,6 +78,10 @@ export interface ChaosOptions extends Pick<ClusterOptions, "brokers" | "port" | 
   readonly timeout?: number | undefined
   /** @deprecated Use `timeout`, which takes precedence. */
   readonly patience?: number | undefined
+  /** The folder for the logs of a check that did not pass. Default: the system's temporary folder. */
+  readonly logs?: string | undefined
+  /** Called as soon as a run fails, before shrinking. */
+  readonly onFailure?: ((failure: ApplicationFailure) => void) | undefined
   readonly onProgress?: ((line: string) => void) | undefined
   /** Polled during the test. Return true to stop early. */
   readonly shouldStop?: (() => boolean) | undefined

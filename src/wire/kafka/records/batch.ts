@@ -37,7 +37,7 @@ export interface Batch {
   readonly records: readonly WireRecord[]
 }
 
-type Content = Buffer | string | null
+type Content = Uint8Array | string | null
 
 export interface NewRecord {
   readonly timestamp: number
@@ -46,7 +46,8 @@ export interface NewRecord {
   readonly headers?: readonly (readonly [key: string, value: Content])[]
 }
 
-const bytesOf = (content: Content): Buffer | null => (typeof content === "string" ? Buffer.from(content) : content)
+const bytesOf = (content: Content): Buffer | null =>
+  content === null || Buffer.isBuffer(content) ? content : Buffer.from(content)
 
 /** A batch as a producer without an id makes it, except for the given fields. */
 export function newBatch(records: readonly NewRecord[], fields: Partial<Batch> = {}): Batch {

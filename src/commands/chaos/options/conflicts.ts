@@ -1,0 +1,88 @@
+import { groupedBy } from "../../../support/collections.ts"
+import { QuorateError } from "../../../support/errors.ts"
+import { mentions, namesInBraces, placeholderLike, proxyNames } from "./placeholders.ts"
+import type { Setup } from "./setup.ts"
+
+type OptionName = keyof Setup | "command"
+type Conflicts = Iterable<readonly [option: OptionName, says: string]>
+
+/** The message begins with the option, which the command line replaces with its flag or its line in a file. */
+export const optionError = (option: OptionName, says: string): QuorateError =>
+  new QuorateError("USAGE", `${option}: ${says}`)
+
+/** Throws if options contradict each other, or if one of them could have no effect. */
+export function rejectConflicts(setup: Setup): void {
+  if (setup.input.length + setup.output.length === 0 && !setup.load)
+    throw new QuorateError("USAGE", "expected the input topic, the output topic, or both")
+  const [first] = [inInputs, inChecks, inFunction, inPlaceholders, inProxies].flatMap((find) => [...find(setup)])
+  if (first) throw optionError(...first)
+}
+
+function repeatedIn<T>(values: readonly T[]): T | undefined {
+  return [...groupedBy(values, (one) => one)].find(([one, same]) => one !== undefined && same.length > 1)?.[0]
+}
+
+function* inInputs({ input, output, deadLetter, records, load }: Setup): Conflicts {
+  for (const topic of input) {
+    if (output.includes(topic)) yield ["output", `${topic} cannot be both the input and an output`]
+    if (deadLetter.includes(topic)) yield ["deadLetter", `${topic} cannot be both the input and a dead-letter topic`]
+  }
+  if (!records) return
+  if (load) yield ["records", "cannot be combined with load, which supplies the input itself"]
+  if (input.length === 0) yield ["records", "expected an input topic to write them to"]
+  const stray = records.find(({ topic }) => topic && !input.includes(topic))
+  if (stray) yield ["records", `${stray.topic} is not an input topic. Add it to input`]
+  const id = repeatedIn(records.map((record) => record.id))
+  if (id) yield ["records", `the id ${id} appears twice. Make the ids unique, or leave them out`]
+}
+
+function* inChecks(setup: Setup): Conflicts {
+  const { expect, input, output, load, results, processed } = setup
+  const needsBaseline = "has no effect unless expect is baseline"
+  if (expect !== "baseline" && setup.ignore.length > 0) yield ["ignore", needsBaseline]
+  if (expect !== "baseline" && setup.allowOvercount) yield ["allowOvercount", needsBaseline]
+  if (expect === "each-output" && output.length === 0 && !results && !processed)
+    yield ["expect", "each-output needs output, results or processed"]
+  if (setup.deadLetter.length > 0 && input.length === 0 && !load) yield ["deadLetter", "needs input or load"]
+  if (setup.idField && setup.match) yield ["idField", "cannot be combined with match, which finds the id itself"]
+}
+
+function* inFunction({ application, port, processed, env, beforeRun, load, results, proxy }: Setup): Conflicts {
+  if (typeof application !== "function") return
+  if (port) yield ["port", "only for a command. A function receives the brokers in its argument"]
+  if (processed) yield ["processed", "only for a command. A function calls processed() on its argument"]
+  if (Object.keys(env).length > 0 && !(beforeRun ?? load ?? results)) yield ["env", "only for a command"]
+  if (proxy.some(({ listenPort }) => !listenPort))
+    yield ["proxy", "a function has no placeholders, so give the proxy a fixed port: LISTENPORT:HOST:PORT"]
+}
+
+const wordsOf = ({ application }: Setup): readonly string[] => (typeof application === "function" ? [] : application)
+
+function* inPlaceholders(setup: Setup): Conflicts {
+  const proxies = setup.proxy.flatMap((_, index) => proxyNames(index))
+  const texts = { ...setup, command: wordsOf(setup).join(" "), env: Object.values(setup.env).join(" ") }
+  for (const option of ["command", "env", "beforeRun", "load", "results"] as const)
+    for (const name of namesInBraces(texts[option])) {
+      const meant = placeholderLike(name)
+      const orEscape = `To pass it on as it is, write {{${name}}}`
+      if (meant === name && name.startsWith("proxy") && !proxies.includes(name))
+        yield [option, `{${name}} has no proxy. Add the dependency's HOST:PORT to the option proxy. ${orEscape}`]
+      // A command may have templates of its own, and words such as {part} resemble a short name by chance.
+      if (meant && meant !== name && (option === "env" || meant.length > 4))
+        yield [option, `{${name}} is not a placeholder; did you mean {${meant}}? ${orEscape}`]
+    }
+}
+
+function* inProxies(setup: Setup): Conflicts {
+  const text = [...wordsOf(setup), ...Object.values(setup.env)].join(" ")
+  for (const [index, { listenPort, host, port }] of setup.proxy.entries()) {
+    const [address, , portName] = proxyNames(index)
+    if (!listenPort && !mentions(text, address, portName))
+      yield [
+        "proxy",
+        `the application is not told the address of the proxy for ${host}:${port}. Use {${address}} or {${portName}} in env or in the command, or write LISTENPORT:HOST:PORT`,
+      ]
+  }
+  const port = repeatedIn([setup.port, setup.servicePort, ...setup.proxy.map(({ listenPort }) => listenPort)])
+  if (port) yield [port === setup.servicePort ? "servicePort" : "proxy", `port ${port} is used twice`]
+}

@@ -1,0 +1,94 @@
+import { plain } from "../../../support/nearest.ts"
+import { distance } from "../../../support/similar-names.ts"
+import { addressText } from "../../../wire/url.ts"
+import { brokerVariables, instanceVariables, runVariables } from "./variables.ts"
+
+/** What the placeholders stand for, for one instance or command in one run. */
+export interface Places {
+  readonly brokers: readonly string[]
+  readonly port: number
+  readonly run: number
+  readonly instance: number
+  readonly dir: string
+  readonly proxies: readonly { readonly host: string; readonly port: number }[]
+}
+
+/** `{{name}}` or `{name}`. A shell's `${name}`, curl's `%{name}` and kafkajs's `Kafka({brokers})` are not ours. */
+const braces = /\{\{([\w-]{1,20})\}\}|(?<![$%]|Kafka\()\{([\w-]{1,20})\}/g
+const fixedNames = ["brokers", "broker", "broker-host", "broker-port", "port", "run", "instance", "dir"]
+
+/** The placeholders for the address, the host and the port of a proxy. */
+export const proxyNames = (index: number): readonly [string, string, string] => {
+  const name = `proxy${index === 0 ? "" : index + 1}`
+  return [name, `${name}-host`, `${name}-port`]
+}
+
+/** The placeholder that a name is, or misses by one typing error. */
+export function placeholderLike(name: string): string | undefined {
+  const names = [...fixedNames, ...proxyNames(Number(/[1-9]\d*/.exec(name) ?? 1) - 1)]
+  const letters = (word: string): string => [...plain(word)].sort().join("")
+  return (
+    names.find((one) => letters(one) === letters(name)) ?? names.find((one) => distance(plain(name), plain(one)) === 1)
+  )
+}
+
+function valuesOf({ brokers, proxies, port, run, instance, dir }: Places): ReadonlyMap<string, unknown> {
+  const [broker, brokerHost, brokerPort] = /^(.*):(\d+)$/.exec(brokers[0] ?? "") ?? []
+  return new Map<string, unknown>([
+    ...Object.entries({ brokers: brokers.join(","), broker, "broker-host": brokerHost, "broker-port": brokerPort }),
+    ...Object.entries({ port, run, instance, dir }),
+    ...proxies.flatMap((proxy, index) => {
+      const values = [addressText(proxy), proxy.host, proxy.port]
+      return proxyNames(index).map((name, at) => [name, values[at]] as const)
+    }),
+  ])
+}
+
+/** Replaces placeholders such as `{port}`, and turns the escape `{{port}}` into `{port}`. Other braces stay. */
+export function filled(text: string, places: Places): string {
+  const values = valuesOf(places)
+  return text.replaceAll(braces, (all, escaped?: string, name = "") =>
+    escaped && placeholderLike(escaped) ? `{${escaped}}` : `${values.get(name) ?? all}`,
+  )
+}
+
+/** The unescaped names in braces, whether or not they are placeholders. */
+export const namesInBraces = (text = ""): readonly string[] =>
+  [...text.matchAll(braces)].flatMap(([, , name]) => name ?? [])
+
+/** Whether a text has one of these placeholders, which are named without braces. */
+export const mentions = (text: string | undefined, ...names: string[]): boolean =>
+  namesInBraces(text).some((name) => names.includes(name))
+
+const interpreter = String.raw`\b(?:node(?:js)?|tsx|bun|deno|py(?:thon|py)?[\d.]*|ruby|perl|php)(?:\.exe)?`
+const codeFlag = "(?:-[a-zA-Z]?[cepr]|--eval|--print|eval)"
+const beforeCode = new RegExp(`${interpreter} (?:.* )?${codeFlag}$`)
+const embeddedCode = new RegExp(String.raw`^--eval=.*|${interpreter} (?:-\S+ )*${codeFlag} (["']).*\1`, "s")
+
+/** Escapes the braces of inline programs, as after `node -e` or `python -c`, so that `filled` restores them. */
+export function withCodeEscaped(command: readonly string[]): readonly string[] {
+  const escaped = (code: string): string =>
+    code.replaceAll(braces, (all, twice?: string, once = "") => (placeholderLike(twice ?? once) ? `{${all}}` : all))
+  return command.map((word, at) =>
+    /[\s(]/.test(word) && beforeCode.test(command.slice(0, at).join(" "))
+      ? escaped(word)
+      : word.replace(embeddedCode, escaped),
+  )
+}
+
+/** The environment of an instance or a command: the inherited variables, the defaults, and the user's. */
+export function environmentOf(env: Readonly<Record<string, string>>, places: Places): NodeJS.ProcessEnv {
+  // Spring and .NET also read other spellings, such as SPRING_KAFKA_BOOTSTRAPSERVERS.
+  const bySpelling = new Map(Object.entries(brokerVariables).map(([name, value]) => [plain(name), value]))
+  const defaults: Record<string, string> = { ...instanceVariables, ...brokerVariables, ...runVariables }
+  const all = { ...process.env }
+  for (const name of Object.keys(all)) {
+    const brokers = bySpelling.get(plain(name))
+    if (brokers) defaults[name] = brokers
+    else if (name in instanceVariables && !(name in env)) delete defaults[name]
+  }
+  for (const [name, value] of Object.entries({ ...defaults, ...env }))
+    if (value === "" && name in defaults) delete all[name]
+    else all[name] = filled(value, places)
+  return all
+}

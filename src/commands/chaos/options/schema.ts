@@ -1,0 +1,92 @@
+import { isRegExp, isUint8Array } from "node:util/types"
+import { z } from "zod"
+import { apis } from "../../../wire/kafka/messages.ts"
+import { faultLabel, faultNames, propertyNames } from "../catalogue.ts"
+
+export const recordsMax = 10_000
+export const expectations = ["any-output", "each-output", "baseline"] as const
+export const restartPolicies = ["on-failure", "always", "never"] as const
+
+const [name, seconds] = [z.string().min(1), z.number().positive().max(86_400)]
+const names = z.union([name, z.array(name)])
+const faultSpellings = [...new Set([...faultNames.map(faultLabel), ...faultNames])]
+const callback = z.custom((given) => typeof given === "function", "a function")
+
+/** Input records, whose keys, values and headers are `data`. Files and the library represent bytes differently. */
+export const recordsOf = <Data extends z.ZodType>(data: Data) =>
+  z
+    .array(
+      z.strictObject({
+        key: data,
+        value: data,
+        id: name.optional(),
+        headers: z.record(z.string(), data).optional(),
+        topic: name.optional(),
+      }),
+    )
+    .refine(({ length }) => length >= 1 && length <= recordsMax, `expected from 1 to ${recordsMax} records`)
+
+/** The options that a saved failure may hold. None of them starts a program or opens a connection. */
+export const dataOptions = z
+  .strictObject({
+    // `startCluster` checks the values of its own options.
+    brokers: z.int(),
+    topics: z.record(z.string(), z.any()),
+    kafka: name,
+    set: z.record(z.string(), z.any()),
+    input: names,
+    output: names,
+    deadLetter: names,
+    expect: z.enum(expectations),
+    idField: name,
+    ignore: z.array(name),
+    allowOvercount: z.boolean(),
+    processed: name,
+    restart: z.enum(restartPolicies),
+    promises: z.array(z.enum(propertyNames)),
+    plan: z
+      .array(
+        z.strictObject({
+          kind: z.enum(faultSpellings),
+          at: z.enum(["record", "dependency", ...Object.keys(apis)]),
+          count: z.int().min(1),
+        }),
+      )
+      .max(100),
+    slow: seconds,
+    outage: seconds,
+    patience: seconds,
+    startTimeout: seconds,
+  })
+  .partial()
+
+/** All options of the library. */
+export const optionsSchema = dataOptions
+  .extend({
+    records: recordsOf(
+      z.custom((given) => given === null || typeof given === "string" || isUint8Array(given), "text, bytes or null"),
+    ),
+    processed: z.union([name, z.custom(isRegExp)]),
+    env: z.record(z.string().regex(/^[^\s=]+$/, "a variable name"), z.string()),
+    beforeRun: name,
+    load: name,
+    results: name,
+    proxy: names,
+    port: z.int(),
+    servicePort: z.int().min(1).max(65_535),
+    faults: z.array(z.enum(["default", ...faultSpellings])).min(1),
+    skipFaults: z.array(z.enum(faultSpellings)),
+    keepGoing: z.boolean(),
+    properties: dataOptions.shape.promises,
+    timeout: seconds,
+    runs: z.int().min(1),
+    budget: seconds,
+    seed: z.int(),
+    parallel: z.int().min(1).max(64),
+    logs: name,
+    match: callback,
+    onFailure: callback,
+    onProgress: callback,
+    shouldStop: callback,
+  })
+  .partial()

@@ -1,0 +1,129 @@
+import { QuorateError } from "../../../support/errors.ts"
+import { checkOptions } from "../../../support/validate.ts"
+import { applicationProperties, faultId, propertyNames } from "../catalogue.ts"
+import { kindsIn } from "../plans.ts"
+import type { Application, ApplicationProperty, FaultKind, FaultName, FaultPlan } from "../types.ts"
+import { optionError, rejectConflicts } from "./conflicts.ts"
+import { withCodeEscaped } from "./placeholders.ts"
+import { optionsSchema } from "./schema.ts"
+import type { ChaosOptions } from "./types.ts"
+
+/** The options with their defaults. */
+export interface Setup extends Omit<ChaosOptions, "promises" | "patience" | "proxy"> {
+  /** Each word of a command must pass through `filled`. */
+  readonly application: Application
+  readonly plan: FaultPlan | undefined
+  readonly input: readonly string[]
+  readonly output: readonly string[]
+  readonly deadLetter: readonly string[]
+  readonly ignore: readonly string[]
+  readonly expect: NonNullable<ChaosOptions["expect"]>
+  readonly restart: NonNullable<ChaosOptions["restart"]>
+  readonly env: Readonly<Record<string, string>>
+  readonly processed: RegExp | undefined
+  readonly proxy: readonly { readonly listenPort: number | undefined; readonly host: string; readonly port: number }[]
+  readonly properties: readonly ApplicationProperty[]
+  /** The enabled fault types. */
+  readonly kinds: readonly FaultKind[]
+  /** The fault types that the user has named. */
+  readonly requested: readonly FaultKind[]
+  readonly slow: number
+  readonly outage: number
+  readonly timeout: number
+  readonly startTimeout: number
+  readonly parallel: number | undefined
+}
+
+export const withFaultIds = (plan: FaultPlan<FaultName>): FaultPlan =>
+  plan.map((fault) => ({ ...fault, kind: faultId(fault.kind) }))
+
+/** Checks the options before anything starts, and fills in the defaults. */
+export function setupOf(application: Application, options: ChaosOptions, platform = process.platform): Setup {
+  const isCommand = typeof application !== "function"
+  if (isCommand && !(Array.isArray(application) && application[0]))
+    throw new QuorateError(
+      "USAGE",
+      "expected a function that starts the application, or its command as an array of strings",
+    )
+  checkOptions(optionsSchema, options)
+  const proxy = listOf(options.proxy).map(proxyIn)
+  const hasFixedPort = options.port || options.servicePort || proxy.some(({ listenPort }) => listenPort)
+  if (hasFixedPort && (options.parallel ?? 1) > 1)
+    throw optionError("parallel", "a fixed port allows only one run at a time. Leave out the port or parallel")
+  const setup: Setup = {
+    ...options,
+    ...checksOf(options),
+    ...faultsOf(options, isCommand && platform === "win32"),
+    application: isCommand ? withCodeEscaped(application.map(String)) : application,
+    plan: options.plan && withFaultIds(options.plan),
+    input: listOf(options.input),
+    output: listOf(options.output),
+    deadLetter: listOf(options.deadLetter),
+    ignore: listOf(options.ignore),
+    restart: options.restart ?? "on-failure",
+    env: options.env ?? {},
+    processed: options.processed === undefined ? undefined : patternIn(options.processed),
+    proxy,
+    slow: options.slow ?? 3,
+    outage: options.outage ?? 3,
+    timeout: options.timeout ?? options.patience ?? 30,
+    startTimeout: options.startTimeout ?? 120,
+    parallel: hasFixedPort ? 1 : options.parallel,
+  }
+  rejectConflicts(setup)
+  return setup
+}
+
+const listOf = (given: string | readonly string[] = []): readonly string[] => [...new Set([given].flat())]
+
+/** Expecting the baseline and checking `same-as-baseline` imply each other. */
+function checksOf({ expect, properties = [], promises = [] }: ChaosOptions): Pick<Setup, "expect" | "properties"> {
+  const named = [...properties, ...promises, ...(expect === "baseline" ? ["same-as-baseline"] : [])]
+  const hasBaseline = named.includes("same-as-baseline")
+  if (hasBaseline && expect && expect !== "baseline")
+    throw optionError("expect", `the property same-as-baseline needs baseline, found ${expect}`)
+  return {
+    expect: expect ?? (hasBaseline ? "baseline" : "any-output"),
+    properties: propertyNames.filter((one) => applicationProperties[one].isDefault || named.includes(one)),
+  }
+}
+
+function faultsOf(options: ChaosOptions, lacksSignals: boolean): Pick<Setup, "kinds" | "requested"> {
+  const { plan, faults = ["default"], skipFaults = [], proxy } = options
+  const named = plan?.map(({ kind }) => kind) ?? faults
+  function obstacleTo(kind: FaultKind): string | undefined {
+    if (!plan && kindsIn(skipFaults).includes(kind)) return "is both requested and skipped"
+    if (kind.startsWith("dependency-") && listOf(proxy).length === 0) return "needs the option proxy"
+    // A kill in place of a graceful shutdown would blame a correct application.
+    const needsSignal = kind === "stop" || kind === "second-instance"
+    return lacksSignals && needsSignal ? "needs SIGTERM, which Windows lacks. Leave it out, or use WSL" : undefined
+  }
+  const requested = named.filter((name) => name !== "default")
+  for (const name of requested) {
+    const obstacle = obstacleTo(faultId(name))
+    if (obstacle) throw optionError(plan ? "plan" : "faults", `the fault ${name} ${obstacle}`)
+  }
+  const kinds = kindsIn(named).filter((kind) => !obstacleTo(kind))
+  if (!plan && kinds.length === 0) throw optionError("skipFaults", "no fault is left to inject")
+  return { kinds, requested: kindsIn(requested) }
+}
+
+function proxyIn(text: string): Setup["proxy"][number] {
+  const [, listenPort, name, ipv6, port] = /^(?:(\d+):)?(?:(?!\d+:)([\w.-]+)|\[([\da-f:.]+)\]):(\d+)$/i.exec(text) ?? []
+  const host = name ?? ipv6
+  // The text is not shown, because a database URL may hold a password.
+  if (host === undefined || [port, listenPort ?? port].map(Number).some((one) => one < 1 || one > 65_535))
+    throw optionError("proxy", "expected HOST:PORT or LISTENPORT:HOST:PORT, such as localhost:5432")
+  if (listenPort === port && ["localhost", "127.0.0.1"].includes(host))
+    throw optionError("proxy", `${text} would connect to itself. Move the dependency to another port`)
+  return { listenPort: listenPort === undefined ? undefined : Number(listenPort), host, port: Number(port) }
+}
+
+/** Drops the flags that would make a match depend on the previous one. */
+function patternIn(given: string | RegExp): RegExp {
+  try {
+    return new RegExp(given, typeof given === "string" ? "" : given.flags.replaceAll(/[gy]/g, ""))
+  } catch (error) {
+    throw optionError("processed", (error as Error).message)
+  }
+}

@@ -31,7 +31,8 @@ export function readSome(descriptor: number, bytes: Uint8Array, onWait?: () => v
     }
 }
 
-function readBytes(file: string, bytesMax: number): Uint8Array {
+/** The bytes of a file, with the same errors as `readText`. */
+export function readBytes(file: string, bytesMax: number): Uint8Array {
   try {
     const { size } = openable(file)
     if (size > bytesMax) throw refusal("BAD_SPEC", file, [tooBig(size, bytesMax)])

@@ -1,37 +1,68 @@
 import { applicationProperties, faultKinds, faultLabel } from "../../commands/chaos/catalogue.ts"
 
 const rows = (entries: readonly (readonly [string, { readonly says: string }])[]): string =>
-  entries.map(([name, { says }]) => `  ${name.padEnd(21)}${says}`).join("\n")
+  entries.map(([name, { says }]) => `  ${name.padEnd(24)}  ${says}`).join("\n")
 
 const properties = Object.entries(applicationProperties)
 const faults = Object.entries(faultKinds).map(([kind, about]) => [faultLabel(kind), about] as const)
 
 export const chaosHelp = `quorate chaos [OPTIONS] -- COMMAND…
+quorate chaos --config FILE [OPTIONS]
 
 Tests whether your producer or consumer loses records or gets stuck. Runs COMMAND against in-memory Kafka clusters,
 injects random faults, and reports the smallest set of faults that still fails.
 
-The application must read the brokers from KAFKA_BOOTSTRAP_SERVERS. Quorate produces the input records, and matches
-outputs to them by key. To report work outside Kafka, print a line such as {"quorate":"processed","id":"order-4"}.
+Quorate sets KAFKA_BOOTSTRAP_SERVERS, KAFKA_BROKERS, PORT and the variables of common frameworks, such as Spring Boot.
+COMMAND, --env and each CMD take placeholders: {brokers}, {broker}, a free {port}, a fresh {dir}, {run}, {instance}
+and {proxy}. See docs/reference/chaos-options.md for all of them, and for the file formats.
 
-Options
-  --input TOPIC        the topic that the application reads
-  --output TOPIC       a topic that it writes; may be repeated
-  --records FILE       your own input records, one per line: {"key":"a","value":"b"}, or just the value
-  --property NAME,…    also check these properties (alias: --promise)
-  --fault NAME,…       inject only these faults. To add one to the default faults, write default,NAME
-  --runs N             the number of runs (default 40)
-  --budget TIME        keep starting runs for this long, such as 5m
-  --seed N             the same seed generates the same faults (default 1)
-  --parallel N         concurrent runs (default 8). Use 1 if the instances share a database or a port
-  --port N             serve on this port and the next ones, one run at a time
-  --slow TIME          how long a slow record takes (default 3s)
-  --outage TIME        how long an outage lasts (default 3s)
-  --timeout TIME       how long to wait for progress after the last fault (default 30s; alias: --patience)
-  --save FILE          where a failure is saved (default: a new file in this folder)
-  --replay FILE        run the faults of a saved failure again
-  --html FILE, --junit FILE, --json    write the report as HTML, JUnit XML or JSON
+Starting the service
+  --config FILE             a YAML file with these options and the command. Flags override it
+  --env NAME=VALUE          set a variable, such as BROKERS={brokers}; may be repeated
+  --before-run CMD          a shell command that resets outside state before each run
+  --proxy HOST:PORT         inject faults into a database or HTTP dependency, which the service reaches at {proxy}.
+                            For a fixed address, write LISTENPORT:HOST:PORT. May be repeated
+  --port N                  serve Kafka on this port and the next ones, one run at a time
+  --service-port N          the service's HTTP port, if it cannot take {port}
+  --restart POLICY          on-failure (default), always or never
+  --start-timeout TIME      how long an instance may take to start (default 2m)
   --brokers, --topic, --kafka, --set, --set-file   as in quorate serve
+
+Input
+  --input TOPIC,…           the topics that the application reads
+  --records [TOPIC=]FILE    your own records: lines such as {"key":"a","value":"b"}, plain values, a JSON array,
+                            or a dump of kcat -J; may be repeated
+  --load CMD                a shell command that produces to {brokers}, or sends HTTP requests to 127.0.0.1:{port}
+
+Expected output
+  --output TOPIC,…          the topics that the application writes
+  --dead-letter TOPIC,…     its dead-letter topics, unless they are named *.DLT, *-dlq or dead*
+  --results CMD             a shell command that prints what the service has stored, one row per line
+  --processed REGEX         count a matching log line, or its first group, as an output
+  --expect MODE             any-output (default) or each-output: where each input must arrive.
+                            baseline: the same outputs as without faults, for filters, joins and aggregates
+  --id-field FIELD          where an output names its input: key, order.id, "header NAME", "column 2" or "word 3"
+  --ignore FIELD,…          do not compare these fields with the baseline
+  --allow-overcount         let a number exceed the baseline after a redelivery
+  --property NAME,…         also check these properties (alias: --promise)
+
+Faults and runs
+  --fault NAME,…            inject only these faults. To add one to the default faults, write default,NAME
+  --skip-fault NAME,…       leave out these faults
+  --keep-going              continue after a failure, and list the distinct ones
+  --runs N                  the number of runs (default: each applicable fault once, then up to 40 runs)
+  --budget TIME             keep starting runs for this long, such as 5m
+  --seed N                  the same seed generates the same faults (default 1)
+  --parallel N              concurrent runs (default: up to 8). Use 1 if the instances share a database
+  --slow TIME               how long a slow record takes (default 3s)
+  --outage TIME             how long an outage lasts (default 3s)
+  --timeout TIME            how long to wait for progress after the last fault (default 30s; alias: --patience)
+
+Reports
+  --save FILE               where a failure is saved (default: a new file in this folder)
+  --replay FILE             run the faults of a saved failure again
+  --logs FOLDER             where logs are kept unless the check passes (default: the temporary folder)
+  --html FILE, --junit FILE, --json    write the report as HTML, JUnit XML or JSON
 
 Default properties
 ${rows(properties.filter(([, { isDefault }]) => isDefault))}
@@ -45,4 +76,6 @@ ${rows(faults.filter(([, { family }]) => family === "on request"))}
 
 Examples
 $ quorate chaos --input orders --output invoices -- node app.js
+$ quorate chaos --input orders --output totals --expect baseline --env BROKERS={brokers} -- ./totals
+$ quorate chaos --config chaos.yaml --keep-going --html report.html
 $ quorate chaos --input orders --property exactly-once --budget 5m -- python3 app.py`

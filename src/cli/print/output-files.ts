@@ -5,7 +5,7 @@ import { reason } from "../../support/file.ts"
 import type { Io } from "../io.ts"
 import { pageFile } from "./page-file.ts"
 
-const inputs = ["known", "replay", "command-config", "records", "set-file", "tls-cert", "tls-key"] as const
+const inputs = ["known", "replay", "command-config", "records", "config", "set-file", "tls-cert", "tls-key"] as const
 const outputs = ["save", "junit", "html", "record", "write-ca"] as const
 
 /** Rejects a file that cannot be written, or that another option names too, before the test takes its time. */

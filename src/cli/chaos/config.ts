@@ -1,0 +1,138 @@
+import { dirname, isAbsolute, join } from "node:path"
+import { type Entry, fileBytesMax, type Note, recordsIn } from "../../commands/chaos/options/records/file.ts"
+import type { RecordSet } from "../../commands/chaos/options/records/topics.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { readText } from "../../support/file.ts"
+import { suggestion } from "../../support/nearest.ts"
+import { dotted, type Path, refusal } from "../../support/problem.ts"
+import { finding } from "../../support/shape.ts"
+import { isMap } from "../../support/text.ts"
+import { partAt } from "../../support/validate.ts"
+import { parseText, type SpecDocument } from "../../support/yaml/document.ts"
+import { type ChaosValues, chaosFlags, flagOf } from "./flags.ts"
+import { recordSetIn } from "./options.ts"
+
+const keys = ["command", ...Object.keys(chaosFlags)]
+const fileFlags = ["set-file", "replay", "save", "logs", "html", "junit"]
+/** The flags that may be written as a map, and what joins a name and its value on the command line. */
+const separators: Readonly<Record<string, string>> = { env: "=", set: "=", topic: ":" }
+const shellSyntax = /["'`$|&;<>*~\n]|^\w+=/
+const jsonNumber = /^-?(0|[1-9]\d*)(\.\d+)?(e[-+]?\d+)?$/i
+
+/** The YAML file of `--config`. Its values become the text of flags, so that both are checked by the same code. */
+export class Config {
+  readonly values: ChaosValues
+  readonly #document: SpecDocument
+
+  constructor(file: string) {
+    this.#document = documentIn(file)
+    const { data } = this.#document
+    if (!isMap(data)) throw this.#unexpected([], "options such as input: orders")
+    if (this.has("format")) throw this.errorAt([], "expected options, found a saved failure. Pass it with --replay")
+    const unknown = Object.keys(data).find((key) => !keys.includes(key))
+    if (unknown !== undefined)
+      throw this.errorAt([unknown], `expected a known option${suggestion(flagOf(unknown), keys)}`)
+    const flags = Object.entries(chaosFlags).filter(([flag]) => flag !== "records" && this.has(flag))
+    this.values = Object.fromEntries(flags.map(([flag, kind]) => [flag, this.#flag(flag, kind)]))
+  }
+
+  has(key: string): boolean {
+    return this.#at([key]) !== undefined
+  }
+
+  errorAt(path: Path, says: string): QuorateError {
+    const { file, place } = this.#document
+    return refusal("BAD_SPEC", file, [
+      { ...place(path, "key"), says: path.length > 0 ? `${dotted(path)}: ${says}` : says },
+    ])
+  }
+
+  /** A command runs in a shell only if it needs one, because a shell hides how the application has ended. */
+  command(): readonly string[] {
+    if (!this.has("command"))
+      throw this.errorAt([], "expected a line such as command: node app.js, or the command after --")
+    if (Array.isArray(this.#at(["command"]))) return this.#items(["command"]).map((path) => this.#text(path))
+    const line = this.#text(["command"]).trim()
+    return shellSyntax.test(line) ? ["sh", "-c", line] : line.split(/\s+/)
+  }
+
+  /** Takes files, a list of records, or a map from topics to either. */
+  records(note: Note, path: Path = ["records"]): readonly RecordSet[] {
+    const [given, items, { file, place }] = [this.#at(path), this.#items(path), this.#document]
+    if (given === undefined) return []
+    if (isMap(given) && "value" in given) throw this.#unexpected(path, "a file or a list of records")
+    if (isMap(given) && path.length === 1)
+      return Object.keys(given).flatMap((topic) =>
+        this.records(note, [...path, topic]).map((set) => ({ ...set, topic })),
+      )
+    if (items.length > 0 && !items.some((item) => isMap(this.#at(item))))
+      return items.map((item) => recordSetIn(this.#text(item), note, (name) => this.#beside(name)))
+    const entries = items.map((item): Entry => ({ kind: "item", text: this.#json(item), line: place(item).line }))
+    return [{ file, records: recordsIn(entries, file, note) }]
+  }
+
+  #flag(flag: string, kind: { readonly type: string; readonly multiple?: boolean }): unknown {
+    const [given, separator] = [this.#at([flag]), separators[flag]]
+    if (kind.type === "boolean") {
+      if (typeof given !== "boolean") throw this.#unexpected([flag], "true or false")
+      return given
+    }
+    const texts = (kind.multiple ? this.#items([flag]) : [[flag]]).flatMap((path) => {
+      const item = this.#at(path)
+      if (separator && isMap(item))
+        return Object.keys(item).map((name) => `${name}${separator}${this.#text([...path, name])}`)
+      return fileFlags.includes(flag) ? this.#beside(this.#text(path)) : this.#text(path)
+    })
+    return kind.multiple ? texts : texts[0]
+  }
+
+  /** A single value as it was typed: `3.10` is not `3.1`, and `{port}` is not a map. */
+  #text(path: Path): string {
+    const given = this.#at(path)
+    if (typeof given !== "object") return this.#document.typed(path) ?? `${given}`
+    const [, placeholder] = /^\{"([\w-]+)":null\}$/.exec(JSON.stringify(given)) ?? []
+    if (placeholder) return `{${placeholder}}`
+    throw this.#unexpected(path, "a single value")
+  }
+
+  /** Numbers keep their digits. One that JSON does not allow, such as 007, becomes a string. */
+  #json(path: Path): string {
+    const given = this.#at(path)
+    if (Array.isArray(given)) return `[${this.#items(path).map((item) => this.#json(item))}]`
+    if (isMap(given))
+      return `{${Object.keys(given).map((key) => `${JSON.stringify(key)}:${this.#json([...path, key])}`)}}`
+    if (typeof given !== "number") return JSON.stringify(given)
+    const typed = this.#text(path)
+    return jsonNumber.test(typed) ? typed : JSON.stringify(typed)
+  }
+
+  /** A single value counts as a list of one. */
+  #items(path: Path): readonly Path[] {
+    const given = this.#at(path)
+    return Array.isArray(given) ? given.map((_, index) => [...path, index]) : [path]
+  }
+
+  #at(path: Path): unknown {
+    return partAt(this.#document.data, path)
+  }
+
+  #beside(file: string): string {
+    return isAbsolute(file) ? file : join(dirname(this.#document.file), file)
+  }
+
+  #unexpected(path: Path, expected: string): QuorateError {
+    return this.errorAt(path, `expected ${expected}, found ${finding(this.#at(path))}`)
+  }
+}
+
+function documentIn(file: string): SpecDocument {
+  const text = readText(file, fileBytesMax)
+  try {
+    return parseText(text, file)
+  } catch (error) {
+    if (!(error instanceof QuorateError)) throw error
+    const line = text.split("\n")[Number.parseInt(error.message.slice(file.length + 1), 10) - 1] ?? ""
+    if (!/\{[\w-]+\}/.test(line)) throw error
+    throw new QuorateError(error.code, `${error.message}\nPut quotes around a value with a placeholder: "{dir}/state"`)
+  }
+}

@@ -1,0 +1,29 @@
+import { parse } from "../input/arguments.ts"
+import { clusterFlags } from "../serve/options.ts"
+
+const [text, texts, toggle] = [{ type: "string" }, { type: "string", multiple: true }, { type: "boolean" }] as const
+
+/** The flags that a config file may hold too. */
+export const chaosFlags = {
+  ...{ input: texts, output: texts, "dead-letter": texts, records: texts, load: text, results: text, processed: text },
+  ...{ env: texts, "before-run": text, proxy: texts, "service-port": text, restart: text, "start-timeout": text },
+  ...{ expect: text, "id-field": text, ignore: texts, "allow-overcount": toggle, property: texts },
+  ...{ fault: texts, "skip-fault": texts, "keep-going": toggle },
+  ...{ runs: text, budget: text, seed: text, parallel: text, slow: text, outage: text, timeout: text },
+  ...{ save: text, replay: text, logs: text, html: text, junit: text, json: toggle },
+  ...clusterFlags,
+  // Aliases of --property and --timeout.
+  ...{ promise: texts, patience: text },
+}
+
+export const chaosArguments = (args: readonly string[]) => parse("chaos", args, { ...chaosFlags, config: texts })
+
+export type ChaosValues = ReturnType<typeof chaosArguments>["values"]
+
+/** The flag for an option of the library, without its hyphens. */
+export const flagOf = (option: string): string =>
+  option
+    .replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
+    .replace(/(fault|topic|input|output)s$/, "$1")
+    .replace(/^properties$/, "property")
+    .replace(/^plan$/, "replay")

@@ -1,0 +1,74 @@
+import { existsSync } from "node:fs"
+import { faultLabel, faultNames, propertyNames } from "../../commands/chaos/catalogue.ts"
+import { type Note, readRecords } from "../../commands/chaos/options/records/file.ts"
+import type { RecordSet } from "../../commands/chaos/options/records/topics.ts"
+import { expectations, restartPolicies } from "../../commands/chaos/options/schema.ts"
+import type { ChaosOptions } from "../../commands/chaos/types.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { duration, namesIn, oneOf, seedNumber, wholeNumber } from "../input/arguments.ts"
+import { clusterOptionsIn } from "../serve/options.ts"
+import type { ChaosValues } from "./flags.ts"
+
+/** The library's options for the flags that are set, except for the records. */
+export function optionsIn(values: ChaosValues): ChaosOptions {
+  const { topics, set, ...cluster } = clusterOptionsIn(values)
+  const among = <Name extends string>(
+    flag: "property" | "promise" | "fault" | "skip-fault",
+    valid: readonly Name[],
+  ): readonly Name[] => (namesIn(values[flag]) ?? []).flatMap((name) => oneOf(flag, faultLabel(name), valid) ?? [])
+  const faults = faultNames.map(faultLabel)
+  const olderTimeout = duration("patience", values.patience)
+  const options: ChaosOptions = {
+    ...cluster,
+    topics: values.topic && topics,
+    set: (values.set ?? values["set-file"]) && set,
+    input: namesIn(values.input),
+    output: namesIn(values.output),
+    deadLetter: namesIn(values["dead-letter"]),
+    load: values.load,
+    results: values.results,
+    processed: values.processed,
+    env: values.env && Object.fromEntries(values.env.map(variableIn)),
+    beforeRun: values["before-run"],
+    proxy: namesIn(values.proxy),
+    servicePort: wholeNumber("service-port", values["service-port"], 1, 65_535),
+    restart: oneOf("restart", values.restart, restartPolicies),
+    startTimeout: duration("start-timeout", values["start-timeout"]),
+    expect: oneOf("expect", values.expect, expectations),
+    idField: values["id-field"],
+    ignore: namesIn(values.ignore),
+    allowOvercount: values["allow-overcount"],
+    properties: (values.property ?? values.promise) && [
+      ...among("property", propertyNames),
+      ...among("promise", propertyNames),
+    ],
+    faults: values.fault && among("fault", ["default", ...faults]),
+    skipFaults: values["skip-fault"] && among("skip-fault", faults),
+    keepGoing: values["keep-going"],
+    runs: wholeNumber("runs", values.runs, 1),
+    budget: duration("budget", values.budget),
+    seed: seedNumber(values.seed),
+    parallel: wholeNumber("parallel", values.parallel, 1, 64),
+    slow: duration("slow", values.slow),
+    outage: duration("outage", values.outage),
+    timeout: duration("timeout", values.timeout) ?? olderTimeout,
+    logs: values.logs,
+  }
+  return withoutUnset(options)
+}
+
+/** So that spreading the options overrides only those that are set. */
+export const withoutUnset = (options: ChaosOptions): ChaosOptions =>
+  Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined))
+
+function variableIn(text: string): readonly [name: string, value: string] {
+  const [, name, value = ""] = /^([^\s=]+)=(.*)$/s.exec(text) ?? []
+  if (name) return [name, value]
+  throw new QuorateError("USAGE", `--env: expected NAME=VALUE, such as BROKERS={brokers}, found ${text}`)
+}
+
+/** Reads `FILE` or `TOPIC=FILE`. A file's own name may have an equals sign too. */
+export function recordSetIn(given: string, note: Note, pathOf = (file: string): string => file): RecordSet {
+  const [, topic, file = given] = (!existsSync(pathOf(given)) && /^([\w.-]+)=(.+)$/.exec(given)) || []
+  return { topic, file: pathOf(file), records: readRecords(pathOf(file), note) }
+}

@@ -1,0 +1,158 @@
+import { writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { expect, test } from "vitest"
+import { temporaryFile } from "../../../test/temporary-file.ts"
+import { savedText } from "../../commands/chaos/options/saved.ts"
+import { chaosLines } from "../../commands/chaos/words.ts"
+import { chaosArguments, chaosFlags } from "./flags.ts"
+import { chaosHelp } from "./help.ts"
+import { optionsIn } from "./options.ts"
+import { requestOf } from "./request.ts"
+
+const optionsOf = (...flags: string[]) => optionsIn(chaosArguments(flags).values)
+const config = (text: string) => temporaryFile("chaos.yaml", text)
+const plan = [{ kind: "lose-answer", at: "Produce", count: 1 }] as const
+
+function request(...args: string[]) {
+  const notes: string[] = []
+  const { positionals, values } = chaosArguments(args)
+  return { ...requestOf(positionals, values, (says) => notes.push(says)), notes }
+}
+
+test.each([
+  "--property=order,exactly-once --timeout=5s --fault=lose-response",
+  "--promise=order,exactly-once --patience=5s --fault=lose-answer",
+  "--property=order --promise=exactly-once --timeout=5s --patience=9s --fault=lose-answer",
+])("flags and their aliases set the same options: %s", (flags) => {
+  expect(optionsOf(...flags.split(" "))).toEqual({
+    properties: ["order", "exactly-once"],
+    timeout: 5,
+    faults: ["lose-response"],
+  })
+})
+
+test.each(["--property", "--promise", "--timeout", "--patience"])("an error names %s as it was typed", (flag) => {
+  expect(() => optionsOf(flag, "wrong")).toThrow(`${flag}: expected`)
+})
+
+test("help and text reports show faults by their labels", () => {
+  const fired = { "lose-answer": 2, "delay-answer": 0 }
+  const lines = chaosLines({ verdict: "passed", doubts: [], checks: {}, fired, runs: 2, seed: 1, seconds: 1 })
+  expect(lines.slice(-2)).toEqual(["  Faults injected: lose-response 2", "  Never injected: delay-response"])
+  expect(chaosHelp).toMatch(/lose-response.*delay-response/s)
+})
+
+test("the help has every flag", () => {
+  expect(Object.keys(chaosFlags).filter((flag) => !chaosHelp.includes(`--${flag}`))).toEqual([])
+})
+
+test("a config file keeps values as they were typed, and flags override it", () => {
+  const file = config(`command: node app.js --port {port}
+input: orders
+kafka: 4.0
+start-timeout: 5m
+keep-going: true
+skip-fault: [kill, stop]
+topic: {audit: 6}
+env:
+  HTTP: {port}
+  VERSION: 1.10
+  MODE: bug
+records:
+  - {key: 007, value: {id: 9007199254740993, total: 1.0}}`)
+  const { command, options } = request("--config", file, "--env=MODE=a=b", "--fault=kill")
+  expect(command).toEqual(["node", "app.js", "--port", "{port}"])
+  expect(options).toEqual({
+    input: ["orders"],
+    kafka: "4.0",
+    startTimeout: 300,
+    keepGoing: true,
+    faults: ["kill"],
+    skipFaults: ["stop"],
+    topics: { audit: { partitions: 6 } },
+    env: { HTTP: "{port}", VERSION: "1.10", MODE: "a=b" },
+    records: [{ key: "007", value: '{"id":9007199254740993,"total":1.0}' }],
+  })
+  expect(request("--config", file, "--", "other").command).toEqual(["other"])
+})
+
+test.each(["[a=in.txt, b=in.txt]", "{a: in.txt, b: in.txt}"])(
+  "records: %s reads files beside the config",
+  (records) => {
+    const file = config(`command: java -jar *.jar\nrecords: ${records}`)
+    writeFileSync(join(file, "../in.txt"), "x\ny")
+    const { command, options } = request("--config", file)
+    expect([command, options.input]).toEqual([
+      ["sh", "-c", "java -jar *.jar"],
+      ["a", "b"],
+    ])
+    expect(options.records?.map(({ topic, value }) => `${topic}${value}`)).toEqual(["ax", "bx", "ay", "by"])
+    expect(() => request("--config", file, "--save", join(file, "../in.txt"))).toThrow("would overwrite")
+  },
+)
+
+test.each([
+  ["beforeRun: x", "did you mean before-run"],
+  ["timeout: 30", "timeout: expected a time such as 60s"],
+  ["fault: [kil]", "did you mean kill"],
+  ["keep-going: yes", "expected true or false"],
+  ["load: [a, b]", "expected a single value"],
+  ["allow-overcount: true", "allow-overcount: has no effect"],
+  ["env: [A]", "expected NAME=VALUE"],
+  ["results: {dir}/rows", "Put quotes around"],
+  ["records: [{key: a, value: b, topc: c}]", "did you mean topic"],
+])("the config line %s is rejected", (line, says) => {
+  expect(() => request("--config", config(`command: app\ninput: a\n${line}\n`))).toThrow(
+    new RegExp(`chaos.yaml:3:.*${says}`, "s"),
+  )
+})
+
+test.each([
+  ["--allow-overcount", "--allow-overcount: has no effect"],
+  ["--replay=x --skip-fault=kill", "--skip-fault: cannot be combined with --replay"],
+  ["--config=a --config=b", "expected one file"],
+])("%s is rejected", (flags, says) => {
+  expect(() => request("--input=a", ...flags.split(" "), "--", "app")).toThrow(says)
+})
+
+test("a saved failure keeps the keys of its format, and flags override them on replay", () => {
+  const text = savedText(optionsOf("--input=a", "--property=order", "--timeout=5s", "--port=9092", "--seed=3"), {
+    plan,
+    story: ["a"],
+  })
+  const same = { input: ["a"], plan }
+  const replay = (saved: string, ...flags: string[]) =>
+    request("--replay", temporaryFile("saved.json", saved), ...flags, "--", "app").options
+  expect(JSON.parse(text)).toEqual({
+    format: "quorate-chaos/1",
+    story: ["a"],
+    promises: ["order"],
+    patience: 5,
+    ...same,
+  })
+  expect(replay(text)).toEqual({ properties: ["order"], timeout: 5, ...same })
+  expect(replay(text, "--promise=exactly-once", "--patience=9s")).toEqual({
+    properties: ["exactly-once"],
+    timeout: 9,
+    ...same,
+  })
+  for (const key of ["command", "load", "results", "beforeRun", "env", "proxy"])
+    expect(() => replay(text.replace("patience", key))).toThrow("expected a known key")
+})
+
+test("the replay command restores what a saved failure leaves out", () => {
+  const file = config(`command: secret {proxy}
+input: a
+fault: kill
+runs: 99
+proxy: localhost:5432
+records: [{key: null, valueBase64: AMgB, headersBase64: {h: /w==}}]`)
+  const found = request("--config", file, "--results=-secret", "--env=A=secret", "--id-field=column 2")
+  const text = savedText(found.options, { plan, story: ["localhost:5432 is down"] })
+  expect(text).not.toMatch(/secret|5432/)
+  const saved = temporaryFile("saved.json", text)
+  const again = request(...found.argumentsToReplay(saved).slice(1))
+  expect(again.options).toEqual({ ...found.options, faults: undefined, runs: undefined, plan })
+  expect(() => request("--replay", saved, "--", "app")).toThrow("found with --env, --results and --proxy")
+  expect(request("--replay", saved, "--config", file, "--results=x").notes.join()).toContain("found with --env,")
+})

@@ -1,0 +1,66 @@
+import type { Note } from "../../commands/chaos/options/records/file.ts"
+import { inputsOf } from "../../commands/chaos/options/records/topics.ts"
+import { setupOf } from "../../commands/chaos/options/setup.ts"
+import type { ChaosOptions } from "../../commands/chaos/types.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { checkOutputFiles } from "../print/output-files.ts"
+import { Config } from "./config.ts"
+import { type ChaosValues, chaosFlags, flagOf } from "./flags.ts"
+import { optionsIn, recordSetIn, withoutUnset } from "./options.ts"
+import { replayArguments, savedOptions, withoutSearch } from "./replay.ts"
+
+/** A check as the user has asked for it. */
+export interface ChaosRequest {
+  readonly command: readonly string[]
+  readonly options: ChaosOptions
+  /** The flags, with those of the config file. */
+  readonly values: ChaosValues
+  argumentsToReplay(saved: string | undefined): readonly string[]
+}
+
+/** Combines the options, and checks them. Flags override a saved failure, and both override the config file. */
+export function requestOf(words: readonly string[], flags: ChaosValues, note: Note): ChaosRequest {
+  const [file, second] = flags.config ?? []
+  if (second !== undefined) throw new QuorateError("USAGE", `--config: expected one file, found also ${second}`)
+  const config = file === undefined ? undefined : new Config(file)
+  const inFile = flags.replay === undefined ? { ...config?.values } : withoutSearch({ ...config?.values })
+  const base = located(config, {}, () => optionsIn(inFile))
+  return located(config, { ...flags, ...(words.length > 0 && { command: words }) }, () => {
+    const command = config && words.length === 0 ? config.command() : words
+    const values = { ...inFile, ...flags }
+    const saved = savedOptions(values, note)
+    const given = overridden(base, { ...saved, ...optionsIn(flags) })
+    const sets =
+      flags.records?.map((one) => recordSetIn(one, note)) ??
+      (saved.records || flags.load || !config ? [] : config.records(note))
+    const options = { ...given, ...(sets.length > 0 && inputsOf(sets, given.input, note)) }
+    setupOf(command, options)
+    checkOutputFiles({ ...values, records: sets.map((set) => set.file) })
+    return { command, options, values, argumentsToReplay: (failure) => replayArguments(words, flags, failure) }
+  })
+}
+
+/** Maps are merged by name. If one side requests a fault and the other skips it, `top` decides. */
+function overridden(base: ChaosOptions, top: ChaosOptions): ChaosOptions {
+  const maps = (["env", "set", "topics"] as const).filter((name) => base[name])
+  return withoutUnset({
+    ...base,
+    faults: base.faults?.filter((name) => name === "default" || !top.skipFaults?.includes(name)),
+    skipFaults: base.skipFaults?.filter((name) => !top.faults?.includes(name)),
+    ...top,
+    ...Object.fromEntries(maps.map((name) => [name, { ...base[name], ...top[name] }])),
+  })
+}
+
+/** Makes an error that begins with an option name the flag that was typed, or else the line in the config file. */
+function located<T>(config: Config | undefined, typed: object, work: () => T): T {
+  try {
+    return work()
+  } catch (error) {
+    if (!(error instanceof QuorateError) || error.code !== "USAGE") throw error
+    const [, option = "", says = ""] = /^(?:--)?([\w-]+)\S*: (.*)$/s.exec(error.message) ?? []
+    const flag = flagOf(option)
+    if (config?.has(flag) && !(flag in typed)) throw config.errorAt([flag], says)
+    throw flag in chaosFlags ? new QuorateError("USAGE", `--${flag}: ${says}`) : error
+  }
+}

@@ -1,0 +1,31 @@
+import { readFileSync } from "node:fs"
+import { expect, test } from "vitest"
+import { temporaryFile } from "../../../test/temporary-file.ts"
+import { readSaved } from "../../commands/chaos/options/saved.ts"
+import type { ChaosReport, FaultKind, ShrunkFailure } from "../../commands/chaos/types.ts"
+import type { Io } from "../io.ts"
+import { requestOf } from "./request.ts"
+import { writeResults } from "./results.ts"
+
+const failureBy = (kind: FaultKind): ShrunkFailure => ({
+  ...{ promise: "at-least-once", says: `lost by ${kind}`, story: [], output: [] },
+  ...{ plan: [{ kind, at: "record", count: 1 }], shrunkFrom: 1, reruns: 4, repeats: 4, foundAfter: 1 },
+  timeline: { seconds: 1, lanes: [], entries: [], log: [] },
+})
+const report: ChaosReport = {
+  ...{ verdict: "violated", failure: failureBy("kill"), otherFailures: [failureBy("fail")] },
+  ...{ checks: { "at-least-once": 2 }, doubts: [], fired: {}, runs: 2, seed: 1, seconds: 1 },
+}
+
+test.each([false, true])("each failure is saved, and has a replay command and a test case (JSON: %s)", (json) => {
+  const [save, junit] = [temporaryFile("found.json", ""), temporaryFile("junit.xml", "")]
+  const second = save.replace(".json", "-2.json")
+  const request = requestOf(["app"], { input: ["a"], env: ["B={brokers}"], save, junit, json }, expect.fail)
+  const lines: string[] = []
+  const io: Partial<Io> = { out: (line) => lines.push(line), program: "quorate", width: 120 }
+  expect(writeResults(report, request, io as Io)).toBe(true)
+  expect([save, second].map((file) => readSaved(file).plan?.[0]?.kind)).toEqual(["kill", "fail"])
+  expect(lines.join()).toContain(`quorate chaos --replay ${second} --env 'B={brokers}' -- app`)
+  expect(lines.join()).not.toContain('"timeline"')
+  expect(readFileSync(junit, "utf8")).toMatch(/failures="2".*lost by kill.*lost by fail.*found-2/s)
+})

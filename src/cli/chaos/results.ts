@@ -1,0 +1,81 @@
+import { createHash } from "node:crypto"
+import { savedText } from "../../commands/chaos/options/saved.ts"
+import type { ChaosReport, ShrunkFailure } from "../../commands/chaos/types.ts"
+import { chaosLines } from "../../commands/chaos/words.ts"
+import type { Io } from "../io.ts"
+import { commandLine } from "../print/command-line.ts"
+import { type Case, junitXml } from "../print/junit.ts"
+import { writeOutput } from "../print/output-files.ts"
+import { writePages } from "../print/page-file.ts"
+import { chaosPage } from "./page.ts"
+import type { ChaosRequest } from "./request.ts"
+
+/** A failure, its new file if it has one, and the command that replays it. */
+interface Finding extends ShrunkFailure {
+  readonly saved: string | undefined
+  readonly replay: string
+}
+
+/** Saves each failure, and prints or writes the report in each requested format. Returns whether all files were written. */
+export function writeResults(report: ChaosReport, request: ChaosRequest, io: Io): boolean {
+  const { values, command, argumentsToReplay } = request
+  const shouldSave = values.replay === undefined || values.save !== undefined
+  const findings = [report.failure ?? [], report.otherFailures ?? []].flat().map((failure, index): Finding => {
+    const saved = shouldSave ? save(failure, index, request, io) : undefined
+    return { ...failure, saved, replay: commandLine(io.program, ...argumentsToReplay(saved)) }
+  })
+  const source = commandLine("quorate chaos --", ...command)
+  const isWritten =
+    values.junit === undefined ||
+    writeOutput(
+      values.junit,
+      junitXml(source, report.seconds, [{ name: "chaos", cases: casesOf(report, findings) }]),
+      io,
+    )
+  const replays = findings.map(({ replay }) => replay)
+  const again = replays.map(
+    (replay, index) => `Run ${replays.length > 1 ? `failure ${index + 1} ` : ""}again: ${replay}`,
+  )
+  io.out(values.json ? jsonOf(report, findings) : [...chaosLines(report, io.width), ...again].join("\n"))
+  writePages(values.html, [chaosPage(report, source, replays)], io)
+  return isWritten && (!shouldSave || findings.every(({ saved }) => saved))
+}
+
+/** With `--save found.json`, further failures go to `found-2.json` and so on. */
+function save(failure: ShrunkFailure, index: number, { options, values }: ChaosRequest, io: Io): string | undefined {
+  const text = savedText(options, failure)
+  const file =
+    values.save?.replace(/(\.\w+)?$/, index === 0 ? "$&" : `-${index + 1}$&`) ??
+    `chaos-${failure.promise}-${createHash("sha256").update(text).digest("hex").slice(0, 6)}.json`
+  return writeOutput(file, text, io) ? file : undefined
+}
+
+/** Timelines hold thousands of log lines, and are meant for the HTML report. */
+function jsonOf(report: ChaosReport, findings: readonly Finding[]): string {
+  const [failure, ...others] = findings.map((one) => ({ ...one, timeline: undefined }))
+  const otherFailures = report.otherFailures && others
+  return JSON.stringify({ ...report, timeline: undefined, failure, otherFailures, saved: failure?.saved }, null, 2)
+}
+
+/** One test case per property, and one more for each further failure of the same property. */
+function casesOf(report: ChaosReport, findings: readonly Finding[]): readonly Case[] {
+  return Object.entries(report.checks).flatMap(([name, checks]): Case | readonly Case[] => {
+    const own = findings.filter(({ promise }) => promise === name)
+    if (own.length > 0)
+      return own.map((failure, index) => ({
+        name: index === 0 ? name : `${name} (${index + 1})`,
+        checks,
+        outcome: { tag: "failure", message: failure.says },
+        details: [...chaosLines({ ...report, failure, otherFailures: [] }), `Run again: ${failure.replay}`],
+      }))
+    if (report.verdict === "undecided")
+      return { name, checks, outcome: { tag: "error", message: "undecided" }, details: chaosLines(report) }
+    const message = report.failure ? "another property was violated" : "nothing to check"
+    return {
+      name,
+      checks,
+      outcome: report.failure || checks === 0 ? { tag: "skipped", message } : undefined,
+      details: [],
+    }
+  })
+}

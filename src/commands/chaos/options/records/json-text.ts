@@ -1,0 +1,31 @@
+/* JSON as it was typed. `JSON.parse` would round a 64-bit id, and on Node 20 it does not give the source of a value. */
+
+/** Finds the end of the object or array that opens at `start`, and the text between its own commas and colons. */
+export function containerAt(text: string, start = 0): { readonly end: number; readonly parts: readonly string[] } {
+  const parts: string[] = []
+  let [depth, from, isInString] = [0, start + 1, false]
+  for (let at = start; at < text.length; at += 1) {
+    const sign = text.charAt(at)
+    if (sign === "\\") at += 1
+    if (sign === '"') isInString = !isInString
+    if (isInString) continue
+    if (depth === 1 && ",:]}".includes(sign)) {
+      parts.push(text.slice(from, at))
+      from = at + 1
+    }
+    if ("[{".includes(sign)) depth += 1
+    if ("]}".includes(sign)) depth -= 1
+    if (depth === 0) return { end: at + 1, parts: parts.filter((part) => part.trim() !== "") }
+  }
+  return { end: text.length, parts }
+}
+
+/** The items of a valid array, or the alternating names and values of a valid object. */
+export const itemsIn = (json: string): readonly string[] => containerAt(json).parts.map((part) => part.trim())
+
+/** The names and values of a valid object, or of an array in which they alternate. */
+export const membersIn = (json: string): readonly (readonly [name: string, json: string])[] =>
+  itemsIn(json).flatMap((item, at, items) => (at % 2 === 0 ? [[unquoted(item), items[at + 1] ?? "null"]] : []))
+
+/** The content of a string. Any other value stays as it is. */
+export const unquoted = (json: string): string => (json.startsWith('"') ? JSON.parse(json) : json)

@@ -1,0 +1,76 @@
+import fc from "fast-check"
+import { expect, test } from "vitest"
+import { usualFaults } from "../catalogue.ts"
+import { faultPlans } from "../plans.ts"
+import { setupOf } from "./setup.ts"
+
+test("options are normalized", () => {
+  const proxy = ["[::1]:5432", "8081:localhost:8080"]
+  const faults = { faults: ["default", "poison"], skipFaults: ["lose-response"] } as const
+  const records = [null, null, Uint8Array.of(200)].map((key) => ({ key, value: key }))
+  const setup = setupOf(["app", "{proxy}"], { input: "a", processed: /done/gi, proxy, records, ...faults })
+  expect(setup).toMatchObject({ input: ["a"], output: [], parallel: 1, requested: ["poison"], records })
+  expect(setup.processed).toEqual(/done/i)
+  expect(setup.proxy).toEqual([
+    { host: "::1", port: 5432 },
+    { listenPort: 8081, host: "localhost", port: 8080 },
+  ])
+  expect(usualFaults.filter((kind) => !setup.kinds.includes(kind))).toEqual(["lose-answer"])
+})
+
+test.each([
+  [{}, "expected the input topic"],
+  [{ input: "a", output: "a" }, "both"],
+  [{ input: "a", faults: ["kil"] }, "did you mean kill?"],
+  [{ input: "a", port: 9092, parallel: 2 }, "one run at a time"],
+  [{ input: "a", records: [1, 2].map(() => ({ id: "k", key: "", value: "" })) }, "k appears twice"],
+  [{ input: "a", records: [{ key: 1, value: "" }] }, "records.0.key: expected text, bytes or null"],
+  [{ input: "a", records: [{ key: "", value: "", topic: "b" }] }, "b is not an input topic"],
+  [{ input: "a", records: [{ key: "", value: "" }], load: "x" }, "cannot be combined with load"],
+  [{ input: "a", ignore: ["time"] }, "unless expect is baseline"],
+  [{ input: "a", expect: "each-output" }, "needs output"],
+  [{ input: "a", faults: ["kill"], skipFaults: ["kill"] }, "both requested and skipped"],
+  [{ input: "a", processed: "(" }, "processed: Invalid regular expression"],
+  [{ input: "a", env: { A: "{borkers}" } }, "did you mean {brokers}?"],
+  [{ input: "a", load: "x {broker_port}" }, "did you mean {broker-port}?"],
+  [{ input: "a", env: { A: "{proxy}" } }, "{proxy} has no proxy"],
+  [{ input: "a", proxy: "localhost:5432" }, "is not told the address"],
+  [{ input: "a", proxy: "5433:5432" }, "expected HOST:PORT"],
+  [{ input: "a", proxy: "5432:localhost:5432" }, "connect to itself"],
+])("the options %j are rejected", (options, says) => {
+  expect(() => setupOf(["node"], options as never)).toThrow(says)
+})
+
+test.each([
+  [{}, 30, []],
+  [{ timeout: 5, properties: ["order"] }, 5, ["order"]],
+  [{ patience: 6, promises: ["order"] }, 6, ["order"]],
+  [{ timeout: 5, patience: 6, properties: ["order"], promises: ["exactly-once"] }, 5, ["order", "exactly-once"]],
+] as const)("%j sets the timeout %i, and adds the properties %j", (options, timeout, added) => {
+  const defaults = setupOf(["node"], { input: "a" }).properties
+  expect(setupOf(["node"], { input: "a", ...options })).toMatchObject({ timeout, properties: [...defaults, ...added] })
+})
+
+test.each([
+  ["lose-response", "lose-answer"],
+  ["delay-response", "delay-answer"],
+] as const)("%s is the fault with the id %s", (name, id) => {
+  const [byName, byId] = [name, id].map((kind) => fc.sample(faultPlans({ faults: [kind] }), { seed: 1, numRuns: 5 }))
+  expect(byName).toEqual(byId)
+  const { plan } = setupOf(["node"], { input: "a", faults: [name, id], plan: [{ kind: name, at: "Fetch", count: 1 }] })
+  expect(plan).toEqual([{ kind: id, at: "Fetch", count: 1 }])
+})
+
+test("plans have each usual fault that fits the application, and only its own requests", () => {
+  const faults = fc.sample(faultPlans({ requests: ["Produce", "Metadata"] }), { seed: 1, numRuns: 300 }).flat()
+  expect(new Set(faults.map(({ at }) => at))).toEqual(new Set(["record", "Produce", "Metadata"]))
+  expect(new Set(faults.map(({ kind }) => kind))).toEqual(
+    new Set(usualFaults.filter((kind) => !/^expire|^second|^dependency/.test(kind))),
+  )
+})
+
+test("on Windows, a command gets no fault that needs SIGTERM", () => {
+  const { kinds } = setupOf(["app"], { input: "a" }, "win32")
+  expect(kinds.filter((kind) => ["kill", "stop", "second-instance"].includes(kind))).toEqual(["kill"])
+  expect(() => setupOf(["app"], { input: "a", faults: ["stop"] }, "win32")).toThrow("use WSL")
+})

@@ -14,13 +14,13 @@ function read(text: string, encoding: BufferEncoding = "utf8") {
 const value = '{"id": 9007199254740993,  "a": [1.0, "ö\\"}"]}'
 
 test.each(["utf8", "utf16le"] as const)("lines in %s are records, values or comments", (encoding) => {
-  expect(read(`\ufeff{"key":7,"value":${value}}\r\n\r\nplain \r\n${value}\r\n# end`, encoding)).toEqual({
+  expect(read(`\ufeff{"key":7,"value":${value}}\r\n\r\nplain \r\n${value}\r\n# end\r\n\`\`\``, encoding)).toEqual({
     records: [
       { key: "7", value },
       { key: "line-3", value: "plain " },
       { key: "line-4", value },
     ],
-    notes: expect.stringMatching(/line 5: skipped as a comment$/),
+    notes: expect.stringMatching(/line 5, 6: skipped as a comment$/),
   })
 })
 

@@ -20,8 +20,8 @@ export interface Entry {
   readonly line: number
 }
 
-/** Lines that begin with `% ` are kcat's own messages. */
-const comment = /^\s*(#|\/\/|% )/
+/** Lines that begin with `% ` are kcat's own messages, and a code fence comes with pasted text. */
+const comment = /^\s*(#|\/\/|% |```)/
 
 /** Reads lines of text or JSON, a JSON array, or a dump of `kcat -J`. Values keep their bytes. */
 export function readRecords(file: string, note: Note): Records {

@@ -1,0 +1,128 @@
+import type { FaultKind, PlannedFault } from "../types.ts"
+
+/* What a run records. Everything in this folder is a pure function of these events. */
+
+/** A record, a row or a log line. Binary data has one character for each byte. */
+export interface Content {
+  readonly key: string | null
+  readonly value: string | null
+  readonly headers?: readonly (readonly [string, string | null])[]
+}
+
+export interface Place {
+  /** Such as `orders-0`. */
+  readonly partition: string
+  readonly offset: number
+  readonly broker?: number | undefined
+}
+
+/** A field and its value, by which an output may refer to an input. */
+export type Name = readonly [field: string, text: string]
+
+/** The sinks that are not topics. A topic name has no spaces. */
+export const sinks = { results: "the results", log: "the log", reports: "the reports" } as const
+export const isTopic = (sink: string): boolean => !sink.includes(" ")
+
+/** Why a run was ended. `drained`: the application has consumed its inputs and is quiet, but outputs may be missing. */
+export type Ending =
+  | "caught-up"
+  | "drained"
+  | "exited"
+  | "crashed"
+  | "crash-loop"
+  | "repeating"
+  | "stalled"
+  | "never-started"
+  | "unobservable"
+  | "stopped"
+
+/** The offsets from `from` to below `to`. */
+interface Offsets {
+  readonly instance: string
+  readonly broker: number
+  readonly partition: string
+  readonly from: number
+  readonly to: number
+}
+
+export interface EventData {
+  /** Recorded when it is offered, and again with the outcome. An HTTP request has neither topic nor place. */
+  input: {
+    id: string
+    topic?: string
+    key: string | null
+    names: readonly Name[]
+    outcome: "offered" | "accepted" | "rejected" | "unknown"
+    place?: Place
+    says?: string
+  }
+  /** No more inputs come. */
+  fed: { isCutShort?: boolean }
+  /** `slot` is unique within a sink. `claims` is the result of the option `match`. */
+  output: Content & { sink: string; slot: string; place?: Place; by?: string | undefined; claims?: string | undefined }
+  /** An output is no longer stored. */
+  removal: { sink: string; slot: string }
+  report: { what: "sent" | "acknowledged" | "failed"; id: string; instance: string }
+  /** A fault makes the application's call of `work` slow, or fail. */
+  work: { id: string; instance: string; fault: FaultKind }
+  /** The application does something for the first time. */
+  use: { how: "trigger" | "reads" | "writes" | "commits" | "lacks" | "calls"; name: string }
+  fetch: Offsets
+  /** A request for the latest offset, which is `to`. */
+  latest: Offsets
+  commit: Offsets
+  error: { instance: string; broker: number; api: string; error: string }
+  start: { instance: string }
+  /** Its first request, or its open port. */
+  up: { instance: string }
+  /** `clash` is a log line which says that another process has its port or its lock. */
+  exit: {
+    instance: string
+    isAsked: boolean
+    restarts: boolean
+    error?: string | undefined
+    clash?: string | undefined
+  }
+  /** Only a fault that took effect. */
+  fault: { fault: PlannedFault; says?: string | undefined; lanes: readonly string[] }
+  /** `of` is the number of the fault's event. */
+  recovery: { of: number }
+  skip: { fault: PlannedFault; cause: string }
+  /** All faults are over. */
+  calm: object
+  /** The timeouts of silent members were made to expire. */
+  expiry: object
+  /** `isFailure`: duplicates are to be expected from now on. */
+  note: { says: string; instance: string; isFailure?: boolean }
+  /** Quorate could not observe all that it needs. */
+  mishap: { says: string }
+  end: { ending: Ending }
+}
+
+export type EventKind = keyof EventData
+
+/** `at` is in seconds from the start of the run. `number` orders the events of all kinds. */
+export type RunEvent<Kind extends EventKind> = Readonly<EventData[Kind] & { at: number; number: number }>
+
+export type Events = { readonly [Kind in EventKind]: readonly RunEvent<Kind>[] }
+
+export const noEvents = (): { [Kind in EventKind]: RunEvent<Kind>[] } => ({
+  ...{ input: [], fed: [], output: [], removal: [], report: [], work: [] },
+  ...{ use: [], fetch: [], latest: [], commit: [], error: [], start: [], up: [], exit: [] },
+  ...{ fault: [], recovery: [], skip: [], calm: [], expiry: [], note: [], mishap: [], end: [] },
+})
+
+export const used = ({ use }: Events, how: EventData["use"]["how"]): readonly string[] =>
+  use.filter((one) => one.how === how).map(({ name }) => name)
+
+export const crashesIn = ({ exit }: Events): readonly RunEvent<"exit">[] =>
+  exit.filter(({ isAsked, error }) => !isAsked && error !== undefined)
+
+export const exitText = ({ instance, error }: RunEvent<"exit">): string =>
+  `${instance} terminates with ${error ?? "no error"}`
+
+/** The instances that are running, or were when the run was ended. */
+export function livingIn({ start, exit, end: [end] }: Events): readonly RunEvent<"start">[] {
+  const ended = new Set(exit.filter(({ number }) => !end || number < end.number).map(({ instance }) => instance))
+  return start.filter(({ instance }) => !ended.has(instance))
+}

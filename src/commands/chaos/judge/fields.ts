@@ -1,0 +1,69 @@
+import { cached } from "../../../support/collections.ts"
+import { type Content, type Name, sinks } from "./events.ts"
+
+/** The parts of a record by name, such as `key`, `order.id`, `column 2` or `word 3`. A field in an array has several values. */
+export type Fields = ReadonlyMap<string, readonly string[]>
+
+const depthMax = 20
+const partsMax = 200
+const known = new WeakMap<Content, Fields>()
+
+export const isNumeric = (text: string): boolean => /^-?\d+(\.\d+)?$/.test(text)
+export const isIdField = (field: string): boolean => /(^|[\W_])(uu)?id$|I[dD]$|^key$/.test(field)
+export const isBinary = (text: string): boolean => /[^\P{Cc}\t\r\n]/u.test(text)
+
+/** A JSON object or array. Its numbers stay text, so that a 64-bit id is not rounded. */
+export function jsonIn(text: string): object | undefined {
+  if (!/^\s*[{[]/.test(text)) return undefined
+  try {
+    JSON.parse(text)
+    return JSON.parse(
+      text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|(-?\d[\d.eE+-]*)/g, (all, number) => (number ? `"${number}"` : all)),
+    )
+  } catch {
+    return undefined
+  }
+}
+
+function leavesOf(data: unknown, path: string, depth: number): readonly Name[] {
+  if (typeof data !== "object" || data === null) return [[path || "value", `${data}`]]
+  if (depth > depthMax) return []
+  return Object.entries(data).flatMap(([name, part]) =>
+    leavesOf(part, Array.isArray(data) ? path : path ? `${path}.${name}` : name, depth + 1),
+  )
+}
+
+function partsOf(value: string, isRow: boolean): readonly Name[] {
+  const json = jsonIn(value)
+  if (json) return leavesOf(json, "", 0).map(([field, text]) => [field === "key" ? "value.key" : field, text])
+  // Kafka's IntegerSerializer and LongSerializer write these.
+  if ((value.length === 4 || value.length === 8) && value.startsWith("\0\0"))
+    return [["value", `${[...value].reduce((sum, byte) => 256 * sum + byte.charCodeAt(0), 0)}`]]
+  const separator = (isRow ? ["\t", "|", ","] : ["\t", "|"]).find((one) => value.includes(one))
+  const parts = separator ? value.split(separator) : value.trim().split(/[\s,;]+/)
+  if (isBinary(value) || parts.length === 1 || parts.length > partsMax) return [["value", isRow ? value.trim() : value]]
+  return parts.map((text, index) => [`${separator ? "column" : "word"} ${index + 1}`, text.trim()])
+}
+
+export const fieldsOf = (content: Content & { readonly sink?: string }): Fields =>
+  cached(known, content, () => {
+    const { key, value, headers = [], sink } = content
+    const fields = new Map<string, string[]>(key === null ? [] : [["key", [key]]])
+    const parts = value === null ? [] : partsOf(value, sink === sinks.results)
+    for (const [field, text] of [...parts, ...headers.map(([name, data]) => [`header ${name}`, data ?? ""] as const)])
+      cached(fields, field, () => []).push(text)
+    return fields
+  })
+
+/** What could identify an input. A small number does so only in a field that is named like an id. */
+export function namesOf(content: Content): readonly Name[] {
+  const own = [...fieldsOf(content)].flatMap(([field, [text = ""]]): Name[] =>
+    isBinary(text)
+      ? (text.match(/[\w-]{4,}/g) ?? []).slice(0, partsMax).map((word, index) => [`${field} ${index + 1}`, word])
+      : isIdField(field) || !isNumeric(text) || text.length > 5
+        ? [[field, text]]
+        : [],
+  )
+  const whole = (["key", "value"] as const).map((field): Name => [field, content[field] ?? ""])
+  return [...new Map([...own, ...whole])].filter(([, text]) => text !== "")
+}

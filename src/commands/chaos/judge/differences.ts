@@ -1,0 +1,183 @@
+import { groupedBy } from "../../../support/collections.ts"
+import { counted, cut } from "../../../support/text.ts"
+import { inputField, isNumber, lastOfEachKey, maximumOf, type SinkBaseline, signatureOf, valueIn } from "./baseline.ts"
+import type { Consumption } from "./consumption.ts"
+import { type Content, type Events, sinks } from "./events.ts"
+import { fieldsOf, isBinary } from "./fields.ts"
+import { type Appearance, isForFailures, type Ledger } from "./ledger.ts"
+import type { Specification } from "./specification.ts"
+
+/** How a run differs from the baseline. */
+export interface Difference {
+  readonly says: string
+  readonly id?: string | undefined
+  /** An output is absent. */
+  readonly isLoss?: boolean
+  /** A value has not got as far as it should. Duplicates explain neither this nor a loss. */
+  readonly isBehind?: boolean
+}
+
+function valueText(content: Content): string {
+  const text =
+    fieldsOf(content).size <= 2 && isBinary(content.value ?? "") ? fieldsOf(content).get("value")?.[0] : content.value
+  return cut(text && /^[{[\d]/.test(text) ? text : JSON.stringify(text ?? null), 100)
+}
+
+export const contentText = (content: Content): string =>
+  `${content.key === null ? "" : `the key ${cut(JSON.stringify(content.key), 60)} and `}the value ${valueText(content)}`
+
+const idOf = ({ fields }: SinkBaseline, { ids }: Appearance): string | undefined =>
+  fields.includes(inputField) ? ids[0] : undefined
+const bySignature = (outputs: readonly Appearance[], fields: readonly string[]) =>
+  groupedBy(outputs, (one) => signatureOf(one, fields))
+
+type Check = (expected: SinkBaseline, found: readonly Appearance[]) => Difference | undefined
+
+const lostInput: Check = (expected, found) => {
+  const present = new Set(found.flatMap(({ ids }) => ids))
+  const id = expected.outputs.map((one) => idOf(expected, one)).find((one) => one !== undefined && !present.has(one))
+  return id === undefined ? undefined : { id, isLoss: true, says: `${id} is missing from ${expected.sink}` }
+}
+
+const lastValue: Check = (expected, found) => {
+  const { sink, outputs, lastFields } = expected
+  if (lastFields.length === 0) return undefined
+  // An old output that is delivered again is not a new value.
+  const firsts = [...bySignature(found, [inputField, ...lastFields]).values()].map(([first]) => first)
+  const ends = [lastOfEachKey(found), lastOfEachKey(firsts)]
+  for (const [key, wanted] of lastOfEachKey(outputs)) {
+    const [last, ...others] = ends.flatMap((end) => end.get(key) ?? [])
+    if (last && ![last, ...others].some((one) => signatureOf(one, lastFields) === signatureOf(wanted, lastFields)))
+      return {
+        id: idOf(expected, wanted),
+        isBehind: bySignature(outputs, lastFields).has(signatureOf(last, lastFields)),
+        says: `the last value of ${JSON.stringify(key)} in ${sink} is ${valueText(last.output)}, but ${valueText(wanted.output)} without faults`,
+      }
+  }
+  return undefined
+}
+
+/** The unexpected output that has the most in common with a missing one. */
+function standInFor(
+  wanted: Appearance,
+  { outputs, fields }: SinkBaseline,
+  found: readonly Appearance[],
+): Appearance | undefined {
+  const known = bySignature(outputs, fields)
+  const likeness = (one: Appearance): number =>
+    fields.filter((field) => valueIn(one, field) === valueIn(wanted, field)).length
+  return found
+    .filter((one) => !known.has(signatureOf(one, fields)))
+    .sort((one, other) => likeness(other) - likeness(one))[0]
+}
+
+const missingOutput: Check = (expected, found) => {
+  const { sink, outputs, fields, hasCounts, lastFields } = expected
+  const present = bySignature(found, fields)
+  // Updates of a key may be merged, as in the cache of Kafka Streams. Then its last value is what counts.
+  const isTable = lastFields.some((field) => !fields.includes(field))
+  for (const [signature, same] of bySignature(outputs, fields)) {
+    const [[wanted], count] = [same, present.get(signature)?.length ?? 0]
+    if (count >= (hasCounts && !isTable ? same.length : 1)) continue
+    const [other, what] = [standInFor(wanted, expected, found), contentText(wanted.output)]
+    const says = other
+      ? `in ${sink} there is ${contentText(other.output)}, but ${what} without faults`
+      : count === 0
+        ? `the output with ${what} is missing from ${sink}`
+        : `${sink} got ${counted(count, "output")} like that with ${what}, but ${same.length} without faults`
+    return { id: idOf(expected, wanted), isLoss: !other, says }
+  }
+  return undefined
+}
+
+const extraOutput: Check = (expected, found) => {
+  const fields = expected.fields.includes("key") ? ["key"] : expected.fields
+  const known = bySignature(expected.outputs, fields)
+  const extra = found.find((one) => !known.has(signatureOf(one, fields)))
+  return (
+    extra && {
+      id: idOf(expected, extra),
+      says: `in ${expected.sink} there is ${contentText(extra.output)}, which no run without faults had`,
+    }
+  )
+}
+
+/** Within each group of outputs that are the same in `by`, the numbers must reach their maximum of the baseline. */
+function shortfall(
+  { sink, outputs }: SinkBaseline,
+  found: readonly Appearance[],
+  numbers: readonly string[],
+  by: readonly string[],
+): Difference | undefined {
+  const present = bySignature(found, by)
+  for (const [signature, wanted] of bySignature(outputs, by))
+    for (const field of numbers) {
+      const [most, reached] = [maximumOf(wanted, field), maximumOf(present.get(signature) ?? [], field)]
+      const of = by.map((one) => valueIn(wanted[0], one)).join(" ")
+      if (reached < most)
+        return {
+          isBehind: true,
+          says: `${field}${of && ` of ${of}`} in ${sink} reaches only ${reached}, but ${most} without faults`,
+        }
+    }
+  return undefined
+}
+
+const lowTotal: Check = (expected, found) => shortfall(expected, found, expected.totals, [])
+
+const anyDifference: Check = (expected, found) =>
+  [lostInput, lastValue, missingOutput, extraOutput, lowTotal].reduce<Difference | undefined>(
+    (first, check) => first ?? check(expected, found),
+    undefined,
+  )
+
+const anyButOvercount: Check = (expected, found) => {
+  const numbers = [...new Set([...expected.fields, ...expected.lastFields])].filter((field) =>
+    isNumber(expected.outputs, field),
+  )
+  const [fields = [], lastFields = []] = [expected.fields, expected.lastFields].map((some) =>
+    some.filter((field) => !numbers.includes(field)),
+  )
+  return (
+    anyDifference({ ...expected, fields, lastFields, hasCounts: false }, found) ??
+    shortfall(expected, found, numbers, fields)
+  )
+}
+
+/** How many outputs were compared with the baseline, and the first difference. */
+export function compared(
+  events: Events,
+  ledger: Ledger,
+  { deliveries }: Consumption,
+  spec: Specification,
+): readonly [checks: number, difference?: Difference | undefined] {
+  const { baseline = [], failureCount = 0 } = spec.learnt ?? {}
+  const due = new Set(
+    ledger.inputs.filter(({ id, outcome }) => outcome === "accepted" && !ledger.excused.has(id)).map(({ id }) => id),
+  )
+  // If inputs have dropped out for a good reason, values may differ. All that remains to check is that the others have arrived.
+  const isReduced =
+    ledger.stored.filter(({ output }) => isForFailures(spec, output.sink)).length > failureCount ||
+    events.work.some(({ fault }) => fault === "poison") ||
+    events.input.some(({ outcome }) => outcome === "unknown") ||
+    events.fed.some(({ isCutShort }) => isCutShort)
+  const mayOvercount = spec.allowOvercount && ledger.inputs.some((input) => deliveries(input) > 1)
+  const check = isReduced ? lostInput : mayOvercount ? anyButOvercount : anyDifference
+  // Beside a store, the log proves nothing: a kill can come between a write and its log line.
+  const expected = baseline
+    .filter(({ sink }) => sink !== sinks.log || baseline.length === 1)
+    .map((one) =>
+      isReduced ? { ...one, outputs: one.outputs.filter((output) => due.has(idOf(one, output) ?? "")) } : one,
+    )
+  return [
+    expected.reduce((sum, { outputs }) => sum + outputs.length, 0),
+    expected
+      .map((one) =>
+        check(
+          one,
+          ledger.stored.filter(({ output }) => output.sink === one.sink),
+        ),
+      )
+      .find(Boolean),
+  ]
+}

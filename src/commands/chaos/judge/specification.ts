@@ -1,0 +1,64 @@
+import type { Setup } from "../options/setup.ts"
+import type { Baseline } from "./baseline.ts"
+import { sinks } from "./events.ts"
+
+/** What the runs without faults have shown. */
+export interface Learnt {
+  readonly inputCount: number
+  /** For each sink that got outputs, the links that identify their inputs. */
+  readonly links: ReadonlyMap<string, readonly string[]>
+  /** The sinks that got every input. */
+  readonly complete: readonly string[]
+  /** The number of dead letters. */
+  readonly failureCount: number
+  /** The longest wait for an output, in seconds. */
+  readonly longestGap: number
+  readonly baseline?: Baseline | undefined
+}
+
+/** What a run is judged by. */
+export interface Specification
+  extends Pick<Setup, "input" | "output" | "deadLetter" | "results" | "processed" | "load" | "records" | "proxy">,
+    Pick<Setup, "expect" | "properties" | "idField" | "ignore" | "allowOvercount">,
+    Pick<Setup, "timeout" | "startTimeout" | "slow"> {
+  readonly learnt?: Learnt | undefined
+  /** A run that repeats a known failure need not wait as long as one that may find it. */
+  readonly waits?: "briefly" | "long" | undefined
+}
+
+/** The sinks that the user has named, without `deadLetter`. */
+export const namedSinks = ({ output, results, processed }: Specification): readonly string[] => [
+  ...output,
+  ...(results === undefined ? [] : [sinks.results]),
+  ...(processed === undefined ? [] : [sinks.log]),
+]
+
+export const isDeadLetter = (spec: Specification, sink: string): boolean =>
+  spec.deadLetter.includes(sink) ||
+  (/(^|[._-])(dlq|dlt|dead(letters?)?)($|[._-])/i.test(sink) && namedSinks(spec).join() !== sink)
+
+export const regularSinks = (spec: Specification): readonly string[] =>
+  namedSinks(spec).filter((sink) => !isDeadLetter(spec, sink))
+
+/** Whether an output there is the result of an input. Other topics are the application's own business. */
+export const isJudged = (spec: Specification, sink: string): boolean =>
+  sink === sinks.reports || namedSinks(spec).includes(sink) || isDeadLetter(spec, sink)
+
+/** The sinks that must not stay empty. A further output may be meant for rare cases, such as failures. */
+export function mainSinks(spec: Specification): readonly string[] {
+  const regular = regularSinks(spec)
+  const topics = spec.output.filter((topic) => regular.includes(topic))
+  const first = topics.find((topic) => !/error|fail|retry|invalid|reject/i.test(topic)) ?? topics[0]
+  return regular.filter((sink) => spec.expect === "each-output" || sink === first || !topics.includes(sink))
+}
+
+/** The sinks that each input must reach. If there are none, any sink will do. */
+export function requiredSinks(spec: Specification): readonly string[] {
+  if (spec.expect === "each-output") return regularSinks(spec)
+  // A kill can always come between a write and its log line.
+  const complete = spec.learnt?.complete.filter((sink) => sink !== sinks.log) ?? []
+  return spec.results === undefined && spec.processed === undefined ? [] : complete
+}
+
+/** Whether Quorate or the load supplies inputs. Otherwise the application only produces. */
+export const isFed = ({ input, load }: Specification): boolean => input.length > 0 || load !== undefined

@@ -1,0 +1,158 @@
+import { groupedBy } from "../../../support/collections.ts"
+import { crashesIn, type Ending, livingIn } from "./events.ts"
+import { isFed, mainSinks, regularSinks, type Specification } from "./specification.ts"
+import { completeSinks, type Standing } from "./standing.ts"
+
+/** So many exits in a row, without a fault and without progress, are a loop. */
+export const crashesMax = 8
+/** So many records show that an application is at work. */
+export const recordsMin = 18
+/** Longer than the usual interval of heartbeats. */
+export const silentSeconds = 6
+
+/** For how many seconds the application must be quiet before a run ends in each way. */
+interface Waits {
+  readonly drained: number
+  readonly repeating: number
+  readonly stalled: number
+}
+
+export function waitsOf({ timeout, waits, learnt, output, results, proxy, load, input }: Specification): Waits {
+  // An outbox or a retry job can deliver long after the input was committed.
+  const mayDeliverLater =
+    (output.length > 0 && (results !== undefined || proxy.length > 0)) || (load !== undefined && input.length === 0)
+  const usual = Math.min(timeout, Math.max(timeout / 6, 2 * (learnt?.longestGap ?? 0)))
+  if (waits === "briefly")
+    return { drained: mayDeliverLater ? Math.max(usual, timeout / 2) : usual, repeating: timeout / 3, stalled: timeout }
+  // Many clients retry after 30 or 60 s, so a stall gets more than twice the timeout to resolve.
+  return {
+    drained: waits === "long" || mayDeliverLater ? timeout : usual,
+    repeating: timeout / 3,
+    stalled: 2.5 * timeout,
+  }
+}
+
+const latestOf = (all: readonly { readonly at: number }[]): number =>
+  all.reduce((last, { at }) => Math.max(last, at), 0)
+
+/** When the application last got further. Duplicates are no progress. */
+function progressAt({ events, spec, history, inputs }: Standing): number {
+  const firsts = <T>(all: readonly T[], keyOf: (one: T) => string): readonly T[] =>
+    [...groupedBy(all, keyOf).values()].map(([first]) => first)
+  const partitions = new Set(inputs.map(({ place }) => place?.partition))
+  const certain = latestOf([
+    ...events.input.slice(-1),
+    ...events.calm,
+    ...firsts(history, ({ output, ids }) => `${output.sink} ${ids}`).map(({ output }) => output),
+    ...firsts(events.commit, ({ partition, to }) => (partitions.has(partition) ? `${partition} ${to}` : "")),
+    ...events.report.filter(({ what }) => what === "acknowledged" && inputs.length === 0),
+  ])
+  // Outputs without an input can be aggregates, but also heartbeats that never end.
+  const unmatched = history.findLast(({ output, ids }) => ids.length === 0 && output.at < certain + spec.timeout)
+  return Math.max(certain, unmatched?.output.at ?? 0)
+}
+
+const quietSince = (run: Standing): number =>
+  Math.max(progressAt(run), latestOf([...run.events.up, ...run.events.expiry]))
+
+function hasProducedEnough({ events }: Standing, quiet: number): boolean {
+  const calm = events.calm[0]?.number ?? 0
+  if (events.report.filter(({ what, number }) => what === "acknowledged" && number > calm).length >= recordsMin)
+    return true
+  const latest = [...new Map(events.report.map((one) => [one.id, one])).values()]
+  return (
+    quiet > 3 &&
+    livingIn(events).every(({ instance }) => {
+      const own = latest.filter((one) => one.instance === instance)
+      return own.length > 0 && own.every(({ what }) => what !== "sent")
+    })
+  )
+}
+
+/** Without faults, nobody knows yet which outputs are due. So the run waits until no more come. */
+function endingWithoutFaults(run: Standing, quiet: number): Ending | undefined {
+  const { spec, inputs, missing, matches } = run
+  const [complete, isBaseline] = [completeSinks(run), spec.expect === "baseline"]
+  const needsAll = isBaseline || spec.results !== undefined || spec.processed !== undefined
+  const isComplete = needsAll
+    ? regularSinks(spec).every((sink) => complete.includes(sink))
+    : mainSinks(spec).every((sink) => matches.has(sink))
+  const isPassed = inputs.every(run.isPassed)
+  if (missing.length === 0 && isComplete && (!isBaseline || (isPassed && quiet > 1))) return "caught-up"
+  const wait = spec.learnt
+    ? Math.min(waitsOf({ ...spec, waits: "briefly" }).drained, 2 + 2 * spec.learnt.longestGap)
+    : spec.timeout / 2
+  if (quiet > wait && (isPassed || (missing.length === 0 && !isBaseline))) return "drained"
+  // Some applications never commit the inputs that they skip.
+  return isBaseline && quiet > spec.timeout + silentSeconds && run.stored.length > 0 && inputs.every(run.deliveries)
+    ? "drained"
+    : undefined
+}
+
+function endingOfConsumer(run: Standing, quiet: number): Ending | undefined {
+  const { events, spec, inputs, missing, excused, isPassed } = run
+  const isBaseline = spec.expect === "baseline"
+  const isDone = isBaseline ? run.difference === undefined : missing.length === 0
+  if (
+    isDone &&
+    spec.properties.includes("commits-catch-up") &&
+    !inputs.every((input) => run.isCommitted(input) || excused.has(input.id))
+  )
+    return undefined
+  if (events.fault.length === 0 && !(isBaseline ? spec.learnt?.baseline : spec.learnt))
+    return endingWithoutFaults(run, quiet)
+  const isQuiet = quiet > waitsOf(spec).drained
+  if (!isBaseline)
+    return isDone ? "caught-up" : isQuiet && missing.some(({ input }) => isPassed(input)) ? "drained" : undefined
+  // A value that is right now can still become wrong, as long as inputs are under way.
+  if (inputs.every(isPassed)) return isDone ? "caught-up" : isQuiet ? "drained" : undefined
+  return isDone && isQuiet && inputs.every(run.deliveries) ? "caught-up" : undefined
+}
+
+function hasCrashedForGood({ events, spec, stored }: Standing): boolean {
+  const crashes = crashesIn(events)
+  if (crashes.some(({ clash }) => clash !== undefined || spec.properties.includes("never-crashes"))) return true
+  // The first start may fail only because its topics are being created.
+  return crashes.length > 1 && events.fault.length + stored.length === 0
+}
+
+function endingByTime({ events, spec }: Standing, quiet: number): Ending | undefined {
+  const slow = events.fault.filter(({ fault }) => fault.kind === "slow").length
+  const attempts = events.work.filter(
+    ({ fault, number }) => fault === "slow" && number > (events.calm[0]?.number ?? 0),
+  ).length
+  const { repeating, stalled } = waitsOf(spec)
+  if (attempts > 3 * slow && quiet > Math.max(repeating, 3 * spec.slow)) return "repeating"
+  return quiet > stalled + (slow > 0 ? spec.slow : 0) ? "stalled" : undefined
+}
+
+/** Why the run ends now, or undefined if it goes on. */
+export function endingOf(run: Standing, now: number): Ending | undefined {
+  const { events, spec } = run
+  if (hasCrashedForGood(run)) return "crashed"
+  if (events.mishap.length > 0) return "unobservable"
+  const living = livingIn(events)
+  const starting = living.find(({ instance }) => !events.up.some((one) => one.instance === instance))
+  if (starting) return now > starting.at + spec.startTimeout ? "never-started" : undefined
+  if (events.calm.length === 0) return undefined
+  const quiet = now - quietSince(run)
+  const isGone = living.length === 0 && events.exit.at(-1)?.restarts === false
+  if (!isFed(spec) && (isGone || (living.length > 0 && hasProducedEnough(run, quiet)))) return "caught-up"
+  const ending = events.fed.length > 0 ? endingOfConsumer(run, quiet) : undefined
+  if (ending || isGone) return ending ?? "exited"
+  const since = progressAt(run)
+  return events.exit.filter(({ isAsked, at }) => !isAsked && at > since).length >= crashesMax
+    ? "crash-loop"
+    : endingByTime(run, quiet)
+}
+
+/** Whether the application may be waiting for the timeout of a member that is gone, which can take minutes. */
+export function mayAwaitTimeouts(run: Standing, now: number): boolean {
+  const { events, spec } = run
+  return (
+    events.fault.length > 0 &&
+    events.calm.length > 0 &&
+    events.expiry.length < 3 &&
+    now - quietSince(run) > Math.max(silentSeconds, spec.timeout / 5, spec.slow + 1)
+  )
+}

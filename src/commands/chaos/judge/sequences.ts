@@ -1,0 +1,114 @@
+import { groupedBy } from "../../../support/collections.ts"
+import { faultKinds } from "../catalogue.ts"
+import { signatureOf } from "./baseline.ts"
+import { contentText } from "./differences.ts"
+import { crashesIn, type Events, type RunEvent, sinks } from "./events.ts"
+import type { Appearance } from "./ledger.ts"
+import type { Standing } from "./standing.ts"
+
+/* The properties about the order and the number of outputs. */
+
+/** What went wrong, and the record that shows it. */
+export interface Finding {
+  readonly says: string
+  readonly id?: string | undefined
+}
+
+/** On how many records a property was checked, and the first that violates it. */
+export type Judged = readonly [checks: number, finding?: Finding | undefined]
+
+const pairsIn = (all: readonly Appearance[]): readonly { readonly id: string; readonly output: RunEvent<"output"> }[] =>
+  all.flatMap(({ output, ids }) => ids.map((id) => ({ id, output })))
+
+function reportCounts({ report }: Events): (what: RunEvent<"report">["what"], id: string) => number {
+  const groups = groupedBy(report, ({ what, id }) => `${what} ${id}`)
+  return (what, id) => groups.get(`${what} ${id}`)?.length ?? 0
+}
+
+export function inOrder({ events, inputs, stored }: Standing): Judged {
+  const [count, byId] = [reportCounts(events), new Map(inputs.map((input) => [input.id, input]))]
+  const ranks = new Map([...new Set([...inputs, ...events.report].map(({ id }) => id))].map((id, rank) => [id, rank]))
+  const keyed = pairsIn(stored).flatMap(({ id, output }) => {
+    const input = byId.get(id)
+    const key = input ? input.key : count("sent", id) === 1 && count("acknowledged", id) > 0 ? output.key : null
+    // The rows of a query have no order.
+    return key === null || output.sink === sinks.results
+      ? []
+      : { id, lane: `${output.place?.partition ?? output.sink} ${input?.topic} ${key}` }
+  })
+  const steps = [...groupedBy(keyed, ({ lane }) => lane).values()].flatMap((same) =>
+    [...new Set(same.map(({ id }) => id))].map((id, at, ids) => ({ id, before: ids[at - 1] ?? id })).slice(1),
+  )
+  const late = steps.find(({ id, before }) => (ranks.get(id) ?? 0) < (ranks.get(before) ?? 0))
+  return [
+    steps.length,
+    late && { id: late.id, says: `${late.id} comes after ${late.before}, which has the same key and was sent later` },
+  ]
+}
+
+/** Outputs that are the same, of which there may be `allowed`. */
+interface Copies {
+  readonly id: string | undefined
+  readonly same: readonly [Pick<Appearance, "output">, ...Pick<Appearance, "output">[]]
+  readonly allowed: number
+}
+
+function copiesIn({ events, spec, inputs, stored }: Standing): readonly Copies[] {
+  if (spec.expect === "baseline")
+    return (spec.learnt?.baseline ?? []).flatMap(({ sink, outputs, fields, hasCounts }) => {
+      const expected = groupedBy(outputs, (one) => signatureOf(one, fields))
+      const found = groupedBy(
+        stored.filter(({ output }) => hasCounts && output.sink === sink),
+        (one) => signatureOf(one, fields),
+      )
+      return [...found].map(([signature, same]) => ({
+        id: same[0].ids[0],
+        same,
+        allowed: expected.get(signature)?.length ?? 1,
+      }))
+    })
+  const [count, ids] = [reportCounts(events), new Set(inputs.map(({ id }) => id))]
+  return [...groupedBy(pairsIn(stored), ({ id, output }) => `${output.sink} ${id}`).values()].map((same) => {
+    const [{ id }] = same
+    // A producer that starts again may send its records again.
+    return { id, same, allowed: ids.has(id) ? 1 : Math.max(count("sent", id), count("acknowledged", id), 1) }
+  })
+}
+
+const nameOf = ({ id, same }: Copies): string => id ?? `the output with ${contentText(same[0].output)}`
+
+export function once(run: Standing): Judged {
+  const all = copiesIn(run)
+  const many = all.find(({ same, allowed }) => same.length > allowed)
+  const sink = many?.same[0].output.sink
+  return [
+    all.length,
+    many && {
+      id: many.id,
+      says: `${nameOf(many)} ${sink === sinks.reports ? "was processed" : `is in ${sink}`} ${many.same.length} times`,
+    },
+  ]
+}
+
+/** The number of the first event that was worse than a graceful shutdown or a joining instance. */
+function firstFailureIn(events: Events): number {
+  const failures = [
+    events.fault.find(({ fault }) => faultKinds[fault.kind].family !== "clean"),
+    // On a busy machine, a session can expire without any fault.
+    events.error.find(({ error }) => error === "UNKNOWN_MEMBER_ID" || error === "FENCED_MEMBER_EPOCH"),
+    events.note.find(({ isFailure }) => isFailure),
+    crashesIn(events)[0],
+    events.expiry[0],
+  ]
+  return Math.min(...failures.flatMap((one) => one?.number ?? []))
+}
+
+export function onceWhileClean(run: Standing): Judged {
+  if (run.inputs.length === 0) return [0]
+  const end = firstFailureIn(run.events)
+  const many = copiesIn(run).find(({ same, allowed }) => (same[allowed]?.output.number ?? end) < end)
+  return [
+    run.events.fault.filter(({ number }) => number < end).length,
+    many && { id: many.id, says: `${nameOf(many)} was processed again, although nothing had failed` },
+  ]
+}

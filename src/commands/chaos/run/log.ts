@@ -1,0 +1,67 @@
+import { closeSync, mkdirSync, mkdtempSync, openSync, readdirSync, rmdirSync, writeSync } from "node:fs"
+import { tmpdir } from "node:os"
+import { join } from "node:path"
+import { QuorateError } from "../../../support/errors.ts"
+import { reason } from "../../../support/file.ts"
+import type { RunLogLine } from "../types.ts"
+
+const linesKept = 20_000
+const bytesMax = 256 * 2 ** 20
+
+/** All that the processes of one run print: whole in a file, and shortened in memory for the report. */
+export class RunLog {
+  readonly lines: RunLogLine[] = []
+  readonly file: string
+  readonly #now: () => number
+  #descriptor: number | undefined
+  #bytes = 0
+
+  constructor(file: string, now: () => number) {
+    this.file = file
+    this.#now = now
+    this.#descriptor = openSync(file, "w")
+  }
+
+  print(source: string, line: string): void {
+    // The first error often explains the later ones, so lines go from the middle.
+    if (this.lines.push({ at: this.#now(), source, line: line.slice(0, 500) }) > linesKept)
+      this.lines.splice(linesKept / 2, linesKept / 4)
+    this.write(source, line)
+  }
+
+  /** Only to the file. */
+  write(source: string, line: string): void {
+    if (this.#descriptor === undefined) return
+    const isFull = this.#bytes > bytesMax
+    try {
+      this.#bytes += writeSync(
+        this.#descriptor,
+        isFull ? "The log is cut at 256 MiB.\n" : `${this.#now().toFixed(3).padStart(8)} ${source} | ${line}\n`,
+      )
+      if (isFull) this.close()
+    } catch (error) {
+      this.close()
+      this.print("quorate", `error: the log file is incomplete: ${reason(error)}`)
+    }
+  }
+
+  close(): void {
+    if (this.#descriptor !== undefined) closeSync(this.#descriptor)
+    this.#descriptor = undefined
+  }
+}
+
+function newFolderIn(parent: string): string {
+  try {
+    mkdirSync(parent, { recursive: true })
+    return mkdtempSync(join(parent, "quorate-logs-"))
+  } catch (error) {
+    throw new QuorateError("USAGE", `cannot keep logs in ${parent}: ${reason(error)}. Name another folder with --logs`)
+  }
+}
+
+/** Gives a check a new folder for its logs, which stays only if it is not empty. */
+export async function withLogFolder<T>(parent: string | undefined, check: (folder: string) => Promise<T>): Promise<T> {
+  const folder = newFolderIn(parent ?? tmpdir())
+  return check(folder).finally(() => readdirSync(folder).length === 0 && rmdirSync(folder))
+}

@@ -1,0 +1,71 @@
+import { sinks } from "../judge/events.ts"
+import { mentions } from "../options/placeholders.ts"
+import { runShell } from "./shell.ts"
+import { type Stage, until } from "./stage.ts"
+
+const rowsMax = 100_000
+
+/** Turns the rows that `--results` prints into outputs. Rows that were there before the first input do not count. */
+export class Results {
+  readonly #stage: Stage
+  readonly #command: string
+  /** By slot, which tells equal rows apart. */
+  #rows: ReadonlyMap<string, string> = new Map()
+  #before: ReadonlyMap<string, string> | undefined
+  #polling: Promise<void> | undefined
+
+  constructor(stage: Stage, command: string) {
+    this.#stage = stage
+    this.#command = command
+  }
+
+  /** The query may fail at first, because the application has not created its table yet. */
+  async begin(): Promise<void> {
+    await this.#read()
+    this.#before ??= new Map()
+    this.#polling = this.#poll().catch(this.#stage.fail)
+  }
+
+  /** Reads the final rows. A query may need the running service, or a file that only a stopped one unlocks. */
+  async finish(stopApplication: () => Promise<void>): Promise<void> {
+    const { journal, setup } = this.#stage
+    await this.#polling
+    if (this.#before === undefined || setup.shouldStop?.()) return stopApplication()
+    const early = await this.#read()
+    await stopApplication()
+    const isSettled = mentions(this.#command, "port") || (!early && journal.events.end[0]?.ending === "caught-up")
+    const late = isSettled ? early : await this.#read(this.#rows.size)
+    if (early && late) journal.add("mishap", { says: late })
+  }
+
+  async #poll(): Promise<void> {
+    const { journal, setup } = this.#stage
+    for (let pause = 0.3; !(await until(this.#stage, () => journal.isOver, pause)) && !setup.shouldStop?.(); ) {
+      const start = journal.now
+      await this.#read()
+      pause = Math.min(3, Math.max(0.5, 6 * (journal.now - start)))
+    }
+  }
+
+  /** Returns why it failed. A result with fewer than `rowsMin` rows comes from asking a service that has stopped. */
+  async #read(rowsMin = 0): Promise<string | undefined> {
+    const { journal } = this.#stage
+    const [rows, counts] = [new Map<string, string>(), new Map<string, number>()]
+    const error = await runShell(this.#stage, "--results", this.#command, {
+      onLine(line) {
+        if (line.trim() === "" || rows.size > rowsMax) return
+        counts.set(line, (counts.get(line) ?? 0) + 1)
+        rows.set(`${counts.get(line)} ${line}`, line)
+      },
+    })
+    if (rows.size > rowsMax) return `--results printed more than ${rowsMax} rows. Narrow the query`
+    if (error || rows.size < rowsMin) return error
+    this.#before ??= rows
+    const sink = sinks.results
+    for (const slot of this.#rows.keys()) if (!rows.has(slot)) journal.add("removal", { sink, slot })
+    for (const [slot, value] of rows)
+      if (!this.#rows.has(slot) && !this.#before.has(slot)) journal.add("output", { sink, slot, key: null, value })
+    this.#rows = rows
+    return undefined
+  }
+}

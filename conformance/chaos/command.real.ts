@@ -58,7 +58,7 @@ test.concurrent.for([
   [["sleep", "60"], /never connected.*It printed nothing/s],
   [["false"], /exit code 1/],
 ] as const)("%j cannot be tested", async ([command, says], { expect }) => {
-  expect(await chaos("--input=orders --timeout=3s", ...command)).toMatchObject({
+  expect(await chaos("--input=orders --start-timeout=3s", ...command)).toMatchObject({
     code: 64,
     err: expect.stringMatching(says),
   })

@@ -69,7 +69,7 @@ test.concurrent.for([
   ["commits-catch-up", "never commits", []],
   ["never-crashes", "crashes", once("fail")],
 ] as const)("%s is violated by an application that %j", async ([property, bug, plan], { expect }) => {
-  expect(await runFaultPlan(billing(bug), plan, { ...topics, properties: [property], timeout: 15 })).toMatchObject({
+  expect(await runFaultPlan(billing(bug), plan, { ...topics, properties: [property], timeout: 8 })).toMatchObject({
     failure: { promise: property },
   })
 })
@@ -93,7 +93,7 @@ test.concurrent.for([
   })
 })
 
-test.concurrent.for(usualFaults.filter((kind) => kind !== "expire-transaction"))(
+test.concurrent.for(usualFaults.filter((kind) => !/transaction|dependency/.test(kind)))(
   "a correct one survives %s",
   async (kind, { expect }) => {
     const options: ChaosOptions = { ...topics, properties: ["order", "commits-catch-up"], slow: 1, outage: 1 }
@@ -113,7 +113,7 @@ test.concurrent("the plans are an ordinary arbitrary", () =>
 test.concurrent("a slow application is undecided", async ({ expect }) => {
   const slow = (app: ApplicationContext) =>
     billing()({ ...app, work: () => new Promise((resolve) => setTimeout(resolve, 7000)) })
-  expect(await testApplication(slow, { ...topics, timeout: 5 })).toMatchObject({ verdict: "undecided" })
+  expect(await testApplication(slow, { ...topics, timeout: 2 })).toMatchObject({ verdict: "undecided" })
 })
 
 test.concurrent("the record that kafkajs loses is found, and shrunk to one fault", async ({ expect }) => {

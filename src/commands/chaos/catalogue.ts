@@ -33,6 +33,25 @@ export const faultKinds = {
   "lose-disk": { family: "cluster", weight: 1, says: "a broker restarts with an empty disk" },
   "hold-followers": { family: "cluster", weight: 2, says: "followers stop replicating for a while" },
   outage: { family: "cluster", weight: 3, says: "no broker can be reached for a while" },
+  "dependency-down": {
+    family: "dependency",
+    weight: 4,
+    needs: "proxy",
+    says: "a dependency refuses connections for a while",
+  },
+  "dependency-drop": {
+    family: "dependency",
+    weight: 3,
+    needs: "proxy",
+    says: "a request to a dependency is lost, and its connection closes",
+  },
+  "dependency-lose-response": {
+    family: "dependency",
+    weight: 3,
+    needs: "proxy",
+    says: "a dependency's response is lost, and its connection closes",
+  },
+  "dependency-slow": { family: "dependency", weight: 2, needs: "proxy", says: "a request to a dependency is slow" },
   poison: { family: "on request", weight: 4, says: "one record always fails, and all others must still be processed" },
   "isolate-broker": {
     family: "on request",
@@ -50,6 +69,7 @@ export const applicationProperties = {
   "nothing-lost": { isDefault: true, says: "Each record that the application saw acknowledged is stored" },
   "at-least-once": { isDefault: true, says: "Each input is processed at least once" },
   "only-what-was-sent": { isDefault: true, says: "Each output matches a record that was sent" },
+  "same-as-baseline": { isDefault: false, says: "The outputs are those of a run without faults" },
   "catches-up": { isDefault: true, says: "The application catches up once faults stop" },
   order: { isDefault: false, says: "Records with the same key stay in order, ignoring duplicates" },
   "clean-rebalance": { isDefault: false, says: "A graceful shutdown or a joining instance causes no duplicates" },

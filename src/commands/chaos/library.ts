@@ -11,7 +11,7 @@ import { chaosLines } from "./words.ts"
  */
 export async function testApplication(application: Application, options: ChaosOptions): Promise<ChaosReport> {
   // A program that tests no application does not load the wire layer.
-  const [{ setupOf }, { searchFaults }] = await Promise.all([import("./options.ts"), import("./search.ts")])
+  const [{ setupOf }, { searchFaults }] = await Promise.all([import("./options/setup.ts"), import("./search/check.ts")])
   return searchFaults(setupOf(application, options))
 }
 
@@ -41,6 +41,6 @@ export async function runFaultPlan(
   plan: FaultPlan<FaultName>,
   options: ChaosOptions,
 ): Promise<FaultRun> {
-  const [{ setupOf, withFaultIds }, { play }] = await Promise.all([import("./options.ts"), import("./play.ts")])
-  return play(setupOf(application, { ...options, plan }), withFaultIds(plan))
+  const [{ setupOf }, { playPlan }] = await Promise.all([import("./options/setup.ts"), import("./search/check.ts")])
+  return playPlan(setupOf(application, { ...options, plan }))
 }

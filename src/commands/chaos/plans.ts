@@ -6,9 +6,30 @@ import type { ChaosOptions, FaultKind, FaultPlan, PlannedFault } from "./types.t
 const steady = ["Produce", "Fetch", "OffsetCommit", "TxnOffsetCommit", "EndTxn"]
 
 const ofConsumerAndProducer = ["Metadata", "JoinGroup", "SyncGroup", "OffsetFetch", "Fetch", "Produce", "OffsetCommit"]
-const signs = { group: ["JoinGroup", "ConsumerGroupHeartbeat"], transactions: ["EndTxn"] }
+const needs = {
+  group: { signs: ["JoinGroup", "ConsumerGroupHeartbeat"], lack: "the application joins no group" },
+  transactions: { signs: ["EndTxn"], lack: "the application uses no transactions" },
+  proxy: { signs: ["dependency"], lack: "no request goes through a --proxy" },
+}
 
-const isOfRequest = (kind: FaultKind): boolean => /-(request|answer)$/.test(kind)
+function needOf(kind: FaultKind): (typeof needs)["group"] | undefined {
+  const about = faultKinds[kind]
+  return "needs" in about ? needs[about.needs] : undefined
+}
+
+/** What an application with these requests lacks for a kind of fault. */
+export const lackOf = (kind: FaultKind, requests: readonly string[]): string | undefined =>
+  needOf(kind)?.signs.some((api) => requests.includes(api)) ? undefined : needOf(kind)?.lack
+
+/** A fault that is named brings the request that it needs. */
+const usualRequests = (faults: ChaosOptions["faults"] = []): readonly string[] => [
+  ...new Set([
+    ...ofConsumerAndProducer,
+    ...kindsIn(faults.filter((name) => name !== "default")).flatMap((kind) => needOf(kind)?.signs[0] ?? []),
+  ]),
+]
+
+export const isOfRequest = (kind: FaultKind): boolean => /-(request|answer)$/.test(kind)
 export const isOfRecord = (kind: FaultKind): boolean => kind === "slow" || kind === "fail" || kind === "poison"
 
 export const kindsIn = (faults: ChaosOptions["faults"] = ["default"]): readonly FaultKind[] => [
@@ -29,16 +50,23 @@ function faultAmong(kinds: readonly FaultKind[], requests: readonly string[]): f
     ),
     ...point(
       2,
-      requests.filter((api) => !steady.includes(api)),
+      requests.filter((api) => !steady.includes(api) && api !== "dependency"),
       1,
     ),
   ]
+  const atDependency = point(
+    4,
+    requests.filter((api) => api === "dependency"),
+    12,
+  )
+  function pointsOf(kind: FaultKind): typeof atRecord {
+    if (faultKinds[kind].family === "dependency") return atDependency
+    return isOfRecord(kind) ? atRecord : isOfRequest(kind) ? atRequest : [...atRecord, ...atRequest, ...atDependency]
+  }
   return fc.oneof(
     ...kinds.map((kind) => ({
       weight: faultKinds[kind].weight,
-      arbitrary: fc
-        .oneof(...(isOfRequest(kind) ? [] : atRecord), ...(isOfRecord(kind) ? [] : atRequest))
-        .map((when) => ({ kind, ...when })),
+      arbitrary: fc.oneof(...pointsOf(kind)).map((when) => ({ kind, ...when })),
     })),
   )
 }
@@ -47,21 +75,17 @@ function faultAmong(kinds: readonly FaultKind[], requests: readonly string[]): f
  * A fast-check arbitrary of plans with up to four faults, for `runFaultPlan`. Most plans have only application faults or
  * only cluster faults, because a restart often hides the effect of another fault.
  *
- * `requests` lists the APIs that the application uses; the default fits a classic consumer with a plain producer. Faults
- * that need another API are left out, so all plans can be empty: `expire-transaction` needs `EndTxn`, and `expire-member`
- * and `second-instance` need `JoinGroup` or `ConsumerGroupHeartbeat`.
+ * `requests` lists the APIs that the application uses, and `dependency` if it has a proxy. Faults that need another one are left
+ * out. The default fits a classic consumer with a plain producer, and adds what the faults that you name need.
  *
  * @example
  * faultPlans({ faults: ["kill", "expire-transaction"], requests: ["Fetch", "Produce", "EndTxn"] })
  */
 export function faultPlans({
   faults,
-  requests = ofConsumerAndProducer,
+  requests = usualRequests(faults),
 }: Pick<ChaosOptions, "faults"> & { readonly requests?: readonly string[] } = {}): fc.Arbitrary<FaultPlan> {
-  const kinds = kindsIn(faults).filter((kind) => {
-    const about = faultKinds[kind]
-    return !("needs" in about) || signs[about.needs].some((api) => requests.includes(api))
-  })
+  const kinds = kindsIn(faults).filter((kind) => lackOf(kind, requests) === undefined)
   if (kinds.length === 0) return fc.constant([])
   const inFamily = (...families: string[]): readonly FaultKind[] =>
     kinds.filter((kind) => families.includes(faultKinds[kind].family))
@@ -77,7 +101,7 @@ export function faultPlans({
         rest,
       )
       .map((parts) => parts.flat())
-  const own = some(inFamily("application", "clean", "on request"), 2)
+  const own = some(inFamily("application", "clean", "dependency", "on request"), 2)
   const ofCluster = some(inFamily("cluster"), 3)
   // A producer has no offsets that a restart could get wrong. Its bugs are in its retries.
   if (!requests.includes("Fetch")) return fc.oneof(own, { arbitrary: ofCluster, weight: 4 }, some(kinds, 4))
@@ -102,9 +126,9 @@ export function faultPlans({
     { arbitrary: ofCluster, weight: 2 },
     some(kinds, 4),
     // A slow record keeps work unfinished while the next fault comes, and a restart makes the first requests again.
-    after(["slow"], own),
-    after(["slow"], killAtCommit),
-    after(["fail", "poison"], some(kinds, 1)),
+    after(["slow", "dependency-slow"], own),
+    after(["slow", "dependency-slow"], killAtCommit),
+    after(["fail", "poison", "dependency-down", "dependency-drop"], some(kinds, 1)),
     after(["kill", "stop"], ofCluster),
   )
 }

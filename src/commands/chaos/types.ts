@@ -14,7 +14,7 @@ export type ApplicationPromise = ApplicationProperty
 /** A fault, and when to inject it. */
 export interface PlannedFault<Name extends FaultName = FaultKind> {
   readonly kind: Name
-  /** The trigger: an API name such as `OffsetCommit`, or `record` for a record that the application has finished. */
+  /** The trigger: an API name such as `OffsetCommit`, `record` for a finished record, or `dependency` for a request through a proxy. */
   readonly at: string
   /** Which occurrence of `at` triggers the fault, counted from the previous fault. 1 is the next one. */
   readonly count: number
@@ -27,6 +27,8 @@ export type FaultPlan<Name extends FaultName = FaultKind> = readonly PlannedFaul
 export interface ApplicationContext {
   readonly brokers: string[]
   readonly bootstrapServers: string
+  /** The variables that a command would get, with the option `env` and its placeholders filled in. */
+  readonly env?: Readonly<Record<string, string | undefined>> | undefined
   /** Await this where you would process the record, for example call a database. A fault makes it slow, or reject. */
   work(id: string): Promise<void>
   /** Call this before you pass the record to the producer. */

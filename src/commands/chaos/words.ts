@@ -1,7 +1,8 @@
+import { groupedBy } from "../../support/collections.ts"
 import { printable } from "../../support/printable.ts"
 import { counted, grouped, wrapped } from "../../support/text.ts"
 import { applicationProperties, faultLabel } from "./catalogue.ts"
-import type { ApplicationFailure, ChaosReport } from "./types.ts"
+import type { ApplicationFailure, ChaosReport, RunEvidence, ShrunkFailure } from "./types.ts"
 
 /** A report in sentences, for the terminal, a page or an error. */
 export interface ChaosWords {
@@ -20,43 +21,67 @@ function tally(title: string, counts: Readonly<Record<string, number>>, never: s
   ]
 }
 
-export function chaosWords({ verdict, failure, doubts, checks, fired, runs, seed, seconds }: ChaosReport): ChaosWords {
-  const effort = `${counted(runs, "run")} with seed ${seed}, ${Math.round(seconds)} s`
-  const injected = Object.fromEntries(Object.entries(fired).map(([kind, count]) => [faultLabel(kind), count]))
-  if (failure === undefined)
-    return {
-      verdict: `${verdict === "passed" ? "✓" : "?"} ${verdict}`,
-      says: doubts[0] ?? "no run violated a property. Random testing is not a proof",
-      story: [],
-      remarks: [
-        effort,
-        ...doubts.slice(1).map((doubt) => `Also: ${doubt}`),
-        ...tally("Checks", checks, "Nothing to check for"),
-        ...tally("Faults injected", injected, "Never injected"),
-      ],
-    }
-  const { promise: property, story, cure, plan, shrunkFrom, repeats, reruns, output } = failure
+const logLines = ({ excerpt = [], logs }: RunEvidence): readonly string[] => [
+  ...(excerpt.length > 0 ? ["From the log:", ...excerpt.map((line) => `| ${line}`)] : []),
+  ...(logs ? [`Full log: ${logs}`] : []),
+]
+
+/** The faults that were never injected, by cause. */
+const unfiredLines = ({ unfired = {} }: ChaosReport): readonly string[] =>
+  [...groupedBy(Object.entries(unfired), ([, cause]) => cause)].map(
+    ([cause, kinds]) => `Never injected: ${kinds.map(([kind]) => faultLabel(kind)).join(", ")} (${cause})`,
+  )
+
+function failureWords(failure: ShrunkFailure, effort = ""): ChaosWords {
+  const { promise: property, story, cure, plan, shrunkFrom, repeats, reruns } = failure
+  const faults = plan.map(({ kind }) => faultLabel(kind)).join(", ") || "none"
   return {
     verdict: "✗ violated",
     says: `${property}. ${applicationProperties[property].says}`,
     story,
     remarks: [
       ...(cure ? [`The usual fix: ${cure}`] : []),
-      `Faults: ${plan.map(({ kind }) => faultLabel(kind)).join(", ") || "none"}${shrunkFrom > plan.length ? `, shrunk from ${shrunkFrom}` : ""}. Reproduced in ${repeats} of ${reruns} reruns. ${effort}.`,
-      ...(output.length > 0 && /catch|crash/.test(property)
-        ? [
-            "The application's last output:",
-            ...output
-              .filter((line) => !/^\s*(at |$)/.test(line))
-              .slice(-8)
-              .map((line) => `| ${line}`),
-          ]
-        : []),
+      `Faults: ${faults}${shrunkFrom > plan.length ? `, shrunk from ${shrunkFrom}` : ""}. Reproduced in ${repeats} of ${reruns} reruns.${effort}`,
+      ...logLines(failure),
     ],
   }
 }
 
-export const chaosLines = (report: ChaosReport, width = 120): readonly string[] => linesOf(chaosWords(report), width)
+export function chaosWords(report: ChaosReport): ChaosWords {
+  const { verdict, failure, doubts, notes = [], checks, outputs = {}, fired, runs, seed, seconds } = report
+  const effort = `${counted(runs, "run")} with seed ${seed}, ${Math.round(seconds)} s`
+  const asides = notes.map((note) => `Note: ${note}`)
+  if (failure) {
+    const words = failureWords(failure, ` ${effort}.`)
+    return { ...words, remarks: [...words.remarks, ...asides] }
+  }
+  const injected = Object.entries(fired).flatMap(([kind, count]) => (count > 0 ? `${faultLabel(kind)} ${count}` : []))
+  return {
+    verdict: `${verdict === "passed" ? "✓" : "?"} ${verdict}`,
+    says: doubts[0] ?? "no run violated a property. Random testing is not a proof",
+    story: [],
+    remarks: [
+      effort,
+      ...doubts.slice(1, 6).map((doubt) => `Also: ${doubt}`),
+      ...tally("Checks", checks, "Nothing to check for"),
+      ...tally("Outputs", outputs, "Stayed empty"),
+      ...(injected.length > 0
+        ? [`Faults injected: ${injected.join(", ")}`, ...unfiredLines(report)]
+        : ["Faults injected: none"]),
+      ...asides,
+      ...logLines(report),
+    ],
+  }
+}
+
+export const chaosLines = (report: ChaosReport, width = 120): readonly string[] => [
+  ...linesOf(chaosWords(report), width),
+  ...(report.otherFailures ?? []).flatMap((failure, index) => [
+    "",
+    `Failure ${index + 2}`,
+    ...linesOf(failureWords(failure), width),
+  ]),
+]
 
 /** A failure as it is first seen. */
 export const sightingLines = ({ promise, story }: ApplicationFailure, width = 120): readonly string[] =>

@@ -21,10 +21,11 @@ export function startFunction(
   }
   const crash = (error: unknown = "an error"): void => end(`${error}`)
   const whileAlive = (report: (id: string) => void) => (id: string) => release ?? report(`${id}`)
-  const { brokers, bootstrapServers } = host
+  const { brokers, bootstrapServers, env } = host
   const context = {
     brokers,
     bootstrapServers,
+    env,
     crash,
     work: (id: string) => host.work(`${id}`),
     sent: whileAlive(host.sent),

@@ -47,13 +47,10 @@ function* inChecks(setup: Setup): Conflicts {
   if (setup.idField && setup.match) yield ["idField", "cannot be combined with match, which finds the id itself"]
 }
 
-function* inFunction({ application, port, processed, env, beforeRun, load, results, proxy }: Setup): Conflicts {
+function* inFunction({ application, port, processed }: Setup): Conflicts {
   if (typeof application !== "function") return
   if (port) yield ["port", "only for a command. A function receives the brokers in its argument"]
   if (processed) yield ["processed", "only for a command. A function calls processed() on its argument"]
-  if (Object.keys(env).length > 0 && !(beforeRun ?? load ?? results)) yield ["env", "only for a command"]
-  if (proxy.some(({ listenPort }) => !listenPort))
-    yield ["proxy", "a function has no placeholders, so give the proxy a fixed port: LISTENPORT:HOST:PORT"]
 }
 
 const wordsOf = ({ application }: Setup): readonly string[] => (typeof application === "function" ? [] : application)

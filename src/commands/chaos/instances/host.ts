@@ -1,0 +1,41 @@
+import { QuorateError } from "../../../support/errors.ts"
+import { type EventData, sinks, used } from "../judge/events.ts"
+import { environmentOf, type Places } from "../options/placeholders.ts"
+import type { Stage } from "../run/stage.ts"
+import type { Instance } from "./fleet.ts"
+import type { Host } from "./launch.ts"
+import { untilSteady } from "./steadiness.ts"
+
+/** Gives an instance its addresses, and turns its reports and its log into events. */
+export function hostOf(stage: Stage, instance: Instance, places: Places): Omit<Host, "work" | "ended"> {
+  const { setup, journal, log } = stage
+  const { name, holds } = instance
+  const report = (what: EventData["report"]["what"]) => (id: string) =>
+    void journal.add("report", { what, id, instance: name })
+  const output = (sink: string, value: string, claims?: string): void =>
+    void journal.add("output", { sink, slot: `${journal.events.output.length}`, key: null, value, claims, by: name })
+  return {
+    brokers: [...places.brokers],
+    bootstrapServers: places.brokers.join(),
+    env: environmentOf(setup.env, places),
+    sent: report("sent"),
+    acknowledged: report("acknowledged"),
+    failed: report("failed"),
+    processed: (id) => output(sinks.reports, id, id),
+    print(line) {
+      log.print(name, line)
+      const match = setup.processed?.exec(line)
+      if (match) output(sinks.log, match.slice(1).find((group) => group !== undefined) ?? line)
+    },
+    refuse: (message) => stage.fail(new QuorateError("USAGE", message)),
+    untilSteady: async () => (used(journal.events, "reads").length > 0 ? untilSteady(stage, instance) : undefined),
+    silence() {
+      let release = (): void => {}
+      const hold = new Promise<void>((resolve) => {
+        release = resolve
+      })
+      holds.add(hold)
+      return () => holds.delete(hold) && release()
+    },
+  }
+}

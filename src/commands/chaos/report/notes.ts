@@ -1,0 +1,63 @@
+import { listed } from "../../../support/text.ts"
+import { inputField, type SinkBaseline } from "../judge/baseline.ts"
+import { isTopic, used } from "../judge/events.ts"
+import { isDeadLetter, isJudged, regularSinks, requiredSinks, type Specification } from "../judge/specification.ts"
+import type { Standing } from "../judge/standing.ts"
+
+const someOf = (names: readonly string[]): string =>
+  listed(names.length > 12 ? [...names.slice(0, 10), `${names.length - 10} more`] : names)
+
+function comparisonNote({ sink, fields, lastFields, totals, leftOut }: SinkBaseline): string {
+  const last = lastFields.filter((field) => !fields.includes(field))
+  const compared = [
+    ...fields.map((field) => (field === inputField ? "which inputs arrive" : field)),
+    ...last.map((field) => `each key's last ${field}`),
+    ...totals.map((field) => `the highest ${field}`),
+  ]
+  const rest = leftOut.length > 0 ? `. Left out, as it varies without faults or is ignored: ${someOf(leftOut)}` : ""
+  return `Compared in ${sink}: ${someOf(compared) || "the number of outputs"}${rest}`
+}
+
+export function comparisonNotes({ learnt, ignore }: Specification): readonly string[] {
+  if (learnt?.baseline === undefined) return []
+  const leftOut = learnt.baseline.flatMap((one) => one.leftOut)
+  const unused = ignore.filter((name) => !leftOut.some((field) => `${field}.`.startsWith(`${name}.`)))
+  return [
+    ...learnt.baseline.map(comparisonNote),
+    ...unused.map((name) => `--ignore had no effect: no output has the field ${name}`),
+  ]
+}
+
+/** What a verdict covers, and which option would cover more. `first` is the first run without faults. */
+export function notesOn(
+  first: Standing,
+  spec: Specification,
+  outputs: Readonly<Record<string, number>>,
+): readonly string[] {
+  const { events, stored, inputs } = first
+  const unjudged = used(events, "writes").filter(
+    (topic) => !isJudged(spec, topic) && !used(events, "reads").includes(topic) && !topic.endsWith("-changelog"),
+  )
+  const inUse = regularSinks(spec).filter((sink) => first.matches.has(sink))
+  const dead = Object.keys(outputs).filter((sink) => outputs[sink] && isDeadLetter(spec, sink))
+  const rejected = inputs.filter(({ outcome }) => outcome !== "accepted").length
+  const isBaseline = spec.expect === "baseline"
+  const storesElsewhere = stored.some(({ output }) => !isTopic(output.sink))
+  return [
+    !isBaseline &&
+      inputs.length > 0 &&
+      "Outputs were matched to inputs by id. To check their values too, pass --expect baseline",
+    !isBaseline &&
+      inputs.length > 0 &&
+      inUse.length > 1 &&
+      requiredSinks(spec).length === 0 &&
+      `An input counted as processed if it reached ${listed(inUse, "or")}. To require all of them, pass --expect each-output`,
+    dead.length > 0 && `Inputs that went to ${listed(dead)} counted as handled`,
+    unjudged.length > 0 &&
+      `Not checked: ${listed(unjudged)}, which the application also writes. Add --output to check it`,
+    rejected > 0 && `Even without faults, the service did not accept ${rejected} of ${inputs.length} requests`,
+    storesElsewhere &&
+      used(events, "calls").length === 0 &&
+      "No failure of the application's store was tried. To try it, route its connection through --proxy, or make it call QUORATE_WORK_URL",
+  ].filter((note) => note !== false)
+}

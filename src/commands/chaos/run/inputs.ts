@@ -1,0 +1,82 @@
+import { cached, groupedBy } from "../../../support/collections.ts"
+import { partitionOfKey } from "../../../wire/kafka/partitioner.ts"
+import { isBinary } from "../judge/fields.ts"
+import type { InputRecord } from "../types.ts"
+import type { RunSetup } from "./stage.ts"
+import { contentOf } from "./topics.ts"
+
+export type GivenRecord = InputRecord<string | Uint8Array | null> & { readonly partition?: number }
+export type PlacedRecord = GivenRecord & { readonly id: string; readonly topic: string; readonly partition: number }
+
+/** The number of partitions of a topic. */
+type Widths = (topic: string) => number
+
+/** Two records of one partition follow each other, so that a consumer gets several in one poll. */
+export const burst = 6
+/** For each topic, when every run needs the same inputs. */
+const fixedCount = 60
+
+/** The topics take turns by bursts, and get the same keys, so that their records can be joined. */
+export function generatedAt(
+  { input, properties, idsAfter = 0 }: RunSetup,
+  widths: Widths,
+  position: number,
+): PlacedRecord {
+  const turn = Math.floor(position / burst)
+  const [topic = "", index] = [input[turn % input.length], burst * Math.floor(turn / input.length) + (position % burst)]
+  const idIn = (name = ""): string => `${name.replaceAll(".", "-").replace(/(?<=[^s])s$/, "")}-${idsAfter + index + 1}`
+  const [id, pair] = [idIn(topic), Math.floor(index / 2)]
+  const [key, lane] = properties.includes("order") ? [`key-${pair % 3}`, pair % 3] : [idIn(input[0]), pair]
+  return { id, topic, key, partition: lane % widths(topic), value: JSON.stringify({ id, number: index + 1 }) }
+}
+
+/** The id is the key, if that is text and unique. */
+function placed(records: readonly GivenRecord[], { input }: RunSetup, widths: Widths): readonly PlacedRecord[] {
+  const byKey = groupedBy(records, ({ id, key }) => id ?? contentOf(key))
+  const lanes = new Map<string | number, number>()
+  return records.map((record, index) => {
+    const [key, topic] = [contentOf(record.key), record.topic ?? input[0] ?? ""]
+    const id = record.id ?? (key && !isBinary(key) && byKey.get(key)?.length === 1 ? key : `record ${index + 1}`)
+    // A join may repartition one side, and then expects the other where Kafka's producer would put it.
+    const lane =
+      input.length > 1 && record.key !== null
+        ? partitionOfKey(Buffer.from(record.key), widths(topic))
+        : cached(lanes, key ?? index, () => Math.floor(index / 2))
+    return { ...record, id, topic, partition: (record.partition ?? lane) % widths(topic) }
+  })
+}
+
+/**
+ * Faults change the order in which partitions are read. The runs without faults do so too, so that the baseline leaves out what
+ * depends on it. Given records keep the order of their topics, because a table must be filled before a stream is joined with it.
+ */
+function interleaved(
+  records: readonly PlacedRecord[],
+  { interleaving = 0, input }: RunSetup,
+  keepsTopics: boolean,
+): readonly PlacedRecord[] {
+  if (interleaving === 0) return records
+  let part = 0
+  const parts = records.map(({ topic }, at) => (keepsTopics && topic !== records[at - 1]?.topic ? ++part : part))
+  const laneOf = ({ partition, topic }: PlacedRecord): number =>
+    (partition * input.length + input.indexOf(topic)) * (interleaving % 2 ? -1 : 1)
+  return records
+    .map((record, at) => ({ record, part: parts[at] ?? 0 }))
+    .sort((one, other) => one.part - other.part || laneOf(one.record) - laneOf(other.record))
+    .map(({ record }) => record)
+}
+
+/** The inputs of a run, or undefined if they are generated for as long as faults continue. */
+export function fixedInputs(
+  setup: RunSetup,
+  widths: Widths,
+  given: readonly GivenRecord[] | undefined,
+): readonly PlacedRecord[] | undefined {
+  if (given) return interleaved(placed(given, setup, widths), setup, true)
+  if (setup.expect !== "baseline") return undefined
+  return interleaved(
+    Array.from({ length: fixedCount * setup.input.length }, (_, at) => generatedAt(setup, widths, at)),
+    setup,
+    false,
+  )
+}

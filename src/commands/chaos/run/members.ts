@@ -1,0 +1,51 @@
+import type { CaughtRequest, RunningTimeout, ServedCluster } from "../../../serve/index.ts"
+import type { Instance } from "../instances/fleet.ts"
+
+/** Who must be heard of before a timeout expires: members, or a transactional id. */
+const awaitedBy = ({ id, memberIds = [id] }: RunningTimeout): readonly string[] => memberIds
+
+/** Knows the instance behind each member id and transactional id, so that nobody has to wait for their timeouts. */
+export class Members {
+  readonly #owners = new Map<string, { readonly instance: Instance; readonly heard: number }>()
+  readonly #cluster: ServedCluster
+
+  constructor(cluster: ServedCluster) {
+    this.#cluster = cluster
+  }
+
+  ownerOf({ body }: CaughtRequest): Instance | undefined {
+    return this.#owners.get(`${body.memberId}`)?.instance
+  }
+
+  see(instance: Instance, { api, body, response }: CaughtRequest): void {
+    // The response that tells a new member its id may never arrive.
+    const newcomers = api === "JoinGroup" && !body.memberId && !response ? this.#strangersIn(`${body.groupId}`) : []
+    for (const id of [body.memberId, response?.memberId, body.transactionalId, ...newcomers])
+      if (id) this.#owners.set(`${id}`, { instance, heard: performance.now() })
+  }
+
+  /** The cluster would wait up to minutes for an instance that is gone or stands still. Those timeouts fire now. */
+  expireAbsent(): void {
+    const isAbsent = (id: string): boolean => /paused|ended/.test(`${this.#owners.get(id)?.instance.status}`)
+    this.#cluster.expire(
+      (one) => ["session", "pendingId", "transaction"].includes(one.kind) && awaitedBy(one).some(isAbsent),
+    )
+  }
+
+  /** The same for all timeouts that wait for somebody who has been silent so long. Returns their number. */
+  expireSilent(seconds: number): number {
+    const cluster = this.#cluster
+    const isSilent = (id: string): boolean => (this.#owners.get(id)?.heard ?? 0) < performance.now() - 1000 * seconds
+    // Timers that begin because of these get their full time.
+    const due = cluster.timeouts().filter((one) => one.kind === "join" || awaitedBy(one).some(isSilent))
+    return cluster.expire(({ key }) => due.some((one) => one.key === key))
+  }
+
+  /** The members of a group, and the ids reserved for new ones, that no request has named yet. */
+  #strangersIn(group: string): readonly string[] {
+    const cluster = this.#cluster
+    const members = cluster.status().groups[group]?.members?.map(({ memberId }) => memberId) ?? []
+    const reserved = cluster.timeouts().flatMap(({ id, memberIds = [] }) => (id === group ? memberIds : []))
+    return [...members, ...reserved].filter((id) => !this.#owners.has(id))
+  }
+}

@@ -1,0 +1,57 @@
+import { recordsMin } from "../judge/ending.ts"
+import type { Injector } from "./injector.ts"
+import { burst } from "./inputs.ts"
+import { type Stage, until } from "./stage.ts"
+
+const burstMs = 200
+/** The rest of a fixed input comes after the last fault, and shows that the application goes on. */
+const shareOfFaults = 0.85
+
+/** Times the inputs, so that records are under way during each fault. */
+export class Pace {
+  readonly #stage: Stage
+  readonly #injector: Injector
+  #calmAt: number | undefined
+
+  constructor(stage: Stage, injector: Injector) {
+    this.#stage = stage
+    this.#injector = injector
+  }
+
+  /** Waits until it is the turn of one of `total` inputs. Each fault gets a share, and more if it waits for work. */
+  async turnOf(index: number, total: number): Promise<void> {
+    const { clock, journal } = this.#stage
+    if (index > 0 && index % Math.max(burst, Math.ceil(total / 20)) === 0) await clock.sleep(burstMs)
+    const since = journal.now
+    await until(
+      this.#stage,
+      () =>
+        journal.events.calm.length > 0 ||
+        journal.isOver ||
+        index < Math.max(1, Math.floor(shareOfFaults * total * this.#injector.shareBegun)) ||
+        (index < total - 1 && this.#injector.awaitsWork && journal.now > since + 0.3),
+    )
+  }
+
+  /** Waits for the turn of a generated input. False after the last, which is one burst for each topic after the faults. */
+  async hasTurn(index: number): Promise<boolean> {
+    const { clock, journal, setup } = this.#stage
+    const round = burst * setup.input.length
+    if (index === (this.#calmAt ?? Number.NaN) + round) return false
+    if (index === 0 || index % burst > 0) return true
+    await clock.sleep(burstMs)
+    const isCalm = (): boolean => journal.events.calm.length > 0
+    // A slow application gets no more inputs while many wait.
+    await until(
+      this.#stage,
+      () => isCalm() || journal.isOver || journal.standing.missing.length < recordsMin * setup.input.length,
+    )
+    if (
+      isCalm() &&
+      index % round === 0 &&
+      index >= Math.max(recordsMin * setup.input.length, (setup.inputsMin ?? 0) - round)
+    )
+      this.#calmAt ??= index
+    return true
+  }
+}

@@ -1,0 +1,83 @@
+import { isUtf8 } from "node:buffer"
+import type { StoredRecord } from "../../../serve/index.ts"
+import { cached } from "../../../support/collections.ts"
+import { type Content, isTopic, used } from "../judge/events.ts"
+import { unlessLeaderless } from "./partitions.ts"
+import type { Stage } from "./stage.ts"
+
+/** Text as it is, and other data with one character for each byte. */
+export function contentOf(data: string | Uint8Array | null): string | null {
+  if (data === null) return null
+  const bytes = Buffer.from(data)
+  return bytes.toString(isUtf8(bytes) && !bytes.includes(0) ? "utf8" : "latin1")
+}
+
+export const bytesOf = (base64: string | null): Buffer | null =>
+  base64 === null ? null : Buffer.from(base64, "base64")
+
+const decoded = (
+  { key, value, headers }: StoredRecord,
+  decode: (bytes: Buffer | null) => string | null,
+): Required<Content> => ({
+  key: decode(bytesOf(key)),
+  value: decode(bytesOf(value)),
+  headers: headers.map(([name, data]) => [name, decode(bytesOf(data))]),
+})
+
+/** After an unclean election, an offset can hold another record. */
+const slotOf = ({ partition, offset, timestamp }: StoredRecord): string => `${partition} ${offset} ${timestamp}`
+
+/** Records what a `read_committed` consumer sees in the topics that the application writes. */
+export class TopicReader {
+  readonly #stage: Stage
+  readonly #ends = new Map<string, number[]>()
+
+  constructor(stage: Stage) {
+    this.#stage = stage
+  }
+
+  /** `by` has just written, through `broker`. */
+  read(by?: string, broker?: number): void {
+    for (const topic of this.#topics) {
+      const from = cached(this.#ends, topic, () => [])
+      for (const record of unlessLeaderless(() => this.#stage.cluster.records(topic, { from, encoding: "base64" }))) {
+        from[record.partition] = record.offset + 1
+        this.#add(topic, record, by, broker)
+      }
+    }
+  }
+
+  /** Reads everything again, because records can vanish. */
+  finish(): void {
+    const { journal, cluster } = this.#stage
+    const stored = new Map(
+      this.#topics.flatMap((topic) =>
+        unlessLeaderless(() => cluster.records(topic, { encoding: "base64" })).map(
+          (record) => [`${topic} ${slotOf(record)}`, { topic, record }] as const,
+        ),
+      ),
+    )
+    for (const { sink, slot } of journal.events.output)
+      if (isTopic(sink) && !stored.delete(`${sink} ${slot}`)) journal.add("removal", { sink, slot })
+    for (const { topic, record } of stored.values()) this.#add(topic, record)
+  }
+
+  /** An input that the application writes back to its topic, to retry it, counts as well. */
+  get #topics(): readonly string[] {
+    const { setup, journal } = this.#stage
+    return [...new Set([...setup.output, ...used(journal.events, "writes")])]
+  }
+
+  #add(sink: string, record: StoredRecord, by?: string, broker?: number): void {
+    const { setup, journal } = this.#stage
+    const match = setup.output.includes(sink) ? setup.match : undefined
+    journal.add("output", {
+      ...decoded(record, contentOf),
+      sink,
+      by,
+      slot: slotOf(record),
+      place: { partition: `${sink}-${record.partition}`, offset: record.offset, broker },
+      claims: match && `${match({ ...record, ...decoded(record, (bytes) => bytes?.toString() ?? null) })}`,
+    })
+  }
+}

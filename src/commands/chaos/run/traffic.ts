@@ -1,0 +1,125 @@
+import type { CaughtRequest } from "../../../serve/index.ts"
+import { cached, groupedBy } from "../../../support/collections.ts"
+import { isMap } from "../../../support/text.ts"
+import type { Struct } from "../../../wire/kafka/codec.ts"
+import { errorName } from "../../../wire/kafka/errors.ts"
+import type { StructOf } from "../../../wire/kafka/fields.ts"
+import type { Answers, Api, apis, Sparse } from "../../../wire/kafka/messages.ts"
+import { readBatches } from "../../../wire/kafka/records.ts"
+import type { Instance } from "../instances/fleet.ts"
+import { unlessLeaderless } from "./partitions.ts"
+import type { Stage } from "./stage.ts"
+
+type RequestOf<A extends Api> = StructOf<(typeof apis)[A]["request"]>
+type AnswerOf<A extends Api> = Sparse<Answers[A]>
+
+/** Records what the requests of the application show: what it reads, writes and commits, and which errors it gets. */
+export class Traffic {
+  /** The partitions that were asked for. */
+  readonly fetched = new Set<string>()
+  /** For each topic, the groups that consume it, each with the last instance that has used it. */
+  readonly #groups = new Map<string, Map<string, Instance>>()
+  readonly #committed = new Map<string, number>()
+  readonly #stage: Stage
+
+  constructor(stage: Stage) {
+    this.#stage = stage
+  }
+
+  /** Takes a request that the broker has handled. */
+  see(instance: Instance, request: CaughtRequest): void {
+    const { api, broker, body, response, topicName } = request
+    const { journal } = this.#stage
+    journal.use("trigger", api)
+    if (/Offset(Fetch|Commit)$/.test(api)) this.#seeGroups(instance, request)
+    if (api === "Fetch") this.#seeFetch(instance, request)
+    if (api === "Produce")
+      for (const topic of (body as RequestOf<"Produce">).topicData) journal.use("writes", topicName(topic))
+    if (response === undefined) return
+    if (api === "OffsetCommit" || api === "EndTxn") this.readCommits()
+    if (api === "ListOffsets") this.#seeOffsets(instance, request)
+    if (api === "Metadata")
+      for (const { name, errorCode } of (response as AnswerOf<"Metadata">).topics ?? [])
+        if (name && errorCode) journal.use("lacks", name)
+    const error = errorIn(response)
+    if (error !== undefined && error !== "MEMBER_ID_REQUIRED" && api !== "ApiVersions")
+      journal.add("error", { instance: instance.name, broker, api, error })
+  }
+
+  /** With several groups, the slowest one counts. */
+  readCommits(): void {
+    const { cluster, journal } = this.#stage
+    for (const [topic, groups] of this.#groups) {
+      const all = [...groups].flatMap(([group, { name }]) =>
+        unlessLeaderless(() => Object.entries(cluster.committedOffsets(group))).map(([partition, to]) => ({
+          instance: name,
+          partition,
+          to,
+        })),
+      )
+      for (const [partition, offsets] of groupedBy(all, (one) => one.partition)) {
+        const slowest = offsets.reduce((one, other) => (other.to < one.to ? other : one))
+        const from = this.#committed.get(partition)
+        if (offsets.length < groups.size || from === slowest.to || partition.replace(/-\d+$/, "") !== topic) continue
+        this.#committed.set(partition, slowest.to)
+        journal.add("commit", { ...slowest, from: from ?? 0, broker: cluster.coordinatorOf("groups") })
+      }
+    }
+  }
+
+  #seeGroups(instance: Instance, { body, topicName }: CaughtRequest): void {
+    for (const { groupId, topics } of [body, ...((body.groups ?? []) as Struct[])])
+      for (const topic of ((topics ?? []) as Struct[]).map(topicName)) {
+        const groups = cached(this.#groups, topic, () => new Map<string, Instance>())
+        // With a random group id, each instance leaves a group behind.
+        if (!groups.has(`${groupId}`))
+          for (const [group, { status }] of groups) if (status === "ended") groups.delete(group)
+        groups.set(`${groupId}`, instance)
+        this.#stage.journal.use("commits", topic)
+      }
+  }
+
+  #seeFetch({ name: instance }: Instance, { body, broker, response, topicName }: CaughtRequest): void {
+    const { journal, setup } = this.#stage
+    const [{ topics }, answer] = [body as RequestOf<"Fetch">, response as AnswerOf<"Fetch"> | undefined]
+    for (const [row, asked] of topics.entries()) {
+      const topic = topicName(asked)
+      journal.use("reads", topic)
+      for (const [column, { partition: index, fetchOffset: from }] of asked.partitions.entries()) {
+        const partition = `${topic}-${index}`
+        this.fetched.add(partition)
+        if (!setup.input.includes(topic)) continue
+        const last = readBatches(answer?.responses?.[row]?.partitions?.[column]?.records ?? null).at(-1)?.lastOffset
+        // An empty fetch matters only as the first one, which shows where the instance begins.
+        if (
+          last !== undefined ||
+          !journal.events.fetch.findLast((one) => one.instance === instance && one.partition === partition)
+        )
+          journal.add("fetch", { instance, broker, partition, from, to: last === undefined ? from : last + 1 })
+      }
+    }
+  }
+
+  #seeOffsets({ name: instance }: Instance, { body, broker, response }: CaughtRequest): void {
+    for (const [row, topic] of (body as RequestOf<"ListOffsets">).topics.entries())
+      for (const [column, { partitionIndex, timestamp }] of topic.partitions.entries()) {
+        const partition = `${topic.name}-${partitionIndex}`
+        const to = (response as AnswerOf<"ListOffsets">).topics?.[row]?.partitions?.[column]?.offset ?? 0
+        if (timestamp === -1)
+          this.#stage.journal.add("latest", {
+            instance,
+            broker,
+            partition,
+            from: this.#committed.get(partition) ?? 0,
+            to,
+          })
+      }
+  }
+}
+
+/** The first error at any depth of a response. */
+function errorIn(part: unknown): string | undefined {
+  if (!isMap(part)) return undefined
+  const own = part.errorCode ?? part.partitionErrorCode
+  return own ? errorName(Number(own)) : Object.values(part).filter(Array.isArray).flat().map(errorIn).find(Boolean)
+}

@@ -1,0 +1,63 @@
+import { readdirSync, rmSync } from "node:fs"
+import { join } from "node:path"
+import { type Played, play } from "../run/play.ts"
+import type { RunSetup } from "../run/stage.ts"
+import type { FaultPlan } from "../types.ts"
+
+/** A plan, and how its run differs from the others. */
+export type Job = Partial<Omit<RunSetup, "plan">> & { readonly plan: FaultPlan }
+
+export const hasPassed = ({ breach, doubt }: Played): boolean => !breach && !doubt
+
+/** Concurrent checks in one process must not get the same `{run}`. */
+let runs = 0
+
+/** Plays the runs of one check, and keeps the logs of the first run and of those that did not pass. */
+export class Player {
+  readonly #folder: string
+  readonly #start = performance.now()
+  #count = 0
+
+  constructor(logFolder: string) {
+    this.#folder = logFolder
+  }
+
+  get seconds(): number {
+    return (performance.now() - this.#start) / 1000
+  }
+
+  async play(setup: RunSetup, { plan, ...changes }: Job): Promise<Played> {
+    const count = this.#count++
+    const idsAfter = setup.idsAfter && setup.idsAfter + 1000 * count
+    const played = await play({ ...setup, ...changes, idsAfter }, plan, ++runs, this.#folder)
+    if (count > 0 && (hasPassed(played) || played.doubt?.cause === "stopped")) rmSync(played.log.file, { force: true })
+    return played
+  }
+
+  /** Plays jobs side by side. Once `isEnough` says so, or one throws, the others are stopped and not counted. */
+  async playAll(
+    setup: RunSetup,
+    next: () => Job | undefined,
+    isEnough: (played: Played, job: Job) => boolean,
+  ): Promise<void> {
+    let isOver = false
+    const shouldStop = (): boolean => isOver || setup.shouldStop?.() === true
+    const lane = async (): Promise<void> => {
+      while (!shouldStop()) {
+        const job = next()
+        if (job === undefined) return
+        const played = await this.play({ ...setup, shouldStop }, job).catch((error) => {
+          isOver = true
+          throw error
+        })
+        if (!shouldStop()) isOver = isEnough(played, job)
+      }
+    }
+    for (const result of await Promise.allSettled(Array.from({ length: setup.parallel ?? 1 }, lane)))
+      if (result.status === "rejected") throw result.reason
+  }
+
+  dropLogs(): void {
+    for (const name of readdirSync(this.#folder)) rmSync(join(this.#folder, name))
+  }
+}

@@ -1,0 +1,102 @@
+import fc from "fast-check"
+import { faultPlans } from "../plans.ts"
+import type { RunSetup } from "../run/stage.ts"
+import type { FaultKind, FaultPlan } from "../types.ts"
+import { coveringPlans, type Habits, obstacleTo, sureFault } from "./coverage.ts"
+import type { Job } from "./player.ts"
+
+const usualRuns = 40
+const replays = 8
+
+/** After so many seconds, a default check begins no more random runs. */
+export const usualSeconds = (startSeconds: number): number => Math.min(300, Math.max(60, 40 * startSeconds))
+
+/** Decides which plans a check runs: each applicable fault once, then random ones, and then again those that did not take effect. */
+export class Schedule {
+  readonly applicable: readonly FaultKind[]
+  readonly #setup: RunSetup
+  readonly #habits: Habits
+  readonly #covering: readonly FaultPlan[]
+  readonly #random: fc.Arbitrary<FaultPlan>
+  readonly #runs: number
+  readonly #seconds: number
+  readonly #extra: Job[] = []
+  readonly #retried: FaultKind[] = []
+  readonly #known: FaultPlan[] = []
+  #drawn = 0
+  #added = 0
+
+  constructor(setup: RunSetup, habits: Habits, startSeconds: number) {
+    const { kinds, plan, seed = 1, runs, budget } = setup
+    this.applicable = kinds.filter((kind) => obstacleTo(kind, habits) === undefined)
+    this.#setup = setup
+    this.#habits = habits
+    this.#covering = plan ? [plan, plan] : coveringPlans(this.applicable, habits, seed)
+    this.#random = plan
+      ? fc.constant(plan)
+      : fc.noBias(faultPlans({ faults: this.applicable, requests: habits.triggers }))
+    this.#runs =
+      this.#covering.length === 0 ? 0 : (runs ?? (plan ? replays : budget ? Number.POSITIVE_INFINITY : usualRuns))
+    this.#seconds = budget ?? (runs ? Number.POSITIVE_INFINITY : usualSeconds(startSeconds))
+  }
+
+  /** Such as "run 7 of 40". */
+  get progress(): string {
+    const { runs, budget } = this.#setup
+    const total = Number.isFinite(this.#runs)
+      ? `${runs ? "" : "at most "}${this.#runs + this.#added + this.#extra.length}`
+      : `as many as fit into ${budget} s`
+    return `run ${this.#drawn + this.#added} of ${total}`
+  }
+
+  next(seconds: number): Job | undefined {
+    const { seed = 1, budget } = this.#setup
+    const extra = this.#extra.shift()
+    if (extra) {
+      this.#added += 1
+      return { ...extra, plan: this.#withoutKnown(extra.plan) }
+    }
+    const covering = this.#covering[this.#drawn]
+    if (this.#drawn >= this.#runs || (seconds >= this.#seconds && (budget || !covering))) return undefined
+    const [plan = []] = covering
+      ? [covering]
+      : fc.sample(this.#random, { seed, path: `${this.#drawn - this.#covering.length}`, numRuns: 1 })
+    this.#drawn += 1
+    return { plan: this.#withoutKnown(plan) }
+  }
+
+  add(job: Job): void {
+    this.#extra.push(job)
+  }
+
+  /** Gives each of these kinds one run of its own, and returns whether there is a new one. A limit of the user holds for all but the named kinds. */
+  retry(unfired: readonly FaultKind[]): boolean {
+    const { plan, runs, budget, requested } = this.#setup
+    const due = unfired.filter(
+      (kind) =>
+        !plan &&
+        !budget &&
+        this.applicable.includes(kind) &&
+        !this.#retried.includes(kind) &&
+        (!runs || requested.includes(kind)),
+    )
+    this.#retried.push(...due)
+    for (const kind of due) this.add({ plan: [sureFault(kind, this.#habits, 1)] })
+    return due.length > 0
+  }
+
+  /** Later plans will not have all faults of this failure, which would hide other failures. */
+  avoid(plan: FaultPlan): void {
+    this.#known.push(plan)
+  }
+
+  #withoutKnown(plan: FaultPlan): FaultPlan {
+    return this.#known.reduce(
+      (rest, known) =>
+        known.every(({ kind }) => rest.some((one) => one.kind === kind))
+          ? rest.filter(({ kind }) => kind !== known.at(-1)?.kind)
+          : rest,
+      plan,
+    )
+  }
+}

@@ -37,8 +37,17 @@ test.each(["--property", "--promise", "--timeout", "--patience"])("an error name
 
 test("help and text reports show faults by their labels", () => {
   const fired = { "lose-answer": 2, "delay-answer": 0 }
-  const lines = chaosLines({ verdict: "passed", doubts: [], checks: {}, fired, runs: 2, seed: 1, seconds: 1 })
-  expect(lines.slice(-2)).toEqual(["  Faults injected: lose-response 2", "  Never injected: delay-response"])
+  const lines = chaosLines({
+    verdict: "passed",
+    doubts: [],
+    checks: {},
+    unfired: { "delay-answer": "why" },
+    fired,
+    runs: 2,
+    seed: 1,
+    seconds: 1,
+  })
+  expect(lines.slice(-2)).toEqual(["  Faults injected: lose-response 2", "  Never injected: delay-response (why)"])
   expect(chaosHelp).toMatch(/lose-response.*delay-response/s)
 })
 

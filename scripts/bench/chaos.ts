@@ -1,20 +1,28 @@
+import { join } from "node:path"
 import { parseArgs } from "node:util"
 import { type ClientBug, clientBugs, commandOf, shows } from "../../conformance/chaos/client-bugs.ts"
 import { mistakes, testMistake } from "../../conformance/chaos/mistakes.ts"
+import { commandWith } from "../../conformance/clients/install.ts"
+import { libraries } from "../../conformance/clients/libraries.ts"
 import { faultLabel } from "../../src/commands/chaos/catalogue.ts"
 import { runFaultPlan, testApplication } from "../../src/commands/chaos/library.ts"
 import type { ChaosReport, FaultPlan } from "../../src/commands/chaos/types.ts"
 import { chaosLines } from "../../src/commands/chaos/words.ts"
+import { packageRoot } from "../../src/support/package-root.ts"
 
-/* `npm run bench:chaos -- mistakes | fixed | clients [NAME…]` prints rows for BENCHMARKS.md on stdout, and each report on stderr. */
+/* `npm run bench:chaos -- mistakes | fixed | correct | clients [NAME…]` prints rows for BENCHMARKS.md on stdout, and each report on stderr. */
 const {
   values,
   positionals: [part, ...names],
 } = parseArgs({
   allowPositionals: true,
-  options: { seed: { type: "string", default: "1" }, runs: { type: "string", default: "40" } },
+  options: {
+    seed: { type: "string", default: "1" },
+    runs: { type: "string", default: "40" },
+    checks: { type: "string", default: "5" },
+  },
 })
-const seed = Number(values.seed)
+const [seed, checks] = [Number(values.seed), Number(values.checks)]
 
 function told(name: string, report: ChaosReport): ChaosReport {
   console.error([`# ${name}`, ...chaosLines(report)].join("\n"))
@@ -35,7 +43,7 @@ async function mistakeRow(name: string): Promise<readonly unknown[]> {
 
 async function fixedRow(name: string): Promise<readonly unknown[]> {
   const verdicts: string[] = []
-  while (verdicts.length < 5)
+  while (verdicts.length < checks)
     verdicts.push(
       told(name, await testMistake(name, true, { seed: seed + verdicts.length, runs: Number(values.runs) })).verdict,
     )
@@ -68,8 +76,30 @@ async function clientRow(name: string): Promise<readonly unknown[]> {
   return [name, bug.versions.join(" → "), "not found", "", ""]
 }
 
-const rowOf = { mistakes: mistakeRow, fixed: fixedRow, cured: fixedRow, clients: clientRow }[`${part}`]
-const known = Object.keys(part === "clients" ? clientBugs : mistakes)
+const correct = { "kafkajs.mjs": libraries.kafkajs, "librdkafka.py": libraries.librdkafka, "franz.go": libraries.franz }
+
+/** Default checks of a correct program with default client settings. */
+async function correctRow(name: string): Promise<readonly unknown[]> {
+  const command = commandWith(
+    correct[name as keyof typeof correct],
+    join(packageRoot, "conformance/chaos/correct", name),
+  )
+  const reports: ChaosReport[] = []
+  while (reports.length < checks)
+    reports.push(
+      told(name, await testApplication(command, { input: "orders", output: "invoices", seed: seed + reports.length })),
+    )
+  const seconds = reports.map((report) => Math.round(report.seconds))
+  const counts = ["passed", "undecided", "violated"].map(
+    (one) => reports.filter(({ verdict }) => verdict === one).length,
+  )
+  return [name, ...counts, `${Math.min(...seconds)} to ${Math.max(...seconds)}`]
+}
+
+const rowOf = { mistakes: mistakeRow, fixed: fixedRow, cured: fixedRow, clients: clientRow, correct: correctRow }[
+  `${part}`
+]
+const known = Object.keys({ clients: clientBugs, correct }[`${part}`] ?? mistakes)
 if (rowOf === undefined || !names.every((name) => known.includes(name)))
-  throw new Error(`Name mistakes, fixed or clients, and then any of ${known.join(", ")}.`)
+  throw new Error(`Name mistakes, fixed, correct or clients, and then any of ${known.join(", ")}.`)
 for (const name of names.length > 0 ? names : known) console.log(`| ${(await rowOf(name)).join(" | ")} |`)

@@ -1,21 +1,26 @@
-import { groupedBy } from "../../../support/collections.ts"
-import { fieldsOf, isNumeric } from "./fields.ts"
+import { fieldsOf, isIdField, isNumeric } from "./fields.ts"
 import type { Appearance, Ledger } from "./ledger.ts"
-import { isDeadLetter, type Specification } from "./specification.ts"
+import { isDeadLetter, isEvidence, type Specification } from "./specification.ts"
 
 /** What the runs without faults agree on, for one sink. */
 export interface SinkBaseline {
   readonly sink: string
   readonly outputs: readonly Appearance[]
+  /** Whether the outputs name their inputs, and each run has the same ones. */
+  readonly isTraced: boolean
   /** In these fields, each run has the same set of outputs. */
   readonly fields: readonly string[]
   /** Whether each of those outputs also appears equally often. */
   readonly hasCounts: boolean
   /** In these, each key ends with the same value. */
   readonly lastFields: readonly string[]
+  /** Whether updates of a key may be merged, so that only its last value counts. */
+  readonly isTable: boolean
   /** These depend on the order of processing, but reach the same maximum, as a running total does. */
   readonly totals: readonly string[]
   readonly leftOut: readonly string[]
+  /** Whether outputs replace each other, and their amounts differ between the runs, as with a counter that nobody resets. */
+  readonly isDrifting: boolean
 }
 
 export type Baseline = readonly SinkBaseline[]
@@ -24,8 +29,10 @@ export type Baseline = readonly SinkBaseline[]
 export const inputField = "its input"
 
 /** The order within an array can depend on the order of processing, so it is not compared. */
-export const valueIn = ({ output, ids }: Appearance, field: string): string | undefined =>
-  (field === inputField ? ids : fieldsOf(output).get(field))?.toSorted().join()
+export function valueIn({ output, ids }: Appearance, field: string): string | undefined {
+  const values = field === inputField ? ids : fieldsOf(output).get(field)
+  return values?.length === 1 ? values[0] : values?.toSorted().join()
+}
 
 export const signatureOf = (one: Appearance, fields: readonly string[]): string =>
   JSON.stringify(fields.map((field) => valueIn(one, field)))
@@ -33,11 +40,24 @@ export const signatureOf = (one: Appearance, fields: readonly string[]): string 
 export const lastOfEachKey = (outputs: readonly Appearance[]): ReadonlyMap<string | null, Appearance> =>
   new Map(outputs.filter(({ output }) => output.key !== null).map((one) => [one.output.key, one]))
 
-export const isNumber = (outputs: readonly Appearance[], field: string): boolean =>
-  field !== "key" && field !== inputField && outputs.every((one) => isNumeric(valueIn(one, field) ?? ""))
+/** A tombstone has none. */
+const valuesIn = (outputs: readonly Appearance[], field: string): readonly string[] =>
+  outputs.map((one) => valueIn(one, field)).filter((value) => value !== undefined)
+
+const isNumber = (outputs: readonly Appearance[], field: string): boolean =>
+  field !== inputField && valuesIn(outputs, field).every(isNumeric)
 
 export const maximumOf = (outputs: readonly Appearance[], field: string): number =>
-  outputs.reduce((most, one) => Math.max(most, Number(valueIn(one, field))), Number.NEGATIVE_INFINITY)
+  valuesIn(outputs, field)
+    .filter(isNumeric)
+    .reduce((most, value) => Math.max(most, Number(value)), Number.NEGATIVE_INFINITY)
+
+/** The numbers that count or sum something. The others are ids, as the first column is in rows of numbers only. */
+export function amountsAmong(fields: readonly string[], outputs: readonly Appearance[]): readonly string[] {
+  const numbers = fields.filter((field) => isNumber(outputs, field))
+  const hasIdColumn = outputs.length > 1 && numbers.length === fields.length
+  return numbers.filter((field) => !isIdField(field) && !(hasIdColumn && field === "column 1"))
+}
 
 type Runs = readonly (readonly Appearance[])[]
 
@@ -56,64 +76,98 @@ function stableAmong(candidates: readonly string[], runs: Runs): readonly string
   return stable
 }
 
-function sinkBaselineOf(sink: string, ledgers: readonly Ledger[], { ignore }: Specification): SinkBaseline {
-  const runs = ledgers.map(({ stored }) => stored.filter(({ output }) => output.sink === sink))
-  const [outputs = []] = runs
-  const isTraced = ledgers.every(({ matches, missing }) => {
+/** Ids from a sequence. They agree if inputs always come in one order, but a rollback or a restart leaves gaps. */
+function isSerial(outputs: readonly Appearance[], field: string): boolean {
+  if (!(isIdField(field) || field === "column 1") || !isNumber(outputs, field)) return false
+  const [values, last] = [new Set(valuesIn(outputs, field)), maximumOf(outputs, field)]
+  return values.size >= variety(outputs, [inputField]) && [...values].every((one) => Number(one) > last - values.size)
+}
+
+function isTracedIn(sink: string, ledgers: readonly Ledger[], runs: Runs): boolean {
+  const isMatched = ledgers.every(({ matches, missing }) => {
     const { links = [], rivals, isGuess } = matches.get(sink) ?? {}
     return links.length > 0 && !rivals && (!isGuess || missing.length === 0)
   })
-  const all = [...new Set(runs.flat().flatMap(({ output }) => [...fieldsOf(output).keys()]))].filter(
-    (field) => !field.startsWith("header "),
-  )
-  const wanted = all.filter((field) => !ignore.some((name) => field === name || field.startsWith(`${name}.`)))
+  return isMatched && agree(runs, (outputs) => [...new Set(outputs.flatMap(({ ids }) => ids))].sort().join())
+}
+
+type Compared = Pick<SinkBaseline, "fields" | "lastFields" | "totals" | "isTable" | "hasCounts">
+
+function comparedAmong(wanted: readonly string[], runs: Runs, isTraced: boolean, hasCache: boolean): Compared {
+  const [outputs = []] = runs
   // A serial number agrees as a set, but would then rule out the fields that say what an output is. So numbers come last.
-  const numbers = wanted.filter((field) => isNumber(outputs, field))
+  const numbers = wanted.filter((field) => field !== "key" && isNumber(outputs, field))
   const candidates = [...wanted.filter((field) => !numbers.includes(field)), ...numbers]
-  const fields = stableAmong(isTraced ? [inputField, ...candidates] : candidates, runs)
-  const lastFields = fields.includes("key")
-    ? stableAmong(
-        candidates,
-        runs.map((one) => [...lastOfEachKey(one).values()]),
-      )
-    : []
-  const isCompared = (field: string): boolean => fields.includes(field) || lastFields.includes(field)
-  const totals = numbers.filter(
+  const stable = stableAmong(isTraced ? [inputField, ...candidates] : candidates, runs)
+  const ends = runs.map((one) => [...lastOfEachKey(one).values()])
+  const lastFields = stable.includes("key") ? stableAmong(candidates, ends) : []
+  const merged = hasCache && !isTraced ? amountsAmong(lastFields, outputs) : []
+  const fields = stable.filter((field) => !merged.includes(field))
+  const totals = amountsAmong(wanted, outputs).filter(
     (field) =>
-      !isCompared(field) &&
+      ![...fields, ...lastFields].includes(field) &&
       variety(outputs, [field]) > outputs.length / 2 &&
       agree(runs, (one) => maximumOf(one, field)),
   )
-  const hasCounts = agree(runs, (one) => signatures(one, fields).join())
+  const isTable = !fields.includes(inputField) && lastFields.some((field) => !fields.includes(field))
+  const isBatched = isTraced && !fields.includes(inputField)
+  // Faults change where a batch ends, and so its size and its sums.
+  if (isBatched && !isTable) return { fields: [], lastFields: [], totals: [], isTable, hasCounts: false }
   return {
-    sink,
-    outputs,
     fields,
-    hasCounts,
     lastFields,
     totals,
-    leftOut: all.filter((field) => !isCompared(field) && !totals.includes(field)),
+    isTable,
+    hasCounts: !isTable && agree(runs, (one) => signatures(one, fields).join()),
   }
 }
 
-/** Learns the specification from runs without faults on the same input. */
+/** Larger numbers are taken to be timestamps. */
+const amountMax = 1e9
+
+function sinkBaselineOf(sink: string, ledgers: readonly Ledger[], spec: Specification): SinkBaseline {
+  const isOwn = ({ output }: Appearance): boolean => output.sink === sink
+  const runs = ledgers.map(({ stored }) => stored.filter(isOwn))
+  const [[outputs = []], isTraced] = [runs, isTracedIn(sink, ledgers, runs)]
+  const all = [...new Set(runs.flat().flatMap(({ output }) => [...fieldsOf(output).keys()]))].filter(
+    (field) => !field.startsWith("header ") && !isDeadLetter(spec, sink),
+  )
+  const wanted = all.filter(
+    (field) =>
+      !spec.ignore.some((name) => `${field}.`.startsWith(`${name}.`)) && !(isTraced && isSerial(outputs, field)),
+  )
+  // The stores of Kafka Streams have a cache, which merges more updates after a fault.
+  const hasCache = ledgers.some(({ matches }) => [...matches.keys()].some((topic) => topic.endsWith("-changelog")))
+  const compared = comparedAmong(wanted, runs, isTraced, hasCache)
+  const leftOut = all.filter(
+    (field) => ![...compared.fields, ...compared.lastFields, ...compared.totals].includes(field),
+  )
+  const amounts = amountsAmong(wanted, outputs).filter((field) => maximumOf(outputs, field) < amountMax)
+  const isUpdated = !compared.hasCounts || ledgers.some(({ history }) => history.filter(isOwn).length > outputs.length)
+  const isDrifting = isUpdated && amounts.length > 0 && amounts.every((field) => leftOut.includes(field))
+  return { sink, outputs, isTraced, ...compared, leftOut, isDrifting }
+}
+
+/** Learns the specification from runs without faults on the same input. Of dead letters, it knows only their inputs. */
 export const baselineOf = (ledgers: readonly Ledger[], spec: Specification): Baseline =>
-  [
-    ...groupedBy(
-      ledgers.flatMap(({ stored }) => stored),
-      ({ output }) => output.sink,
-    ).keys(),
-  ]
-    .filter((sink) => !isDeadLetter(spec, sink))
+  [...new Set(ledgers.flatMap(({ stored }) => stored.map(({ output }) => output.sink)))]
+    .filter((sink) => isEvidence(spec, sink))
     .map((sink) => sinkBaselineOf(sink, ledgers, spec))
+    .filter(({ sink, isTraced }) => isTraced || !isDeadLetter(spec, sink))
 
 /** Whether a comparison with it could not notice a lost input. */
-export function isBlind({ outputs, fields, hasCounts, lastFields, totals, leftOut }: SinkBaseline): boolean {
-  if (fields.includes(inputField) || totals.length > 0 || (hasCounts && outputs.length > 1)) return false
-  return (
-    leftOut.length > 0 &&
-    ![...fields, ...lastFields].some(
-      (field) => field !== "key" && (isNumber(outputs, field) || variety(outputs, [field]) > 1),
-    )
-  )
+export function isBlind({
+  outputs,
+  isTraced,
+  isDrifting,
+  fields,
+  hasCounts,
+  lastFields,
+  totals,
+  leftOut,
+}: SinkBaseline): boolean {
+  if (isTraced || totals.length > 0 || leftOut.length === 0) return false
+  const isTelling = (field: string): boolean =>
+    field !== "key" && (isNumber(outputs, field) || variety(outputs, [field]) > 1)
+  return isDrifting || !((hasCounts && outputs.length > 1) || [...fields, ...lastFields].some(isTelling))
 }

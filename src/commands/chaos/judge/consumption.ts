@@ -1,5 +1,5 @@
 import { groupedBy } from "../../../support/collections.ts"
-import { type Events, livingIn, type RunEvent, used } from "./events.ts"
+import { type Events, livingIn, used } from "./events.ts"
 import type { Input } from "./ledger.ts"
 import { isDeadLetter, type Specification } from "./specification.ts"
 
@@ -8,13 +8,15 @@ export interface Consumption {
   isCommitted(input: Input): boolean
   /** How often a fetch has returned it. An HTTP request is delivered once. */
   deliveries(input: Input): number
+  /** Whether Kafka will not deliver it again. */
+  isConsumed(input: Input): boolean
   /** Whether nothing in Kafka will make the application work on it again. */
   isPassed(input: Input): boolean
   /** A topic that the application writes and consumes, and has not caught up with. An input may be waiting there. */
   readonly backlog: string | undefined
 }
 
-export function consumptionOf(events: Events, spec: Specification): Consumption {
+export function consumptionOf(events: Events, inputs: readonly Input[], spec: Specification): Consumption {
   const committed = new Map(events.commit.map(({ partition, to }) => [partition, to]))
   const fetches = groupedBy(events.fetch, ({ partition }) => partition)
   const living = livingIn(events).map(({ instance }) => instance)
@@ -22,12 +24,15 @@ export function consumptionOf(events: Events, spec: Specification): Consumption 
   const isCommitted = ({ place }: Pick<Input, "place">): boolean =>
     !place || place.offset < (committed.get(place.partition) ?? 0)
   const backlog = events.output.find((output) => inner.includes(output.sink) && !isCommitted(output))?.sink
-  const fetchesOf = ({ place }: Input): readonly RunEvent<"fetch">[] => fetches.get(place?.partition ?? "") ?? []
+  const starts = new Map<string, number>()
+  for (const { instance, partition, from } of events.fetch)
+    if (living.includes(instance)) starts.set(partition, Math.min(from, starts.get(partition) ?? from))
   /** The running instances began to read behind it, as they do without a committed offset and with `latest`. */
-  function isSkipped(input: Input): boolean {
-    const own = fetchesOf(input).filter(({ instance }) => living.includes(instance))
-    return own.length > 0 && own.every(({ from }) => from > (input.place?.offset ?? 0))
-  }
+  const isSkipped = ({ place }: Input): boolean =>
+    place !== undefined && place.offset < (starts.get(place.partition) ?? 0)
+  const isConsumed = (input: Input): boolean => input.outcome !== "offered" && (isCommitted(input) || isSkipped(input))
+  // In a join, an input waits for its partner in another topic.
+  const mayWait = backlog !== undefined || (spec.input.length > 1 && !inputs.every(isConsumed))
   return {
     isCommitted,
     backlog,
@@ -36,7 +41,7 @@ export function consumptionOf(events: Events, spec: Specification): Consumption 
         ? (fetches.get(place.partition) ?? []).filter(({ from, to }) => from <= place.offset && place.offset < to)
             .length
         : 1,
-    isPassed: (input) =>
-      input.outcome !== "offered" && backlog === undefined && (isCommitted(input) || isSkipped(input)),
+    isPassed: (input) => !mayWait && isConsumed(input),
+    isConsumed,
   }
 }

@@ -1,11 +1,19 @@
 import { groupedBy } from "../../../support/collections.ts"
 import { counted, cut } from "../../../support/text.ts"
-import { inputField, isNumber, lastOfEachKey, maximumOf, type SinkBaseline, signatureOf, valueIn } from "./baseline.ts"
+import {
+  amountsAmong,
+  inputField,
+  lastOfEachKey,
+  maximumOf,
+  type SinkBaseline,
+  signatureOf,
+  valueIn,
+} from "./baseline.ts"
 import type { Consumption } from "./consumption.ts"
-import { type Content, type Events, sinks } from "./events.ts"
+import type { Content, Events } from "./events.ts"
 import { fieldsOf, isBinary } from "./fields.ts"
-import { type Appearance, isForFailures, type Ledger } from "./ledger.ts"
-import type { Specification } from "./specification.ts"
+import type { Appearance, Ledger } from "./ledger.ts"
+import { isDeadLetter, type Specification } from "./specification.ts"
 
 /** How a run differs from the baseline. */
 export interface Difference {
@@ -26,8 +34,7 @@ function valueText(content: Content): string {
 export const contentText = (content: Content): string =>
   `${content.key === null ? "" : `the key ${cut(JSON.stringify(content.key), 60)} and `}the value ${valueText(content)}`
 
-const idOf = ({ fields }: SinkBaseline, { ids }: Appearance): string | undefined =>
-  fields.includes(inputField) ? ids[0] : undefined
+const idOf = ({ isTraced }: SinkBaseline, { ids }: Appearance): string | undefined => (isTraced ? ids[0] : undefined)
 const bySignature = (outputs: readonly Appearance[], fields: readonly string[]) =>
   groupedBy(outputs, (one) => signatureOf(one, fields))
 
@@ -35,7 +42,7 @@ type Check = (expected: SinkBaseline, found: readonly Appearance[]) => Differenc
 
 const lostInput: Check = (expected, found) => {
   const present = new Set(found.flatMap(({ ids }) => ids))
-  const id = expected.outputs.map((one) => idOf(expected, one)).find((one) => one !== undefined && !present.has(one))
+  const id = expected.isTraced ? expected.outputs.flatMap(({ ids }) => ids).find((one) => !present.has(one)) : undefined
   return id === undefined ? undefined : { id, isLoss: true, says: `${id} is missing from ${expected.sink}` }
 }
 
@@ -72,13 +79,11 @@ function standInFor(
 }
 
 const missingOutput: Check = (expected, found) => {
-  const { sink, outputs, fields, hasCounts, lastFields } = expected
+  const { sink, outputs, fields, hasCounts } = expected
   const present = bySignature(found, fields)
-  // Updates of a key may be merged, as in the cache of Kafka Streams. Then its last value is what counts.
-  const isTable = lastFields.some((field) => !fields.includes(field))
   for (const [signature, same] of bySignature(outputs, fields)) {
     const [[wanted], count] = [same, present.get(signature)?.length ?? 0]
-    if (count >= (hasCounts && !isTable ? same.length : 1)) continue
+    if (count >= (hasCounts ? same.length : 1)) continue
     const [other, what] = [standInFor(wanted, expected, found), contentText(wanted.output)]
     const says = other
       ? `in ${sink} there is ${contentText(other.output)}, but ${what} without faults`
@@ -132,9 +137,7 @@ const anyDifference: Check = (expected, found) =>
   )
 
 const anyButOvercount: Check = (expected, found) => {
-  const numbers = [...new Set([...expected.fields, ...expected.lastFields])].filter((field) =>
-    isNumber(expected.outputs, field),
-  )
+  const numbers = amountsAmong([...new Set([...expected.fields, ...expected.lastFields])], expected.outputs)
   const [fields = [], lastFields = []] = [expected.fields, expected.lastFields].map((some) =>
     some.filter((field) => !numbers.includes(field)),
   )
@@ -152,32 +155,28 @@ export function compared(
   spec: Specification,
 ): readonly [checks: number, difference?: Difference | undefined] {
   const { baseline = [], failureCount = 0 } = spec.learnt ?? {}
-  const due = new Set(
-    ledger.inputs.filter(({ id, outcome }) => outcome === "accepted" && !ledger.excused.has(id)).map(({ id }) => id),
-  )
+  const accepted = ledger.inputs.filter(({ id, outcome }) => outcome === "accepted" && !ledger.excused.has(id))
+  const due = new Set([...accepted, ...ledger.missing.map(({ input }) => input)].map(({ id }) => id))
   // If inputs have dropped out for a good reason, values may differ. All that remains to check is that the others have arrived.
   const isReduced =
-    ledger.stored.filter(({ output }) => isForFailures(spec, output.sink)).length > failureCount ||
+    ledger.failureCount > failureCount ||
     events.work.some(({ fault }) => fault === "poison") ||
     events.input.some(({ outcome }) => outcome === "unknown") ||
     events.fed.some(({ isCutShort }) => isCutShort)
   const mayOvercount = spec.allowOvercount && ledger.inputs.some((input) => deliveries(input) > 1)
   const check = isReduced ? lostInput : mayOvercount ? anyButOvercount : anyDifference
-  // Beside a store, the log proves nothing: a kill can come between a write and its log line.
-  const expected = baseline
-    .filter(({ sink }) => sink !== sinks.log || baseline.length === 1)
-    .map((one) =>
-      isReduced ? { ...one, outputs: one.outputs.filter((output) => due.has(idOf(one, output) ?? "")) } : one,
-    )
-  return [
-    expected.reduce((sum, { outputs }) => sum + outputs.length, 0),
-    expected
-      .map((one) =>
-        check(
-          one,
-          ledger.stored.filter(({ output }) => output.sink === one.sink),
-        ),
-      )
-      .find(Boolean),
-  ]
+  const expected = baseline.map((one) =>
+    isReduced
+      ? {
+          ...one,
+          outputs: one.outputs.filter(({ ids }) => one.isTraced && ids.length > 0 && ids.every((id) => due.has(id))),
+        }
+      : one,
+  )
+  function differenceFrom(one: SinkBaseline): Difference | undefined {
+    const found = ledger.stored.filter(({ output }) => output.sink === one.sink)
+    // An input that failed without faults may succeed this time, but it must not vanish.
+    return isDeadLetter(spec, one.sink) ? lostInput(one, ledger.stored) : check(one, found)
+  }
+  return [expected.reduce((sum, { outputs }) => sum + outputs.length, 0), expected.map(differenceFrom).find(Boolean)]
 }

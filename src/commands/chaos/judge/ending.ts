@@ -1,4 +1,4 @@
-import { groupedBy } from "../../../support/collections.ts"
+import { cached } from "../../../support/collections.ts"
 import { crashesIn, type Ending, livingIn } from "./events.ts"
 import { isFed, mainSinks, regularSinks, type Specification } from "./specification.ts"
 import { completeSinks, type Standing } from "./standing.ts"
@@ -35,22 +35,36 @@ export function waitsOf({ timeout, waits, learnt, output, results, proxy, load, 
 const latestOf = (all: readonly { readonly at: number }[]): number =>
   all.reduce((last, { at }) => Math.max(last, at), 0)
 
-/** When the application last got further. Duplicates are no progress. */
-function progressAt({ events, spec, history, inputs }: Standing): number {
-  const firsts = <T>(all: readonly T[], keyOf: (one: T) => string): readonly T[] =>
-    [...groupedBy(all, keyOf).values()].map(([first]) => first)
-  const partitions = new Set(inputs.map(({ place }) => place?.partition))
-  const certain = latestOf([
-    ...events.input.slice(-1),
-    ...events.calm,
-    ...firsts(history, ({ output, ids }) => `${output.sink} ${ids}`).map(({ output }) => output),
-    ...firsts(events.commit, ({ partition, to }) => (partitions.has(partition) ? `${partition} ${to}` : "")),
-    ...events.report.filter(({ what }) => what === "acknowledged" && inputs.length === 0),
-  ])
-  // Outputs without an input can be aggregates, but also heartbeats that never end.
-  const unmatched = history.findLast(({ output, ids }) => ids.length === 0 && output.at < certain + spec.timeout)
-  return Math.max(certain, unmatched?.output.at ?? 0)
+/** When the last event came whose key was new. */
+function latestNew<T extends { readonly at: number }>(all: readonly T[], keyOf: (one: T) => string): number {
+  const seen = new Set<string>()
+  return latestOf(all.filter((one) => seen.size < seen.add(keyOf(one)).size))
 }
+
+/** When the application last got further. Only what the inputs limit counts, so that no loop of retries keeps a run going. */
+function progressIn({ events, spec, history, inputs }: Standing): number {
+  if (!isFed(spec)) return latestOf([...events.calm, ...events.report.filter(({ what }) => what === "acknowledged")])
+  const known = new Set(inputs.map(({ id }) => id))
+  const ends = new Map(inputs.map(({ place }) => [place?.partition, (place?.offset ?? 0) + 1]))
+  const arrivals = history.map(({ output: { at, sink }, ids }) => ({
+    at,
+    key: `${sink} ${ids.filter((id) => known.has(id))}`,
+  }))
+  const certain = Math.max(
+    latestOf(events.calm),
+    latestNew(events.input, ({ id, outcome }) => `${outcome} ${id}`),
+    latestNew(arrivals, ({ key }) => key),
+    latestNew(events.commit, ({ partition, to }) => `${partition} ${Math.min(to, ends.get(partition) ?? 0)}`),
+  )
+  // Other outputs can be aggregates or updates, but also heartbeats that never end.
+  const other = history.findLast(
+    ({ output, ids }) => (ids.length === 0 || spec.expect === "baseline") && output.at < certain + spec.timeout,
+  )
+  return Math.max(certain, other?.output.at ?? 0)
+}
+
+const progress = new WeakMap<Standing, number>()
+const progressAt = (run: Standing): number => cached(progress, run, () => progressIn(run))
 
 const quietSince = (run: Standing): number =>
   Math.max(progressAt(run), latestOf([...run.events.up, ...run.events.expiry]))
@@ -79,9 +93,9 @@ function endingWithoutFaults(run: Standing, quiet: number): Ending | undefined {
     : mainSinks(spec).every((sink) => matches.has(sink))
   const isPassed = inputs.every(run.isPassed)
   if (missing.length === 0 && isComplete && (!isBaseline || (isPassed && quiet > 1))) return "caught-up"
-  const wait = spec.learnt
-    ? Math.min(waitsOf({ ...spec, waits: "briefly" }).drained, 2 + 2 * spec.learnt.longestGap)
-    : spec.timeout / 2
+  const { drained } = waitsOf({ ...spec, waits: "briefly" })
+  const unlearnt = spec.waits === "briefly" ? drained : spec.timeout / 2
+  const wait = spec.learnt ? Math.min(drained, 2 + 2 * spec.learnt.longestGap) : unlearnt
   if (quiet > wait && (isPassed || (missing.length === 0 && !isBaseline))) return "drained"
   // Some applications never commit the inputs that they skip.
   return isBaseline && quiet > spec.timeout + silentSeconds && run.stored.length > 0 && inputs.every(run.deliveries)

@@ -6,9 +6,13 @@ export type Fields = ReadonlyMap<string, readonly string[]>
 
 const depthMax = 20
 const partsMax = 200
+/** How many characters of a value are searched for an id without a boundary. */
+export const searchedMax = 1000
 const known = new WeakMap<Content, Fields>()
 
 export const isNumeric = (text: string): boolean => /^-?\d+(\.\d+)?$/.test(text)
+/** Such a number can equal an id by chance. */
+export const isSmallNumber = (text: string): boolean => text.length <= 5 && isNumeric(text)
 export const isIdField = (field: string): boolean => /(^|[\W_])(uu)?id$|I[dD]$|^key$/.test(field)
 export const isBinary = (text: string): boolean => /[^\P{Cc}\t\r\n]/u.test(text)
 
@@ -55,15 +59,29 @@ export const fieldsOf = (content: Content & { readonly sink?: string }): Fields 
     return fields
   })
 
+/** The ids in binary data that follow their length. Protobuf writes that as it is, and Avro doubled. The next byte may look like text. */
+export const stringsIn = (field: string, data: string): readonly Name[] =>
+  [1, 2].flatMap((unit) => {
+    const found: Name[] = []
+    for (let at = 0; at < Math.min(data.length, searchedMax); at += 1) {
+      const length = data.charCodeAt(at) / unit
+      const text = data.slice(at + 1, at + 1 + length)
+      if (text.length !== length || !/^[\w-]{4,}$/.test(text)) continue
+      found.push([`${field}#${2 * found.length + unit}`, text])
+      at += length
+    }
+    return found
+  })
+
+function namesIn(field: string, text: string): readonly Name[] {
+  if (!isBinary(text)) return isIdField(field) || !isSmallNumber(text) ? [[field, text]] : []
+  const words = (text.match(/[\w-]{4,}/g) ?? []).slice(0, partsMax)
+  return [...stringsIn(field, text), ...words.map((word, index): Name => [`${field} ${index + 1}`, word])]
+}
+
 /** What could identify an input. A small number does so only in a field that is named like an id. */
 export function namesOf(content: Content): readonly Name[] {
-  const own = [...fieldsOf(content)].flatMap(([field, [text = ""]]): Name[] =>
-    isBinary(text)
-      ? (text.match(/[\w-]{4,}/g) ?? []).slice(0, partsMax).map((word, index) => [`${field} ${index + 1}`, word])
-      : isIdField(field) || !isNumeric(text) || text.length > 5
-        ? [[field, text]]
-        : [],
-  )
+  const own = [...fieldsOf(content)].flatMap(([field, [text = ""]]) => namesIn(field, text))
   const whole = (["key", "value"] as const).map((field): Name => [field, content[field] ?? ""])
   return [...new Map([...own, ...whole])].filter(([, text]) => text !== "")
 }

@@ -30,21 +30,24 @@ export interface Ledger {
   readonly sinksOf: ReadonlyMap<string, ReadonlySet<string>>
   /** The inputs that need no regular output: those that always fail, and dead letters. */
   readonly excused: ReadonlySet<string>
+  /** The number of dead letters. Duplicates count once, if they name their input. */
+  readonly failureCount: number
   readonly missing: readonly Gap[]
 }
 
 function sinksLacking(
   input: Input,
-  has: ReadonlySet<string> | undefined,
+  { sinksOf, matches }: Pick<Ledger, "sinksOf" | "matches">,
   spec: Specification,
 ): readonly string[] | undefined {
-  const required = requiredSinks(spec)
-  if (has === undefined)
-    return input.outcome === "accepted" ? (required.length > 0 ? required : regularSinks(spec)) : undefined
+  const [has, required, isAccepted] = [sinksOf.get(input.id), requiredSinks(spec), input.outcome === "accepted"]
+  if (has === undefined) return isAccepted ? (required.length > 0 ? required : regularSinks(spec)) : undefined
   // A request that failed may have no effect, but not half of it.
-  const lacking = required.filter((sink) => !has.has(sink))
-  const isPartial = input.outcome === "accepted" || lacking.length < required.length
-  return lacking.length > 0 && isPartial && !has.has(sinks.reports) ? lacking : undefined
+  if (has.has(sinks.reports) || !(isAccepted || required.some((sink) => has.has(sink)))) return undefined
+  const lacking = required.filter(
+    (sink) => !has.has(sink) && (isAccepted || matches.get(sink)?.canTrace(input) !== false),
+  )
+  return lacking.length > 0 ? lacking : undefined
 }
 
 /** A sink that only faults bring into use is one for failures, whatever its name. */
@@ -82,15 +85,17 @@ export function ledgerOf(events: Events, spec: Specification): Ledger {
   for (const { output, ids } of stored)
     for (const id of ids) cached(sinksOf, id, () => new Set<string>()).add(output.sink)
   const forFailures = [...judged].filter((sink) => isForFailures(spec, sink))
+  const failures = stored.filter(({ output }) => forFailures.includes(output.sink))
+  const failureCount = new Set(failures.map(({ output, ids }) => ids.join() || output)).size
   const excused = new Set([
     ...events.work.flatMap(({ id, fault }) =>
       fault === "poison" ? (ofInputs.get(id) ?? []).map((one) => one.id) : [],
     ),
-    ...stored.flatMap(({ output, ids }) => (forFailures.includes(output.sink) ? ids : [])),
+    ...failures.flatMap(({ ids }) => ids),
   ])
   const missing = [...inputs.values()].flatMap((input) => {
-    const lacking = excused.has(input.id) ? undefined : sinksLacking(input, sinksOf.get(input.id), spec)
+    const lacking = excused.has(input.id) ? undefined : sinksLacking(input, { sinksOf, matches }, spec)
     return lacking ? { input, sinks: lacking } : []
   })
-  return { inputs: [...inputs.values()], history, stored, matches, sinksOf, excused, missing }
+  return { inputs: [...inputs.values()], history, stored, matches, sinksOf, excused, failureCount, missing }
 }

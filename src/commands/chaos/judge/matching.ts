@@ -1,11 +1,14 @@
 import { cached, groupedBy } from "../../../support/collections.ts"
 import type { Name, RunEvent } from "./events.ts"
-import { fieldsOf, isIdField, isNumeric } from "./fields.ts"
+import { fieldsOf, isBinary, isIdField, isNumeric, isSmallNumber, searchedMax, stringsIn } from "./fields.ts"
 
 /* Which input does an output belong to? A link pairs a field of the inputs with a field of the outputs that has the same
  * value. The link that identifies the most inputs wins, so a quantity of 1 is not taken for the id 1. */
 
 type Output = RunEvent<"output">
+
+/** The field that stands for the id of an input, and for the id that an output claims. */
+const ownId = "its id"
 
 interface Named {
   readonly id: string
@@ -18,12 +21,14 @@ interface Link {
   readonly from: string
   readonly to: string
   readonly isNumeric: boolean
-  readonly ids: Map<Output, Set<string>>
+  readonly ids: Map<Output, string[]>
 }
 
 export interface Matches {
   /** Several for the result of a join, or for a batch. */
   idsOf(output: Output): readonly string[]
+  /** False if the outputs have only an id that the input lacks, as when the response to a request was lost. */
+  canTrace(input: Named): boolean
   /** The best links. */
   readonly links: readonly string[]
   /** Two fields that identify inputs equally well, and disagree. */
@@ -37,17 +42,22 @@ export type NameIndex = ReadonlyMap<string, readonly { readonly field: string; r
 
 /** Only a field that differs between all inputs of a topic identifies them. */
 export function nameIndexOf(items: readonly Named[]): NameIndex {
-  const all = items.flatMap(({ id, topic, names }) =>
-    [["its id", id] as const, ...names].map(([field, text]) => ({ id, topic, field, text })),
-  )
-  const columns = [...groupedBy(all, ({ topic, field }) => `${topic} ${field}`).values()]
-  const distinct = columns.filter((column) => new Set(column.map(({ text }) => text)).size === column.length)
-  return groupedBy(distinct.flat(), ({ text }) => text)
+  const index = new Map<string, { field: string; id: string }[]>()
+  for (const ofTopic of groupedBy(items, ({ topic }) => topic).values()) {
+    const [columns, repeated] = [new Map<string, Map<string, string>>(), new Set<string>()]
+    for (const { id, names } of ofTopic)
+      for (const [field, text] of [[ownId, id] as const, ...names]) {
+        const column = cached(columns, field, () => new Map<string, string>())
+        if (column.has(text)) repeated.add(field)
+        else column.set(text, id)
+      }
+    for (const [field, column] of columns)
+      if (!repeated.has(field)) for (const [text, id] of column) cached(index, text, () => []).push({ field, id })
+  }
+  return index
 }
 
-const searchedMax = 1000
-
-/** An id without a boundary around it, as in `invoice-order-4` or in Avro. */
+/** An id without a boundary around it, as in `invoice-order-4`. */
 function embeddedIn(text: string, index: NameIndex, lengths: readonly number[]): string | undefined {
   for (const length of lengths)
     for (let at = 0; at + length <= Math.min(text.length, searchedMax); at += 1) {
@@ -57,16 +67,21 @@ function embeddedIn(text: string, index: NameIndex, lengths: readonly number[]):
   return undefined
 }
 
+function mentionsInField(field: string, text: string, index: NameIndex): readonly Name[] {
+  if (index.has(text)) return [[field, text]]
+  const strings = isBinary(text) ? stringsIn(field, text).filter(([, one]) => index.has(one)) : []
+  if (strings.length > 0) return strings
+  return (text.match(/[\w-]+/g) ?? [])
+    .map((word, at): Name => [isNumeric(word) ? `${field}#${at + 1}` : field, word])
+    .filter(([, word]) => index.has(word))
+}
+
 function mentionsIn(output: Output, index: NameIndex, lengths: readonly number[]): readonly Name[] {
-  if (output.claims !== undefined) return [["id", output.claims]]
-  const parts = [...fieldsOf(output)].flatMap(([field, texts]) => texts.map((text): Name => [field, text]))
-  const words = parts.flatMap(([field, text]): Name[] =>
-    index.has(text)
-      ? [[field, text]]
-      : (text.match(/[\w-]+/g) ?? []).map((word, at) => [isNumeric(word) ? `${field}#${at + 1}` : field, word]),
-  )
+  if (output.claims !== undefined) return [[ownId, output.claims]]
   const whole: Name = ["value", output.value ?? ""]
-  const found = [...words, whole].filter(([, text]) => index.has(text))
+  const found = index.has(whole[1]) ? [whole] : []
+  for (const [field, texts] of fieldsOf(output))
+    for (const text of texts) found.push(...mentionsInField(field, text, index))
   if (found.length > 0) return found
   return [["key", output.key ?? ""] as const, whole].map(([field, text]) => [
     field,
@@ -77,41 +92,40 @@ function mentionsIn(output: Output, index: NameIndex, lengths: readonly number[]
 const fieldOf = (to: string): string => to.replace(/#\d+$/, "")
 
 function linksIn(outputs: readonly Output[], index: NameIndex): readonly Link[] {
-  const links = new Map<string, Link>()
+  const links = new Map<string, Map<string, Link>>()
   const lengths = [...new Set([...index.keys()].map(({ length }) => length))]
     .filter((length) => length >= 4 && length <= 64)
     .sort((one, other) => other - one)
   for (const output of outputs)
     for (const [to, text] of mentionsIn(output, index, lengths))
       for (const { field: from, id } of index.get(text) ?? []) {
-        const name = `${from} → ${to}`
-        const link = cached(links, name, () => ({
-          name,
+        const toField = cached(links, to, () => new Map<string, Link>())
+        const link = cached(toField, from, () => ({
+          name: `${from} → ${to}`,
           from,
           to,
-          isNumeric: isNumeric(text) && text.length <= 5,
+          isNumeric: isSmallNumber(text),
           ids: new Map(),
         }))
-        cached(link.ids, output, () => new Set<string>()).add(id)
+        const ids = link.ids.get(output) ?? []
+        if (!ids.includes(id)) link.ids.set(output, [...ids, id])
       }
-  return [...links.values()]
+  return [...links.values()].flatMap((toField) => [...toField.values()])
 }
 
 const isTelling = (link: Link): boolean => !link.isNumeric || isIdField(link.to) || link.from === link.to
 
 /** Higher is better, and an earlier criterion decides. */
 function rankOf(link: Link): readonly number[] {
-  const all = [...link.ids.values()].flatMap((ids) => [...ids])
+  const all = [...link.ids.values()].flat()
   const breadth = all.length / link.ids.size
-  return [
-    new Set(all).size,
-    -breadth,
-    ...[!link.isNumeric, link.to === "key", link.from === link.to, isTelling(link)].map(Number),
-  ]
+  // The "id" of an output is often a serial number of its own.
+  const isNamesake = link.from === link.to && link.to !== "id"
+  return [new Set(all).size, -breadth, ...[!link.isNumeric, link.to === "key", isNamesake, isTelling(link)].map(Number)]
 }
 
 const disagree = (one: Link, other: Link): boolean =>
-  [...one.ids].some(([output, ids]) => [...(other.ids.get(output) ?? [])].some((id) => !ids.has(id)))
+  [...one.ids].some(([output, ids]) => other.ids.get(output)?.some((id) => !ids.includes(id)))
 
 /** Matches the outputs of one sink. Links that were `learnt` come first, because after a loss a wrong link could look better. */
 export function matchesOf(
@@ -131,7 +145,8 @@ export function matchesOf(
   // Outputs of another shape have their id elsewhere.
   const usable = ranked.filter((link) => link === best || isTelling(link))
   return {
-    idsOf: (output) => [...(usable.find(({ ids }) => ids.has(output))?.ids.get(output) ?? [])],
+    idsOf: (output) => usable.find(({ ids }) => ids.has(output))?.ids.get(output) ?? [],
+    canTrace: ({ names }) => usable.some(({ from }) => names.some(([field]) => field === from)),
     links: equals.map(({ name }) => name),
     rivals: rival && [best.to, rival.to].map(fieldOf),
     isGuess: best !== undefined && !isChosen && !isTelling(best),

@@ -33,7 +33,9 @@ export function lostIn({ events, spec, missing, history, isPassed }: Standing): 
   const written = new Set(
     history.flatMap(({ output, ids }) => (isTopic(output.sink) ? ids.map((id) => `${output.sink} ${id}`) : [])),
   )
-  return missing.filter(
+  // The last query can show the first half of a failed request, and then nobody has waited for the second.
+  const awaited = missing.filter(({ input }) => input.outcome === "accepted" || events.end[0]?.ending !== "caught-up")
+  return awaited.filter(
     (gap) => isPassed(gap.input) || gap.sinks.some((sink) => written.has(`${sink} ${gap.input.id}`)),
   )
 }
@@ -64,10 +66,11 @@ function atLeastOnce(run: Standing): Judged {
   ]
 }
 
-function onlyWhatWasSent({ events, spec, stored }: Standing): Judged {
+function onlyWhatWasSent({ events, spec, inputs, stored }: Standing): Judged {
   // Acknowledgements alone do not say all that was sent, and a failed request does not say which id it got.
   const isKnown = isFed(spec)
-    ? !events.input.some(({ outcome }) => outcome === "unknown")
+    ? !events.input.some(({ outcome }) => outcome === "unknown") &&
+      !inputs.some(({ topic, outcome }) => !topic && outcome === "offered")
     : events.report.some(({ what }) => what === "sent")
   // A query or a log can have a heading, and a dead letter may hold only an error.
   const traceable = stored.filter(
@@ -94,7 +97,8 @@ function catchesUp(run: Standing): Judged {
   if (stuck === undefined) return [1]
   const isWaiting = (input: Gap["input"]): boolean =>
     difference || !spec.learnt?.baseline ? !run.isPassed(input) : run.deliveries(input) === 0
-  const id = (spec.expect === "baseline" ? inputs.find(isWaiting) : missing[0]?.input)?.id
+  const waiting = spec.expect === "baseline" ? inputs.filter(isWaiting) : missing.map(({ input }) => input)
+  const id = (waiting.find((input) => !run.isConsumed(input)) ?? waiting[0])?.id
   if (id === undefined) return [1, events.fed.length === 0 ? { says: stuck } : undefined]
   return [
     1,

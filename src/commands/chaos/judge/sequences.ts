@@ -4,6 +4,7 @@ import { signatureOf } from "./baseline.ts"
 import { contentText } from "./differences.ts"
 import { crashesIn, type Events, type RunEvent, sinks } from "./events.ts"
 import type { Appearance } from "./ledger.ts"
+import { isEvidence } from "./specification.ts"
 import type { Standing } from "./standing.ts"
 
 /* The properties about the order and the number of outputs. */
@@ -55,20 +56,22 @@ interface Copies {
 
 function copiesIn({ events, spec, inputs, stored }: Standing): readonly Copies[] {
   if (spec.expect === "baseline")
-    return (spec.learnt?.baseline ?? []).flatMap(({ sink, outputs, fields, hasCounts }) => {
+    return (spec.learnt?.baseline ?? []).flatMap(({ sink, outputs, fields, hasCounts, isTable }) => {
       const expected = groupedBy(outputs, (one) => signatureOf(one, fields))
       const found = groupedBy(
-        stored.filter(({ output }) => hasCounts && output.sink === sink),
+        stored.filter(({ output }) => (hasCounts || isTable) && output.sink === sink),
         (one) => signatureOf(one, fields),
       )
       return [...found].map(([signature, same]) => ({
         id: same[0].ids[0],
         same,
-        allowed: expected.get(signature)?.length ?? 1,
+        // In a table, a duplicate shows in the last value.
+        allowed: isTable ? same.length : (expected.get(signature)?.length ?? 1),
       }))
     })
   const [count, ids] = [reportCounts(events), new Set(inputs.map(({ id }) => id))]
-  return [...groupedBy(pairsIn(stored), ({ id, output }) => `${output.sink} ${id}`).values()].map((same) => {
+  const pairs = pairsIn(stored).filter(({ output }) => isEvidence(spec, output.sink))
+  return [...groupedBy(pairs, ({ id, output }) => `${output.sink} ${id}`).values()].map((same) => {
     const [{ id }] = same
     // A producer that starts again may send its records again.
     return { id, same, allowed: ids.has(id) ? 1 : Math.max(count("sent", id), count("acknowledged", id), 1) }

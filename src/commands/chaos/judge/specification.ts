@@ -44,6 +44,10 @@ export const regularSinks = (spec: Specification): readonly string[] =>
 export const isJudged = (spec: Specification, sink: string): boolean =>
   sink === sinks.reports || namedSinks(spec).includes(sink) || isDeadLetter(spec, sink)
 
+/** Beside a store, the log proves nothing: a kill can come between a write and its log line. */
+export const isEvidence = (spec: Specification, sink: string): boolean =>
+  sink !== sinks.log || regularSinks(spec).length === 1
+
 /** The sinks that must not stay empty. A further output may be meant for rare cases, such as failures. */
 export function mainSinks(spec: Specification): readonly string[] {
   const regular = regularSinks(spec)
@@ -55,9 +59,9 @@ export function mainSinks(spec: Specification): readonly string[] {
 /** The sinks that each input must reach. If there are none, any sink will do. */
 export function requiredSinks(spec: Specification): readonly string[] {
   if (spec.expect === "each-output") return regularSinks(spec)
-  // A kill can always come between a write and its log line.
-  const complete = spec.learnt?.complete.filter((sink) => sink !== sinks.log) ?? []
-  return spec.results === undefined && spec.processed === undefined ? [] : complete
+  // Inputs of several topics can share a key, so the output of one could hide the loss of another.
+  const needsAll = spec.results !== undefined || spec.processed !== undefined || spec.input.length > 1
+  return needsAll ? (spec.learnt?.complete.filter((sink) => sink !== sinks.log) ?? []) : []
 }
 
 /** Whether Quorate or the load supplies inputs. Otherwise the application only produces. */

@@ -2,7 +2,7 @@ import { type Consumption, consumptionOf } from "./consumption.ts"
 import { compared, type Difference } from "./differences.ts"
 import type { Events } from "./events.ts"
 import { type Ledger, ledgerOf } from "./ledger.ts"
-import { isDeadLetter, type Learnt, regularSinks, type Specification } from "./specification.ts"
+import { type Learnt, regularSinks, type Specification } from "./specification.ts"
 
 /** The events of a run so far, and what follows from them. */
 export interface Standing extends Ledger, Consumption {
@@ -14,7 +14,7 @@ export interface Standing extends Ledger, Consumption {
 }
 
 export function standingOf(events: Events, spec: Specification, ledger = ledgerOf(events, spec)): Standing {
-  const consumption = consumptionOf(events, spec)
+  const consumption = consumptionOf(events, ledger.inputs, spec)
   const [comparisons, difference] =
     spec.learnt?.baseline && events.fed.length > 0 ? compared(events, ledger, consumption, spec) : [0]
   return { events, spec, ...ledger, ...consumption, comparisons, difference }
@@ -38,6 +38,6 @@ export const learntFrom = (run: Standing): Learnt => ({
   inputCount: run.inputs.length,
   links: new Map([...run.matches].map(([sink, { links }]) => [sink, links])),
   complete: completeSinks(run),
-  failureCount: run.stored.filter(({ output }) => isDeadLetter(run.spec, output.sink)).length,
+  failureCount: run.failureCount,
   longestGap: longestGapIn(run),
 })

@@ -83,10 +83,14 @@ function doubtWithoutFaults(run: Standing, { property, says, id }: Breach): Doub
 function doubtOfLoss(run: Standing, { id, says }: Breach): Doubt | undefined {
   const { spec, history, events } = run
   const lost = spec.expect === "baseline" ? [id] : lostIn(run).map(({ input }) => input.id)
-  const aside = history.filter(
-    ({ output }) => isForFailures(spec, output.sink) && !used(events, "commits").includes(output.sink),
+  const consumed = used(events, "commits")
+  const aside = history.filter(({ output }) => isForFailures(spec, output.sink))
+  const homeOf = new Map(
+    aside.flatMap(({ output: { sink }, ids }) =>
+      consumed.includes(sink) || isJudged(spec, sink) ? [] : ids.map((one) => [one, sink]),
+    ),
   )
-  const homes = lost.map((one) => aside.find(({ ids }) => ids.includes(one ?? ""))?.output.sink)
+  const homes = lost.map((one) => homeOf.get(one ?? ""))
   if (homes[0] !== undefined && homes.every(Boolean))
     return {
       cause: "elsewhere",
@@ -94,7 +98,8 @@ function doubtOfLoss(run: Standing, { id, says }: Breach): Doubt | undefined {
       says: `${says}. It is in ${homes[0]}. If that counts as handled, pass --dead-letter ${homes[0]}`,
     }
   const nameless = aside.filter(({ output, ids }) => ids.length === 0 && isJudged(spec, output.sink))
-  return nameless[0] && nameless.length >= lost.length
+  const added = run.failureCount - (spec.learnt?.failureCount ?? 0)
+  return nameless[0] && Math.min(nameless.length, added) >= lost.length
     ? {
         cause: "ambiguous",
         id,

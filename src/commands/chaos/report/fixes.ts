@@ -74,10 +74,10 @@ function fixFor(signs: Signs): string | undefined {
 
 /** The usual fix, if the failure has a known pattern. */
 export function fixOf(run: Standing, { property, id = "" }: Breach): string | undefined {
-  const { events, spec, inputs, history, sinksOf, difference } = run
+  const { events, spec, inputs, stored, sinksOf, difference } = run
   const input = inputs.find((one) => one.id === id)
   const { partition, offset = -1 } = input?.place ?? {}
-  const done = history.find(({ ids }) => ids.includes(id))?.output.number ?? Number.POSITIVE_INFINITY
+  const done = stored.find(({ ids }) => ids.includes(id))?.output.number ?? Number.POSITIVE_INFINITY
   const isLoss = property === "same-as-baseline" && difference?.isLoss
   return fixFor({
     property: isLoss ? "at-least-once" : property,
@@ -102,6 +102,9 @@ export function fixOf(run: Standing, { property, id = "" }: Breach): string | un
     hasGroup: used(events, "commits").length > 0,
     hasExited: events.end[0]?.ending === "exited",
     isRequest: input !== undefined && input.place === undefined,
-    isHalfWritten: spec.results !== undefined && [...(sinksOf.get(id) ?? [])].some((sink) => sink !== sinks.log),
+    isHalfWritten:
+      spec.results !== undefined &&
+      spec.output.length > 0 &&
+      [...(sinksOf.get(id) ?? [])].some((sink) => sink !== sinks.log),
   })
 }

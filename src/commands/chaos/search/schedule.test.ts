@@ -1,0 +1,61 @@
+import { expect, test } from "vitest"
+import { usualFaults } from "../catalogue.ts"
+import { setupOf } from "../options/setup.ts"
+import type { ChaosOptions, FaultKind, FaultPlan } from "../types.ts"
+import { Schedule } from "./schedule.ts"
+
+const everything = ["Fetch", "JoinGroup", "OffsetCommit", "Produce", "EndTxn", "dependency"]
+const scheduleOf = (options: ChaosOptions, triggers = everything) =>
+  new Schedule(
+    setupOf(["app"], { input: "in", proxy: "5433:localhost:5432", ...options }, "linux"),
+    { triggers, callsWork: false },
+    1,
+  )
+
+function plansOf(schedule: Schedule, seconds = 0): FaultPlan[] {
+  const job = schedule.next(seconds)
+  return job ? [job.plan, ...plansOf(schedule, seconds)] : []
+}
+const kindsOf = (plans: FaultPlan[]) => new Set(plans.flat().map(({ kind }) => kind))
+
+test.each<[string, FaultKind[]]>([
+  ["nothing", []],
+  ["EndTxn", ["expire-transaction"]],
+  ["JoinGroup", ["second-instance", "expire-member"]],
+  ["Produce", ["slow", "fail"]],
+  ["dependency", usualFaults.filter((kind) => kind.startsWith("dependency"))],
+])("a slow application that lacks %s gets each fault but %j", (lacking, absent) => {
+  const triggers = everything.filter((name) => name !== lacking)
+  const plans = plansOf(scheduleOf({}, triggers), 1000)
+  expect(kindsOf(plans)).toEqual(new Set(usualFaults.filter((kind) => !absent.includes(kind))))
+  for (const { at } of plans.flat()) expect([...triggers, "record"]).toContain(at)
+})
+
+test.each<[ChaosOptions, number]>([
+  [{}, 40],
+  [{ runs: 3 }, 3],
+  [{ budget: 5 }, 0],
+  [{ plan: [{ kind: "kill", at: "record", count: 1 }] }, 8],
+])("after 10 s with %j, %i runs are left", (options, count) =>
+  expect(plansOf(scheduleOf(options), 10)).toHaveLength(count),
+)
+
+test("the seed decides the plans", () => {
+  const [one, same, other] = [1, 1, 2].map((seed) => plansOf(scheduleOf({ seed })))
+  expect(same).toEqual(one)
+  expect(other).not.toEqual(one)
+})
+
+test("no plan has a skipped fault or a known failure", () => {
+  const schedule = scheduleOf({ skipFaults: ["kill"] })
+  schedule.avoid([{ kind: "fail", at: "record", count: 1 }])
+  const kinds = kindsOf(plansOf(schedule))
+  expect(usualFaults.filter((kind) => !kinds.has(kind))).toEqual(["kill", "fail"])
+})
+
+test("a fault without effect gets one more run", () => {
+  const schedule = scheduleOf({})
+  plansOf(schedule, 1000)
+  expect([schedule.retry(["pause"]), schedule.retry(["pause"])]).toEqual([true, false])
+  expect(plansOf(schedule, 1000)).toMatchObject([[{ kind: "pause" }]])
+})

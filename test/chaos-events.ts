@@ -1,0 +1,146 @@
+import { baselineOf } from "../src/commands/chaos/judge/baseline.ts"
+import {
+  type Ending,
+  type EventData,
+  type EventKind,
+  isTopic,
+  noEvents,
+  sinks,
+} from "../src/commands/chaos/judge/events.ts"
+import { namesOf } from "../src/commands/chaos/judge/fields.ts"
+import { isFed, type Specification } from "../src/commands/chaos/judge/specification.ts"
+import { learntFrom, type Standing, standingOf } from "../src/commands/chaos/judge/standing.ts"
+import { verdictOf } from "../src/commands/chaos/judge/verdict.ts"
+import { setupOf } from "../src/commands/chaos/options/setup.ts"
+import type { ChaosOptions, FaultKind } from "../src/commands/chaos/types.ts"
+
+/* Event lists for the judge of `chaos`. Each topic has one partition. */
+
+interface Draft {
+  readonly events: ReturnType<typeof noEvents>
+  readonly ends: Map<string, number>
+  at: number
+  number: number
+}
+
+export type Step = ((draft: Draft) => void) | readonly Step[]
+
+/** A key and a value. In a text, "a b=1" is the key a without a value, and the key b with the value 1. */
+export type Records = string | readonly (readonly [key: string | null, value: string | object | null])[]
+
+const apply = (step: Step, draft: Draft): void => {
+  if (typeof step === "function") step(draft)
+  else for (const one of step) apply(one, draft)
+}
+
+export const event =
+  <Kind extends EventKind>(kind: Kind, data: EventData[Kind]): Step =>
+  (draft) =>
+    draft.events[kind].push({ ...data, at: draft.at, number: draft.number++ })
+
+const contentsOf = (records: Records) =>
+  (typeof records === "string" ? records.split(" ").map((one) => one.split("=")) : records).map(
+    ([key = null, value = null]) => ({
+      key,
+      value: typeof value === "string" || value === null ? value : JSON.stringify(value),
+    }),
+  )
+
+function nextPlace({ ends }: Draft, topic: string) {
+  const offset = ends.get(topic) ?? 0
+  ends.set(topic, offset + 1)
+  return { partition: `${topic}-0`, offset }
+}
+
+const instance = "instance 1"
+const offsets = (from: number, to: number, topic = "in") => ({ instance, broker: 1, partition: `${topic}-0`, from, to })
+
+/** The id is the key, if that is unique in the topic `in`. Otherwise it is the place, such as `in@2`. */
+export function inputs(records: Records, topic = "in"): Step {
+  const contents = contentsOf(records)
+  const hasIds = topic === "in" && new Set(contents.map(({ key }) => key)).size === contents.length
+  return contents.map((content) => (draft) => {
+    const place = nextPlace(draft, topic)
+    const id = (hasIds && content.key) || `${topic}@${place.offset}`
+    apply(event("input", { id, topic, key: content.key, names: namesOf(content), outcome: "accepted", place }), draft)
+  })
+}
+
+/** An HTTP request for an item. The response may have an id that the service chose. */
+export const request = (item: string, outcome: EventData["input"]["outcome"] = "accepted", id?: string): Step =>
+  event("input", {
+    id: `POST ${item}`,
+    key: null,
+    outcome,
+    names: [["item", item], ...(id ? [["response.id", id] as const] : [])],
+  })
+
+export const outputs = (records: Records, sink = "out"): Step =>
+  contentsOf(records).map((content) => (draft) => {
+    const place = nextPlace(draft, sink)
+    apply(event("output", { ...content, sink, slot: `${place.offset}`, ...(isTopic(sink) && { place }) }), draft)
+  })
+
+export const keyless = (...values: (string | object)[]): Records => values.map((value) => [null, value])
+export const rows = (text: string): Step => outputs(keyless(...text.split(" ")), sinks.results)
+export const logged = (text: string): Step => outputs(keyless(...text.split(" ")), sinks.log)
+export const processed = (ids: string): Step =>
+  ids.split(" ").map((id) => event("output", { sink: sinks.reports, slot: id, key: null, value: id, claims: id }))
+export const removed = (sink: string, position: number): Step => event("removal", { sink, slot: `${position}` })
+export const reported = (what: EventData["report"]["what"], ids: string): Step =>
+  ids.split(" ").map((id) => event("report", { what, id, instance }))
+export const uses = (how: EventData["use"]["how"], name: string): Step => event("use", { how, name })
+export const fetched = (from: number, to: number): Step => [uses("reads", "in"), event("fetch", offsets(from, to))]
+export const latest = (to: number): Step => event("latest", offsets(0, to))
+export const committed = (to: number, topic = "in"): Step => [
+  uses("commits", topic),
+  event("commit", offsets(0, to, topic)),
+]
+export const refused = (api: string, error: string): Step => event("error", { instance, broker: 1, api, error })
+export const fault = (kind: FaultKind): Step => event("fault", { fault: { kind, at: "record", count: 1 }, lanes: [] })
+export const worked = (id: string, kind: FaultKind): Step => event("work", { id, instance, fault: kind })
+export const exited = (more: Partial<EventData["exit"]> = {}): Step =>
+  event("exit", { instance, isAsked: false, restarts: false, ...more })
+export const crashed = exited({ error: "exit code 1", restarts: true })
+export const ended = (ending: Ending): Step => event("end", { ending })
+export const started: Step = [event("start", { instance }), event("up", { instance })]
+export const fed = (spec: Specification): Step => [event("calm", {}), isFed(spec) ? event("fed", {}) : []]
+export const after =
+  (seconds: number): Step =>
+  (draft) => {
+    draft.at += seconds
+  }
+
+/** Inputs that are fetched and committed. */
+export function consumed(records: Records): Step {
+  const { length } = contentsOf(records)
+  return [inputs(records), fetched(0, length), committed(length)]
+}
+
+export function standingAfter(spec: Specification, ...steps: Step[]): Standing {
+  const events = noEvents()
+  apply(steps, { events, ends: new Map(), at: 0, number: 0 })
+  return standingOf(events, spec)
+}
+
+/** A whole run, which ends as `drained` unless the steps have another ending. */
+export const runOf = (spec: Specification, steps: Step): Standing =>
+  standingAfter(spec, started, steps, fed(spec), ended("drained"))
+
+/** The specification of an application from `in` to `out`, after these runs without faults. */
+export function specOf(options: ChaosOptions = {}, ...withoutFaults: Step[]): Specification {
+  const setup = setupOf(["app"], { input: "in", output: "out", ...options })
+  const [first, ...more] = withoutFaults.map((steps) => runOf(setup, steps))
+  if (setup.expect !== "baseline") return { ...setup, learnt: first && learntFrom(first) }
+  return {
+    ...setup,
+    properties: setup.properties.filter((one) => one !== "at-least-once" && one !== "only-what-was-sent"),
+    learnt: first && { ...learntFrom(first), baseline: baselineOf([first, ...more], setup) },
+  }
+}
+
+/** "passed", "PROPERTY: …" for a violation, or "undecided, CAUSE: …". */
+export function verdictText(run: Standing): string {
+  const { breach, doubt } = verdictOf(run)
+  return breach ? `${breach.property}: ${breach.says}` : doubt ? `undecided, ${doubt.cause}: ${doubt.says}` : "passed"
+}

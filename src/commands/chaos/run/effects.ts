@@ -110,7 +110,7 @@ export const applicationEffects: Effects = {
     ({ lose, refuse }, { clock, setup }) => Promise.all([lose(), refuse(clock.sleep(1000 * setup.outage))]),
   ),
   "dependency-drop": onExchange(
-    () => "loses a connection before it gets a request",
+    () => "drops a connection before a request arrives",
     ({ lose }) => lose(),
   ),
   "dependency-lose-response": onExchange(

@@ -79,6 +79,10 @@ export class Injector {
     if (this.#fleet.living.every(({ isAtWork }) => !isAtWork) || (isFed(setup) && journal.events.input.length === 0))
       return
     journal.use("trigger", "dependency")
+    // Right after a broken connection, another such fault would hit only the new login.
+    const [last, output] = [journal.events.fault.at(-1), journal.events.output.at(-1)]
+    const isReconnecting = last?.fault.kind.startsWith("dependency") && last.number > (output?.number ?? 0)
+    if (isReconnecting && this.#next?.kind.startsWith("dependency")) return
     if (this.#next && exchange.isResponse === afterHandling.includes(this.#next.kind))
       this.#reach("dependency", { exchange })
   }
@@ -177,7 +181,7 @@ export class Injector {
   }
 
   async #carryOut(fault: PlannedFault, { says, lanes, attempt, act }: Act): Promise<void> {
-    const { journal, log } = this.#stage
+    const { journal } = this.#stage
     if (attempt) {
       this.#attempts += 1
       const cause = await attempt()
@@ -185,7 +189,6 @@ export class Injector {
       if (cause !== undefined) return void journal.add("skip", { fault, cause })
     }
     const of = journal.add("fault", { fault, says, lanes })
-    log.write("quorate", `fault: ${says ?? fault.kind}`)
     await act()
     journal.add("recovery", { of })
   }

@@ -11,6 +11,7 @@ import type { FaultPlan } from "../types.ts"
 import { conduct } from "./conduct.ts"
 import { Journal } from "./journal.ts"
 import { RunLog } from "./log.ts"
+import { narrate } from "./narration.ts"
 import { freePort } from "./ports.ts"
 import { runShell } from "./shell.ts"
 import type { RunSetup, Stage } from "./stage.ts"
@@ -44,6 +45,7 @@ async function stageOf(
   defer(() => clock.stop())
   const log = new RunLog(join(logFolder, `run-${run}.log`), () => journal.now)
   defer(() => log.close())
+  narrate(journal, log)
   const dir = await mkdtemp(join(tmpdir(), "quorate-run-"))
   defer(() => rm(dir, { recursive: true, force: true, maxRetries: 3 }))
   const places = {
@@ -63,8 +65,10 @@ async function playOn(stage: Stage, plan: FaultPlan): Promise<Played> {
   if (error && !setup.shouldStop?.()) throw new QuorateError("USAGE", printable(error))
   await conduct(stage, plan)
   const standing = journal.seal()
+  const verdict = verdictOf(standing)
+  log.write("quorate", (verdict.breach ?? verdict.doubt)?.says ?? "this run passed")
   return {
-    ...verdictOf(standing),
+    ...verdict,
     standing,
     plan,
     fired: standing.events.fault.map(({ fault }) => fault),

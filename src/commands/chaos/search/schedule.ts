@@ -49,6 +49,15 @@ export class Schedule {
     return `run ${this.#drawn + this.#added} of ${total}`
   }
 
+  get notes(): readonly string[] {
+    const { runs, budget } = this.#setup
+    return runs || budget || this.#drawn === this.#runs
+      ? []
+      : [
+          `The time of a default check allowed ${this.#drawn} of ${this.#runs} plans. For all of them, pass --runs ${this.#runs}`,
+        ]
+  }
+
   next(seconds: number): Job | undefined {
     const { seed = 1, budget } = this.#setup
     const extra = this.#extra.shift()

@@ -1,4 +1,3 @@
-import { counted } from "../../../support/text.ts"
 import { applicationProperties, faultLabel } from "../catalogue.ts"
 import { evidenceOf, failureOf } from "../report/evidence.ts"
 import { comparisonNotes, notesOn } from "../report/notes.ts"
@@ -73,8 +72,7 @@ export class Search {
     const next = (): Job | undefined => {
       const job = this.#schedule.next(this.#player.seconds - (setup.budget ? 0 : this.#aside))
       if (job) open.add(job)
-      const faults = [...this.#tally.fired.values()].reduce((sum, count) => sum + count, 0)
-      setup.onProgress?.(`${this.#schedule.progress}, ${open.size} running, ${counted(faults, "fault")} so far`)
+      setup.onProgress?.(`${this.#schedule.progress}, ${open.size} under way`)
       return job
     }
     await this.#player.playAll(setup, next, (played, job) => {
@@ -164,7 +162,7 @@ export class Search {
         ...notes,
         ...comparisonNotes(setup),
         ...(failure?.plan.length && !setup.keepGoing && !setup.plan ? [furtherNote] : []),
-        ...(hasSearched && !failure ? notesOn(runs[0].standing, setup, outputs) : []),
+        ...(hasSearched && !failure ? [...this.#schedule.notes, ...notesOn(runs[0].standing, setup, outputs)] : []),
       ],
       checks: Object.fromEntries(tally.checks),
       outputs,

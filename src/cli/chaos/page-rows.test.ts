@@ -20,7 +20,7 @@ test("events are in order, and a long wait takes one row", () => {
 
 test("repeated errors share a row, but not across a step of the record", () => {
   const rows = rowsOf([..."abaRa"].map((says, index) => entry(says === "R" ? "record" : "error", index / 10, says)))
-  expect(rows.slice(1, -2).map(({ says }) => says)).toEqual(["a (2 times, until 0.2 s)", "b", "R", "a"])
+  expect(rows.slice(1, -2).map(({ says }) => says)).toEqual(["a (repeats until 0.2 s)", "b", "R", "a"])
 })
 
 test("bars last as long as their instance or fault", () => {
@@ -38,7 +38,7 @@ test("bars last as long as their instance or fault", () => {
 
 test("each log line follows the last event before it, and a long one is cut", () => {
   const log = [0, 0.5, 59, 61].map((at) => ({ at, source: "instance 1", line: "x".repeat(5000), isRelevant: false }))
-  const rows = rowsOf([entry("fault", 0.5, "kill")], log)
+  const rows = rowsOf([entry("fault", 0.5, "kill", 0.6)], log)
   expect(rows.map((row) => row.log.map(({ at }) => at))).toEqual([[0], [0.5, 59], [], [61]])
   expect(rows[0]?.log[0]?.line).toHaveLength(1000)
 })

@@ -28,11 +28,11 @@ export function drawnTimeline(timeline: RunTimeline, violation?: string): DrawnT
   return { lanes: timeline.lanes, record: timeline.record && printable(timeline.record), rows }
 }
 
-/** The entries in order, with the start and the end of the run, and the end of each lasting fault. */
+/** The entries in order, with the start and the end of the run, and the end of each long fault. */
 function eventsOf({ entries, seconds }: RunTimeline, violation: string | undefined): readonly Event[] {
   const events = entries.map((entry): Event => (entry.says === violation ? { ...entry, kind: "violation" } : entry))
   const recoveries = entries.flatMap(({ kind, at, until = at, says }): Event[] =>
-    kind === "fault" && at < until && until < seconds
+    kind === "fault" && until - at >= longWait && until < seconds
       ? [{ kind: "note", at: until, lanes: [], says: `the fault ends: ${says}` }]
       : [],
   )
@@ -54,7 +54,7 @@ function folded(events: readonly Event[]): readonly Event[] {
   return [...groups.values()].map((same) => ({
     ...same[0],
     lanes: [...new Set(same.flatMap(({ lanes }) => lanes))],
-    says: same[0].says + (same.length > 1 ? ` (${same.length} times, until ${same.at(-1)?.at.toFixed(1)} s)` : ""),
+    says: same[0].says + (same.length > 1 ? ` (repeats until ${same.at(-1)?.at.toFixed(1)} s)` : ""),
   }))
 }
 

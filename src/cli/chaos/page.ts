@@ -8,6 +8,7 @@ import {
 import type { ChaosReport, RunEvidence, ShrunkFailure } from "../../commands/chaos/types.ts"
 import { chaosWords } from "../../commands/chaos/words.ts"
 import type { ChaosPage, ShownRun, Tally } from "../../page/chaos/data.ts"
+import { groupedBy } from "../../support/collections.ts"
 import { printable } from "../../support/printable.ts"
 import { counted, grouped } from "../../support/text.ts"
 import { drawnTimeline } from "./page-rows.ts"
@@ -41,7 +42,7 @@ function failedRun(failure: ShrunkFailure, replayCommand: string | undefined): S
   const faults = plan.map(({ kind }) => faultLabel(kind)).join(", ") || "none"
   const shrunk = shrunkFrom > plan.length ? `, shrunk from ${shrunkFrom}` : ""
   return {
-    title: printable(`${property}: ${says}`),
+    title: printable(`${property}${plan.length > 0 ? ` after ${faults}` : ""}: ${says}`),
     story: story.map(printable),
     facts: [
       { name: "The usual fix", says: cure },
@@ -86,14 +87,15 @@ function outputTally({ outputs = {} }: ChaosReport): Tally {
   return { heads: ["Output", "Records"], rows }
 }
 
+/** Faults that were never injected share a row for each cause. */
 function faultTally({ fired, unfired = {} }: ChaosReport): Tally {
-  const rows = faultNames
-    .filter((kind) => kind in fired || kind in unfired)
-    .map((kind) => ({
-      name: faultLabel(kind),
-      count: grouped(fired[kind] ?? 0),
-      says: faultKinds[kind].says,
-      warning: fired[kind] ? undefined : ["Never injected", unfired[kind] ?? []].flat().join(": "),
-    }))
-  return { heads: ["Fault", "Injected"], rows }
+  const injected = faultNames
+    .filter((kind) => fired[kind])
+    .map((kind) => ({ name: faultLabel(kind), count: grouped(fired[kind] ?? 0), says: faultKinds[kind].says }))
+  const others = [...groupedBy(Object.entries(unfired), ([, cause]) => cause)].map(([cause, kinds]) => ({
+    name: kinds.map(([kind]) => faultLabel(kind)).join(", "),
+    count: "0",
+    warning: `Never injected: ${cause}`,
+  }))
+  return { heads: ["Fault", "Injected"], rows: [...injected, ...others] }
 }

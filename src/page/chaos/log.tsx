@@ -3,7 +3,7 @@ import type { TimelineRow } from "./data.ts"
 /** The log, divided by the events of the timeline. Lines that are not relevant show on request, or where a link leads. */
 export function Log({ id, rows }: { readonly id: string; readonly rows: readonly TimelineRow[] }) {
   const lines = rows.flatMap(({ log }) => log)
-  if (lines.length === 0) return <p class="note">The application printed nothing in this run.</p>
+  if (lines.length === 0) return <p class="note">This run has no log lines.</p>
   const relevant = lines.filter(({ isRelevant }) => isRelevant).length
   return (
     <section class="card log" aria-label="Log">

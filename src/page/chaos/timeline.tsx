@@ -7,6 +7,9 @@ const marks: Partial<Record<TimelineRow["kind"], string>> = { fault: "⚡", reco
 /** The middle of a row's first line of text, in pixels. */
 const eventY = 15
 
+/** Lets a long address wrap before its port. */
+const wordBreak = "\u200b"
+
 /** A run from top to bottom. Each event has a row, so events that are milliseconds apart stay readable beside long waits. */
 export function Timeline({ id, timeline }: { readonly id: string; readonly timeline: DrawnTimeline }) {
   const { lanes, record, rows } = timeline
@@ -17,7 +20,7 @@ export function Timeline({ id, timeline }: { readonly id: string; readonly timel
         <div class="lanes">
           {lanes.map((lane) => (
             <div class="lane" key={lane}>
-              <span>{lane}</span>
+              <span title={lane}>{lane.replace(/:(?=\d+$)/, `${wordBreak}:`)}</span>
             </div>
           ))}
         </div>

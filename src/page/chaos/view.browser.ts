@@ -98,18 +98,13 @@ test("a passed check shows what was tested, and what was not", async () => {
     checks: { "at-least-once": 1200 },
     outputs: { invoices: 1234 },
     fired: { "lose-answer": 2 },
-    unfired: { "expire-transaction": "no transactions" },
+    unfired: { kill: "too few runs", stop: "too few runs" },
     notes: ["one run at a time"],
   })
   await reading(file, async (page) => {
     expect(await textOf(page, "header")).toMatch(/^✓ passed.*one run at a time/)
-    expect(await visible(page, "tbody th")).toEqual([
-      "at-least-once",
-      "invoices",
-      "expire-transaction",
-      "lose-response",
-    ])
-    expect(await visible(page, "tbody th + td")).toEqual(["1,200", "1,234", "0", "2"])
-    expect(await visible(page, ".warning")).toEqual(["Never injected: no transactions"])
+    expect(await visible(page, "tbody th")).toEqual(["at-least-once", "invoices", "lose-response", "kill, stop"])
+    expect(await visible(page, "tbody th + td")).toEqual(["1,200", "1,234", "2", "0"])
+    expect(await visible(page, ".warning")).toEqual(["Never injected: too few runs"])
   })
 })

@@ -19,14 +19,17 @@ interface Waits {
 
 export function waitsOf({ timeout, waits, learnt, output, results, proxy, load, input }: Specification): Waits {
   // An outbox or a retry job can deliver long after the input was committed.
-  const mayDeliverLater =
-    (output.length > 0 && (results !== undefined || proxy.length > 0)) || (load !== undefined && input.length === 0)
+  const hasStore = results !== undefined || proxy.length > 0 || (load !== undefined && input.length === 0)
   const usual = Math.min(timeout, Math.max(timeout / 6, 2 * (learnt?.longestGap ?? 0)))
   if (waits === "briefly")
-    return { drained: mayDeliverLater ? Math.max(usual, timeout / 2) : usual, repeating: timeout / 3, stalled: timeout }
+    return {
+      drained: hasStore && output.length > 0 ? Math.max(usual, timeout / 2) : usual,
+      repeating: timeout / 3,
+      stalled: timeout,
+    }
   // Many clients retry after 30 or 60 s, so a stall gets more than twice the timeout to resolve.
   return {
-    drained: waits === "long" || mayDeliverLater ? timeout : usual,
+    drained: waits === "long" || hasStore ? timeout : usual,
     repeating: timeout / 3,
     stalled: 2.5 * timeout,
   }

@@ -91,6 +91,13 @@ function sameAsBaseline({ comparisons, difference, inputs, isPassed, deliveries,
   return [comparisons, { id: difference.id, says: `${difference.says}${repeats.length > 0 ? remark : ""}` }]
 }
 
+/** Whether the application has gone on to later inputs of the same partition. */
+export function isOvertaken({ inputs, sinksOf }: Standing, id: string): boolean {
+  const partition = inputs.find((input) => input.id === id)?.place?.partition
+  const last = inputs.findLast(({ place }) => place && place.partition === partition)
+  return last !== undefined && sinksOf.has(last.id) && !sinksOf.has(id)
+}
+
 function catchesUp(run: Standing): Judged {
   const { events, spec, missing, inputs, difference } = run
   const stuck = stuckIn(run)
@@ -100,6 +107,11 @@ function catchesUp(run: Standing): Judged {
   const waiting = spec.expect === "baseline" ? inputs.filter(isWaiting) : missing.map(({ input }) => input)
   const id = (waiting.find((input) => !run.isConsumed(input)) ?? waiting[0])?.id
   if (id === undefined) return [1, events.fed.length === 0 ? { says: stuck } : undefined]
+  if (spec.expect !== "baseline" && !run.backlog && isOvertaken(run, id))
+    return [
+      1,
+      { id, says: `${id} is still unprocessed, although the application has processed later inputs of its partition` },
+    ]
   return [
     1,
     {

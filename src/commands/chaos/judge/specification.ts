@@ -5,6 +5,8 @@ import { sinks } from "./events.ts"
 /** What the runs without faults have shown. */
 export interface Learnt {
   readonly inputCount: number
+  /** The requests that the service refuses. */
+  readonly rejected: ReadonlySet<string>
   /** For each sink that got outputs, the links that identify their inputs. */
   readonly links: ReadonlyMap<string, readonly string[]>
   /** The sinks that got every input. */

@@ -36,6 +36,7 @@ function longestGapIn({ events, stored }: Standing): number {
 
 export const learntFrom = (run: Standing): Learnt => ({
   inputCount: run.inputs.length,
+  rejected: new Set(run.inputs.filter(({ outcome }) => outcome === "rejected").map(({ id }) => id)),
   links: new Map([...run.matches].map(([sink, { links }]) => [sink, links])),
   complete: completeSinks(run),
   failureCount: run.failureCount,

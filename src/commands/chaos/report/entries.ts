@@ -28,7 +28,11 @@ const instanceAt = ({ start }: Events, { number }: Pick<Entry, "number">): strin
 function ofFaults({ events, spec }: Standing): readonly Entry[] {
   const ends = new Map(events.recovery.map(({ of, at }) => [of, at]))
   const untilOf = ({ fault: { kind }, number }: RunEvent<"fault">): number | undefined =>
-    kind === "broker-down" ? events.end[0]?.at : kind === "kill" || kind === "stop" ? undefined : ends.get(number)
+    kind === "broker-down"
+      ? Number.POSITIVE_INFINITY
+      : kind === "kill" || kind === "stop"
+        ? undefined
+        : ends.get(number)
   return [
     ...events.fault.flatMap((one) =>
       one.says ? { ...entry("fault", one, one.says, ...one.lanes), until: untilOf(one) } : [],
@@ -73,7 +77,12 @@ function ofInput({ events, inputs }: Standing, id: string, isLoss: boolean): rea
   const range = ({ from, to }: RunEvent<"fetch">): string =>
     from === to - 1 ? `offset ${from}` : `offsets ${from} to ${to - 1}`
   return [
-    entry("record", all[0] ?? input, `${id} is the input at offset ${offset} of ${partition}`, laneOf(broker)),
+    entry(
+      "record",
+      all[0] ?? input,
+      `${id} is the input at offset ${offset} of ${partition}${input.says ? `, with ${input.says}` : ""}`,
+      laneOf(broker),
+    ),
     ...covering(events.fetch).map((one) =>
       entry("record", one, `${one.instance} fetches ${range(one)} of ${partition}`, laneOf(one.broker), one.instance),
     ),

@@ -11,12 +11,13 @@ import { fixOf } from "./fixes.ts"
 
 const storyMax = 24
 const excerptMax = 8
-const entriesMax = 400
+/** Of each kind. */
+const entriesMax = 200
 const logMax = 2000
 
 const alarming = /error|exception|fatal|panic|fail(ed|ure)|refused|\bERR\b/i
-/** Stack frames, and the settings that Java clients print. */
-const noise = /^\s*(at |File "|\.\.\. \d+|[\w.]+ = |$)/
+/** Stack frames, quoted source lines, and the settings that Java clients print. */
+const noise = /^\s*(at |File "|\.\.\. \d+|[\w.]+ = |\S+:\d+$|return |throw |\[Symbol\(|$)/
 
 /** Keeps both ends. */
 const shortened = <T>(all: readonly T[], most: number, gap: readonly T[] = []): readonly T[] =>
@@ -41,7 +42,9 @@ function namerOf({ standing, breach, doubt }: Played): (line: string) => boolean
 
 /** The lines about the record and the distinct errors since the first fault, or else the last lines. */
 function excerptOf(played: Played): readonly string[] {
-  const all = played.log.lines.filter(({ line }) => !noise.test(line))
+  const all = played.log.lines.filter(
+    ({ source, line }) => !noise.test(line) && !(played.breach && source.startsWith("--")),
+  )
   const names = namerOf(played)
   const errors = all.filter(({ at, line }) => at >= (played.standing.events.fault[0]?.at ?? 0) && alarming.test(line))
   const distinct = [...groupedBy(errors, ({ line }) => line.replace(/\d+/g, "")).values()].map(([first]) => first)
@@ -70,29 +73,34 @@ function timelineOf(played: Played): RunTimeline {
     isRelevant: !noise.test(one.line) && (alarming.test(one.line) || names(one.line)),
   }))
   const kept = new Set(
-    [true, false].flatMap((wanted) =>
-      shortened(
-        lines.filter(({ isRelevant }) => isRelevant === wanted),
-        logMax / 2,
-      ),
-    ),
+    [...groupedBy(lines, ({ isRelevant }) => isRelevant).values()].flatMap((some) => shortened(some, logMax / 2)),
   )
-  const entries = [...groupedBy(entriesIn(played), ({ says }) => says).values()].flatMap((same) => shortened(same, 4))
+  const distinct = [...groupedBy(entriesIn(played), ({ says }) => says).values()].flatMap((same) => shortened(same, 4))
+  const entries = [...groupedBy(distinct, ({ kind }) => kind).values()].flatMap((some) => shortened(some, entriesMax))
+  const seconds = Math.max(
+    ...[events.end[0], events.exit.at(-1), events.output.at(-1), log.lines.at(-1)].map((one) => one?.at ?? 0),
+  )
+  const rest = {
+    at: seconds,
+    source: "quorate",
+    line: "This view is shortened. The full log has all lines and events.",
+    isRelevant: true,
+  }
   return {
-    seconds: Math.max(
-      ...[events.end[0], events.exit.at(-1), events.output.at(-1), log.lines.at(-1)].map((one) => one?.at ?? 0),
-    ),
+    seconds,
     lanes: [
       ...events.start.map(({ instance }) => instance),
       ...Array.from({ length: brokers }, (_, index) => `broker ${index + 1}`),
       ...used(events, "calls").filter((name) => name !== "work"),
     ],
     record: (breach ?? doubt)?.id,
-    entries: shortened(
-      entries.sort((one, other) => one.number - other.number),
-      entriesMax,
-    ).map(({ number: _, ...rest }) => rest),
-    log: lines.filter((one) => kept.has(one)),
+    entries: entries
+      .sort((one, other) => one.number - other.number)
+      .map(({ number: _, until, ...entry }) => ({ ...entry, until: until && Math.min(until, seconds) })),
+    log: [
+      ...lines.filter((one) => kept.has(one)),
+      ...(kept.size < lines.length || entries.length < distinct.length ? [rest] : []),
+    ],
   }
 }
 

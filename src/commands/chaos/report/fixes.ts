@@ -1,4 +1,5 @@
 import { crashesIn, sinks, used } from "../judge/events.ts"
+import { isOvertaken } from "../judge/properties.ts"
 import type { Standing } from "../judge/standing.ts"
 import type { Breach } from "../judge/verdict.ts"
 import type { ApplicationProperty, FaultKind } from "../types.ts"
@@ -35,7 +36,7 @@ function fixOfLoss(signs: Signs): string | undefined {
   if (startedAtLatest)
     return "Set auto.offset.reset=earliest. With latest, a consumer that finds no committed offset skips what has arrived meanwhile."
   if (had("fail", "dependency-down", "dependency-drop", "dependency-lose-response") && !hasCrashed)
-    return "Kafka does not redeliver a record after your handler fails. Retry it, seek back to it, or write it to a dead-letter topic, before any later commit."
+    return "Kafka does not redeliver a record after your handler fails, so do not just log the error. Retry the record, seek back to it, or write it to a dead-letter topic, before any later commit."
   if ((had("kill") || hasCrashed) && property === "at-least-once")
     return "Commit an offset only when all records before it are done, and their outputs are acknowledged. Automatic commits and parallel work can run ahead of that."
   if (had("stop", "second-instance"))
@@ -78,7 +79,8 @@ export function fixOf(run: Standing, { property, id = "" }: Breach): string | un
   const input = inputs.find((one) => one.id === id)
   const { partition, offset = -1 } = input?.place ?? {}
   const done = stored.find(({ ids }) => ids.includes(id))?.output.number ?? Number.POSITIVE_INFINITY
-  const isLoss = property === "same-as-baseline" && difference?.isLoss
+  const isLoss =
+    (property === "same-as-baseline" && difference?.isLoss) || (property === "catches-up" && isOvertaken(run, id))
   return fixFor({
     property: isLoss ? "at-least-once" : property,
     had: (...kinds) => events.fault.some(({ fault }) => kinds.includes(fault.kind)),

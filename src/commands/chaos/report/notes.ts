@@ -7,14 +7,15 @@ import type { Standing } from "../judge/standing.ts"
 const someOf = (names: readonly string[]): string =>
   listed(names.length > 12 ? [...names.slice(0, 10), `${names.length - 10} more`] : names)
 
-function comparisonNote({ sink, fields, lastFields, totals, leftOut }: SinkBaseline): string {
+function comparisonNote({ sink, isTraced, fields, lastFields, totals, leftOut }: SinkBaseline): string {
   const last = lastFields.filter((field) => !fields.includes(field))
   const compared = [
-    ...fields.map((field) => (field === inputField ? "which inputs arrive" : field)),
+    ...(isTraced ? ["which inputs arrive"] : []),
+    ...fields.filter((field) => field !== inputField),
     ...last.map((field) => `each key's last ${field}`),
     ...totals.map((field) => `the highest ${field}`),
   ]
-  const rest = leftOut.length > 0 ? `. Left out, as it varies without faults or is ignored: ${someOf(leftOut)}` : ""
+  const rest = leftOut.length > 0 ? `. Left out, as it can vary or is ignored: ${someOf(leftOut)}` : ""
   return `Compared in ${sink}: ${someOf(compared) || "the number of outputs"}${rest}`
 }
 
@@ -58,6 +59,6 @@ export function notesOn(
     rejected > 0 && `Even without faults, the service did not accept ${rejected} of ${inputs.length} requests`,
     storesElsewhere &&
       used(events, "calls").length === 0 &&
-      "No failure of the application's store was tried. To try it, route its connection through --proxy, or make it call QUORATE_WORK_URL",
+      "No failure of the application's store was tried. If that is a server, put --proxy before it. Otherwise the application can call QUORATE_WORK_URL",
   ].filter((note) => note !== false)
 }

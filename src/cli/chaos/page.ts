@@ -6,7 +6,7 @@ import {
   propertyNames,
 } from "../../commands/chaos/catalogue.ts"
 import type { ChaosReport, RunEvidence, ShrunkFailure } from "../../commands/chaos/types.ts"
-import { chaosWords } from "../../commands/chaos/words.ts"
+import { chaosWords, effortOf } from "../../commands/chaos/words.ts"
 import type { ChaosPage, ShownRun, Tally } from "../../page/chaos/data.ts"
 import { groupedBy } from "../../support/collections.ts"
 import { printable } from "../../support/printable.ts"
@@ -15,7 +15,7 @@ import { drawnTimeline } from "./page-rows.ts"
 
 /** The page of a report. `replayCommands` has one command for each failure, in the report's order. */
 export function chaosPage(report: ChaosReport, source: string, replayCommands: readonly string[]): ChaosPage {
-  const { failure, otherFailures = [], doubts, notes = [], runs, seed, seconds } = report
+  const { failure, otherFailures = [], doubts, notes = [] } = report
   const { verdict, says } = chaosWords(report)
   const failures = failure ? [failure, ...otherFailures] : []
   return {
@@ -27,7 +27,7 @@ export function chaosPage(report: ChaosReport, source: string, replayCommands: r
     notes: [
       ...doubts.filter((doubt) => doubt !== says).map((doubt) => `Also: ${doubt}`),
       ...notes.map((note) => `Note: ${note}`),
-      `${counted(runs, "run")} with seed ${seed}, ${Math.round(seconds)} s`,
+      effortOf(report),
     ].map(printable),
     source,
     runs: failure ? failures.map((one, index) => failedRun(one, replayCommands[index])) : undecidedRuns(report),

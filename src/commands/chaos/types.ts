@@ -140,7 +140,10 @@ export interface ChaosReport extends Pick<FaultRun, "verdict" | "checks">, RunEv
   readonly doubts: readonly string[]
   /** How often each enabled fault type was injected. */
   readonly fired: Readonly<Partial<Record<FaultKind, number>>>
+  /** Not counting those that shrink and confirm a failure. */
   readonly runs: number
+  /** How many of the `runs` had no fault. */
+  readonly runsWithoutFaults?: number
   readonly seed: number
   readonly seconds: number
 }

@@ -47,9 +47,12 @@ function failureWords(failure: ShrunkFailure, effort = ""): ChaosWords {
   }
 }
 
+export const effortOf = ({ runs, runsWithoutFaults, seed, seconds }: ChaosReport): string =>
+  `${counted(runs, "run")}${runsWithoutFaults ? ` (${runsWithoutFaults} without faults)` : ""} with seed ${seed}, ${Math.round(seconds)} s`
+
 export function chaosWords(report: ChaosReport): ChaosWords {
-  const { verdict, failure, doubts, notes = [], checks, outputs = {}, fired, runs, seed, seconds } = report
-  const effort = `${counted(runs, "run")} with seed ${seed}, ${Math.round(seconds)} s`
+  const { verdict, failure, doubts, notes = [], checks, outputs = {}, fired } = report
+  const effort = effortOf(report)
   const asides = notes.map((note) => `Note: ${note}`)
   if (failure) {
     const words = failureWords(failure, ` ${effort}.`)
@@ -63,7 +66,9 @@ export function chaosWords(report: ChaosReport): ChaosWords {
     remarks: [
       effort,
       ...doubts.slice(1, 6).map((doubt) => `Also: ${doubt}`),
-      ...tally("Checks", checks, "Nothing to check for"),
+      ...tally("Checks", checks, "Nothing to check for").map((line) =>
+        line.replace(/for: nothing-lost/, "$& (it is about reported acknowledgements)"),
+      ),
       ...tally("Outputs", outputs, "Stayed empty"),
       ...(injected.length > 0
         ? [`Faults injected: ${injected.join(", ")}`, ...unfiredLines(report)]

@@ -41,6 +41,8 @@ function* inChecks(setup: Setup): Conflicts {
   const needsBaseline = "has no effect unless expect is baseline"
   if (expect !== "baseline" && setup.ignore.length > 0) yield ["ignore", needsBaseline]
   if (expect !== "baseline" && setup.allowOvercount) yield ["allowOvercount", needsBaseline]
+  if (expect === "baseline" && input.length === 0 && !load)
+    yield ["expect", "baseline needs input or load, so that each run gets the same inputs"]
   if (expect === "each-output" && output.length === 0 && !results && !processed)
     yield ["expect", "each-output needs output, results or processed"]
   if (setup.deadLetter.length > 0 && input.length === 0 && !load) yield ["deadLetter", "needs input or load"]

@@ -1,15 +1,14 @@
 import type { CaughtRequest, Moment } from "../../../serve/index.ts"
-import { counted } from "../../../support/text.ts"
 import { Fleet } from "../instances/fleet.ts"
 import { endingOf, mayAwaitTimeouts, silentSeconds } from "../judge/ending.ts"
 import { type Ending, used } from "../judge/events.ts"
 import { isFed } from "../judge/specification.ts"
-import type { Standing } from "../judge/standing.ts"
 import type { FaultPlan } from "../types.ts"
 import { feed } from "./feed.ts"
 import { Injector } from "./injector.ts"
 import { runLoad } from "./load.ts"
 import { Members } from "./members.ts"
+import { stepOf } from "./narration.ts"
 import { Pace } from "./pace.ts"
 import { partitionsInUse, partitionsOf } from "./partitions.ts"
 import { openProxy } from "./proxy.ts"
@@ -87,30 +86,24 @@ async function supply(stage: Stage, parts: Parts): Promise<void> {
   if (!journal.isOver) journal.add("fed", { isCutShort })
 }
 
-function stepOf({ events, spec, inputs, stored }: Standing): string {
-  if (events.up.length === 0) return `waiting up to ${spec.startTimeout} s for the application to connect`
-  if (isFed(spec) && inputs.length === 0) return "the application has connected, and has no input yet"
-  return `${counted(inputs.length, "input")}, ${counted(stored.length, "output")}`
-}
-
 async function untilEnding(
   { setup, journal, clock }: Stage,
   { injector, members, traffic, topics }: Parts,
 ): Promise<Ending> {
-  let told = ""
-  while (!setup.shouldStop?.()) {
+  const { input, output } = journal.events
+  for (let judgeAt = 0; !setup.shouldStop?.(); await clock.sleep(1000 * tickSeconds)) {
     injector.tick(tickSeconds)
     members.expireAbsent()
     traffic.readCommits()
     topics.read()
-    const ending = endingOf(journal.standing, journal.now)
+    if (journal.now < judgeAt) continue
+    const { now, standing } = journal
+    const ending = endingOf(standing, now)
     if (ending) return ending
-    const step = stepOf(journal.standing)
-    if (step !== told) setup.onStep?.(step)
-    told = step
-    if (mayAwaitTimeouts(journal.standing, journal.now) && members.expireSilent(silentSeconds) > 0)
-      journal.add("expiry", {})
-    await clock.sleep(1000 * tickSeconds)
+    setup.onStep?.(stepOf(standing))
+    if (mayAwaitTimeouts(standing, now) && members.expireSilent(silentSeconds) > 0) journal.add("expiry", {})
+    // Judging takes time in proportion to the records, and the brokers share this thread.
+    judgeAt = journal.now + (input.length + output.length) / 5000
   }
   return "stopped"
 }

@@ -1,3 +1,4 @@
+import { contentText } from "../judge/differences.ts"
 import { namesOf } from "../judge/fields.ts"
 import { fixedInputs, type GivenRecord, generatedAt, type PlacedRecord } from "./inputs.ts"
 import type { Pace } from "./pace.ts"
@@ -8,7 +9,15 @@ import { contentOf } from "./topics.ts"
 async function write({ cluster, journal }: Stage, { id, topic, ...record }: PlacedRecord): Promise<void> {
   const key = contentOf(record.key)
   const headers = Object.entries(record.headers ?? {}).map(([name, data]) => [name, contentOf(data)] as const)
-  const input = { id, topic, key, names: namesOf({ key, value: contentOf(record.value), headers }) }
+  const content = { key, value: contentOf(record.value), headers }
+  // A mere number would not tell the user which record is meant.
+  const input = {
+    id,
+    topic,
+    key,
+    names: namesOf(content),
+    ...(/^record \d+$/.test(id) && { says: contentText(content) }),
+  }
   journal.add("input", { ...input, outcome: "offered" })
   const offset = await cluster.produce(topic, record, Number.POSITIVE_INFINITY)
   const [broker] = unlessLeaderless(() => [cluster.leaderOf(topic, record.partition)])

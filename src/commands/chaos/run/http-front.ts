@@ -53,6 +53,13 @@ const namesInReply = ({ headers, body }: Reply): readonly Name[] => [
   ...namesInBody(body).map(([field, text]): Name => [`response.${field}`, text]),
 ]
 
+function outcomeOf({ setup, journal }: Stage, id: string, status: number): EventData["input"]["outcome"] {
+  // A form is answered with a redirect, but after a fault that may lead to an error page.
+  if (status < 300 || (journal.events.fault.length === 0 && (status === 302 || status === 303))) return "accepted"
+  // Some services answer 400 to any error.
+  return status < 500 && (journal.events.fault.length === 0 || setup.learnt?.rejected.has(id)) ? "rejected" : "unknown"
+}
+
 /** Opens the port at which `--load` reaches the service. It paces the requests, and records those that carry data as inputs. */
 export async function openHttpFront(stage: Stage, pace: Pace): Promise<number> {
   const { journal, setup } = stage
@@ -68,9 +75,7 @@ export async function openHttpFront(stage: Stage, pace: Pace): Promise<number> {
     journal.add("input", { ...input, outcome: "offered" })
     const reply = await forward(stage, request, body)
     const status = reply?.statusCode ?? 502
-    // Some services answer 400 to any error.
-    const outcome: EventData["input"]["outcome"] =
-      status < 300 ? "accepted" : status < 500 && journal.events.fault.length === 0 ? "rejected" : "unknown"
+    const outcome = outcomeOf(stage, input.id, status)
     if (outcome === "unknown") failed.set(text, index)
     const names = [...input.names, ...(reply && outcome === "accepted" ? namesInReply(reply) : [])]
     const answer = reply ? `the response ${status} ${cut(`${reply.body}`, 100)}`.trim() : "no response"

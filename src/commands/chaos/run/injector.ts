@@ -162,7 +162,10 @@ export class Injector {
       this.#fire(
         fault,
         request && !effect.attempt
-          ? { ...effect, says: `${sender?.name} sends ${request.api}: ${effect.says}` }
+          ? {
+              ...effect,
+              says: `${sender?.name} ${request.response ? "has sent" : "sends"} ${request.api}: ${effect.says}`,
+            }
           : effect,
       )
     // It may become possible when an earlier fault is over.

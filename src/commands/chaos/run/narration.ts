@@ -1,4 +1,7 @@
+import { counted } from "../../../support/text.ts"
 import { type EventKind, exitText, type RunEvent } from "../judge/events.ts"
+import { isFed } from "../judge/specification.ts"
+import type { Standing } from "../judge/standing.ts"
 import type { Journal } from "./journal.ts"
 import type { RunLog } from "./log.ts"
 
@@ -12,10 +15,19 @@ export function narrate(journal: Journal, log: RunLog): void {
   tell("start", ({ instance }) => `${instance} starts`)
   tell("exit", exitText)
   tell("note", ({ says }) => says)
-  tell("input", ({ id, place, says }) =>
-    place ? `input ${id} is at offset ${place.offset} of ${place.partition}` : says,
+  tell("input", ({ id, topic, place, says }) =>
+    place ? `input ${id} is at offset ${place.offset} of ${place.partition}` : topic ? undefined : says,
   )
   tell("commit", ({ to, partition }) => `offset ${to} of ${partition} is committed`)
   tell("fault", ({ says, fault }) => `fault: ${says ?? fault.kind}`)
   tell("end", ({ ending }) => `the run is over (${ending}), and its instances are stopped`)
+}
+
+/** What a run is doing, for the progress line. */
+export function stepOf({ events, spec, inputs, stored, missing: [gap] }: Standing): string {
+  if (events.up.length === 0) return `waiting up to ${spec.startTimeout} s for the application to connect`
+  if (isFed(spec) && inputs.length === 0) return "the application is starting"
+  if (events.fed.length > 0)
+    return `waiting for ${gap && spec.expect !== "baseline" ? gap.input.id : "the last outputs"}`
+  return `${counted(events.fault.length, "fault")}, ${counted(stored.length, "output")}`
 }

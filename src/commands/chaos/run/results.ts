@@ -61,6 +61,8 @@ export class Results {
     if (rows.size > rowsMax) return `--results printed more than ${rowsMax} rows. Narrow the query`
     if (error || rows.size < rowsMin) return error
     this.#before ??= rows
+    // A row that returns to its old value is new.
+    this.#before = new Map([...this.#before].filter(([slot]) => rows.has(slot)))
     const sink = sinks.results
     for (const slot of this.#rows.keys()) if (!rows.has(slot)) journal.add("removal", { sink, slot })
     for (const [slot, value] of rows)

@@ -60,10 +60,8 @@ const withFreshIds = (setup: RunSetup): RunSetup | undefined =>
 
 /** An application that consumes everything and does nothing may remember the ids of an earlier check. */
 async function firstRun(setup: RunSetup, player: Player): Promise<readonly [RunSetup, Played]> {
-  const first = await player.play(setup, {
-    plan: [],
-    onStep: (step) => setup.onProgress?.(`the first run, without faults: ${step}`),
-  })
+  player.tell("a first run without faults")
+  const first = await player.play(setup, { plan: [] })
   const { events, history } = first.standing
   const fresh =
     events.end[0]?.ending === "drained" && history.length === 0 && namedSinks(setup).length > 0 && withFreshIds(setup)
@@ -91,7 +89,7 @@ async function furtherRuns(setup: RunSetup, player: Player): Promise<readonly Pl
     interleaving: isBaseline ? number : 0,
   }))
   const runs: Played[] = []
-  setup.onProgress?.(`without faults again, to see whether runs affect each other`)
+  player.tell(`more runs without faults`)
   await player.playAll(
     setup,
     () => jobs.shift(),
@@ -150,5 +148,7 @@ export async function calibrate(given: RunSetup, player: Player, isOneRun = fals
     return { setup: { ...setup, parallel: setup.parallel === undefined ? 1 : parallel }, runs: [first], notes: [] }
   const adapted = { ...setup, learnt, parallel, timeout: Math.max(setup.timeout, 4 * learnt.longestGap) }
   const calibration = await separated(adapted, first, player, isShared ? sharedNote : undefined)
-  return setup.expect === "baseline" && calibration.runs.every(hasPassed) ? withBaseline(calibration) : calibration
+  return setup.expect === "baseline" && calibration.runs.every(hasPassed) && !setup.shouldStop?.()
+    ? withBaseline(calibration)
+    : calibration
 }

@@ -8,11 +8,11 @@ import { Search } from "./search.ts"
 
 /** Logs stay unless the check passes. */
 const withPlayer = <Result extends Pick<FaultRun, "verdict">>(
-  { logs }: Setup,
+  { logs, onProgress }: Setup,
   check: (player: Player) => Promise<Result>,
 ): Promise<Result> =>
   withLogFolder(logs, async (folder) => {
-    const player = new Player(folder)
+    const player = new Player(folder, onProgress)
     const result = await check(player)
     if (result.verdict === "passed") player.dropLogs()
     return result

@@ -28,7 +28,7 @@ async function shrunk(setup: RunSetup, player: Player, found: Failed, seconds: n
   const hasty: RunSetup = { ...setup, waits: "briefly", timeout: breach.mustRepeat ? setup.timeout / 3 : setup.timeout }
   let smallest = fired
   for (let size = 1; size < smallest.length; size += 1) {
-    setup.onProgress?.(`${breach.property} is violated; trying ${size} of its ${fired.length} faults`)
+    player.tell(`${breach.property} is violated; trying ${size} of its ${fired.length} faults`)
     const jobs = [...subsetsOf(fired, size), ...subsetsOf(fired, size)].map((plan) => ({ plan }))
     await player.playAll(
       hasty,
@@ -57,13 +57,18 @@ async function rerun(setup: RunSetup, player: Player, { breach, standing }: Fail
   ]
   const runs: Played[] = []
   let control: Played | undefined
-  setup.onProgress?.(`${breach.property} is violated; running ${counted(plan.length, "fault")} again`)
+  player.tell(`${breach.property} is violated; running ${counted(plan.length, "fault")} again`)
   await player.playAll(
     setup,
     () => jobs.shift(),
     (played, job) => {
       if (job !== withoutFaults) runs.push(played)
-      else if (breach.mustRepeat ? !hasPassed(played) : /skipped|empty/.test(`${played.doubt?.cause}`)) control = played
+      else if (
+        breach.mustRepeat
+          ? !hasPassed(played)
+          : /skipped|empty|only-what/.test(`${played.doubt?.cause ?? played.breach?.property}`)
+      )
+        control = played
       return control !== undefined
     },
   )
@@ -77,7 +82,13 @@ export async function confirm(setup: RunSetup, player: Player, found: Failed, se
   const shortest = setup.plan && fired.length > 0 ? setup.plan : await shrunk(setup, player, found, seconds)
   for (const plan of shortest.length < fired.length ? [shortest, fired] : [shortest]) {
     const { runs, control } = await rerun(setup, player, found, plan)
-    if (control) return { control, doubt: `${(control.doubt ?? control.breach)?.says}` }
+    if (control)
+      return {
+        control,
+        doubt:
+          control.doubt?.says ??
+          `even without faults, ${control.breach?.says}. If that is intended, pass --expect baseline`,
+      }
     const repeats = runs.filter((played) => isLike(played, found))
     facts.reruns = runs.length
     if (repeats[0])

@@ -16,9 +16,15 @@ let runs = 0
 export class Player {
   readonly #folder: string
   readonly #start = performance.now()
+  readonly #onProgress: RunSetup["onProgress"]
+  /** The runs that are under way, the oldest first. */
+  readonly #open = new Set<number>()
   #count = 0
+  #phase = ""
+  #line = ""
 
-  constructor(logFolder: string) {
+  constructor(logFolder: string, onProgress: RunSetup["onProgress"]) {
+    this.#onProgress = onProgress
     this.#folder = logFolder
   }
 
@@ -26,10 +32,21 @@ export class Player {
     return (performance.now() - this.#start) / 1000
   }
 
+  /** Reports the phase of the check, and what its oldest run is doing. */
+  tell(phase: string, step?: string): void {
+    const line = step ? `${phase}: ${step}` : phase
+    if (line !== this.#line) this.#onProgress?.(line)
+    this.#phase = phase
+    this.#line = line
+  }
+
   async play(setup: RunSetup, { plan, ...changes }: Job): Promise<Played> {
     const count = this.#count++
     const idsAfter = setup.idsAfter && setup.idsAfter + 1000 * count
-    const played = await play({ ...setup, ...changes, idsAfter }, plan, ++runs, this.#folder)
+    const onStep = (step: string): unknown => count === Math.min(...this.#open) && this.tell(this.#phase, step)
+    this.#open.add(count)
+    const played = await play({ ...setup, ...changes, idsAfter, onStep }, plan, ++runs, this.#folder)
+    this.#open.delete(count)
     if (count > 0 && (hasPassed(played) || played.doubt?.cause === "stopped")) rmSync(played.log.file, { force: true })
     return played
   }

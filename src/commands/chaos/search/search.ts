@@ -72,7 +72,7 @@ export class Search {
     const next = (): Job | undefined => {
       const job = this.#schedule.next(this.#player.seconds - (setup.budget ? 0 : this.#aside))
       if (job) open.add(job)
-      setup.onProgress?.(`${this.#schedule.progress}, ${open.size} under way`)
+      this.#player.tell(this.#schedule.progress)
       return job
     }
     await this.#player.playAll(setup, next, (played, job) => {
@@ -171,6 +171,7 @@ export class Search {
         tally.unfired.map((kind) => [kind, hasSearched ? this.#causeOf(kind) : "the check ended early"]),
       ),
       runs: tally.runs,
+      runsWithoutFaults: tally.runsWithoutFaults,
       seed: setup.seed ?? 1,
       seconds: this.#player.seconds,
     }

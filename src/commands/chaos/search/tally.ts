@@ -10,6 +10,7 @@ const raise = <Name>(counts: Map<Name, number>, name: Name, by = 1): void =>
 /** The sums over the runs of a check. */
 export class Tally {
   runs = 0
+  runsWithoutFaults = 0
   readonly checks: Map<string, number>
   readonly fired: Map<FaultKind, number>
   readonly outputs: Map<string, number>
@@ -28,6 +29,7 @@ export class Tally {
 
   add({ checks, fired, standing }: Played): void {
     this.runs += 1
+    if (fired.length === 0) this.runsWithoutFaults += 1
     for (const [property, count] of Object.entries(checks)) raise(this.checks, property, count)
     for (const { kind } of fired) raise(this.fired, kind)
     for (const { output } of standing.stored) raise(this.outputs, output.sink)

@@ -19,7 +19,7 @@ function needOf(kind: FaultKind): (typeof needs)["group"] | undefined {
 
 /** What an application with these requests lacks for a kind of fault. */
 export const lackOf = (kind: FaultKind, requests: readonly string[]): string | undefined =>
-  needOf(kind)?.signs.some((api) => requests.includes(api)) ? undefined : needOf(kind)?.lack
+  needOf(kind)?.signs.some((sign) => requests.some((api) => api.startsWith(sign))) ? undefined : needOf(kind)?.lack
 
 /** A fault that is named brings the request that it needs. */
 const usualRequests = (faults: ChaosOptions["faults"] = []): readonly string[] => [
@@ -31,6 +31,10 @@ const usualRequests = (faults: ChaosOptions["faults"] = []): readonly string[] =
 
 export const isOfRequest = (kind: FaultKind): boolean => /-(request|answer)$/.test(kind)
 export const isOfRecord = (kind: FaultKind): boolean => kind === "slow" || kind === "fail" || kind === "poison"
+
+/** The triggers of the proxies are `dependency`, `dependency2` and so on. */
+export const dependencyTrigger = (index: number): string => `dependency${index === 0 ? "" : index + 1}`
+export const isDependency = (trigger: string): boolean => /^dependency\d*$/.test(trigger)
 
 export const kindsIn = (faults: ChaosOptions["faults"] = ["default"]): readonly FaultKind[] => [
   ...new Set(faults.flatMap((kind) => (kind === "default" ? usualFaults : faultId(kind)))),
@@ -50,15 +54,11 @@ function faultAmong(kinds: readonly FaultKind[], requests: readonly string[]): f
     ),
     ...point(
       2,
-      requests.filter((api) => !steady.includes(api) && api !== "dependency"),
+      requests.filter((api) => !steady.includes(api) && !isDependency(api)),
       1,
     ),
   ]
-  const atDependency = point(
-    4,
-    requests.filter((api) => api === "dependency"),
-    12,
-  )
+  const atDependency = point(4, requests.filter(isDependency), 12)
   function pointsOf(kind: FaultKind): typeof atRecord {
     if (faultKinds[kind].family === "dependency") return atDependency
     return isOfRecord(kind) ? atRecord : isOfRequest(kind) ? atRequest : [...atRecord, ...atRequest, ...atDependency]

@@ -119,7 +119,7 @@ export const crashesIn = ({ exit }: Events): readonly RunEvent<"exit">[] =>
   exit.filter(({ isAsked, error }) => !isAsked && error !== undefined)
 
 export const exitText = ({ instance, error }: RunEvent<"exit">): string =>
-  `${instance} terminates with ${error ?? "no error"}`
+  `${instance} terminates with ${error ?? "exit code 0"}`
 
 /** The instances that are running, or were when the run was ended. */
 export function livingIn({ start, exit, end: [end] }: Events): readonly RunEvent<"start">[] {

@@ -137,6 +137,12 @@ describe("other properties", () => {
     ["a producer's invented output", producer, [reported("sent", "a"), outputs("a z")], "only-what-was-sent"],
     ["a producer that reports no sends", producer, [reported("acknowledged", "a"), outputs("a z")], "passed"],
     ["a stall", plain, [waiting, kill, ended("stalled")], "catches-up: b is still unprocessed"],
+    [
+      "a record that later ones overtake",
+      plain,
+      [inputs("a b"), fetched(0, 2), kill, outputs("b"), ended("stalled")],
+      "catches-up: a is still unprocessed, although",
+    ],
     ["in order, with a duplicate", order, [consumed("k=x k=y"), outputs("k=x k=y k=x")], "passed"],
     ["out of order", order, [consumed("k=x k=y"), outputs("k=y k=x")], "order: in@0 comes after in@1"],
     ["out of order, with two keys", order, [ab, outputs("b a")], "passed"],

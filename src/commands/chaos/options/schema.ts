@@ -2,8 +2,10 @@ import { isRegExp, isUint8Array } from "node:util/types"
 import { z } from "zod"
 import { apis } from "../../../wire/kafka/messages.ts"
 import { faultLabel, faultNames, propertyNames } from "../catalogue.ts"
+import { dependencyTrigger } from "../plans.ts"
 
 export const recordsMax = 10_000
+const proxiesMax = 9
 export const expectations = ["any-output", "each-output", "baseline"] as const
 export const restartPolicies = ["on-failure", "always", "never"] as const
 
@@ -48,7 +50,11 @@ export const dataOptions = z
       .array(
         z.strictObject({
           kind: z.enum(faultSpellings),
-          at: z.enum(["record", "dependency", ...Object.keys(apis)]),
+          at: z.enum([
+            "record",
+            ...Array.from({ length: proxiesMax }, (_, index) => dependencyTrigger(index)),
+            ...Object.keys(apis),
+          ]),
           count: z.int().min(1),
         }),
       )
@@ -71,7 +77,7 @@ export const optionsSchema = dataOptions
     beforeRun: name,
     load: name,
     results: name,
-    proxy: names,
+    proxy: z.union([name, z.array(name).max(proxiesMax)]),
     port: z.int(),
     servicePort: z.int().min(1).max(65_535),
     faults: z.array(z.enum(["default", ...faultSpellings])).min(1),

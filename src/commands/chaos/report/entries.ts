@@ -87,7 +87,13 @@ function ofInput({ events, inputs }: Standing, id: string, isLoss: boolean): rea
       entry("record", one, `${one.instance} fetches ${range(one)} of ${partition}`, laneOf(one.broker), one.instance),
     ),
     ...covering(events.commit, Number(!isLoss)).map((one) =>
-      entry("record", one, `offset ${one.to} of ${partition} is committed`, one.instance, laneOf(one.broker)),
+      entry(
+        "record",
+        one,
+        `offset ${one.to} of ${partition} is committed${one.to === offset ? `, so ${id} is next` : ""}`,
+        one.instance,
+        laneOf(one.broker),
+      ),
     ),
     ...covering(events.latest).map((one) =>
       entry(
@@ -138,6 +144,7 @@ export function entriesOf(run: Standing, id: string | undefined, isLoss: boolean
     ...ofFaults(run),
     ...ofInstances(events),
     ...events.error
+      .filter(({ number }) => number > (events.fault[0]?.number ?? 0))
       .filter(({ api }) => !isLoss || /Produce|Commit/.test(api))
       .map((one) => entry("error", one, `${one.api} from ${one.instance} fails with ${one.error}`, laneOf(one.broker))),
     ...(id === undefined ? [] : [...ofInput(run, id, isLoss), ...ofOutputs(run, id)]),

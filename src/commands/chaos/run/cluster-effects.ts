@@ -3,6 +3,8 @@ import { delayMs, downMs, type Effect, type Effects, type Strike } from "./effec
 import { partitionsInUse, partitionsOf } from "./partitions.ts"
 import type { Stage } from "./stage.ts"
 
+type Harm = "brief" | "stays down" | "loses data"
+
 const brokersOf = ({ cluster }: Stage): readonly number[] => cluster.brokers.map((_, index) => index + 1)
 const allLanes = (stage: Stage): readonly string[] => brokersOf(stage).map((broker) => `broker ${broker}`)
 
@@ -27,28 +29,40 @@ function unrestIn(stage: Stage): string | undefined {
   return faults.some((command) => command.startsWith("hold")) ? "another fault was holding replication back" : undefined
 }
 
-/** Why the application's topics cannot do without a broker. */
-function needOf(stage: Stage, broker: number): string | undefined {
-  const tight = partitionsInUse(stage).find(
-    ({ isr, minInsyncReplicas }) => isr.includes(broker) && isr.length <= minInsyncReplicas,
+/** Why the application cannot do without a broker. The topics that it creates itself often have one replica, and can be offline for a moment. */
+function needOf(stage: Strike, broker: number, harm: Harm): string | undefined {
+  const { setup, cluster, fleet } = stage
+  const isVital = (topic: string): boolean =>
+    harm !== "brief" || topic.startsWith("__") || [...setup.input, ...setup.output].includes(topic)
+  const tight = partitionsInUse(stage).filter(
+    ({ topic, isr, minInsyncReplicas }) => isVital(topic) && isr.includes(broker) && isr.length <= minInsyncReplicas,
   )
-  if (tight)
-    return `${tight.topic} had no replica to spare above min.insync.replicas. Give it more with --topic, and enough --brokers`
-  return stage.cluster.status().brokers[broker] === "up" ? undefined : "the broker was down already"
+  const topics = [
+    ...new Set(
+      tight
+        .filter(({ topic, replicas }) => replicas.length < 3 && !topic.startsWith("__"))
+        .map(({ topic }) => `${topic}:3:3`),
+    ),
+  ]
+  if (tight.length > 0)
+    return `${tight[0]?.topic} had no replica to spare above min.insync.replicas. ${topics.length > 0 ? `Pass --topic ${topics.join()}` : "Check that setting and --brokers"}`
+  if (harm === "stays down" && broker === 1 && !fleet.knowsAllBrokers)
+    return "the application may know no other broker than the first"
+  return cluster.status().brokers[broker] === "up" ? undefined : "the broker was down already"
 }
 
 /** Strikes the broker of the request, or another one that can be spared. */
 const onBroker =
-  (says: string, act: (strike: Strike) => unknown, isFit = (_: Strike): boolean => true): Effect =>
-  (given) => {
-    const candidates = [given.broker, ...brokersOf(given)].map((broker) => ({ ...given, broker })).filter(isFit)
-    const strike = candidates.find(({ broker }) => !needOf(given, broker))
-    if (strike === undefined) return unrestIn(given) ?? `${needOf(given, candidates[0]?.broker ?? 1)}`
+  (says: string, act: (strike: Strike) => unknown, harm: Harm = "brief"): Effect =>
+  (strike) => {
+    const broker =
+      [strike.broker, ...brokersOf(strike)].find((one) => !needOf(strike, one, harm)) ?? strike.cluster.brokers.length
     return (
-      unrestIn(given) ?? {
-        says: `broker ${strike.broker} ${says}`,
-        lanes: [`broker ${strike.broker}`],
-        act: () => act(strike),
+      unrestIn(strike) ??
+      needOf(strike, broker, harm) ?? {
+        says: `broker ${broker} ${says}`,
+        lanes: [`broker ${broker}`],
+        act: () => act({ ...strike, broker }),
       }
     )
   }
@@ -103,12 +117,12 @@ export const clusterEffects: Effects = {
   "restart-broker": onBroker("restarts after a controlled shutdown", (at) =>
     keep(at, downMs, [at.cluster.inject("shutDown", at.broker)]),
   ),
-  "broker-down": onBroker(
-    "crashes, and stays down",
-    ({ cluster, broker }) => cluster.crash(broker),
-    ({ broker, fleet }) => broker > 1 || fleet.knowsAllBrokers,
+  "broker-down": onBroker("crashes, and stays down", ({ cluster, broker }) => cluster.crash(broker), "stays down"),
+  "lose-disk": onBroker(
+    "crashes, and restarts with an empty disk",
+    ({ cluster, broker }) => cluster.loseDisk(broker),
+    "loses data",
   ),
-  "lose-disk": onBroker("crashes, and restarts with an empty disk", ({ cluster, broker }) => cluster.loseDisk(broker)),
   "hold-followers": onCluster(
     ({ setup }) => `followers stop replicating for ${setup.outage} s`,
     (at) =>

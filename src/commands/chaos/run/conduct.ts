@@ -3,6 +3,7 @@ import { Fleet } from "../instances/fleet.ts"
 import { endingOf, mayAwaitTimeouts, silentSeconds } from "../judge/ending.ts"
 import { type Ending, used } from "../judge/events.ts"
 import { isFed } from "../judge/specification.ts"
+import { dependencyTrigger } from "../plans.ts"
 import type { FaultPlan } from "../types.ts"
 import { feed } from "./feed.ts"
 import { Injector } from "./injector.ts"
@@ -30,8 +31,10 @@ async function partsOf(stage: Stage, plan: FaultPlan): Promise<Parts> {
   const { setup, cluster } = stage
   let injector: Injector | undefined
   const proxies = []
-  for (const target of setup.proxy)
-    proxies.push(await openProxy(stage, target, (exchange) => injector?.seeExchange(exchange)))
+  for (const [index, target] of setup.proxy.entries())
+    proxies.push(
+      await openProxy(stage, target, (exchange) => injector?.seeExchange(dependencyTrigger(index), exchange)),
+    )
   const fleet = new Fleet(stage, proxies, async (instance, id) => injector?.work(instance, id))
   injector = new Injector(stage, fleet, plan)
   const results = setup.results === undefined ? undefined : new Results(stage, setup.results)

@@ -74,17 +74,17 @@ export class Injector {
   }
 
   /** The migrations and the connection pool of a starting instance would use up every trigger. */
-  seeExchange(exchange: Exchange): void {
+  seeExchange(trigger: string, exchange: Exchange): void {
     const { journal, setup } = this.#stage
     if (this.#fleet.living.every(({ isAtWork }) => !isAtWork) || (isFed(setup) && journal.events.input.length === 0))
       return
-    journal.use("trigger", "dependency")
+    journal.use("trigger", trigger)
     // Right after a broken connection, another such fault would hit only the new login.
     const [last, output] = [journal.events.fault.at(-1), journal.events.output.at(-1)]
     const isReconnecting = last?.fault.kind.startsWith("dependency") && last.number > (output?.number ?? 0)
     if (isReconnecting && this.#next?.kind.startsWith("dependency")) return
     if (this.#next && exchange.isResponse === afterHandling.includes(this.#next.kind))
-      this.#reach("dependency", { exchange })
+      this.#reach(trigger, { exchange })
   }
 
   /** The application works on a record. A slow one is slow each time. */

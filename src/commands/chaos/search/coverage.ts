@@ -1,7 +1,7 @@
 import fc from "fast-check"
 import { faultKinds } from "../catalogue.ts"
 import { type Events, used } from "../judge/events.ts"
-import { isOfRecord, isOfRequest, lackOf } from "../plans.ts"
+import { isDependency, isOfRecord, isOfRequest, lackOf } from "../plans.ts"
 import type { FaultKind, FaultPlan, PlannedFault } from "../types.ts"
 
 /** What an application does, as far as faults depend on it. */
@@ -31,7 +31,7 @@ export function obstacleTo(kind: FaultKind, { triggers, callsWork }: Habits): st
 /** A fault at a trigger that comes whenever the application works. */
 export function sureFault(kind: FaultKind, { triggers }: Habits, count: number): PlannedFault {
   const among = (...names: string[]): string => names.find((name) => triggers.includes(name)) ?? "record"
-  if (faultKinds[kind].family === "dependency") return { kind, at: "dependency", count }
+  if (faultKinds[kind].family === "dependency") return { kind, at: triggers.find(isDependency) ?? "dependency", count }
   if (kind === "expire-transaction") return { kind, at: "EndTxn", count: 1 }
   return {
     kind,
@@ -66,5 +66,9 @@ export function coveringPlans(kinds: readonly FaultKind[], habits: Habits, seed:
     .filter((kind) => !groups.flat().includes(kind))
     .map((kind) => [...planOf([kind]), ...(kind.endsWith("slow") ? kill : [])])
   const [first = [], second = [], ...rest] = groups.map(planOf)
-  return [first, second, ...others, ...rest].filter(({ length }) => length > 0)
+  const further = habits.triggers
+    .filter(isDependency)
+    .slice(1)
+    .map((at) => [...first, ...planOf(["dependency-slow"])].map((fault) => ({ ...fault, at })))
+  return [first, ...further, second, ...others, ...rest].filter(({ length }) => length > 0)
 }

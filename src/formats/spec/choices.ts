@@ -1,3 +1,4 @@
+import { cached } from "../../support/collections.ts"
 import { dotted, type Path } from "../../support/problem.ts"
 import { choicesAt, keysAt, type Shape, shapeOf, shapesAt } from "../../support/shape.ts"
 import { isSwitchedOff } from "./optional-part.ts"
@@ -16,8 +17,15 @@ export interface RuleChoice {
   readonly labelled?: string
 }
 
-/** The rule choices of a system, in the order of its definition. */
-export function ruleChoices({ config, rulesAt = [] }: Pick<System, "config" | "rulesAt">): readonly RuleChoice[] {
+type Configurable = Pick<System, "config" | "rulesAt">
+
+const known = new WeakMap<Configurable, readonly RuleChoice[]>()
+
+/** The rule choices of a system, in the order of its definition. Each profile and each scenario asks for them. */
+export const ruleChoices = (system: Configurable): readonly RuleChoice[] =>
+  cached(known, system, () => findChoices(system))
+
+function findChoices({ config, rulesAt = [] }: Configurable): readonly RuleChoice[] {
   const shape = shapeOf(config)
   return rulesAt.flatMap((part) =>
     keysAt(shape, part)

@@ -19,13 +19,13 @@ export interface SpecDocument {
   typed(path: Path): string | undefined
 }
 
-/** Each scenario needs the package's own rules and bugs. They do not change, and parsing them takes about a second. */
+/** Each scenario needs the package's own rules, bugs and profiles. They do not change, and parsing them takes about a second. */
 const shipped = new Map<string, SpecDocument>()
 
 /** Reads one YAML document from a file; everything that can be wrong with it is a `QuorateError`. */
 export function readDocument(file: string, code: ErrorCode = "BAD_SPEC"): SpecDocument {
   const read = (): SpecDocument => parseFile(readText(file), file, code)
-  return ["spec/bugs/", "spec/rules/"].some((folder) => file.startsWith(join(packageRoot, folder)))
+  return ["spec/bugs/", "spec/rules/", "spec/profiles/"].some((folder) => file.startsWith(join(packageRoot, folder)))
     ? cached(shipped, file, read)
     : read()
 }

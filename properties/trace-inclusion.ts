@@ -1,6 +1,8 @@
-import { dataText } from "../src/engine/data.ts"
 import { type EnabledStep, enabledSteps, type Model } from "../src/engine/index.ts"
+import { newIntern } from "../src/engine/intern.ts"
 import { take } from "../src/engine/walk.ts"
+import { cached } from "../src/support/collections.ts"
+import { invariant } from "../src/support/errors.ts"
 
 /** What an observer sees of a step, or null if it sees nothing. */
 export type Seen<S> = (before: S, step: EnabledStep<S>, after: S) => string | null
@@ -99,33 +101,12 @@ function graphOf<S extends object>(
  * once.
  */
 function numbering(): (state: object) => number {
-  const parts = new WeakMap<object, number>()
-  const byText = new Map<string, number>()
-  const states = new Map<string, number>()
-  const textNumber = (part: unknown): number => {
-    const text = dataText(part)
-    const number = byText.get(text) ?? byText.size
-    byText.set(text, number)
-    return number
-  }
-  const partNumber = (part: unknown): number => {
-    if (typeof part !== "object" || part === null) return textNumber(part)
-    const number = parts.get(part) ?? textNumber(part)
-    parts.set(part, number)
-    return number
-  }
+  const { idOf } = newIntern()
+  const numbers = new Map<string, number>()
   return (state) => {
-    const numbers = Object.entries(state).flatMap(([key, value]) =>
-      key === "history"
-        ? []
-        : Object.keys(value as object)
-            .sort()
-            .map((name) => partNumber((value as never)[name])),
-    )
-    const text = numbers.join(" ")
-    const number = states.get(text) ?? states.size
-    states.set(text, number)
-    return number
+    const parts = Object.entries(state).map(([key, part]) => (key === "history" ? null : idOf(part)))
+    invariant(!parts.includes(0), "a state is plain data")
+    return cached(numbers, parts.join(), () => numbers.size)
   }
 }
 

@@ -29,13 +29,14 @@ test.each(["log", "raft", "voters"])("nor do clients of a cluster with KRaft of 
     )
 })
 
+// Each search begins with a seed that is known to find the bug. If the model changes, the other seeds follow.
 test.each([
-  ["followers truncate to their own high watermark (before KIP-101)", { truncation: "highWatermark" }],
-  ["consumers read to the end of the leader's log", { consumerReads: "logEnd" }],
-  ["a replica outside the ISR can lead", { uncleanElection: "on" }],
-])("wrong model, found from client lines alone: %s", (_, kafka) => {
+  ["followers truncate to their own high watermark (before KIP-101)", { truncation: "highWatermark" }, 981],
+  ["consumers read to the end of the leader's log", { consumerReads: "logEnd" }, 47],
+  ["a replica outside the ISR can lead", { uncleanElection: "on" }, 295],
+])("wrong model, found from client lines alone: %s", (_, kafka, firstSeed) => {
   let isFound = false
-  for (const events of clusterHistories(kafka, 1_000)) {
+  for (const events of clusterHistories(kafka, 1_000, firstSeed)) {
     isFound = verdict(events) === "violated"
     if (isFound) break
   }

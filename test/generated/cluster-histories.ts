@@ -8,7 +8,7 @@ import { cluster, clusterConfig } from "../../src/model/zk-mode/index.ts"
 type Given = Readonly<Record<string, unknown>>
 
 /** What the clients of a modelled cluster see in random runs, with busy clients and failing brokers. */
-export function* clusterHistories(kafka: Given, numRuns: number, budgets: Given = {}): Iterable<readonly Given[]> {
+export function* clusterHistories(kafka: Given, numRuns: number, firstSeed = 1): Iterable<readonly Given[]> {
   const model = cluster(
     clusterConfig.parse({
       zookeeper: { servers: 1 },
@@ -20,10 +20,10 @@ export function* clusterHistories(kafka: Given, numRuns: number, budgets: Given 
         topics: { orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 2 } },
         ...kafka,
       },
-      budgets: { records: 6, brokerCrashes: 3, cuts: 2, slowFollowers: 2, preferredElections: 1, ...budgets },
+      budgets: { records: 6, brokerCrashes: 3, cuts: 2, slowFollowers: 2, preferredElections: 1 },
     }),
   )
-  yield* historiesOf(model, numRuns)
+  yield* historiesOf(model, numRuns, firstSeed)
 }
 
 /** The same without ZooKeeper. */
@@ -40,8 +40,15 @@ export function* kraftHistories(kraft: Given, numRuns: number): Iterable<readonl
   yield* historiesOf(model, numRuns)
 }
 
-function* historiesOf<S extends DataPlane>(model: Model<S>, numRuns: number): Iterable<readonly Given[]> {
-  for (let seed = 1; seed <= numRuns; seed += 1)
+/** The seeds are always those from 1 to `numRuns`. `firstSeed` changes only their order. */
+function* historiesOf<S extends DataPlane>(
+  model: Model<S>,
+  numRuns: number,
+  firstSeed = 1,
+): Iterable<readonly Given[]> {
+  for (let run = 0; run < numRuns; run += 1) {
+    const seed = ((firstSeed - 1 + run) % numRuns) + 1
     for (const { steps } of fc.sample(modelRun(model, [], { depth: 250 }), { seed, numRuns: 1 }))
       yield clientHistory(model, steps)
+  }
 }

@@ -31,6 +31,12 @@ const v8Flags = [
   ...(process.version.startsWith("v20.") ? ["--interrupt-budget=500000"] : []),
 ]
 
+/** The same for Maven, and for the compilers that are written in Go. */
+const toolFlags = {
+  MAVEN_OPTS: `-XX:TieredStopAtLevel=1 ${process.env.MAVEN_OPTS ?? ""}`,
+  GOGC: "400",
+}
+
 const suite = (test: TestProjectInlineConfiguration["test"]): TestProjectInlineConfiguration => ({
   plugins: [compiledImports()],
   test: {
@@ -41,6 +47,7 @@ const suite = (test: TestProjectInlineConfiguration["test"]): TestProjectInlineC
     testTimeout: hangs,
     hookTimeout: hangs,
     ...test,
+    env: { ...toolFlags, ...test?.env },
   },
 })
 

@@ -86,6 +86,7 @@ test("a new choice changes its definition, the model, the rule, a test, the base
   run(
     "vitest",
     "run",
+    "--maxWorkers=1",
     "--project",
     "unit",
     ...tests,

@@ -100,7 +100,7 @@ describe.each([20, 22, 24])("on Node %d", (major) => {
     const parts = ["src/cli", "src/formats/spec", "src/formats/trace", "test/released.test.ts"]
     const { stdout, stderr, status } = spawnSync(
       node,
-      ["node_modules/vitest/vitest.mjs", "run", "--project", "unit", ...parts],
+      ["node_modules/vitest/vitest.mjs", "run", "--maxWorkers=1", "--project", "unit", ...parts],
       {
         cwd: packageRoot,
         encoding: "utf8",

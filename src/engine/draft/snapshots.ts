@@ -12,10 +12,23 @@ export function original<T>(value: T): T {
 
 /** In an effect, returns a snapshot of a draft that later changes do not affect. Unchanged parts are not copied. */
 export function current<T>(value: T): T {
-  if (!isObject(value) || Object.isFrozen(value)) return value
+  if (!isObject(value)) return value
   const backing = backingOf(value)
+  if (backing instanceof DraftNode) return snapshotOf(backing) as T
+  if (Object.isFrozen(value)) return value
   if (backing === undefined && isDraft(value)) return immersCurrent(value as never) as T
-  if (backing instanceof DraftNode && !backing.isModified) return backing.base as T
   if (Array.isArray(value)) return Array.from(value, (item) => current(item)) as T
   return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, current(part)])) as T
+}
+
+/** Reads the node itself, because its proxy would make a draft of each part. */
+function snapshotOf(node: DraftNode): unknown {
+  const { base, latest } = node
+  if (!node.isModified) return base
+  if (Array.isArray(latest)) return latest.map((item, index) => (item === base[index] ? item : current(item)))
+  const copy = { ...latest }
+  for (const name of node.assigned ?? []) if (Object.hasOwn(copy, name)) copy[name] = current(copy[name])
+  for (let part = node.lastPart; part !== null; part = part.previous)
+    if (part.name !== null) copy[part.name] = snapshotOf(part)
+  return copy
 }

@@ -59,14 +59,16 @@ export class Schedule {
   }
 
   next(seconds: number): Job | undefined {
-    const { seed = 1, budget } = this.#setup
+    const { seed = 1, budget, parallel = 1 } = this.#setup
     const extra = this.#extra.shift()
     if (extra) {
       this.#added += 1
       return { ...extra, plan: this.#withoutKnown(extra.plan) }
     }
     const covering = this.#covering[this.#drawn]
-    if (this.#drawn >= this.#runs || (seconds >= this.#seconds && (budget || !covering))) return undefined
+    // A busy machine should make a default check longer, and not much weaker.
+    const isDue = covering !== undefined || this.#drawn < 3 * parallel
+    if (this.#drawn >= this.#runs || (seconds >= this.#seconds && (budget || !isDue))) return undefined
     const [plan = []] = covering
       ? [covering]
       : fc.sample(this.#random, { seed, path: `${this.#drawn - this.#covering.length}`, numRuns: 1 })

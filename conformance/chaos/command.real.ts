@@ -89,6 +89,13 @@ test.concurrent.for(["own-offset", "latest"])(
   },
 )
 
+test.concurrent("on a fixed port, a second instance waits for the restart of the first", async ({ expect }) => {
+  const plan = (["stop", "second-instance"] as const).map((kind) => ({ kind, at: "record", count: 1 }))
+  const options = { input: "orders", output: "invoices", port: 9792 }
+  const command = [...commandWith(libraries.librdkafka, join(packageRoot, "conformance/chaos/mistakes.py")), "fixed"]
+  expect(await runFaultPlan(command, plan, options)).toMatchObject({ verdict: "passed", fired: plan })
+})
+
 test.concurrent("transactions give exactly one output through kills and timeouts", async ({ expect }) => {
   const command = commandOf({ library: "confluent-kafka", program: "exactly-once.py" }, libraries.librdkafka.version)
   const plan = [

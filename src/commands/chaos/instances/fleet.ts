@@ -1,4 +1,5 @@
 import type { CaughtRequest, ServedListener } from "../../../serve/index.ts"
+import { cached } from "../../../support/collections.ts"
 import { isFed } from "../judge/specification.ts"
 import { filled, type Places } from "../options/placeholders.ts"
 import { freePort, isListening } from "../run/ports.ts"
@@ -47,6 +48,7 @@ export class Fleet {
   /** An application that has always begun at broker 1 may have no other address. */
   knowsAllBrokers: boolean
   readonly #all: Instance[] = []
+  readonly #senders = new WeakMap<object, Instance | undefined>()
   readonly #stage: Stage
   readonly #proxies: Places["proxies"]
   readonly #work: Work
@@ -75,10 +77,10 @@ export class Fleet {
   }
 
   /** On a fixed port, nothing tells the instances apart. Otherwise the main listener is that of the user's commands. */
-  senderOf({ listener }: CaughtRequest): Instance | undefined {
-    return this.#stage.setup.port
-      ? (this.living.at(-1) ?? this.#all[0])
-      : this.#all.find(({ name }) => name === listener)
+  senderOf({ listener, body }: CaughtRequest): Instance | undefined {
+    if (!this.#stage.setup.port) return this.#all.find(({ name }) => name === listener)
+    // A fetch can outlive its sender.
+    return cached(this.#senders, body, () => this.living.at(-1) ?? this.#all[0])
   }
 
   see(instance: Instance, { api, broker }: CaughtRequest): void {

@@ -50,7 +50,8 @@ const restarting = (how: "kill" | "stop", says: string): Effect =>
 
 const secondInstance: Effect = (strike) => {
   const { fleet, journal, clock } = strike
-  if (fleet.living.length !== 1 || fleet.isStarting) return "the first instance was not running alone"
+  const [first, other] = fleet.living
+  if (first?.status !== "running" || other || fleet.isStarting) return "the first instance was not running alone"
   const name = `instance ${journal.events.start.length + 1}`
   let second: Instance | undefined
   return {
@@ -58,7 +59,7 @@ const secondInstance: Effect = (strike) => {
     lanes: [name],
     async attempt() {
       second = await fleet.start(0, 2)
-      await until(strike, () => second?.isMember || !fleet.isStarting)
+      await until(strike, () => second?.isMember || !fleet.isStarting || !fleet.living.includes(first))
       if (second?.isMember) return undefined
       if (second) await fleet.kill(second)
       return journal.events.exit.some(({ instance, clash }) => instance === name && clash)

@@ -36,8 +36,10 @@ function namerOf({ standing, breach, doubt }: Played): (line: string) => boolean
   const own = [...nameIndexOf(standing.inputs)]
     .filter(([, inputs]) => inputs.some((one) => one.id === id))
     .map(([text]) => text)
-  const names = [id ?? [], own].flat().filter((name) => name.length > (isNumeric(name) ? 3 : 1))
-  return (line) => names.some((name) => line.includes(name) && line.split(/[^\w-]+/).includes(name))
+  const place = standing.inputs.find((input) => input.id === id)?.place
+  // Spring logs a record as orders-0@1.
+  const names = [id ?? [], own, place ? `${place.partition}@${place.offset}` : []].flat().filter((name) => name.length > (isNumeric(name) ? 3 : 1))
+  return (line) => names.some((name) => line.includes(name) && line.split(/[^\w@-]+/).includes(name))
 }
 
 /** The lines about the record and the distinct errors since the first fault, or else the last lines. */

@@ -32,6 +32,8 @@ export function obstacleTo(kind: FaultKind, { triggers, callsWork }: Habits): st
 export function sureFault(kind: FaultKind, { triggers }: Habits, count: number): PlannedFault {
   const among = (...names: string[]): string => names.find((name) => triggers.includes(name)) ?? "record"
   if (faultKinds[kind].family === "dependency") return { kind, at: triggers.find(isDependency) ?? "dependency", count }
+  // A kill before the first commit shows where a consumer without offsets begins.
+  if (kind === "kill") return { kind, at: among("Produce", "dependency"), count: 1 }
   if (kind === "expire-transaction") return { kind, at: "EndTxn", count: 1 }
   return {
     kind,
@@ -60,7 +62,7 @@ export function coveringPlans(kinds: readonly FaultKind[], habits: Habits, seed:
   // A commit during a slow step says that the step is done. A kill shows whether that is so.
   const kill: FaultPlan =
     kinds.includes("kill") && habits.triggers.includes("OffsetCommit")
-      ? [{ kind: "kill", at: "OffsetCommit", count: 1 }]
+      ? [{ kind: "kill", at: "OffsetCommit", count: 3 }]
       : []
   const others = kinds
     .filter((kind) => !groups.flat().includes(kind))

@@ -4,6 +4,7 @@ import { createServer } from "node:http"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { text } from "node:stream/consumers"
+import { setTimeout as sleep } from "node:timers/promises"
 import { Kafka, type KafkaMessage, logLevel, Partitioners } from "kafkajs"
 import { afterAll, test } from "vitest"
 import {
@@ -195,4 +196,23 @@ test.concurrent("with keepGoing, each distinct failure is listed, and announced 
   })
   expect([failure, ...otherFailures].map((one) => one?.plan[0]?.kind).sort()).toEqual(["dependency-drop", "fail"])
   expect(seen).toHaveLength(2)
+})
+
+test.concurrent.for([
+  [9000, "passed"],
+  [60_000, "violated"],
+] as const)("a back-off of %i ms is seen at the timeout, and is %s", async ([ms, verdict], { expect }) => {
+  const backsOff = async (app: ApplicationContext) => {
+    const stopped = new AbortController()
+    const stop = await consuming((id, { send }) => send(id).catch(() => sleep(ms, id, stopped).then(send, swallow)))(
+      app,
+    )
+    return () => Promise.all([stopped.abort(), stop()])
+  }
+  const seen: string[] = []
+  const options = { ...topics, timeout: 5, plan: at("fail", "record"), runs: 1, parallel: 5 }
+  expect(await testApplication(backsOff, { ...options, onFailure: ({ promise }) => seen.push(promise) })).toMatchObject(
+    { verdict },
+  )
+  expect(seen).toEqual(["catches-up"])
 })

@@ -90,7 +90,15 @@ export const chaosLines = (report: ChaosReport, width = 120): readonly string[] 
 
 /** A failure as it is first seen. */
 export const sightingLines = ({ promise, story }: ApplicationFailure, width = 120): readonly string[] =>
-  linesOf({ verdict: "A run failed", says: `${promise}. Shrinking and confirming it now`, story, remarks: [] }, width)
+  linesOf(
+    {
+      verdict: promise.includes("catch") ? "A run seems stuck" : "A run failed",
+      says: `${promise}. Shrinking and confirming it now`,
+      story,
+      remarks: [],
+    },
+    width,
+  )
 
 function linesOf({ verdict, says, story, remarks }: ChaosWords, width: number): readonly string[] {
   const steps = story.flatMap((line, index) =>

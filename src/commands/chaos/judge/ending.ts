@@ -1,7 +1,7 @@
 import { cached } from "../../../support/collections.ts"
 import { crashesIn, type Ending, livingIn } from "./events.ts"
 import { isFed, mainSinks, regularSinks, type Specification } from "./specification.ts"
-import { completeSinks, type Standing } from "./standing.ts"
+import { completeSinks, type Standing, standingOf } from "./standing.ts"
 
 /** So many exits in a row, without a fault and without progress, are a loop. */
 export const crashesMax = 8
@@ -161,6 +161,16 @@ export function endingOf(run: Standing, now: number): Ending | undefined {
   return events.exit.filter(({ isAsked, at }) => !isAsked && at > since).length >= crashesMax
     ? "crash-loop"
     : endingByTime(run, quiet)
+}
+
+/** The run as if it had ended, once it has stalled for the timeout. The run itself waits longer. */
+export function asStalled(run: Standing, now: number): Standing | undefined {
+  const spec: Specification = { ...run.spec, waits: "briefly" }
+  if (now - quietSince(run) <= spec.timeout || endingOf({ ...run, spec }, now) !== "stalled") return undefined
+  return standingOf(
+    { ...structuredClone(run.events), end: [{ ending: "stalled", at: now, number: Number.POSITIVE_INFINITY }] },
+    spec,
+  )
 }
 
 /** Whether the application may be waiting for the timeout of a member that is gone, which can take minutes. */

@@ -17,7 +17,7 @@ const about = ([id, ...more]: readonly string[], says: string): Finding | undefi
       }
 
 /** Why the run ended before the application had caught up. */
-export function stuckIn({ events: { end }, spec }: Standing): string | undefined {
+function stuckIn({ events: { end }, spec }: Standing): string | undefined {
   const causes: Partial<Record<Ending, string>> = {
     exited: "the application has ended",
     "crash-loop": `the application has crashed ${crashesMax} times in a row`,

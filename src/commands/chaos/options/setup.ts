@@ -34,7 +34,7 @@ export interface Setup extends Omit<ChaosOptions, "promises" | "patience" | "pro
   readonly parallel: number | undefined
 }
 
-export const withFaultIds = (plan: FaultPlan<FaultName>): FaultPlan =>
+const withFaultIds = (plan: FaultPlan<FaultName>): FaultPlan =>
   plan.map((fault) => ({ ...fault, kind: faultId(fault.kind) }))
 
 /** Checks the options before anything starts, and fills in the defaults. */

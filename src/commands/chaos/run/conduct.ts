@@ -3,13 +3,13 @@ import { Fleet } from "../instances/fleet.ts"
 import { endingOf, mayAwaitTimeouts, silentSeconds } from "../judge/ending.ts"
 import { type Ending, used } from "../judge/events.ts"
 import { isFed } from "../judge/specification.ts"
+import type { Standing } from "../judge/standing.ts"
 import { dependencyTrigger } from "../plans.ts"
 import type { FaultPlan } from "../types.ts"
 import { feed } from "./feed.ts"
 import { Injector } from "./injector.ts"
 import { runLoad } from "./load.ts"
 import { Members } from "./members.ts"
-import { stepOf } from "./narration.ts"
 import { Pace } from "./pace.ts"
 import { partitionsInUse, partitionsOf } from "./partitions.ts"
 import { openProxy } from "./proxy.ts"
@@ -17,6 +17,8 @@ import { Results } from "./results.ts"
 import { type Stage, tickSeconds, until } from "./stage.ts"
 import { TopicReader } from "./topics.ts"
 import { Traffic } from "./traffic.ts"
+
+type Watcher = (standing: Standing, now: number) => void
 
 interface Parts {
   readonly fleet: Fleet
@@ -92,6 +94,7 @@ async function supply(stage: Stage, parts: Parts): Promise<void> {
 async function untilEnding(
   { setup, journal, clock }: Stage,
   { injector, members, traffic, topics }: Parts,
+  watch: Watcher,
 ): Promise<Ending> {
   const { input, output } = journal.events
   for (let judgeAt = 0; !setup.shouldStop?.(); await clock.sleep(1000 * tickSeconds)) {
@@ -103,7 +106,7 @@ async function untilEnding(
     const { now, standing } = journal
     const ending = endingOf(standing, now)
     if (ending) return ending
-    setup.onStep?.(stepOf(standing))
+    watch(standing, now)
     if (mayAwaitTimeouts(standing, now) && members.expireSilent(silentSeconds) > 0) journal.add("expiry", {})
     // Judging takes time in proportion to the records, and the brokers share this thread.
     judgeAt = journal.now + (input.length + output.length) / 5000
@@ -126,7 +129,7 @@ async function finish(stage: Stage, { fleet, results, topics }: Parts, ending: E
 }
 
 /** Runs the application under a plan, and records what happens in the journal. It judges nothing. */
-export async function conduct(stage: Stage, plan: FaultPlan): Promise<void> {
+export async function conduct(stage: Stage, plan: FaultPlan, watch: Watcher): Promise<void> {
   const { setup, cluster, fail } = stage
   const parts = await partsOf(stage, plan)
   // Faults must spare the replicas of the internal topics, so these exist from the start.
@@ -141,5 +144,5 @@ export async function conduct(stage: Stage, plan: FaultPlan): Promise<void> {
   if (!isFed(setup)) await parts.results?.begin()
   await parts.fleet.start()
   if (isFed(setup)) supply(stage, parts).catch(fail)
-  await finish(stage, parts, await untilEnding(stage, parts))
+  await finish(stage, parts, await untilEnding(stage, parts, watch))
 }

@@ -16,8 +16,6 @@ export interface RunSetup extends Setup, Pick<Specification, "learnt" | "waits">
   readonly inputsMin?: number | undefined
   /** Above 0, the partitions get their inputs in another order. */
   readonly interleaving?: number | undefined
-  /** Told what the run is waiting for. */
-  readonly onStep?: ((step: string) => void) | undefined
 }
 
 /** What the parts of a run work with. */

@@ -5,9 +5,9 @@ import { failureOf } from "../report/evidence.ts"
 import type { Played } from "../run/play.ts"
 import type { RunSetup } from "../run/stage.ts"
 import type { FaultPlan, ShrunkFailure } from "../types.ts"
-import { hasPassed, type Job, type Player } from "./player.ts"
+import { hasPassed, type Job, type Player, type Provisional } from "./player.ts"
 
-export type Failed = Played & { readonly breach: Breach }
+export type Failed = Provisional & { readonly breach: Breach }
 
 /** A failure stands, or it gives way to a doubt. A `control` without faults that has failed too is the cause of that. */
 export type Confirmation = { readonly failure: ShrunkFailure } | { readonly doubt: string; readonly control?: Played }
@@ -75,8 +75,7 @@ async function rerun(setup: RunSetup, player: Player, { breach, standing }: Fail
   return { runs, control }
 }
 
-/** Shrinks a failure for about `seconds` at most, and runs it again beside a control. */
-export async function confirm(setup: RunSetup, player: Player, found: Failed, seconds: number): Promise<Confirmation> {
+async function repeated(setup: RunSetup, player: Player, found: Failed, seconds: number): Promise<Confirmation> {
   const { fired, breach } = found
   const facts = { shrunkFrom: found.plan.length, foundAfter: player.seconds, reruns: 0 }
   const shortest = setup.plan && fired.length > 0 ? setup.plan : await shrunk(setup, player, found, seconds)
@@ -100,4 +99,29 @@ export async function confirm(setup: RunSetup, player: Player, found: Failed, se
   return {
     doubt: `after ${faults}, ${breach.says}. That did not happen again. If the application can be that slow, raise --timeout`,
   }
+}
+
+/**
+ * Shrinks a failure for about `seconds` at most, and runs it again beside a control. A stalled run keeps waiting meanwhile. Returns how
+ * that run has ended, and no confirmation if it has got further after all.
+ */
+export async function confirm(
+  setup: RunSetup,
+  player: Player,
+  found: Failed,
+  seconds: number,
+): Promise<readonly [final: Played, Confirmation?]> {
+  let isVoid = false
+  const final = found.final ?? Promise.resolve(found)
+  void final
+    .then(
+      (played) => !isLike(played, found),
+      () => true,
+    )
+    .then((hasChanged) => {
+      isVoid = hasChanged
+    })
+  const shouldStop = (): boolean => isVoid || setup.shouldStop?.() === true
+  const confirmation = await repeated({ ...setup, shouldStop }, player, found, seconds).finally(() => final)
+  return isLike(await final, found) ? [await final, confirmation] : [await final]
 }

@@ -7,6 +7,9 @@ import type { FaultPlan } from "../types.ts"
 /** A plan, and how its run differs from the others. */
 export type Job = Partial<Omit<RunSetup, "plan">> & { readonly plan: FaultPlan }
 
+/** With `final`, the run has stalled and still waits. It may yet catch up. */
+export type Provisional = Played & { readonly final?: Promise<Played> }
+
 export const hasPassed = ({ breach, doubt }: Played): boolean => !breach && !doubt
 
 /** Concurrent checks in one process must not get the same `{run}`. */
@@ -40,12 +43,15 @@ export class Player {
     this.#line = line
   }
 
-  async play(setup: RunSetup, { plan, ...changes }: Job): Promise<Played> {
+  async play(setup: RunSetup, { plan, ...changes }: Job, onStall?: (provisional: Played) => void): Promise<Played> {
     const count = this.#count++
     const idsAfter = setup.idsAfter && setup.idsAfter + 1000 * count
     const onStep = (step: string): unknown => count === Math.min(...this.#open) && this.tell(this.#phase, step)
     this.#open.add(count)
-    const played = await play({ ...setup, ...changes, idsAfter, onStep }, plan, ++runs, this.#folder)
+    const played = await play(
+      { ...setup, ...changes, idsAfter },
+      { plan, run: ++runs, logFolder: this.#folder, onStep, onStall },
+    )
     this.#open.delete(count)
     if (count > 0 && (hasPassed(played) || played.doubt?.cause === "stopped")) rmSync(played.log.file, { force: true })
     return played
@@ -55,7 +61,8 @@ export class Player {
   async playAll(
     setup: RunSetup,
     next: () => Job | undefined,
-    isEnough: (played: Played, job: Job) => boolean,
+    isEnough: (played: Provisional, job: Job) => boolean,
+    takesStalls = false,
   ): Promise<void> {
     let isOver = false
     const shouldStop = (): boolean => isOver || setup.shouldStop?.() === true
@@ -63,7 +70,10 @@ export class Player {
       while (!shouldStop()) {
         const job = next()
         if (job === undefined) return
-        const played = await this.play({ ...setup, shouldStop }, job).catch((error) => {
+        const played = await (takesStalls
+          ? this.#untilStall(setup, job, shouldStop)
+          : this.play({ ...setup, shouldStop }, job)
+        ).catch((error) => {
           isOver = true
           throw error
         })
@@ -72,6 +82,19 @@ export class Player {
     }
     for (const result of await Promise.allSettled(Array.from({ length: setup.parallel ?? 1 }, lane)))
       if (result.status === "rejected") throw result.reason
+  }
+
+  /** A run that has been returned as provisional goes on, although the others are stopped. */
+  #untilStall(setup: RunSetup, job: Job, shouldStop: () => boolean): Promise<Provisional> {
+    return new Promise((resolve, reject) => {
+      let isReturned = false
+      const own = { ...setup, shouldStop: () => (isReturned ? setup.shouldStop?.() === true : shouldStop()) }
+      const final = this.play(own, job, (provisional) => {
+        isReturned = provisional.breach?.mustRepeat === true
+        if (isReturned) resolve({ ...provisional, final })
+      })
+      final.then(resolve, reject)
+    })
   }
 
   dropLogs(): void {

@@ -28,6 +28,8 @@ export class Search {
   readonly #doubts = new Map<string, Played>()
   #calibration: Calibration
   #relearnings = 0
+  /** Whether a run has caught up after a stall. Then the next stall is not worth an early look. */
+  #hasRecovered = false
   /** The time for confirming failures, which is not taken from that of a default check. */
   #aside = 0
 
@@ -75,15 +77,20 @@ export class Search {
       this.#player.tell(this.#schedule.progress)
       return job
     }
-    await this.#player.playAll(setup, next, (played, job) => {
-      open.delete(job)
-      // A run that went wrong for a reason of its own, such as a port that another program took, gets a second chance.
-      if (played.doubt && /slow|clash|start|mishap/.test(played.doubt.cause) && !job.waits)
-        this.#schedule.add({ ...job, waits: "long" })
-      else this.#count(played)
-      if (hasFailed(played)) found = played
-      return found !== undefined
-    })
+    await this.#player.playAll(
+      setup,
+      next,
+      (played, job) => {
+        open.delete(job)
+        // A run that went wrong for a reason of its own, such as a port that another program took, gets a second chance.
+        if (played.doubt && /slow|clash|start|mishap/.test(played.doubt.cause) && !job.waits)
+          this.#schedule.add({ ...job, waits: "long" })
+        else if (!played.final) this.#count(played)
+        if (hasFailed(played)) found = played
+        return found !== undefined
+      },
+      setup.parallel !== 1 && !this.#hasRecovered,
+    )
     for (const job of open) this.#schedule.add(job)
     return found
   }
@@ -91,9 +98,13 @@ export class Search {
   async #examine(found: Failed): Promise<void> {
     const [{ setup, runs }, start] = [this.#calibration, this.#player.seconds]
     setup.onFailure?.(failureOf(found, found.breach))
-    const result = await confirm(setup, this.#player, found, usualSeconds(startSecondsOf(runs[0])) / 2)
-    this.#aside += this.#player.seconds - start
-    if ("failure" in result) {
+    const [final, result] = await confirm(setup, this.#player, found, usualSeconds(startSecondsOf(runs[0])) / 2)
+    if (result) this.#aside += this.#player.seconds - start
+    if (found.final) this.#count(final)
+    if (result === undefined) {
+      this.#hasRecovered = hasPassed(final)
+      if (hasFailed(final)) await this.#examine(final)
+    } else if ("failure" in result) {
       this.#failures.push(result.failure)
       this.#schedule.avoid(result.failure.plan)
       // Such a failure would hide all others.
@@ -161,6 +172,7 @@ export class Search {
       notes: [
         ...notes,
         ...comparisonNotes(setup),
+        ...(this.#hasRecovered ? [`A run stalled for over ${Math.round(setup.timeout)} s, and then caught up`] : []),
         ...(failure?.plan.length && !setup.keepGoing && !setup.plan ? [furtherNote] : []),
         ...(hasSearched && !failure ? [...this.#schedule.notes, ...notesOn(runs[0].standing, setup, outputs)] : []),
       ],

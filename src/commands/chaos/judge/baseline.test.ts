@@ -182,3 +182,16 @@ test.each<[string, boolean, Step[]]>([
 test("a difference without any fault is no violation", () => {
   expect(verdictText(runOf(learnt({}, [counts]), [abc, outputs("n=4")]))).toContain("undecided, skipped")
 })
+
+const balances = (...all: [number, string][]) => outputs(all.map(([count, time]) => ["n", { count, time }]))
+
+application(
+  "a count with the latest time in Kafka Streams",
+  {
+    fed: consumed(["mon", "tue", "wed"].map((time) => ["n", { time }])),
+    runs: [[balances([1, "mon"], [2, "tue"], [3, "wed"]), outputs("n=3", "sums-changelog")]],
+    allowOvercount: true,
+  },
+  ["a restored store hides an earlier time", [redelivered, balances([1, "mon"], [4, "wed"], [5, "wed"])], "passed"],
+  ["too low", [redelivered, balances([1, "mon"], [2, "wed"])], "same-as-baseline"],
+)

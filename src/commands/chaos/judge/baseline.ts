@@ -83,10 +83,13 @@ function isSerial(outputs: readonly Appearance[], field: string): boolean {
   return values.size >= variety(outputs, [inputField]) && [...values].every((one) => Number(one) > last - values.size)
 }
 
-function isTracedIn(sink: string, ledgers: readonly Ledger[], runs: Runs): boolean {
+/** An aggregate often keeps the latest time of its inputs. That looks like an id, until an input is delivered again. */
+const isTime = (field: string): boolean => /([tT]ime(stamp)?|[dD]ate|At|_at|\bts)$/.test(field)
+
+function isTracedIn(sink: string, ledgers: readonly Ledger[], runs: Runs, hasCache: boolean): boolean {
   const isMatched = ledgers.every(({ matches, missing }) => {
     const { links = [], rivals, isGuess } = matches.get(sink) ?? {}
-    return links.length > 0 && !rivals && (!isGuess || missing.length === 0)
+    return links.some((link) => !(hasCache && isTime(link))) && !rivals && (!isGuess || missing.length === 0)
   })
   return isMatched && agree(runs, (outputs) => [...new Set(outputs.flatMap(({ ids }) => ids))].sort().join())
 }
@@ -101,7 +104,7 @@ function comparedAmong(wanted: readonly string[], runs: Runs, isTraced: boolean,
   const stable = stableAmong(isTraced ? [inputField, ...candidates] : candidates, runs)
   const ends = runs.map((one) => [...lastOfEachKey(one).values()])
   const lastFields = stable.includes("key") ? stableAmong(candidates, ends) : []
-  const merged = hasCache && !isTraced ? amountsAmong(lastFields, outputs) : []
+  const merged = hasCache && !isTraced ? [...amountsAmong(lastFields, outputs), ...lastFields.filter(isTime)] : []
   const fields = stable.filter((field) => !merged.includes(field))
   const totals = amountsAmong(wanted, outputs).filter(
     (field) =>
@@ -128,7 +131,9 @@ const amountMax = 1e9
 function sinkBaselineOf(sink: string, ledgers: readonly Ledger[], spec: Specification): SinkBaseline {
   const isOwn = ({ output }: Appearance): boolean => output.sink === sink
   const runs = ledgers.map(({ stored }) => stored.filter(isOwn))
-  const [[outputs = []], isTraced] = [runs, isTracedIn(sink, ledgers, runs)]
+  // The stores of Kafka Streams have a cache, which merges more updates after a fault.
+  const hasCache = ledgers.some(({ matches }) => [...matches.keys()].some((topic) => topic.endsWith("-changelog")))
+  const [[outputs = []], isTraced] = [runs, isTracedIn(sink, ledgers, runs, hasCache)]
   const all = [...new Set(runs.flat().flatMap(({ output }) => [...fieldsOf(output).keys()]))].filter(
     (field) => !field.startsWith("header ") && !isDeadLetter(spec, sink),
   )
@@ -136,8 +141,6 @@ function sinkBaselineOf(sink: string, ledgers: readonly Ledger[], spec: Specific
     (field) =>
       !spec.ignore.some((name) => `${field}.`.startsWith(`${name}.`)) && !(isTraced && isSerial(outputs, field)),
   )
-  // The stores of Kafka Streams have a cache, which merges more updates after a fault.
-  const hasCache = ledgers.some(({ matches }) => [...matches.keys()].some((topic) => topic.endsWith("-changelog")))
   const compared = comparedAmong(wanted, runs, isTraced, hasCache)
   const leftOut = all.filter(
     (field) => ![...compared.fields, ...compared.lastFields, ...compared.totals].includes(field),

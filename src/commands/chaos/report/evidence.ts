@@ -38,11 +38,13 @@ function namerOf({ standing, breach, doubt }: Played): (line: string) => boolean
     .map(([text]) => text)
   const place = standing.inputs.find((input) => input.id === id)?.place
   // Spring logs a record as orders-0@1.
-  const names = [id ?? [], own, place ? `${place.partition}@${place.offset}` : []].flat().filter((name) => name.length > (isNumeric(name) ? 3 : 1))
+  const names = [id ?? [], own, place ? `${place.partition}@${place.offset}` : []]
+    .flat()
+    .filter((name) => name.length > (isNumeric(name) ? 3 : 1))
   return (line) => names.some((name) => line.includes(name) && line.split(/[^\w@-]+/).includes(name))
 }
 
-/** The lines about the record and the distinct errors since the first fault, or else the last lines. */
+/** The lines about the record and the distinct errors since the first fault, or else the last lines of a run that got stuck. */
 function excerptOf(played: Played): readonly string[] {
   const all = played.log.lines.filter(
     ({ source, line }) => !noise.test(line) && !(played.breach && source.startsWith("--")),
@@ -57,7 +59,8 @@ function excerptOf(played: Played): readonly string[] {
     ),
     ...shortened(distinct, excerptMax - 2),
   ])
-  const shown = chosen.size > 0 ? all.filter((one) => chosen.has(one)) : all.slice(-excerptMax)
+  const isAboutData = played.breach && !/catch|crash/.test(played.breach.property)
+  const shown = chosen.size > 0 || isAboutData ? all.filter((one) => chosen.has(one)) : all.slice(-excerptMax)
   return shown.map(({ source, line }) => `${source}: ${cut(line.trim(), 300)}`)
 }
 

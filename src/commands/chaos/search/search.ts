@@ -132,7 +132,9 @@ export class Search {
 
   #causeOf(kind: FaultKind): string {
     const ended =
-      this.#failures.length + this.#doubts.size > 0 ? "the check ended early" : "it needs more --runs or --budget"
+      this.#failures.length + this.#doubts.size > 0 || this.#calibration.setup.shouldStop?.()
+        ? "the check ended early"
+        : "it needs more --runs or --budget"
     return obstacleTo(kind, this.#habits) ?? this.#tally.causes.get(kind) ?? ended
   }
 
@@ -174,7 +176,9 @@ export class Search {
         ...comparisonNotes(setup),
         ...(this.#hasRecovered ? [`A run stalled for over ${Math.round(setup.timeout)} s, and then caught up`] : []),
         ...(failure?.plan.length && !setup.keepGoing && !setup.plan ? [furtherNote] : []),
-        ...(hasSearched && !failure ? [...this.#schedule.notes, ...notesOn(runs[0].standing, setup, outputs)] : []),
+        ...(hasSearched && !failure && !setup.shouldStop?.()
+          ? [...this.#schedule.notes, ...notesOn(runs[0].standing, setup, outputs)]
+          : []),
       ],
       checks: Object.fromEntries(tally.checks),
       outputs,

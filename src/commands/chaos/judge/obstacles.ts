@@ -7,6 +7,9 @@ import { isFed, namedSinks } from "./specification.ts"
 import type { Standing } from "./standing.ts"
 import { recordsHint } from "./verdict.ts"
 
+const addressHint =
+  "KAFKA_BOOTSTRAP_SERVERS has a comma-separated list of brokers. For another variable pass --env NAME={brokers}, for a single address --env NAME={broker}, and for a fixed address --port 9092"
+
 function obstacleAtStart(run: Standing): string | undefined {
   const { events, spec } = run
   const [crash] = crashesIn(events)
@@ -18,16 +21,14 @@ function obstacleAtStart(run: Standing): string | undefined {
   const hasEnded = events.exit.some(({ isAsked }) => !isAsked)
   if (crash?.clash)
     return "another process has the application's port or lock. Stop it, or pass a free port, as in --env PORT={port}"
+  if (crash && events.up.length === 0)
+    return `the application did no work, and never connected: ${exitText(crash)}. ${addressHint}`
   if (crash)
     return `the application did no work: ${exitText(crash)}${topics || (run.inputs.some(run.deliveries) ? `. ${recordsHint(run)}` : "")}`
   if (spec.load !== undefined && spec.input.length === 0 && events.input.length + events.fed.length === 0 && !hasEnded)
     return "the service never listened on {port}. Pass it that port, as in --env HTTP_PORT={port}, or name its own with --service-port. If --load produces to Kafka, name the topic with --input"
   if (events.up.length === 0)
-    return [
-      `the application ${hasEnded ? "ended before it connected" : `never connected within the --start-timeout of ${spec.startTimeout} s`}`,
-      "KAFKA_BOOTSTRAP_SERVERS has a comma-separated list of brokers",
-      "For another variable pass --env NAME={brokers}, for a single address --env NAME={broker}, and for a fixed address --port 9092",
-    ].join(". ")
+    return `the application ${hasEnded ? "ended before it connected" : `never connected within the --start-timeout of ${spec.startTimeout} s`}. ${addressHint}`
   if (!isFed(spec))
     return 'the application reported no acknowledgement. After each successful send, print {"quorate":"acknowledged","id":"KEY"} or call acknowledged. If it is fed over HTTP, pass --load'
   if (hasEnded) return `the application ended before it had processed an input${topics}`

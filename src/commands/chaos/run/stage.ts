@@ -10,6 +10,8 @@ export const tickSeconds = 0.1
 
 /** The options, and what the search has chosen for one run. */
 export interface RunSetup extends Setup, Pick<Specification, "learnt" | "waits"> {
+  /** The seconds for which a start keeps a processor busy. */
+  readonly startCost?: number | undefined
   /** Generated ids count on from here, if the application remembers those of earlier runs. */
   readonly idsAfter?: number | undefined
   /** At least so many inputs are generated. */

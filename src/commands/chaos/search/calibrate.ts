@@ -1,5 +1,5 @@
 import { randomInt } from "node:crypto"
-import { availableParallelism } from "node:os"
+import { availableParallelism, cpus } from "node:os"
 import { QuorateError } from "../../../support/errors.ts"
 import { printable } from "../../../support/printable.ts"
 import { baselineOf, isBlind } from "../judge/baseline.ts"
@@ -22,8 +22,12 @@ export interface Calibration {
   readonly notes: readonly string[]
 }
 
-export const startSecondsOf = ({ standing: { events } }: Played): number =>
-  (events.up[0]?.at ?? 0) - (events.start[0]?.at ?? 0)
+/** The processor time that the whole machine has used. Node cannot tell that of a child's children. */
+const busySeconds = (): number => cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys, 0) / 1000
+
+/** A start that only waits costs little. */
+const startCostOf = ({ standing: { events } }: Played, busy: number): number =>
+  Math.min(busy || Number.POSITIVE_INFINITY, (events.up[0]?.at ?? 0) - (events.start[0]?.at ?? 0))
 
 /** Throws if the application has done nothing, which is a matter of the options. */
 export function checkTestable(played: Played): void {
@@ -77,9 +81,8 @@ function sharesState({ beforeRun, results, proxy, env, parallel }: RunSetup): bo
   return proxy.length > 0 && parallel === undefined && !Object.values(env).some(isOwn)
 }
 
-/** A slow start usually keeps the processors busy. */
-const lanesFor = (first: Played): number =>
-  Math.min(8, Math.max(2, Math.round((8 * availableParallelism()) / startSecondsOf(first))))
+const lanesFor = (startCost: number): number =>
+  Math.min(8, Math.max(2, Math.round((8 * availableParallelism()) / startCost)))
 
 /** More runs without faults: two side by side, or one alone. A baseline needs two in any case. */
 async function furtherRuns(setup: RunSetup, player: Player): Promise<readonly Played[]> {
@@ -140,13 +143,15 @@ async function separated(setup: RunSetup, first: Played, player: Player, note?: 
 
 /** Runs the application without faults, to learn what it does, how quick it is, and whether runs can go side by side. */
 export async function calibrate(given: RunSetup, player: Player, isOneRun = false): Promise<Calibration> {
+  const busy = busySeconds()
   const [setup, first] = await firstRun(given, player)
+  const startCost = startCostOf(first, busySeconds() - busy)
   const learnt = learntFrom(first.standing)
   const isShared = setup.parallel !== 1 && sharesState(setup)
-  const parallel = isShared || isOneRun ? 1 : (setup.parallel ?? lanesFor(first))
+  const parallel = isShared || isOneRun ? 1 : (setup.parallel ?? lanesFor(startCost))
   if (!hasPassed(first))
     return { setup: { ...setup, parallel: setup.parallel === undefined ? 1 : parallel }, runs: [first], notes: [] }
-  const adapted = { ...setup, learnt, parallel, timeout: Math.max(setup.timeout, 4 * learnt.longestGap) }
+  const adapted = { ...setup, learnt, parallel, startCost, timeout: Math.max(setup.timeout, 4 * learnt.longestGap) }
   const calibration = await separated(adapted, first, player, isShared ? sharedNote : undefined)
   return setup.expect === "baseline" && calibration.runs.every(hasPassed) && !setup.shouldStop?.()
     ? withBaseline(calibration)

@@ -3,7 +3,7 @@ import { evidenceOf, failureOf } from "../report/evidence.ts"
 import { comparisonNotes, notesOn } from "../report/notes.ts"
 import type { Played } from "../run/play.ts"
 import type { ChaosReport, FaultKind, ShrunkFailure } from "../types.ts"
-import { type Calibration, startSecondsOf, withBaseline } from "./calibrate.ts"
+import { type Calibration, withBaseline } from "./calibrate.ts"
 import { confirm, type Failed } from "./confirm.ts"
 import { type Habits, habitsIn, obstacleTo } from "./coverage.ts"
 import { hasPassed, type Job, type Player } from "./player.ts"
@@ -41,7 +41,7 @@ export class Search {
     this.#calibration = calibration
     this.#player = player
     this.#habits = habitsIn(first.standing.events)
-    this.#schedule = new Schedule(setup, this.#habits, startSecondsOf(first))
+    this.#schedule = new Schedule(setup, this.#habits, setup.startCost ?? 0)
     this.#tally = new Tally(setup)
   }
 
@@ -98,7 +98,7 @@ export class Search {
   async #examine(found: Failed): Promise<void> {
     const [{ setup, runs }, start] = [this.#calibration, this.#player.seconds]
     setup.onFailure?.(failureOf(found, found.breach))
-    const [final, result] = await confirm(setup, this.#player, found, usualSeconds(startSecondsOf(runs[0])) / 2)
+    const [final, result] = await confirm(setup, this.#player, found, usualSeconds(setup.startCost ?? 0) / 2)
     if (result) this.#aside += this.#player.seconds - start
     if (found.final) this.#count(final)
     if (result === undefined) {

@@ -74,3 +74,15 @@ export function coveringPlans(kinds: readonly FaultKind[], habits: Habits, seed:
     .map((at) => [...first, ...planOf(["dependency-slow"])].map((fault) => ({ ...fault, at })))
   return [first, ...further, second, ...others, ...rest].filter(({ length }) => length > 0)
 }
+
+const on = (trigger: string, kind: FaultKind, count = 1): PlannedFault => ({ kind, at: trigger, count })
+
+/** Faults while a consumer starts or recovers. Random plans seldom hit these moments, and know only the requests of a run without faults. */
+const recoveries: readonly FaultPlan[] = [
+  [on("Metadata", "outage", 3)],
+  [on("record", "move-leaders", 4), on("Metadata", "outage")],
+  [on("record", "move-leaders", 8), on("OffsetForLeaderEpoch", "lose-disk")],
+]
+
+export const recoveryPlans = (kinds: readonly FaultKind[], { triggers }: Habits): readonly FaultPlan[] =>
+  recoveries.filter((plan) => triggers.includes("Fetch") && plan.every(({ kind }) => kinds.includes(kind)))

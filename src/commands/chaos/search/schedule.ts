@@ -2,7 +2,7 @@ import fc from "fast-check"
 import { faultPlans } from "../plans.ts"
 import type { RunSetup } from "../run/stage.ts"
 import type { FaultKind, FaultPlan } from "../types.ts"
-import { coveringPlans, type Habits, obstacleTo, sureFault } from "./coverage.ts"
+import { coveringPlans, type Habits, obstacleTo, recoveryPlans, sureFault } from "./coverage.ts"
 import type { Job } from "./player.ts"
 
 const usualRuns = 40
@@ -16,7 +16,9 @@ export class Schedule {
   readonly applicable: readonly FaultKind[]
   readonly #setup: RunSetup
   readonly #habits: Habits
-  readonly #covering: readonly FaultPlan[]
+  readonly #fixed: readonly FaultPlan[]
+  /** So many plans run however long they take. A busy machine should make a default check longer, and not much weaker. */
+  readonly #plansMin: number
   readonly #random: fc.Arbitrary<FaultPlan>
   readonly #runs: number
   readonly #seconds: number
@@ -31,12 +33,13 @@ export class Schedule {
     this.applicable = kinds.filter((kind) => obstacleTo(kind, habits) === undefined)
     this.#setup = setup
     this.#habits = habits
-    this.#covering = plan ? [plan, plan] : coveringPlans(this.applicable, habits, seed)
+    const covering = plan ? [plan, plan] : coveringPlans(this.applicable, habits, seed)
+    this.#fixed = plan ? covering : [...covering, ...recoveryPlans(this.applicable, habits)]
+    this.#plansMin = budget ? 0 : Math.max(covering.length, 3 * (setup.parallel ?? 1))
     this.#random = plan
       ? fc.constant(plan)
       : fc.noBias(faultPlans({ faults: this.applicable, requests: habits.triggers }))
-    this.#runs =
-      this.#covering.length === 0 ? 0 : (runs ?? (plan ? replays : budget ? Number.POSITIVE_INFINITY : usualRuns))
+    this.#runs = covering.length === 0 ? 0 : (runs ?? (plan ? replays : budget ? Number.POSITIVE_INFINITY : usualRuns))
     this.#seconds = budget ?? (runs ? Number.POSITIVE_INFINITY : usualSeconds(startSeconds))
   }
 
@@ -59,19 +62,17 @@ export class Schedule {
   }
 
   next(seconds: number): Job | undefined {
-    const { seed = 1, budget, parallel = 1 } = this.#setup
+    const { seed = 1 } = this.#setup
     const extra = this.#extra.shift()
     if (extra) {
       this.#added += 1
       return { ...extra, plan: this.#withoutKnown(extra.plan) }
     }
-    const covering = this.#covering[this.#drawn]
-    // A busy machine should make a default check longer, and not much weaker.
-    const isDue = covering !== undefined || this.#drawn < 3 * parallel
-    if (this.#drawn >= this.#runs || (seconds >= this.#seconds && (budget || !isDue))) return undefined
-    const [plan = []] = covering
-      ? [covering]
-      : fc.sample(this.#random, { seed, path: `${this.#drawn - this.#covering.length}`, numRuns: 1 })
+    if (this.#drawn >= this.#runs || (seconds >= this.#seconds && this.#drawn >= this.#plansMin)) return undefined
+    const fixed = this.#fixed[this.#drawn]
+    const [plan = []] = fixed
+      ? [fixed]
+      : fc.sample(this.#random, { seed, path: `${this.#drawn - this.#fixed.length}`, numRuns: 1 })
     this.#drawn += 1
     return { plan: this.#withoutKnown(plan) }
   }

@@ -1,7 +1,6 @@
 import { type EnabledStep, enabledSteps, type Model } from "../src/engine/index.ts"
 import { newIntern } from "../src/engine/intern.ts"
 import { take } from "../src/engine/walk.ts"
-import { cached } from "../src/support/collections.ts"
 import { invariant } from "../src/support/errors.ts"
 
 /** What an observer sees of a step, or null if it sees nothing. */
@@ -106,7 +105,9 @@ function numbering(): (state: object) => number {
   return (state) => {
     const parts = Object.entries(state).map(([key, part]) => (key === "history" ? null : idOf(part)))
     invariant(!parts.includes(0), "a state is plain data")
-    return cached(numbers, parts.join(), () => numbers.size)
+    const key = parts.join()
+    if (!numbers.has(key)) numbers.set(key, numbers.size)
+    return numbers.get(key) as number
   }
 }
 

@@ -36,7 +36,7 @@ Input
 
 Expected output
   --output TOPIC,…          the topics that the application writes
-  --dead-letter TOPIC,…     its dead-letter topics, unless they are named *.DLT, *-dlq or dead*
+  --dead-letter TOPIC,…     its dead-letter topics, unless they are named *.DLT, *-dlq or dead-*
   --results CMD             a shell command that prints what the service has stored, one row per line
   --processed REGEX         count a matching log line, or its first group, as an output
   --expect MODE             any-output (default) or each-output: where each input must arrive.
@@ -50,7 +50,7 @@ Faults and runs
   --fault NAME,…            inject only these faults. To add one to the default faults, write default,NAME
   --skip-fault NAME,…       leave out these faults
   --keep-going              continue after a failure, and list the distinct ones
-  --runs N                  the number of runs (default: each applicable fault once, then up to 40 runs)
+  --runs N                  runs with faults (default: each applicable fault once, then up to 40 runs)
   --budget TIME             keep starting runs for this long, such as 5m
   --seed N                  the same seed generates the same faults (default 1)
   --parallel N              concurrent runs (default: up to 8). Use 1 if the instances share a database

@@ -64,7 +64,7 @@ export interface ChaosOptions extends Pick<ClusterOptions, "brokers" | "port" | 
   readonly plan?: FaultPlan<FaultName> | undefined
   /** The number of runs. Default: each applicable fault once, then up to 40 runs, or as many as fit in `budget`. */
   readonly runs?: number | undefined
-  /** No run begins after this time. */
+  /** No run begins after this time, except for the first round with faults. */
   readonly budget?: number | undefined
   /** The same seed generates the same fault plans. Default: 1. */
   readonly seed?: number | undefined

@@ -123,21 +123,23 @@ const freshNote = `${oneAtATime} the application remembers earlier runs. Each ha
 /** Tries the ways to keep runs apart, the quickest first. */
 async function separated(setup: RunSetup, first: Played, player: Player, note?: string): Promise<Calibration> {
   const runs = await furtherRuns(setup, player)
-  const { doubt } = runs.at(-1) ?? {}
+  const { doubt, breach } = runs.at(-1) ?? {}
   const notes = setup.idsAfter ? [freshNote] : note ? [note] : []
-  if (doubt === undefined) return { setup, runs: [first, ...runs], notes }
+  // Another run can make an instance exit, or repeat its work. It cannot make Kafka lose an acknowledged record.
+  if (!(doubt ?? breach) || breach?.property === "nothing-lost") return { setup, runs: [first, ...runs], notes }
+  const hasClashed = runs.some(({ standing }) => standing.events.exit.some(({ clash }) => clash))
   if (setup.parallel !== 1)
     return separated(
       { ...setup, parallel: 1 },
       first,
       player,
-      doubt.cause === "clash"
+      hasClashed
         ? `${oneAtATime} instances clash over a port or a lock. Give each its own, as in --env PORT={port}`
         : sharedNote,
     )
   const fresh = withFreshIds(setup)
   if (fresh) return separated(fresh, first, player)
-  const says = `a run without faults passed, but a later one did not. If the application keeps state outside Kafka, reset it with --before-run. That run: ${doubt.says}`
+  const says = `a run without faults passed, but a later one did not. If the application keeps state outside Kafka, reset it with --before-run. That run: ${doubt?.says}`
   return { setup, runs: [first, ...runs.map((run) => (run.doubt ? doubted(run, says) : run))], notes: [] }
 }
 

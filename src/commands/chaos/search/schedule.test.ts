@@ -34,7 +34,7 @@ test.each<[string, FaultKind[]]>([
 test.each<[ChaosOptions, number]>([
   [{}, 40],
   [{ runs: 3 }, 3],
-  [{ budget: 5 }, 0],
+  [{ budget: 5, parallel: 2 }, 2],
   [{ plan: [{ kind: "kill", at: "record", count: 1 }] }, 8],
 ])("after 10 s with %j, %i runs are left", (options, count) =>
   expect(plansOf(scheduleOf(options), 10)).toHaveLength(count),

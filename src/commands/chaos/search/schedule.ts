@@ -29,13 +29,13 @@ export class Schedule {
   #added = 0
 
   constructor(setup: RunSetup, habits: Habits, startSeconds: number) {
-    const { kinds, plan, seed = 1, runs, budget } = setup
+    const { kinds, plan, seed = 1, runs, budget, parallel = 1 } = setup
     this.applicable = kinds.filter((kind) => obstacleTo(kind, habits) === undefined)
     this.#setup = setup
     this.#habits = habits
     const covering = plan ? [plan, plan] : coveringPlans(this.applicable, habits, seed)
     this.#fixed = plan ? covering : [...covering, ...recoveryPlans(this.applicable, habits)]
-    this.#plansMin = budget ? 0 : Math.max(covering.length, 3 * (setup.parallel ?? 1))
+    this.#plansMin = budget ? parallel : Math.max(covering.length, 3 * parallel)
     this.#random = plan
       ? fc.constant(plan)
       : fc.noBias(faultPlans({ faults: this.applicable, requests: habits.triggers }))

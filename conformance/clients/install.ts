@@ -7,15 +7,21 @@ import { cacheFolder } from "../../src/servers/jars.ts"
 export interface Library {
   readonly name: string
   readonly version: string
+  /** Its group in Maven Central. Default: Kafka's. */
+  readonly group?: string
 }
 
 /** What a release imports, and does not declare. */
 const undeclared: Readonly<Record<string, readonly string[]>> = { "@platformatic/kafka@1.27.0": ["avsc@5"] }
 
-const pomOf = ({ name, version }: Library): string => `<project>
+/** ZooKeeper brings Logback, which by default prints every debug message on stdout. */
+const pomOf = ({ group = "org.apache.kafka", name, version }: Library): string => `<project>
   <modelVersion>4.0.0</modelVersion><groupId>quorate</groupId><artifactId>client</artifactId><version>1</version>
   <dependencies>
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>${name}</artifactId><version>${version}</version></dependency>
+    <dependency>
+      <groupId>${group}</groupId><artifactId>${name}</artifactId><version>${version}</version>
+      <exclusions><exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
   </dependencies>
 </project>`
 

@@ -1,9 +1,9 @@
 import { historyOf, judgeHistory } from "../../src/index.ts"
-import type { KafkaRelease } from "../../src/servers/releases.ts"
+import type { KafkaRelease, Release } from "../../src/servers/releases.ts"
 import type { History } from "../../src/wire/recorder/history.ts"
 
-export interface Attempt {
-  readonly release: KafkaRelease
+export interface Attempt<On extends Release = KafkaRelease> {
+  readonly release: On
   /** Everything is the same, except for the one thing that does the harm. */
   readonly isControl: boolean
   /** Folder with classes of Kafka to use in place of those in the jars. */
@@ -13,7 +13,7 @@ export interface Attempt {
 }
 
 export interface Outcome {
-  /** Kafka violated a property. */
+  /** The run violated a property. */
   readonly isBroken: boolean
   /** The answer to the question that the run asks, for people. */
   readonly result: readonly string[]
@@ -26,14 +26,14 @@ export interface RecordedOutcome extends Outcome {
   readonly history: History
 }
 
-/** A mistake of Kafka that the model predicted, and that real servers make. */
-export interface Finding<Seen extends Outcome = Outcome | RecordedOutcome> {
+/** A bug of Kafka or of a client library, and how to reproduce it on real servers. */
+export interface Finding<Seen extends Outcome = Outcome | RecordedOutcome, On extends Release = KafkaRelease> {
   readonly says: string
   /** What `--control` does. */
   readonly control: string
   /** The first one is the default. */
-  readonly releases: readonly [KafkaRelease, ...KafkaRelease[]]
-  readonly reproduce: (attempt: Attempt) => Promise<Seen>
+  readonly releases: readonly [On, ...On[]]
+  reproduce(attempt: Attempt<On>): Promise<Seen>
 }
 
 /** Whether the clients of a run saw Kafka violate a property. */

@@ -1,15 +1,17 @@
 import { mkdirSync } from "node:fs"
 import { dirname } from "node:path"
 import { parseArgs } from "node:util"
+import type { Release } from "../../src/servers/releases.ts"
 import { QuorateError } from "../../src/support/errors.ts"
 import { runCommand } from "../run-command.ts"
 import { abortedSuccessor } from "./aborted-successor.ts"
 import { backgroundRejoin } from "./background-rejoin.ts"
 import { earlyAnswer } from "./early-answer.ts"
-import type { Finding } from "./finding.ts"
+import type { Finding, Outcome, RecordedOutcome } from "./finding.ts"
 import { groupFinding } from "./groups/group-stage.ts"
 import { groupScripts } from "./groups/scripts.ts"
 import { kafkajsLostRecord } from "./kafkajs-lost-record.ts"
+import { kazooTwoLeaders } from "./kazoo-two-leaders.ts"
 import { lastEpochRetry } from "./last-epoch-retry.ts"
 import { lateCommit, lateMarker } from "./late-requests.ts"
 import { findingOf } from "./lock-out.ts"
@@ -28,7 +30,9 @@ import { tornTransaction } from "./torn-transaction.ts"
 import { unlistedPartition } from "./unlisted-partition.ts"
 import { unnoticedTruncation } from "./unnoticed-truncation.ts"
 
-const findings: Readonly<Record<string, Finding>> = {
+type AnyFinding = Finding<Outcome | RecordedOutcome, Release>
+
+const findings: Readonly<Record<string, AnyFinding>> = {
   "missed-epoch": missedEpoch,
   "removed-replica": removedReplica,
   "removed-controller": removedController,
@@ -48,11 +52,12 @@ const findings: Readonly<Record<string, Finding>> = {
   "offline-partition": offlinePartition,
   "unnoticed-truncation": unnoticedTruncation,
   "kafkajs-lost-record": kafkajsLostRecord,
+  "kazoo-two-leaders": kazooTwoLeaders,
   "background-rejoin": backgroundRejoin,
   ...Object.fromEntries(Object.entries(groupScripts).map(([name, script]) => [name, groupFinding(script)])),
 }
 
-function usageOf(name: string, { says, control, releases }: Finding): string {
+function usageOf(name: string, { says, control, releases }: AnyFinding): string {
   return `npm run -s finding -- ${name} [${releases.join(" | ")}] [--control] [--classes FOLDER] [--out FILE]
 
 ${says}
@@ -60,7 +65,7 @@ ${says}
   --classes  use the classes in this folder in place of those in Kafka's jars, to try a fix
   --out      where to write what the clients saw, if there are any; histories/${name}.ndjson if absent
 
-The exit code is 1 if Kafka violated a property, and 0 if it did not.`
+The exit code is 1 if the run violated a property, and 0 if it did not.`
 }
 
 /** `npm run finding -- NAME`. The older findings also have scripts of their own names. */

@@ -1,0 +1,59 @@
+import { connect } from "node:net"
+import { setTimeout as sleep } from "node:timers/promises"
+import type { Release } from "../../src/servers/releases.ts"
+import { waitFor } from "../../src/servers/waiting.ts"
+import { ZooKeeperEnsemble } from "../../src/servers/zookeeper-ensemble.ts"
+import { addressOf } from "../../src/servers/zookeeper-server.ts"
+import type { Address } from "../../src/wire/dial.ts"
+import { type Listener, listen } from "../../src/wire/listen.ts"
+import { lockBugs, lockCommand } from "../locks/bugs.ts"
+import type { Finding, Outcome } from "./finding.ts"
+
+/** Four session timeouts. */
+const watchedSeconds = 24
+
+/** A proxy that passes nothing on while it is silent, not even the end of a connection. */
+function linkTo(address: Address, isSilent: () => boolean): Promise<Listener> {
+  return listen((client) => {
+    const server = connect(address).on("error", () => {})
+    server.on("data", (bytes) => isSilent() || client.write(bytes))
+    client.on("data", (bytes) => isSilent() || server.write(bytes)).on("close", () => server.destroy())
+  })
+}
+
+export const kazooTwoLeaders: Finding<Outcome, Release> = {
+  says: "A kazoo client holds a lock and keeps sending requests. Its link goes silent. Does it stop before another client leads?",
+  control: "the leader waits for each response, with a timeout",
+  releases: ["zookeeper-3.9.4"],
+  async reproduce({ release, isControl, say }) {
+    const command = lockCommand(lockBugs["kazoo-two-leaders"], isControl)
+    const ensemble = await ZooKeeperEnsemble.start(1, release)
+    const [server] = ensemble.servers.map(addressOf) as [Address]
+    const workOf = (name: string): number => ensemble.processes.log(name).match(/leading/g)?.length ?? 0
+    const start = (name: string, { host, port }: Address): void =>
+      ensemble.processes.start(name, [`ZOOKEEPER_CONNECT=${host}:${port}`, ...command], "env")
+    let isSilent = false
+    const link = await linkTo(server, () => isSilent)
+    try {
+      start("a", link.address)
+      await waitFor("a to lead", () => workOf("a") > 2)
+      start("b", server)
+      isSilent = true
+      say("Instance a leads. Its link goes silent.")
+      await waitFor("b to lead", () => workOf("b") > 0)
+      say("The session of a has expired, and b leads.")
+      const before = workOf("a")
+      await sleep(watchedSeconds * 1000)
+      const late = workOf("a") - before
+      return {
+        isBroken: late > 0,
+        result: [
+          `In the next ${watchedSeconds} s, a did ${late} pieces of work as the leader, and b did ${workOf("b")}.`,
+        ],
+        logs: ensemble.processes.log("a").match(/steps down.*/g) ?? [],
+      }
+    } finally {
+      await Promise.all([link.close(), ensemble.close()])
+    }
+  },
+}

@@ -1,0 +1,34 @@
+import { join } from "node:path"
+import { packageRoot } from "../../src/support/package-root.ts"
+import { commandWith, type Library } from "../clients/install.ts"
+import { libraries } from "../clients/libraries.ts"
+
+/** A bug in a lock or an election. A later release fixes it, or else the program's argument `fixed` avoids it. */
+interface LockBug {
+  /** A file in `programs`. */
+  readonly program: string
+  readonly library: Library
+  readonly fixedLibrary?: Library
+}
+
+/** By the project and the number of the report, if there is one. */
+export const lockBugs = {
+  "kazoo-two-leaders": { program: "busy-leader.py", library: libraries.kazoo },
+  "go-zookeeper-229": { program: "turns.go", library: libraries.goZooKeeper },
+  "kazoo-732": { program: "try-lock.py", library: libraries.kazoo },
+  "curator-696": {
+    program: "Latch.java",
+    library: { ...libraries.curator, version: "5.6.0" },
+    fixedLibrary: libraries.curator,
+  },
+} as const satisfies Record<string, LockBug>
+
+/** Installs the library, and returns the command of the faulty or the fixed program. */
+export function lockCommand(
+  { program, library, fixedLibrary }: LockBug,
+  isFixed: boolean,
+): readonly [string, ...string[]] {
+  const source = join(packageRoot, "conformance/locks/programs", program)
+  if (!isFixed) return commandWith(library, source)
+  return fixedLibrary ? commandWith(fixedLibrary, source) : [...commandWith(library, source), "fixed"]
+}

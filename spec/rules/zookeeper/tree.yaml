@@ -133,4 +133,4 @@
   reference: Z9
   status: out of scope
   reason: >-
-    No broker uses them.
+    No broker uses them, so no check covers them. Only a served ensemble has containers.

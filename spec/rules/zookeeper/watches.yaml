@@ -91,4 +91,4 @@
   since: 3.6.0
   status: out of scope
   reason: >-
-    No broker uses them.
+    No broker uses them, so no check covers them. Only a served ensemble has them.

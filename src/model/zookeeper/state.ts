@@ -4,7 +4,7 @@ import { memoizeOne, memoizeTwo } from "../memoized.ts"
 import type { Channels, Links, ProcessName } from "../network/state.ts"
 import type { Result } from "./data/operations.ts"
 import type { Zxid } from "./data/zxid.ts"
-import type { ZkMessage } from "./messages.ts"
+import type { WatchEvent, ZkMessage } from "./messages.ts"
 import type { Notification, QuorumPacket } from "./peer/messages.ts"
 import type { Peer, QuorumHistory } from "./peer/state.ts"
 
@@ -42,6 +42,8 @@ export interface Txn {
   readonly session: { readonly id: SessionId; readonly opened: Session | null } | null
   /** The changes of each operation in a multi, in order, if they are applied one by one. */
   readonly parts?: readonly Readonly<Record<Path, Znode | null>>[]
+  /** Only for real clients: the events of each operation, in order. Otherwise events follow from the net change. */
+  readonly events?: readonly WatchEvent[]
   /**
    * The request that this transaction answers. Only the leader and the server that forwarded the request know it, and
    * it is never logged.
@@ -63,6 +65,10 @@ export interface ClientConnection {
   readonly dataWatches: readonly Path[]
   /** Paths watched by `getChildren`, sorted. */
   readonly childWatches: readonly Path[]
+  /** Paths watched by `addWatch`, which only real clients send. These watches stay when they fire. */
+  readonly persistentWatches?: readonly Path[]
+  /** The same for whole subtrees. They get no NodeChildrenChanged. */
+  readonly recursiveWatches?: readonly Path[]
 }
 
 /** A voter's group and its weight there (`QuorumHierarchical`). */

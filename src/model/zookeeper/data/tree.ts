@@ -62,12 +62,17 @@ export function applyTxn(tree: Tree, txn: Txn): Tree {
   return after
 }
 
-function treeAfter(tree: Tree, { changes, session }: Txn): Tree {
-  const nodes: Record<Path, Znode> = { ...tree.nodes }
+/** Applies changes to a copy of a tree's nodes. */
+export function changeNodes(nodes: Record<Path, Znode>, changes: Txn["changes"]): void {
   for (const [path, znode] of Object.entries(changes)) {
     if (znode === null) delete nodes[path]
     else nodes[path] = znode
   }
+}
+
+function treeAfter(tree: Tree, { changes, session }: Txn): Tree {
+  const nodes: Record<Path, Znode> = { ...tree.nodes }
+  changeNodes(nodes, changes)
   if (session === null) return { nodes, sessions: tree.sessions }
   const sessions: Record<SessionId, Session> = { ...tree.sessions }
   if (session.opened === null) delete sessions[session.id]

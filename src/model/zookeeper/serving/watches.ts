@@ -4,7 +4,15 @@ import type { ProcessName } from "../../network/state.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import type { Zxid } from "../data/zxid.ts"
 import type { WatchEvent, ZkMessage } from "../messages.ts"
-import { type Path, serverProcess, type Tree, type Txn, type WatchName, type ZooKeeperDraft } from "../state.ts"
+import {
+  type ClientConnection,
+  type Path,
+  serverProcess,
+  type Tree,
+  type Txn,
+  type WatchName,
+  type ZooKeeperDraft,
+} from "../state.ts"
 
 /**
  * The events that a transaction causes, by path. If a multi deletes a node and creates it again, watchers only see that
@@ -38,27 +46,35 @@ export function fireWatches(
   if (names.length === 0) return
   const isWatching = (name: ProcessName, { path }: WatchEvent) =>
     connections[name]?.dataWatches.includes(path) || connections[name]?.childWatches.includes(path)
-  for (const event of eventsOf(before, txn))
-    for (const name of names) if (isWatching(name, event)) fire(draft, behaviour, id, name, event)
+  for (const event of txn.events ?? eventsOf(before, txn))
+    for (const name of names) {
+      const hasFired = isWatching(name, event) && fire(draft, behaviour, id, name, event)
+      if (hasFired || alwaysWatches(connections[name], event))
+        send<ZkMessage>(draft.zkChannels, serverProcess(id), name, { kind: "WatchEvent", event })
+    }
 }
 
-/** Sends an event to a client that watches for it. A watch fires once. */
+const alwaysWatches = (connection: ClientConnection | undefined, { type, path }: WatchEvent): boolean | undefined =>
+  connection?.persistentWatches?.includes(path) ||
+  (type !== "NodeChildrenChanged" &&
+    connection?.recursiveWatches?.some((top) => top === "/" || `${path}/`.startsWith(`${top}/`)))
+
+/** Uses up the one-time watches that a client has for an event. Returns whether it had any. */
 function fire(
   draft: ZooKeeperDraft,
   behaviour: ZooKeeperBehaviour,
   id: number,
   name: ProcessName,
   event: WatchEvent,
-): void {
+): boolean {
   const connection = draft.servers[id]?.connections[name]
-  if (!connection) return
+  if (!connection) return false
   const { type, path } = event
   const isData = type !== "NodeChildrenChanged" && connection.dataWatches.includes(path)
   const isChild = (type === "NodeChildrenChanged" || type === "NodeDeleted") && connection.childWatches.includes(path)
-  if (!isData && !isChild) return
   if (isData && !keepsWatches(behaviour)) connection.dataWatches = connection.dataWatches.filter((p) => p !== path)
   if (isChild && !keepsWatches(behaviour)) connection.childWatches = connection.childWatches.filter((p) => p !== path)
-  send<ZkMessage>(draft.zkChannels, serverProcess(id), name, { kind: "WatchEvent", event })
+  return isData || isChild
 }
 
 /** Sets a client's watch on the server that it is connected to. */

@@ -1,0 +1,60 @@
+import { parentOf } from "../data/tree.ts"
+import type { Path, Tree, Znode } from "../state.ts"
+
+/* The znodes of an ensemble whose clients are outside the model. */
+
+export interface Acl {
+  readonly permissions: number
+  readonly scheme: string
+  readonly id: string
+}
+
+/** The `data` of a znode: all that real clients see of it, and that no rule of replication reads. */
+export interface Content {
+  readonly bytes: Uint8Array | null
+  readonly acl: readonly Acl[]
+  readonly aversion: number
+  readonly ctime: number
+  readonly mtime: number
+  readonly numChildren: number
+  readonly isContainer: boolean
+}
+
+export const contentOf = ({ data }: Znode): Content => data as Content
+
+export const withContent = (node: Znode, changed: Partial<Content>): Znode => ({
+  ...node,
+  data: { ...contentOf(node), ...changed },
+})
+
+export const blankContent: Content = {
+  bytes: new Uint8Array(),
+  acl: [{ permissions: 31, scheme: "world", id: "anyone" }],
+  aversion: 0,
+  ctime: 0,
+  mtime: 0,
+  numChildren: 0,
+  isContainer: false,
+}
+
+/** The nodes that every ensemble has, and that nobody can delete. */
+export const systemPaths: readonly Path[] = ["/", "/zookeeper", "/zookeeper/config", "/zookeeper/quota"]
+
+const childrenAtFirst = (path: Path): number =>
+  systemPaths.filter((one) => one !== "/" && parentOf(one) === path).length
+
+export function firstTree(): Tree {
+  const node: Znode = { data: blankContent, version: 0, czxid: 0, mzxid: 0, pzxid: 0, creates: 0, ephemeralOwner: null }
+  const nodes = systemPaths.map((path) => [path, withContent(node, { numChildren: childrenAtFirst(path) })])
+  return { nodes: Object.fromEntries(nodes), sessions: {} }
+}
+
+/** `PathUtils.validatePath`. */
+export const isValidPath = (path: string): boolean =>
+  path === "/" || (path.startsWith("/") && !/\/\.{0,2}(\/|$)|[\p{Cc}\ud800-\uf8ff\ufff0-\u{10ffff}]/u.test(path))
+
+/** The containers that have lost their last child (`ContainerManager.getCandidates`). */
+export const emptiedContainers = ({ nodes }: Tree): readonly Path[] =>
+  Object.entries(nodes)
+    .filter(([, node]) => contentOf(node).isContainer && node.creates > 0 && contentOf(node).numChildren === 0)
+    .map(([path]) => path)

@@ -1,0 +1,56 @@
+import { castDraft } from "immer"
+import { linkName, type ProcessName } from "../../network/state.ts"
+import { freshClient } from "../client/connection.ts"
+import type { Ensemble } from "../ensemble.ts"
+import { initialHistory, initialServers } from "../initial.ts"
+import { leaderFor } from "../leaders.ts"
+import { initialPeers } from "../peer/initial.ts"
+import { lastLogged, serverOf } from "../servers.ts"
+import { forgetClientConnection } from "../serving/close-connection.ts"
+import { serverProcess, type ZooKeeperDraft, type ZooKeeperState } from "../state.ts"
+import { firstTree } from "./nodes.ts"
+
+/** The state of an ensemble whose clients come and go. Nothing searches it, so effects change it in place. */
+export function openState({ servers, behaviour }: Ensemble): ZooKeeperDraft {
+  const tree = firstTree()
+  return castDraft<ZooKeeperState>({
+    servers: initialServers(servers, tree, behaviour),
+    zkClients: {},
+    links: {},
+    zkChannels: {},
+    ...initialPeers(behaviour, servers, 0),
+    budgets: {},
+    history: initialHistory(tree, servers, behaviour),
+  })
+}
+
+/** One connection of a real client, which is a client of its own to the model. */
+export interface Visitor {
+  readonly name: ProcessName
+  readonly server: number
+}
+
+export const channelTo = ({ name, server }: Visitor): string => linkName(serverProcess(server), name)
+
+export function addVisitor(state: ZooKeeperDraft, visitor: Visitor): void {
+  state.zkClients[visitor.name] = castDraft(freshClient)
+  state.zkChannels[channelTo(visitor)] = []
+}
+
+export function removeVisitor(state: ZooKeeperDraft, visitor: Visitor): void {
+  forgetClientConnection(state, visitor.server, visitor.name)
+  delete state.zkClients[visitor.name]
+  delete state.zkChannels[channelTo(visitor)]
+}
+
+/** A leader and its followers, which have applied all that they logged, take a snapshot. So no log grows while a server is down. */
+export function takeSnapshots(state: ZooKeeperDraft, leaderId: number): void {
+  const leader = serverOf(state, leaderId)
+  const snapshotZxid = lastLogged(leader)
+  // `applyTxn` links each tree to the next. Without a new object, a stale server's tree would keep all later ones alive.
+  const tree = { ...leader.tree }
+  for (const [id, server] of Object.entries(state.servers))
+    if (leaderFor(state, Number(id)) === leaderId)
+      Object.assign(server, { tree, snapshot: tree, snapshotZxid, log: [] })
+  state.history.zkCommitted = state.history.zkCommitted.slice(-1)
+}

@@ -45,7 +45,7 @@ export class ByteWriter {
     return this.varint(value < 0 ? -value * 2 - 1 : value * 2)
   }
 
-  bytes(bytes: Buffer): this {
+  bytes(bytes: Uint8Array): this {
     const at = this.#advance(bytes.length)
     this.#bytes.set(bytes, at)
     return this

@@ -92,6 +92,11 @@ export class Frames {
   #needed = 4
   /** The bytes that no message has taken yet. */
   size = 0
+  readonly #limit: number
+
+  constructor(limit = maxMessageBytes) {
+    this.#limit = limit
+  }
 
   add(chunk: Buffer): void {
     this.#chunks.push(chunk)
@@ -102,7 +107,7 @@ export class Frames {
   next(): Buffer | undefined {
     if (this.size < this.#needed) return undefined
     const bytes = (this.#chunks.length === 1 && this.#chunks[0]) || Buffer.concat(this.#chunks)
-    const end = endOfMessage(bytes)
+    const end = endOfMessage(bytes, this.#limit)
     const taken = end <= bytes.length ? end : 0
     this.size -= taken
     this.#chunks = this.size === 0 ? [] : [bytes.subarray(taken)]
@@ -122,14 +127,14 @@ export async function* messagesOf(socket: AsyncIterable<Buffer>): AsyncGenerator
 }
 
 /** How many bytes the first message needs, as far as it is known yet. */
-function endOfMessage(bytes: Buffer): number {
+function endOfMessage(bytes: Buffer, most: number): number {
   if (bytes.length < 4) return 4
   const length = bytes.readInt32BE()
-  if (length >= 0 && length <= maxMessageBytes) return 4 + length
+  if (length >= 0 && length <= most) return 4 + length
   const start = bytes.toString("latin1", 0, 4)
   const isTlsAlert = bytes.readUInt16BE() === 0x1503
   if (isTlsAlert) throw new Trouble("denied", "the server speaks TLS. Set security.protocol to SSL or SASL_SSL")
   const text = /^[ -~]{4}$/.test(start) ? ` (as text: ${JSON.stringify(start)})` : ""
-  const limit = length < 0 ? "" : `, above the limit of ${maxMessageBytes / 2 ** 20} MiB`
+  const limit = length < 0 ? "" : `, above the limit of ${most / 2 ** 20} MiB`
   throw new Trouble("badLength", `the server announced a message of ${length} bytes${text}${limit}`)
 }

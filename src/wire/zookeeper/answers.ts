@@ -42,15 +42,20 @@ const errors: { readonly [code: number]: string } = {
   [-111]: "NotEmpty",
   [-112]: "SessionExpired",
   [-114]: "InvalidACL",
+  [-115]: "AuthFailed",
   [-118]: "SessionMoved",
   [-119]: "NotReadOnly",
   [-120]: "EphemeralOnLocalSession",
+  [-121]: "NoWatcher",
   [-124]: "SessionClosedRequireAuth",
   [-125]: "QuotaExceeded",
   [-127]: "ThrottledOp",
 }
 
 const errorName = (code: number): string => errors[code] ?? `Error${code}`
+
+export const errorCode = (name = "Ok"): number =>
+  Number(Object.keys(errors).find((code) => errors[Number(code)] === name))
 
 /** A zxid or a session as ZooKeeper's logs show it. */
 export const hex = (value: number | bigint): string => `0x${BigInt.asUintN(64, BigInt(value)).toString(16)}`
@@ -109,7 +114,8 @@ function readStat(from: JuteReader): Stat {
   }
 }
 
-const failedPart = -1
+/** The type of each result of a multi that failed. */
+export const failedPart = -1
 
 const partOpcodes = ["create", "create2", "setData", "delete", "check"] as const
 

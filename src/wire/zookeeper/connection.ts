@@ -25,7 +25,7 @@ export interface Listener {
   readonly onClose?: () => void
 }
 
-const eventNames = ["None", "NodeCreated", "NodeDeleted", "NodeDataChanged", "NodeChildrenChanged"]
+export const eventNames = ["None", "NodeCreated", "NodeDeleted", "NodeDataChanged", "NodeChildrenChanged"]
 
 /** A request that has no answer yet. The handshake has no id. */
 interface Sent {

@@ -15,17 +15,21 @@ export class JuteWriter extends ByteWriter {
     return this.number("int8", value ? 1 : 0)
   }
 
-  buffer(value: Buffer): this {
-    return this.int(value.length).bytes(value)
+  buffer(value: Uint8Array | null): this {
+    return value === null ? this.int(-1) : this.int(value.length).bytes(value)
   }
 
   text(value: string | null): this {
-    return value === null ? this.int(-1) : this.buffer(Buffer.from(value))
+    return this.buffer(value === null ? null : Buffer.from(value))
   }
 
   texts(values: readonly string[]): this {
-    this.int(values.length)
-    for (const value of values) this.text(value)
+    return this.list(values, (value) => this.text(value))
+  }
+
+  list<Item>(items: readonly Item[], write: (item: Item) => void): this {
+    this.int(items.length)
+    for (const item of items) write(item)
     return this
   }
 }
@@ -56,7 +60,11 @@ export class JuteReader extends ByteReader {
   }
 
   texts(): readonly string[] {
+    return this.list(() => this.text())
+  }
+
+  list<Item>(read: () => Item): readonly Item[] {
     const count = this.int()
-    return count === -1 ? [] : new Room(megabytesOfList).list(count, () => this.text())
+    return count === -1 ? [] : new Room(megabytesOfList).list(count, read)
   }
 }

@@ -1,0 +1,108 @@
+import { Garbled } from "../garbled.ts"
+import type { Ticket } from "./connection.ts"
+import { JuteReader } from "./jute.ts"
+import { type Opcode, opcodes } from "./operations.ts"
+
+/* Requests, as a server reads them. */
+
+export interface AclEntry {
+  readonly permissions: number
+  readonly scheme: string
+  readonly id: string
+}
+
+export interface Handshake extends Ticket {
+  readonly lastZxid: number
+  /** Old clients do not send this flag, and expect none in the response. */
+  readonly hasReadOnly: boolean
+}
+
+export function readHandshake(message: Buffer): Handshake {
+  const from = new JuteReader(message)
+  if (from.int() !== 0) throw new Garbled("it does not speak ZooKeeper's protocol")
+  const [lastZxid, timeout, id] = [from.long(), from.int(), from.bigint()]
+  return { lastZxid, timeout, id, password: Buffer.from(from.buffer() ?? []), hasReadOnly: from.left > 0 }
+}
+
+/** A copy, so that a znode does not keep the whole chunk of its request in memory. */
+function readData(from: JuteReader): Uint8Array | null {
+  const bytes = from.buffer()
+  return bytes && new Uint8Array(bytes)
+}
+
+const readAcl = (from: JuteReader): readonly AclEntry[] =>
+  from.list(() => ({ permissions: from.int(), scheme: from.text(), id: from.text() }))
+
+/** Reads the fields that follow a path. */
+const onPath =
+  <const Op extends string, Fields>(op: Op, fields: (from: JuteReader) => Fields) =>
+  (from: JuteReader): { op: Op; path: string } & Fields => ({ op, path: from.text(), ...fields(from) })
+
+const version = (from: JuteReader): { version: number } => ({ version: from.int() })
+const watch = (from: JuteReader): { watch: boolean } => ({ watch: from.bool() })
+const kind = (from: JuteReader): { kind: number } => ({ kind: from.int() })
+const create = onPath("create", (from) => ({ bytes: readData(from), acl: readAcl(from), flags: from.int() }))
+
+const partReaders = {
+  create,
+  create2: create,
+  createContainer: create,
+  createTtl: (from: JuteReader) => ({ ...create(from), ttl: from.long() }),
+  setData: onPath("setData", (from) => ({ bytes: readData(from), ...version(from) })),
+  delete: onPath("delete", version),
+  check: onPath("check", version),
+}
+
+/** Its last two lists came with persistent watches. */
+const setWatches = (from: JuteReader) => ({
+  op: "setWatches" as const,
+  lastZxid: from.long(),
+  once: { data: from.texts(), exist: from.texts(), child: from.texts() },
+  lasting: from.left > 0 ? [from.texts(), from.texts()] : [],
+})
+
+const readers = {
+  ...partReaders,
+  multi: (from: JuteReader) => ({ op: "multi" as const, parts: readParts(from) }),
+  setAcl: onPath("setAcl", (from) => ({ acl: readAcl(from), ...version(from) })),
+  getAcl: onPath("getAcl", () => ({})),
+  exists: onPath("exists", watch),
+  getData: onPath("getData", watch),
+  getChildren: onPath("getChildren", watch),
+  getChildren2: onPath("getChildren", watch),
+  sync: onPath("sync", () => ({})),
+  addWatch: onPath("addWatch", kind),
+  checkWatches: onPath("checkWatches", kind),
+  removeWatches: onPath("removeWatches", kind),
+  setWatches,
+  setWatches2: setWatches,
+  auth: (from: JuteReader) => ({ op: "auth" as const, ...kind(from), scheme: from.text(), secret: from.text() }),
+  ping: () => ({ op: "ping" as const }),
+  closeSession: () => ({ op: "closeSession" as const }),
+} satisfies Record<Opcode, unknown>
+
+/** Several opcodes can ask for the same `op`, with different responses. */
+export type Call = ReturnType<(typeof readers)[Opcode]> & { readonly opcode: Opcode }
+
+type Part = ReturnType<(typeof partReaders)[keyof typeof partReaders]> & { readonly opcode: Opcode }
+
+const opcodesByType = new Map(Object.entries(opcodes).map(([name, type]): [number, Opcode] => [type, name as Opcode]))
+
+function readParts(from: JuteReader): readonly Part[] {
+  const parts: Part[] = []
+  for (;;) {
+    const [type, isEnd] = [from.int(), from.bool(), from.int()]
+    if (isEnd) return parts
+    const opcode = opcodesByType.get(type) as keyof typeof partReaders
+    if (!(opcode in partReaders)) throw new Garbled(`a multi has an operation of the type ${type}`)
+    parts.push({ ...partReaders[opcode](from), opcode })
+  }
+}
+
+/** A request of an unknown type has no `call`. Throws `Garbled`. */
+export function readCall(message: Buffer): { id: number; type: number; call: Call | undefined } {
+  const from = new JuteReader(message)
+  const [id, type] = [from.int(), from.int()]
+  const opcode = opcodesByType.get(type)
+  return { id, type, call: opcode && { ...readers[opcode](from), opcode } }
+}

@@ -3,9 +3,11 @@ import { ActiveFaults } from "./faults/active.ts"
 import { runFaultCommand } from "./faults/commands.ts"
 import { coordinatorLog } from "./faults/leaders.ts"
 import type { Scene } from "./faults/scene.ts"
-import { faultMethods, inject } from "./faults/table.ts"
+import { clusterTarget } from "./faults/table.ts"
+import { faultMethods, inject } from "./faults/target.ts"
 import { expire, timeouts } from "./faults/timeouts.ts"
 import { Triggers } from "./faults/triggers.ts"
+import type { Faults } from "./faults/types.ts"
 import type { ServedCluster, ServedListener } from "./library.ts"
 import type { Ports } from "./ports.ts"
 import { Producer } from "./producer.ts"
@@ -23,14 +25,15 @@ export function controlsOf(server: Server, ports: Ports): Controls {
     ports.dropUnreachable()
   }
   const scene: Scene = { server, driver: server.driver, active: new ActiveFaults(settle), settle }
-  const triggers = new Triggers(ports)
+  const target = clusterTarget(scene, ports)
+  const triggers = new Triggers(target)
   const producer = new Producer(server)
   return {
-    ...faultMethods(scene),
-    inject: (name, ...args) => inject(scene, name, args),
-    run: (command) => runFaultCommand(scene, triggers, command),
-    at: (trigger, act) => triggers.arm(trigger, act, (error) => server.fail(error)),
-    watch: (watcher) => ports.watch(watcher),
+    ...faultMethods<Faults>(target),
+    inject: (name, ...args) => inject(target, name, args),
+    run: (command) => runFaultCommand(target, triggers, command),
+    at: (trigger, act) => triggers.arm(trigger, act),
+    watch: ports.watchers.add,
     timeouts: () => timeouts(scene),
     expire: (isChosen) => expire(scene, isChosen),
     drain: () => drain(scene),

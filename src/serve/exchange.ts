@@ -4,19 +4,20 @@ import type { Received } from "../wire/kafka/server-side.ts"
 import { type Arrived, findTopic, type ServedApi } from "./api.ts"
 import { chosenError, failureOf } from "./faults/errors.ts"
 import type { CaughtRequest, MessageFields, Moment } from "./faults/types.ts"
+import type { Watchers } from "./faults/watchers.ts"
 import { refuse } from "./usage.ts"
 
 type Outcome = Struct | "silence" | "close"
 
-/** Sees each moment of each request. */
-export type Watcher = (request: CaughtRequest & { canFail(code: number): boolean }, moment: Moment) => void
+/** A request as watchers see it. */
+export type Caught = CaughtRequest & { canFail(code: number): boolean }
 
 /** One request on its way through a broker, where watchers can lose, delay or fail it. */
 export class Exchange {
   readonly #received: Received
   readonly #at: Arrived
   readonly #line: Pick<CaughtRequest, "listener" | "lose">
-  readonly #watchers: ReadonlySet<Watcher>
+  readonly #watchers: Watchers<Caught>
   readonly #delays: Promise<unknown>[] = []
   #failure: Outcome | undefined
 
@@ -24,7 +25,7 @@ export class Exchange {
     received: Received,
     at: Arrived,
     line: Pick<CaughtRequest, "listener" | "lose">,
-    watchers: ReadonlySet<Watcher>,
+    watchers: Watchers<Caught>,
   ) {
     this.#received = received
     this.#at = at
@@ -60,17 +61,10 @@ export class Exchange {
   }
 
   #announce(moment: Moment, response?: MessageFields): void {
-    if (this.#watchers.size === 0) return
-    const request = this.#caught(response)
-    for (const watcher of [...this.#watchers])
-      try {
-        watcher(request, moment)
-      } catch (error) {
-        this.#at.server.fail(error)
-      }
+    if (this.#watchers.size > 0) this.#watchers.announce(this.#caught(response), moment)
   }
 
-  #caught(response: MessageFields | undefined): Parameters<Watcher>[0] {
+  #caught(response: MessageFields | undefined): Caught {
     const [received, at] = [this.#received, this.#at]
     const { server, broker, clientId, isOpen } = at
     const { listener, lose } = this.#line

@@ -1,19 +1,34 @@
 import { createServer, type IncomingMessage } from "node:http"
-import { isIP, type Socket } from "node:net"
+import { isIP } from "node:net"
 import { QuorateError } from "../support/errors.ts"
-import type { ServedCluster } from "./library.ts"
-import type { RecordOptions } from "./types.ts"
+import { addressText } from "../wire/url.ts"
+import { advertisedBy, loopback } from "./bound-ports.ts"
+import type { Host } from "./host.ts"
+import type { ClusterOptions } from "./types.ts"
+
+type Reply = readonly [status: number, body: unknown]
+
+/** By method and path. A query in the name is an example for the user. */
+type Routes = Readonly<Record<string, (query: Readonly<Record<string, string>>) => Reply | Promise<Reply>>>
+
+export interface HttpApi {
+  readonly served: { run(command: string): void; status(): unknown }
+  /** The advertised `host:port` of each node. */
+  addresses(): readonly string[]
+  /** Those beside the routes for faults, the status and stopping. */
+  readonly routes: Routes
+}
 
 const bodyBytesMax = 4096
 const stopping = { stopping: true }
 
 /** A browser names the page in one of two headers. A page whose own name leads here has that name as its host. */
-function isFromPage({ headers }: IncomingMessage, listeners: ServedCluster["listeners"]): boolean {
+function isFromPage({ headers }: IncomingMessage, addresses: readonly string[]): boolean {
   const host = (headers.host ?? "")
     .toLowerCase()
     .replace(/:\d+$/, "")
     .replace(/^\[(.*)\]$/, "$1")
-  const isAdvertised = Object.values(listeners).some(({ brokers }) => brokers[0]?.toLowerCase().startsWith(`${host}:`))
+  const isAdvertised = addresses.some((address) => address.toLowerCase().startsWith(`${host}:`))
   const isOwn = host === "localhost" || isAdvertised || isIP(host) > 0
   return (
     !isOwn ||
@@ -23,59 +38,43 @@ function isFromPage({ headers }: IncomingMessage, listeners: ServedCluster["list
   )
 }
 
-async function answer(
-  cluster: Omit<ServedCluster, "httpUrl">,
-  request: IncomingMessage,
-): Promise<readonly [status: number, body: unknown]> {
-  const [path, query] = (request.url ?? "").split("?")
-  const { topic = "", group, isolation, encoding } = Object.fromEntries(new URLSearchParams(query))
-  switch (`${request.method} ${path}`) {
-    case "GET /status":
-      return [200, cluster.status()]
-    case "GET /records":
-      return [200, cluster.records(topic, { isolation, encoding } as RecordOptions)]
-    case "GET /offsets":
-      return group === undefined
-        ? [400, { error: "expected /offsets?group=NAME" }]
-        : [200, cluster.committedOffsets(group)]
-    case "GET /ca.pem": {
-      const ca = Object.values(cluster.listeners).find((one) => one.ca)?.ca
-      return ca ? [200, ca] : [404, { error: "this cluster has no generated certificate. Start it with --tls" }]
-    }
-    case "POST /stop":
-      return [200, stopping]
-    case "POST /faults": {
-      let line = ""
-      for await (const chunk of request.setEncoding("utf8")) if (line.length <= bodyBytesMax) line += chunk
-      if (line.length > bodyBytesMax)
-        return [413, { error: `expected one command of at most ${bodyBytesMax} characters` }]
-      if (line.trim() === "quit") return [200, stopping]
-      cluster.run(line)
-      return [200, cluster.status()]
-    }
-    default:
-      return [
-        404,
-        {
-          error:
-            "expected POST /faults, POST /stop, GET /status, GET /ca.pem, GET /records?topic=NAME or GET /offsets?group=NAME",
-        },
-      ]
-  }
+async function runCommand({ served }: HttpApi, request: IncomingMessage): Promise<Reply> {
+  let line = ""
+  for await (const chunk of request.setEncoding("utf8")) if (line.length <= bodyBytesMax) line += chunk
+  if (line.length > bodyBytesMax) return [413, { error: `expected one command of at most ${bodyBytesMax} characters` }]
+  if (line.trim() === "quit") return [200, stopping]
+  served.run(line)
+  return [200, served.status()]
 }
 
-/** The faults and the contents of a cluster, for tests in other languages. */
-export function httpInterface(cluster: Omit<ServedCluster, "httpUrl">, stop: () => void): (socket: Socket) => void {
+async function answer(api: HttpApi, request: IncomingMessage): Promise<Reply> {
+  const routes: Routes = {
+    "POST /faults": () => runCommand(api, request),
+    "POST /stop": () => [200, stopping],
+    "GET /status": () => [200, api.served.status()],
+    ...api.routes,
+  }
+  const names = Object.keys(routes)
+  const [path, query] = (request.url ?? "").split("?")
+  const route = routes[names.find((name) => name.split("?")[0] === `${request.method} ${path}`) ?? ""]
+  if (route) return route(Object.fromEntries(new URLSearchParams(query)))
+  return [404, { error: `expected ${names.slice(0, -1).join(", ")} or ${names.at(-1)}` }]
+}
+
+/** Offers the faults and the contents to tests in other languages. Returns the URL. */
+export async function serveHttp({ bound, requestStop }: Host, options: ClusterOptions, api: HttpApi): Promise<string> {
   const http = createServer(async (request, response) => {
-    const [status, body] = isFromPage(request, cluster.listeners)
+    const [status, body] = isFromPage(request, api.addresses())
       ? [403, { error: "requests from web pages, and for other host names, are rejected" }]
-      : await answer(cluster, request).catch(
+      : await answer(api, request).catch(
           (error: Error) => [error instanceof QuorateError ? 400 : 500, { error: error.message }] as const,
         )
     const [type, text] =
       typeof body === "string" ? ["text/plain", body] : ["application/json", `${JSON.stringify(body)}\n`]
-    if (body === stopping) response.once("close", stop)
+    if (body === stopping) response.once("close", requestStop)
     response.writeHead(status, { "content-type": type, "x-content-type-options": "nosniff" }).end(text)
   })
-  return (socket) => http.emit("connection", socket)
+  const { host = loopback, http: port = 0 } = options
+  const { address } = await bound.bind({ host, port }, (socket) => http.emit("connection", socket))
+  return `http://${addressText({ ...address, host: advertisedBy(options).host })}`
 }

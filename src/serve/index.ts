@@ -1,4 +1,4 @@
-/** `quorate/serve`: only the served cluster, which loads faster than the whole library. */
+/** `quorate/serve`: only the served cluster and ensemble, which load faster than the whole library. */
 
 export type {
   CaughtRequest,
@@ -11,5 +11,6 @@ export type {
   Trigger,
   Undo,
 } from "./faults/types.ts"
-export { type ServedCluster, type ServedListener, startCluster } from "./library.ts"
+export { type ServedCluster, type ServedListener, startCluster, startEnsemble } from "./library.ts"
 export type * from "./types.ts"
+export type * from "./zookeeper/types.ts"

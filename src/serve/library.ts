@@ -8,6 +8,7 @@ import type {
   SecurityProtocol,
   StoredRecord,
 } from "./types.ts"
+import type { EnsembleOptions, ServedEnsemble } from "./zookeeper/types.ts"
 
 /** How clients reach a cluster through one listener. */
 export interface ServedListener {
@@ -94,4 +95,19 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Served
   // A program that serves nothing does not load the wire layer.
   const { startServer } = await import("./start.ts")
   return (await startServer(options)).cluster
+}
+
+/**
+ * Starts an in-memory ZooKeeper ensemble for real clients, like `startCluster`. Quorate's model of ZooKeeper computes
+ * the responses.
+ *
+ * @example
+ * const ensemble = await startEnsemble({ servers: 3 })
+ * const client = zookeeper.createClient(ensemble.connectString)
+ * ensemble.crash() // the leader
+ * await ensemble.stop()
+ */
+export async function startEnsemble(options: EnsembleOptions = {}): Promise<ServedEnsemble> {
+  const { serveEnsemble } = await import("./zookeeper/start.ts")
+  return serveEnsemble(options)
 }

@@ -26,3 +26,7 @@ export const clusterSchema = listenerSchema
     log: z.unknown(),
   })
   .partial()
+
+export const ensembleSchema = clusterSchema
+  .pick({ port: true, host: true, advertise: true, set: true, http: true, memory: true, log: true })
+  .extend({ servers: count.max(7).optional() })

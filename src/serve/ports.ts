@@ -5,20 +5,14 @@ import { Garbled } from "../wire/garbled.ts"
 import type { Api } from "../wire/kafka/messages.ts"
 import { readRequest, writeAnswer } from "../wire/kafka/server-side.ts"
 import { Frames, framed } from "../wire/message-socket.ts"
-import { Trouble } from "../wire/trouble.ts"
 import type { Arrived, ServedApi } from "./api.ts"
 import { offeredApis } from "./apis/index.ts"
-import { Exchange, type Watcher } from "./exchange.ts"
-import type { Undo } from "./faults/types.ts"
+import { type Caught, Exchange } from "./exchange.ts"
+import { Watchers } from "./faults/watchers.ts"
+import { Intake } from "./intake.ts"
 import { Login } from "./login.ts"
 import type { Security } from "./security.ts"
 import type { Server } from "./server.ts"
-
-/** The bytes of all requests that have arrived in part, or wait for their turn. */
-const bufferedMax = 256 * 2 ** 20
-
-/** A connection with so many bytes behind the request that is being handled is not read. */
-const queuedMax = 2 ** 20
 
 /** A listener, as its connections need it. */
 interface Endpoint extends Security, Pick<Arrived, "addresses"> {
@@ -31,26 +25,22 @@ interface Line extends Pick<Arrived, "addresses" | "broker" | "clientHost" | "is
   readonly frames: Frames
   /** Until the client has authenticated. */
   login: Login | undefined
-  isBusy: boolean
   lose(): void
 }
 
 /** The connections to the ports of all listeners. */
 export class Ports {
   readonly offered: ReadonlyMap<Api, ServedApi>
-  readonly #watchers = new Set<Watcher>()
+  readonly watchers: Watchers<Caught>
   readonly #server: Server
   readonly #lines = new Set<Line>()
-  #buffered = 0
+  readonly #intake: Intake
 
   constructor(server: Server) {
     this.#server = server
     this.offered = offeredApis(server.plan)
-  }
-
-  watch(watcher: Watcher): Undo {
-    this.#watchers.add(watcher)
-    return () => void this.#watchers.delete(watcher)
+    this.watchers = new Watchers(server)
+    this.#intake = new Intake(server, "32 MiB")
   }
 
   /** Ends the connections to brokers that have stopped, or that clients cannot reach. */
@@ -76,29 +66,24 @@ export class Ports {
       clientHost: `/${plain.remoteAddress}`,
       frames: new Frames(),
       login: mechanisms && new Login(mechanisms),
-      isBusy: false,
       isOpen: () => !socket.destroyed,
       lose: () => socket.destroy(),
     })
   }
 
   #read(line: Line): void {
-    const { socket } = line
+    const { socket, frames } = line
     this.#lines.add(line)
     socket.on("error", ({ code }: NodeJS.ErrnoException) => {
       if (code?.startsWith("ERR_SSL"))
         this.#refuse(line, `TLS failed with ${code}. Check the client's security.protocol and CA`)
     })
-    socket.on("close", () => {
-      this.#lines.delete(line)
-      this.#buffered -= line.frames.size
-    })
-    socket.on("data", (chunk) => {
-      line.frames.add(chunk)
-      this.#buffered += chunk.length
-      if (this.#buffered > bufferedMax) this.#refuse(line, "unfinished requests take more than 256 MiB")
-      else if (!line.isBusy) void this.#work(line)
-      else if (line.frames.size > queuedMax) socket.pause()
+    socket.on("close", () => this.#lines.delete(line))
+    this.#intake.read({
+      socket,
+      frames,
+      handle: (message) => (line.login ? this.#logIn(line, line.login, message) : this.#respond(line, message)),
+      refuse: (reason) => this.#refuse(line, reason),
     })
   }
 
@@ -107,32 +92,8 @@ export class Ports {
     socket[how]()
   }
 
-  /** Like Kafka, it handles one request of a connection at a time. */
-  async #work(line: Line): Promise<void> {
-    const { socket, frames } = line
-    line.isBusy = true
-    try {
-      while (!socket.destroyed && !line.login?.failure) {
-        const message = frames.next()
-        if (message === undefined) break
-        this.#buffered -= 4 + message.length
-        await (line.login ? this.#logIn(line, line.login, message) : this.#respond(line, message))
-        if (socket.writableNeedDrain) await new Promise((resolve) => socket.once("drain", resolve))
-      }
-    } catch (error) {
-      if (error instanceof Trouble)
-        this.#refuse(line, "it sent TLS, another protocol, or a request of more than 32 MiB")
-      else if (error instanceof Garbled) this.#refuse(line, error.message)
-      else {
-        this.#server.fail(error)
-        socket.destroy()
-      }
-    }
-    line.isBusy = false
-    if (socket.isPaused()) socket.resume()
-  }
-
   async #logIn(line: Line, login: Login, message: Buffer): Promise<void> {
+    if (login.failure) return
     if (login.isBare) {
       const token = login.reply(message)
       if (token) line.socket.write(framed(token))
@@ -151,11 +112,11 @@ export class Ports {
       throw new Garbled(`${api} is not served in version ${version}`)
     const at: Arrived = { server: this.#server, addresses, broker, version, clientId, clientHost, isOpen }
     const handle = login?.handlerOf(api, served.handle) ?? served.handle
-    const answer = await new Exchange(received, at, line, this.#watchers).run(handle)
+    const answer = await new Exchange(received, at, line, this.watchers).run(handle)
     if (answer === "close") socket.destroy()
     if (!socket.writable || typeof answer === "string") return
     // Responses that are ready together leave in one write. A fault at a later request must not take the earlier ones back.
-    if (frames.size > 0 && this.#watchers.size === 0) {
+    if (frames.size > 0 && this.watchers.size === 0) {
       socket.cork()
       process.nextTick(() => socket.uncork())
     }

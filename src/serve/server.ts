@@ -3,8 +3,8 @@ import { OpenDriver } from "../driver/open/open-driver.ts"
 import type { PartitionName } from "../model/broker/ids.ts"
 import type { OpenRules } from "../model/open/cluster.ts"
 import type { TransactionalId } from "../model/transactions/entries.ts"
-import { Clock } from "../wire/clock.ts"
 import { consumerCodec } from "./consumer-codec.ts"
+import { Host } from "./host.ts"
 import type { BrokerSetting, Settings } from "./settings.ts"
 import { Store } from "./store.ts"
 
@@ -20,13 +20,10 @@ export interface ServerPlan {
 }
 
 /** A running model, and all that its brokers need beside it to respond on the wire. */
-export class Server {
+export class Server extends Host {
   readonly plan: ServerPlan
   readonly driver: OpenDriver
   readonly store: Store
-  /** Our own errors, and those of a user's function at a request. */
-  readonly errors: unknown[] = []
-  readonly clock = new Clock((error) => this.fail(error))
   /** The id of the cluster. Those of its topics begin with the same digits. */
   readonly uuid: string = randomUUID()
   readonly transactionTimeouts = new Map<TransactionalId, number>()
@@ -37,9 +34,9 @@ export class Server {
   readonly longPolls = new Map<() => void, ReadonlySet<PartitionName>>()
   /** Lets each fetch wait only a moment, so that consumers can close quickly. */
   endsLongPolls = false
-  readonly #said = new Set<string>()
 
   constructor(plan: ServerPlan) {
+    super("broker", plan.log)
     this.plan = plan
     this.store = new Store(plan.memory, () => this.driver.liveBatches())
     this.driver = new OpenDriver(plan.rules, plan, {
@@ -60,18 +57,6 @@ export class Server {
 
   number(setting: BrokerSetting): number {
     return this.plan.settings.number(setting)
-  }
-
-  /** Clients try again and again, so each such line is said only once. */
-  warn(line: string): void {
-    if (this.#said.has(line) || this.#said.size >= 100) return
-    this.#said.add(line)
-    this.plan.log(line)
-  }
-
-  fail(error: unknown): void {
-    if (this.errors.length === 0) this.errors.push(error)
-    this.warn(`error: ${error instanceof Error ? error.message : error}`)
   }
 }
 

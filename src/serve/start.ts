@@ -1,11 +1,11 @@
 import { checkOptions } from "../support/validate.ts"
-import { addressText } from "../wire/url.ts"
 import { controlsOf } from "./controls.ts"
 import type { ServedCluster } from "./library.ts"
-import { advertisedBy, Listeners, loopback } from "./listeners.ts"
+import { Listeners } from "./listeners.ts"
 import { clusterSchema } from "./options.ts"
 import { addFirstTopics, planOf } from "./plan.ts"
 import { Ports } from "./ports.ts"
+import { clusterRoutes } from "./routes.ts"
 import { Server } from "./server.ts"
 import { startTimers } from "./timers.ts"
 import type { ClusterOptions } from "./types.ts"
@@ -24,21 +24,10 @@ export async function startServer(options: ClusterOptions): Promise<Started> {
   const server = new Server(plan)
   addFirstTopics(server, options)
   const ports = new Ports(server)
-  const listeners = new Listeners(ports, server.driver.brokers, options)
-  let requestStop = (): void => {}
-  const stopped = new Promise<void>((resolve) => {
-    requestStop = resolve
-  }).then(() => {
-    server.clock.stop()
-    return listeners.close()
-  })
-  async function stop(): Promise<void> {
-    requestStop()
-    await stopped
-    if (server.errors.length > 0) throw server.errors.pop()
-  }
+  const listeners = new Listeners(ports, server, options)
+  const { stop, stopped } = server
   try {
-    const { host = loopback, port, advertise, protocol, http } = options
+    const { host, port, advertise, protocol, http } = options
     const { close: _, ...main } = await listeners.open("main", { host, port, advertise, protocol })
     for (const [name, wanted] of Object.entries(options.listeners ?? {})) await listeners.open(name, wanted)
     const cluster: Omit<ServedCluster, "httpUrl"> = {
@@ -50,12 +39,10 @@ export async function startServer(options: ClusterOptions): Promise<Started> {
       stopped,
       stop,
     }
-    let httpUrl: string | undefined
-    if (http !== undefined) {
-      const { httpInterface } = await import("./http.ts")
-      const { address } = await listeners.bind({ host, port: http }, httpInterface(cluster, requestStop))
-      httpUrl = `http://${addressText({ ...address, host: advertisedBy(options).host })}`
-    }
+    const httpUrl =
+      http === undefined
+        ? undefined
+        : await (await import("./http.ts")).serveHttp(server, options, clusterRoutes(cluster))
     startTimers(server)
     return { server, ports, cluster: { ...cluster, httpUrl } }
   } catch (error) {

@@ -69,6 +69,8 @@ export interface TriggerStatus {
   readonly state: "waiting" | "fired" | "not possible"
   /** The broker that received the request. */
   readonly broker?: number
+  /** The ZooKeeper server that received it. */
+  readonly server?: number
   /** Why the fault was not possible. */
   readonly reason?: string
 }

@@ -6,7 +6,7 @@ import { suggestion } from "../../support/nearest.ts"
 export type Options = NonNullable<ParseArgsConfig["options"]>
 
 /** Options that every command has. */
-const commonOptions = {
+export const commonOptions = {
   help: { type: "boolean", short: "h" },
   json: { type: "boolean" },
   verbose: { type: "boolean" },

@@ -1,9 +1,21 @@
-import type { ClusterStatus, GroupStatus } from "../../serve/types.ts"
+import type { ClusterStatus, EnsembleStatus, GroupStatus } from "../../serve/index.ts"
 import { list } from "../../support/nearest.ts"
 import { printable } from "../../support/printable.ts"
 
-/** One line for each broker, controller, coordinator, partition and group, by its subject. */
-export function statusLines({
+/** One line for each part of a cluster or an ensemble, by its subject. */
+export const statusLines = (status: ClusterStatus | EnsembleStatus): ReadonlyMap<string, string> =>
+  "brokers" in status ? clusterLines(status) : ensembleLines(status)
+
+const ensembleLines = ({ servers, sessions }: EnsembleStatus): ReadonlyMap<string, string> =>
+  new Map<string, string>([
+    ...Object.entries(servers).map(([id, role]) => [`server ${id}`, role] as const),
+    ...Object.entries(sessions).map(([id, { server, ephemerals }]) => {
+      const place = server === null ? "disconnected" : `on server ${server}`
+      return [`session ${id}`, ephemerals.length > 0 ? `${place}, owns ${list(ephemerals, 4)}` : place] as const
+    }),
+  ])
+
+function clusterLines({
   brokers,
   controllers,
   coordinators,
@@ -33,7 +45,7 @@ export function statusLines({
 }
 
 /** The whole status, with the active faults and the triggers. */
-export const statusText = (status: ClusterStatus): string =>
+export const statusText = (status: ClusterStatus | EnsembleStatus): string =>
   [
     ...statusLines(status),
     ...status.faults.map((command) => ["fault", command]),

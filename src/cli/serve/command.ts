@@ -1,23 +1,26 @@
-import { createInterface } from "node:readline"
-import { setTimeout as sleep } from "node:timers/promises"
 import { releaseNamed } from "../../formats/spec/release-names.ts"
-import { type ServedCluster, startCluster } from "../../serve/library.ts"
+import { type ServedCluster, startCluster, startEnsemble } from "../../serve/library.ts"
 import type { ClusterOptions } from "../../serve/types.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { printable } from "../../support/printable.ts"
 import { counted } from "../../support/text.ts"
 import type { Context } from "../context.ts"
-import { type Exit, exitInterrupted, exitUnwritable } from "../exit.ts"
-import { memorySize, parse, wholeNumber } from "../input/arguments.ts"
+import { type Exit, exitUnwritable } from "../exit.ts"
+import { commonOptions, memorySize, parse, wholeNumber } from "../input/arguments.ts"
 import type { Io } from "../io.ts"
 import { checkOutputFiles, writeOutput } from "../print/output-files.ts"
 import { noteRelease } from "../print/release-note.ts"
-import { changeLines, statusLines, statusText } from "./changes.ts"
-import { consoleHelp, serveHelp } from "./help.ts"
+import { runConsole } from "./console.ts"
+import { clusterConsoleHelp, ensembleConsoleHelp, serveHelp } from "./help.ts"
 import { listenerFlags, listenerLines, listenerOptionsIn } from "./listeners.ts"
 import { clusterFlags, clusterOptionsIn } from "./options.ts"
 
-/** `quorate serve`: a cluster for real clients, until `quit`, `POST /stop` or a signal. */
+const ensembleFlags = [
+  ...Object.keys(commonOptions),
+  ..."zookeeper port host advertise set set-file http memory".split(" "),
+]
+
+/** `quorate serve`: a cluster or an ensemble for real clients, until `quit`, `POST /stop` or a signal. */
 export function serve(args: readonly string[], { io, help }: Pick<Context, "io" | "help">): Exit {
   const text = { type: "string" } as const
   const { values, positionals } = parse("serve", args, {
@@ -27,23 +30,32 @@ export function serve(args: readonly string[], { io, help }: Pick<Context, "io" 
     ...listenerFlags,
     "write-ca": text,
     controllers: text,
+    zookeeper: text,
   })
   if (values.help === true) return help(serveHelp)
   if (positionals.length > 0) throw new QuorateError("USAGE", `serve: expected only options, found ${positionals[0]}`)
+  const servers = wholeNumber("zookeeper", values.zookeeper, 1, 7)
+  const ofKafka = servers && Object.keys(values).find((flag) => !ensembleFlags.includes(flag))
+  if (ofKafka)
+    throw new QuorateError(
+      "USAGE",
+      `--${ofKafka} is for Kafka, and --zookeeper serves ZooKeeper alone. Leave one of them out`,
+    )
   const options: ClusterOptions = {
-    ...clusterOptionsIn({ port: "9092", ...values }),
+    ...clusterOptionsIn({ port: servers ? "2181" : "9092", ...values }),
     ...listenerOptionsIn(values),
     controllers: wholeNumber("controllers", values.controllers, 1, 5),
     http: wholeNumber("http", values.http, 0, 65535),
     memory: memorySize("memory", values.memory),
     log: (line) => io.err(printable(line)),
   }
+  if (servers) return serveZooKeeper(servers, options, values.json === true, io)
   checkOutputFiles(values)
   return startCluster(options).then(async (cluster) => {
     try {
       if (!writeCa(cluster, values["write-ca"], io)) return exitUnwritable
       announce(cluster, values.kafka, values.json === true, io)
-      return await runConsole(cluster, io)
+      return await runConsole(cluster, clusterConsoleHelp, io)
     } finally {
       await cluster.stop()
     }
@@ -77,40 +89,13 @@ function announce(cluster: ServedCluster, kafka: string | undefined, isJson: boo
   io.err(`This cluster is for tests: it keeps everything in memory, and has no ${lacks}. Type crash 1, help or quit.`)
 }
 
-/** The end of standard input does not end the cluster, because a script may give it none. */
-async function runConsole(cluster: ServedCluster, io: Io): Promise<number> {
-  let shown = statusLines(cluster.status())
-  let hasQuit = false
-  void cluster.stopped.then(() => {
-    hasQuit = true
-  })
-  function showChanges(): number {
-    const before = shown
-    shown = statusLines(cluster.status())
-    return changeLines(before, shown).map((line) => io.err(line)).length
-  }
-  function obey(line: string): void {
-    const word = line.trim().toLowerCase()
-    if (word === "quit" || word === "exit") hasQuit = true
-    else if (word === "help" || word === "?") io.err(consoleHelp)
-    else if (word === "status") io.err(statusText(cluster.status()))
-    else if (word !== "") {
-      cluster.run(line)
-      if (showChanges() === 0) io.err("  ok")
-    }
-  }
-  const input = createInterface({ input: process.stdin }).on("line", (line) => {
-    try {
-      obey(line)
-    } catch (error) {
-      if (!(error instanceof QuorateError)) throw error
-      io.err(`  ${error.message}`)
-    }
-  })
-  while (!hasQuit && !io.isInterrupted()) {
-    await sleep(200)
-    showChanges()
-  }
-  input.close()
-  return hasQuit ? 0 : exitInterrupted
+async function serveZooKeeper(count: number, options: ClusterOptions, isJson: boolean, io: Io): Promise<number> {
+  const { port, host, advertise, set, http, memory, log } = options
+  const ensemble = await startEnsemble({ servers: count, port, host, advertise, set, http, memory, log })
+  const { url, servers, connectString, httpUrl } = ensemble
+  io.out(isJson ? JSON.stringify({ url, servers, connectString, httpUrl }) : url)
+  if (httpUrl !== undefined && !isJson) io.out(httpUrl)
+  io.err(`${counted(count, "ZooKeeper server")}, with the connect string ${connectString}`)
+  io.err("This ensemble is for tests: it keeps everything in memory, and enforces no ACLs. Type crash 1, help or quit.")
+  return runConsole(ensemble, ensembleConsoleHelp, io).finally(ensemble.stop)
 }

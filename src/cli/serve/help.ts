@@ -1,15 +1,24 @@
-import { faultCommands } from "../../serve/faults/commands.ts"
+import { clusterUsages, ensembleUsages, type Usage } from "../../serve/faults/usages.ts"
 
-export const consoleHelp = [
-  ...faultCommands,
+const table = (rows: readonly Usage[]): string =>
+  rows.map(([usage, about]) => `  ${usage.padEnd(33)}${about}`).join("\n")
+
+export const clusterConsoleHelp = table([
+  ...Object.values(clusterUsages),
   ["at API [N] [MOMENT] FAULT", "inject a fault at the Nth request from now: at Produce 2 appended crash it"],
   ["", "MOMENT is received, appended or done (default: done, or received for error)"],
   ["", 'as BROKER, write "it" for the broker that received the request'],
   ["status", "show all brokers, controllers, partitions, groups, active faults and triggers"],
   ["quit", "stop the cluster"],
-]
-  .map(([usage, about]) => `  ${usage?.padEnd(33)}${about}`)
-  .join("\n")
+])
+
+export const ensembleConsoleHelp = table([
+  ...Object.values(ensembleUsages),
+  ["at REQUEST [N] [MOMENT] FAULT", "inject a fault at the Nth request from now: at delete received lose"],
+  ["", 'MOMENT is received or done (default). As SERVER, "it" received the request'],
+  ["status", "show all servers, sessions, active faults and triggers"],
+  ["quit", "stop the ensemble"],
+])
 
 export const serveHelp = `quorate serve [OPTIONS]
 
@@ -42,9 +51,15 @@ Listeners and security
   --user NAME:PASSWORD   require SASL with PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512; may be repeated, also for one NAME
 
 Commands to type while the cluster runs
-${consoleHelp}
+${clusterConsoleHelp}
+
+ZooKeeper
+  --zookeeper N          serve a ZooKeeper ensemble of 1 to 7 servers in place of Kafka, by default from port 2181.
+                         It takes --port, --host, --advertise, --http, --memory and --json, and settings of zoo.cfg
+                         with --set and --set-file. Type help while it runs to see its faults
 
 Examples
 $ quorate serve --topic orders:6
 $ quorate serve --port 0 --brokers 1 --http 0 --json
+$ quorate serve --zookeeper 3
 $ quorate serve --kafka 3.9 --set auto.create.topics.enable=false`

@@ -4,8 +4,8 @@ import type { Undo } from "./types.ts"
 export interface Damage {
   /** The command that causes it, such as `hold 3`. */
   readonly command: string
-  readonly kind: "broker" | "controller" | "link" | "follower" | "leader"
-  /** The id of a broker or controller, or the ends of a link. */
+  readonly kind: "broker" | "controller" | "link" | "follower" | "leader" | "server" | "silence"
+  /** The id of a process or a client, or the ends of a link. */
   readonly id: number | string
   repair(): void
 }

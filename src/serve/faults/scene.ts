@@ -1,6 +1,7 @@
 import type { Server } from "../server.ts"
 import { refuse } from "../usage.ts"
 import type { ActiveFaults } from "./active.ts"
+import { idAmong } from "./target.ts"
 
 /** What a fault acts on. */
 export interface Scene {
@@ -11,14 +12,8 @@ export interface Scene {
   settle(): void
 }
 
-/** The id of a broker or a controller, as a number or as a word of a command. */
-export function idOf({ driver }: Scene, kind: "broker" | "controller", given: number | string): number {
-  const ids = driver[`${kind}s`]
-  return (
-    ids.find((id) => `${id}` === `${given}`) ??
-    refuse(`expected a ${kind} from ${ids[0]} to ${ids.at(-1)}, found ${given}`)
-  )
-}
+export const idOf = ({ driver }: Scene, kind: "broker" | "controller", given: number | string): number =>
+  idAmong(driver[`${kind}s`], kind, given)
 
 /** The controller that a fault names, or else the active one. */
 export const controllerOf = (scene: Scene, given: number | undefined): number =>

@@ -1,0 +1,45 @@
+import { createInterface } from "node:readline"
+import { setTimeout as sleep } from "node:timers/promises"
+import type { ServedCluster, ServedEnsemble } from "../../serve/index.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { exitInterrupted } from "../exit.ts"
+import type { Io } from "../io.ts"
+import { changeLines, statusLines, statusText } from "./changes.ts"
+
+/** Runs typed commands, and shows what changes. The end of standard input does not end it, because a script may give it none. */
+export async function runConsole(served: ServedCluster | ServedEnsemble, help: string, io: Io): Promise<number> {
+  let shown = statusLines(served.status())
+  let hasQuit = false
+  void served.stopped.then(() => {
+    hasQuit = true
+  })
+  function showChanges(): number {
+    const before = shown
+    shown = statusLines(served.status())
+    return changeLines(before, shown).map((line) => io.err(line)).length
+  }
+  function obey(line: string): void {
+    const word = line.trim().toLowerCase()
+    if (word === "quit" || word === "exit") hasQuit = true
+    else if (word === "help" || word === "?") io.err(help)
+    else if (word === "status") io.err(statusText(served.status()))
+    else if (word !== "") {
+      served.run(line)
+      if (showChanges() === 0) io.err("  ok")
+    }
+  }
+  const input = createInterface({ input: process.stdin }).on("line", (line) => {
+    try {
+      obey(line)
+    } catch (error) {
+      if (!(error instanceof QuorateError)) throw error
+      io.err(`  ${error.message}`)
+    }
+  })
+  while (!hasQuit && !io.isInterrupted()) {
+    await sleep(200)
+    showChanges()
+  }
+  input.close()
+  return hasQuit ? 0 : exitInterrupted
+}

@@ -1,0 +1,72 @@
+import type { Socket } from "node:net"
+import { Garbled } from "../wire/garbled.ts"
+import type { Frames } from "../wire/message-socket.ts"
+import { Trouble } from "../wire/trouble.ts"
+import type { Host } from "./host.ts"
+
+/** The bytes of all requests that have arrived in part, or wait for their turn. */
+const bufferedMax = 256 * 2 ** 20
+
+/** A connection with so many bytes behind the request that is being handled is not read. */
+const queuedMax = 2 ** 20
+
+export interface Reader {
+  readonly socket: Socket
+  readonly frames: Frames
+  /** May throw `Garbled`. */
+  handle(message: Buffer): Promise<void>
+  /** Closes the connection, and tells the user why. */
+  refuse(reason: string): void
+}
+
+/** Reads the requests of all connections within one memory limit. It hands on one request of a connection at a time. */
+export class Intake {
+  readonly #host: Host
+  readonly #limit: string
+  readonly #busy = new WeakSet<Reader>()
+  #buffered = 0
+
+  /** `limit` names the size of the largest request. */
+  constructor(host: Host, limit: string) {
+    this.#host = host
+    this.#limit = limit
+  }
+
+  read(reader: Reader): void {
+    const { socket, frames } = reader
+    socket.on("close", () => {
+      this.#buffered -= frames.size
+    })
+    socket.on("data", (chunk) => {
+      frames.add(chunk)
+      this.#buffered += chunk.length
+      if (this.#buffered > bufferedMax) reader.refuse("unfinished requests take more than 256 MiB")
+      else if (!this.#busy.has(reader)) void this.#work(reader)
+      else if (frames.size > queuedMax) socket.pause()
+    })
+  }
+
+  async #work(reader: Reader): Promise<void> {
+    const { socket, frames } = reader
+    this.#busy.add(reader)
+    try {
+      while (!socket.destroyed) {
+        const message = frames.next()
+        if (message === undefined) break
+        this.#buffered -= 4 + message.length
+        await reader.handle(message)
+        if (socket.writableNeedDrain) await new Promise((resolve) => socket.once("drain", resolve))
+      }
+    } catch (error) {
+      if (error instanceof Trouble)
+        reader.refuse(`it sent TLS, another protocol, or a request of more than ${this.#limit}`)
+      else if (error instanceof Garbled) reader.refuse(error.message)
+      else {
+        this.#host.fail(error)
+        socket.destroy()
+      }
+    }
+    this.#busy.delete(reader)
+    if (socket.isPaused()) socket.resume()
+  }
+}

@@ -1,0 +1,193 @@
+import type { Socket } from "node:net"
+import { setImmediate as nextTurn } from "node:timers/promises"
+import { channelTo, removeVisitor, type Visitor } from "../../model/zookeeper/open/state.ts"
+import { Frames, framed } from "../../wire/message-socket.ts"
+import { hex } from "../../wire/zookeeper/answers.ts"
+import { newTicket } from "../../wire/zookeeper/connection.ts"
+import { readCall, readHandshake } from "../../wire/zookeeper/server-requests.ts"
+import { type Response, writeEvent, writeResponse, writeTicket } from "../../wire/zookeeper/server-responses.ts"
+import type { Moment } from "../faults/types.ts"
+import type { Reader } from "../intake.ts"
+import { Identity } from "./acls.ts"
+import { replyToWord } from "./four-letter-words.ts"
+import { respondTo } from "./handlers.ts"
+import type { Keeper } from "./keeper.ts"
+import { Link } from "./link.ts"
+import type { ZooKeeperRequest } from "./types.ts"
+import { inHex, toWire } from "./zxids.ts"
+
+const backlogMax = 128 * 2 ** 20
+
+/** After so many milliseconds of work for one client, the others get their turn. */
+const sliceMs = 20
+
+/** The errors after which a server closes the connection. */
+const fatalErrors: readonly unknown[] = ["SessionExpired", "SessionMoved", "AuthFailed"]
+
+interface Request extends Pick<ZooKeeperRequest, "api" | "path"> {
+  /** Without a result, the server closes the connection. */
+  run(): readonly [response: Response, message: Buffer] | undefined
+}
+
+let opened = 0
+
+/** One connection of a client to a server. */
+export class Connection implements Visitor, Reader {
+  readonly name = `client${++opened}`
+  readonly keeper: Keeper
+  readonly listener: string
+  readonly server: number
+  readonly socket: Socket
+  readonly frames: Frames
+  readonly identity = new Identity()
+  readonly #link: Link
+  /** The session that it has, or has asked to resume. */
+  #session: string | undefined
+  #isAttached = false
+  #exchange: Promise<void> | undefined
+  #workedMs = 0
+
+  constructor(keeper: Keeper, listener: string, server: number, socket: Socket) {
+    this.keeper = keeper
+    this.listener = listener
+    this.server = server
+    this.socket = socket
+    this.frames = new Frames(keeper.settings["jute.maxbuffer"])
+    this.#link = new Link(socket, () => [...keeper.silenced].some((client) => this.isOf(client)))
+  }
+
+  open(): void {
+    const { keeper, socket, server } = this
+    const peers = [...keeper.connections].filter(
+      (one) => one.server === server && one.socket.remoteAddress === socket.remoteAddress,
+    )
+    keeper.connections.add(this)
+    const forget = (): void => {
+      keeper.connections.delete(this)
+      this.close()
+    }
+    // A delayed request arrives even if its client has given up.
+    socket.on("close", () => Promise.resolve(this.#exchange).then(forget, forget))
+    socket.on("readable", () => this.#readFirstWord())
+    if (peers.length >= (keeper.settings.maxClientCnxns || Number.POSITIVE_INFINITY))
+      this.refuse("its address has reached maxClientCnxns")
+    else this.deliver()
+  }
+
+  /** A client is a session or a listener. `undefined` stands for all. */
+  isOf(client: string | undefined): boolean {
+    return client === undefined || client === this.listener || client === this.#session
+  }
+
+  close(): void {
+    removeVisitor(this.keeper.driver.state, this)
+    this.#link.close()
+  }
+
+  refuse(reason: string): void {
+    this.keeper.warn(`Server ${this.server} closed a connection: ${reason}.`)
+    this.socket.destroy()
+  }
+
+  /** Passes on what the model has done to this connection. */
+  deliver(): void {
+    const { driver } = this.keeper
+    for (const message of driver.state.zkChannels[channelTo(this)]?.splice(0) ?? [])
+      if (message.kind === "WatchEvent") this.#send(writeEvent(message.event.type, message.event.path))
+    if (this.#link.backlog > backlogMax) this.refuse("its client has left more than 128 MiB unread")
+    else if (this.#isAttached ? driver.connectionOf(this) : driver.server(this.server).up) this.#link.flush()
+    else this.close()
+  }
+
+  async handle(message: Buffer): Promise<void> {
+    if (this.#link.isClosed) return
+    const request = this.#isAttached ? this.#callIn(message) : this.#handshakeIn(message)
+    await this.#link.arrival()
+    if (this.#link.isClosed || this.socket.destroyed) return
+    this.#exchange = this.#serve(request)
+    await this.#exchange
+    if (this.#workedMs < sliceMs) return
+    this.#workedMs = 0
+    await nextTurn()
+  }
+
+  /** The first four bytes are a command such as `ruok`, or the length of a handshake. */
+  #readFirstWord(): void {
+    const first: Buffer | null = this.socket.read(4)
+    if (first === null) return
+    this.socket.removeAllListeners("readable")
+    const word = first.toString("latin1")
+    if (/^[a-z]{4}$/.test(word)) {
+      this.#link.send(Buffer.from(replyToWord(word, this)))
+      this.close()
+    } else {
+      this.socket.unshift(first)
+      this.keeper.intake.read(this)
+    }
+    setImmediate(() => this.socket.resume())
+  }
+
+  async #serve(request: Request): Promise<void> {
+    this.#count("received")
+    await this.#announce(request, "received")
+    const start = performance.now()
+    const [response, message] = (!this.#link.isClosed && request.run()) || []
+    this.keeper.deliver()
+    this.#workedMs += performance.now() - start
+    if (response === undefined || message === undefined) return this.close()
+    await this.#link.holding(() => {
+      this.#send(message)
+      return this.#announce(request, "done", { error: response.error, path: response.path })
+    })
+    if (request.api === "closeSession" || fatalErrors.includes(response.error)) this.close()
+  }
+
+  async #announce({ api, path }: Request, moment: Moment, response?: ZooKeeperRequest["response"]): Promise<void> {
+    const { server, listener, keeper } = this
+    const delays: Promise<void>[] = []
+    const faults = { lose: () => this.close(), delay: (ms: number) => void delays.push(keeper.clock.sleep(ms)) }
+    keeper.watchers.announce({ api, path, server, listener, session: this.#session, response, ...faults }, moment)
+    await Promise.all(delays)
+  }
+
+  #handshakeIn(message: Buffer): Request {
+    const asked = readHandshake(message)
+    if (asked.id !== 0n) this.#session = hex(asked.id)
+    const run: Request["run"] = () => {
+      const lease = this.keeper.sessions.open(this, asked)
+      if (typeof lease !== "object") return lease && [{ error: "SessionExpired" }, writeTicket(asked, newTicket(0))]
+      this.#isAttached = true
+      this.#session = inHex(lease.id)
+      return [{}, writeTicket(asked, { ...lease, id: BigInt(this.#session) })]
+    }
+    return { api: "connect", path: undefined, run }
+  }
+
+  #callIn(message: Buffer): Request {
+    const { id, type, call } = readCall(message)
+    const { driver, sessions } = this.keeper
+    const run: Request["run"] = () => {
+      const known = driver.connectionOf(this)
+      if (known === undefined) return undefined
+      sessions.touch(known.session)
+      const response = call ? respondTo(call, { from: this, known }) : { error: "Unimplemented" }
+      if (response.error === "Unimplemented")
+        this.keeper.warn(
+          `A request with opcode ${type} got Unimplemented. docs/reference/serve-zookeeper.md lists what is served.`,
+        )
+      return [response, writeResponse(id, toWire(driver.server(this.server).lastProcessed), call, response)]
+    }
+    const first = call?.op === "multi" ? call.parts[0] : call
+    return { api: call?.op ?? `opcode ${type}`, path: first && "path" in first ? first.path : undefined, run }
+  }
+
+  #send(message: Buffer): void {
+    this.#count("sent")
+    this.#link.send(framed(message))
+  }
+
+  #count(way: "received" | "sent"): void {
+    const packets = this.keeper.packets.get(this.server)
+    if (packets) packets[way] += 1
+  }
+}

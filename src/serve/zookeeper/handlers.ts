@@ -1,0 +1,140 @@
+import { contentOf } from "../../model/zookeeper/open/nodes.ts"
+import type { OpenWrite } from "../../model/zookeeper/open/writes.ts"
+import { read } from "../../model/zookeeper/serving/reads.ts"
+import { rearm } from "../../model/zookeeper/serving/watches.ts"
+import type { ClientConnection, WatchName, Znode } from "../../model/zookeeper/state.ts"
+import { Garbled } from "../../wire/garbled.ts"
+import type { Call } from "../../wire/zookeeper/server-requests.ts"
+import type { Response } from "../../wire/zookeeper/server-responses.ts"
+import type { Connection } from "./connection.ts"
+import { fromWire, toWire } from "./zxids.ts"
+
+type CallOf<Op extends Call["op"]> = Extract<Call, { op: Op }>
+
+/** A connection, and what its server remembers of it in the model. */
+interface Caller {
+  readonly from: Connection
+  readonly known: { -readonly [Field in keyof ClientConnection]: ClientConnection[Field] }
+}
+
+const watchesMax = 20_000
+const watchedPathMax = 4096
+
+/** By `AddWatchMode`. */
+const lastingTables = ["persistentWatches", "recursiveWatches"] as const
+const allTables = ["childWatches", "dataWatches", ...lastingTables] as const
+
+/** By `WatcherType`. */
+const tablesOfType = [
+  [],
+  ["childWatches"],
+  ["dataWatches"],
+  allTables,
+  ["persistentWatches"],
+  ["recursiveWatches"],
+] as const
+
+export const watchCount = (known: ClientConnection): number =>
+  allTables.reduce((sum, table) => sum + (known[table]?.length ?? 0), 0)
+
+const handlers: { readonly [Op in Call["op"]]: (call: CallOf<Op>, caller: Caller) => Response } = {
+  create: writeOne,
+  delete: writeOne,
+  setData: writeOne,
+  setAcl: writeOne,
+  check: () => ({ error: "Unimplemented" }),
+  multi: ({ parts }, caller) => writeAll(parts, caller),
+  exists: readNode,
+  getData: readNode,
+  getChildren: readNode,
+  getAcl: (call, caller) => readNode({ ...call, op: "getData", watch: false }, caller),
+  // A follower at rest has all that its leader has.
+  sync: ({ path }, caller) => moved(caller) ?? { path },
+  addWatch: ({ path, kind }, { known }) => addWatches(known, kind, [path]),
+  setWatches,
+  checkWatches: findWatches,
+  removeWatches: findWatches,
+  auth: ({ scheme, secret }, { from }) => (from.identity.add(scheme, secret) ? {} : { error: "AuthFailed" }),
+  ping: (_, caller) => moved(caller) ?? {},
+  closeSession(_, { from, known }) {
+    from.keeper.sessions.end(known.session, from)
+    return {}
+  },
+}
+
+/** The names that triggers take. */
+export const requestNames: readonly string[] = [...Object.keys(handlers), "connect"]
+
+export const respondTo = (call: Call, caller: Caller): Response => handlers[call.op](call as never, caller)
+
+const moved = ({ from, known }: Caller): Response | undefined =>
+  from.keeper.sessions.leases.get(known.session)?.owner === from ? undefined : { error: "SessionMoved" }
+
+function writeOne(write: OpenWrite, caller: Caller): Response {
+  const { parts, error } = writeAll([write], caller)
+  return parts?.[0] ?? { error }
+}
+
+function writeAll(writes: readonly OpenWrite[], caller: Caller): Response {
+  const refusal = moved(caller)
+  if (refusal) return refusal
+  const { identity, keeper } = caller.from
+  const resolved = writes.map((write) => ("acl" in write ? { ...write, acl: identity.resolved(write.acl) } : write))
+  const { written, error } = keeper.driver.write(caller.known.session, resolved, Date.now())
+  return { error, parts: written.map(({ path, node }) => ({ path, ...(node && shown(node)) })) }
+}
+
+function readNode(call: CallOf<"exists" | "getData" | "getChildren">, { from, known }: Caller): Response {
+  const { driver } = from.keeper
+  if (!call.path.startsWith("/")) return { error: "NoNode" }
+  if (call.watch) checkRoom(known, [call.path])
+  const result = read(driver.state, from.server, from.name, call, {})
+  const node = driver.server(from.server).tree.nodes[call.path]
+  return result.ok ? { children: result.children ?? [], ...(node && shown(node)) } : { error: result.error }
+}
+
+function shown(node: Znode): Response {
+  const { bytes, acl, ...counts } = contentOf(node)
+  const stat = {
+    ...counts,
+    version: node.version,
+    cversion: 2 * node.creates - counts.numChildren,
+    dataLength: bytes?.length ?? 0,
+    czxid: toWire(node.czxid),
+    mzxid: toWire(node.mzxid),
+    pzxid: toWire(node.pzxid),
+    ephemeralOwner: toWire(node.ephemeralOwner ?? 0),
+  }
+  return { bytes, acl, stat }
+}
+
+function checkRoom(known: ClientConnection, paths: readonly string[]): void {
+  if (watchCount(known) + paths.length > watchesMax || paths.some(({ length }) => length > watchedPathMax))
+    throw new Garbled("it has more than 20,000 watches, or one on a path of more than 4,096 characters")
+}
+
+function addWatches(known: Caller["known"], mode: number, paths: readonly string[]): Response {
+  const table = lastingTables[mode]
+  if (table === undefined) return { error: "MarshallingError" }
+  checkRoom(known, paths)
+  known[table] = [...new Set([...(known[table] ?? []), ...paths])]
+  return {}
+}
+
+function setWatches({ once, lasting, lastZxid }: CallOf<"setWatches">, { from, known }: Caller): Response {
+  const { driver } = from.keeper
+  checkRoom(known, Object.values(once).flat())
+  for (const [kind, paths] of Object.entries(once)) {
+    const watches = paths.map((path) => `${kind}:${path}` as WatchName)
+    rearm(driver.state, from.server, from.name, driver.server(from.server).tree, watches, fromWire(lastZxid))
+  }
+  for (const [mode, paths] of lasting.entries()) addWatches(known, mode, paths)
+  return {}
+}
+
+function findWatches({ op, path, kind }: CallOf<"checkWatches" | "removeWatches">, { known }: Caller): Response {
+  const tables = tablesOfType[kind]?.filter((table) => known[table]?.includes(path)) ?? []
+  if (op === "removeWatches")
+    for (const table of tables) known[table] = known[table]?.filter((one) => one !== path) ?? []
+  return tables.length > 0 ? {} : { error: "NoWatcher" }
+}

@@ -1,0 +1,32 @@
+import type { Admission } from "../../driver/open/ensemble.ts"
+import { contentOf } from "../../model/zookeeper/open/nodes.ts"
+import type { Znode } from "../../model/zookeeper/state.ts"
+import type { Host } from "../host.ts"
+
+/** The model copies its table of nodes at each write. That suits locks and elections, and not a database. */
+const nodesMax = 10_000
+
+/** About what a node, or an entry of its ACL, takes beside its text. */
+const overhead = 200
+
+function sizeOf(path: string, node: Znode | null | undefined): number {
+  if (!node) return 0
+  const { bytes, acl } = contentOf(node)
+  return acl.reduce((sum, { id }) => sum + overhead + id.length, overhead + path.length + (bytes?.length ?? 0))
+}
+
+/** Admits the transactions that keep the tree within its limits. */
+export function quota(host: Host, memory: number): Admission {
+  let used = { count: 0, size: 0 }
+  return ({ nodes }, { changes }) => {
+    let { count, size } = used
+    for (const [path, node] of Object.entries(changes)) {
+      count += Number(node !== null) - Number(path in nodes)
+      size += sizeOf(path, node) - sizeOf(path, nodes[path])
+    }
+    const limit = count > nodesMax ? "its limit of 10,000 znodes" : size > memory && "its memory limit"
+    if (limit) host.warn(`The ensemble has reached ${limit}. Writes get QuotaExceeded until znodes are deleted.`)
+    else used = { count, size }
+    return !limit
+  }
+}

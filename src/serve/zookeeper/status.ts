@@ -1,0 +1,38 @@
+import { contentOf } from "../../model/zookeeper/open/nodes.ts"
+import type { Server } from "../../model/zookeeper/state.ts"
+import { groupedBy } from "../../support/collections.ts"
+import type { Keeper } from "./keeper.ts"
+import type { EnsembleStatus, SessionStatus, StoredNode } from "./types.ts"
+import { inHex } from "./zxids.ts"
+
+const roles = { leading: "leader", following: "follower", looking: "looking" } as const
+
+export const roleOf = ({ up, role }: Server): EnsembleStatus["servers"][number] => (up ? roles[role] : "down")
+
+export function ensembleStatus({ driver, sessions, active }: Keeper): Omit<EnsembleStatus, "triggers"> {
+  const { nodes } = driver.tree
+  const owned = groupedBy(Object.keys(nodes), (path) => nodes[path]?.ephemeralOwner)
+  const leases = [...sessions.leases.values()].map(({ id, timeout, owner }): [string, SessionStatus] => [
+    inHex(id),
+    {
+      timeoutMs: timeout,
+      listener: owner.listener,
+      server: driver.connectionOf(owner) ? owner.server : null,
+      ephemerals: owned.get(id) ?? [],
+    },
+  ])
+  return {
+    servers: Object.fromEntries(driver.ids.map((id) => [id, roleOf(driver.server(id))])),
+    sessions: Object.fromEntries(leases),
+    faults: active.commands,
+  }
+}
+
+export const storedNodes = ({ driver }: Keeper): Record<string, StoredNode> =>
+  Object.fromEntries(
+    Object.entries(driver.tree.nodes).map(([path, node]) => {
+      const { bytes } = contentOf(node)
+      const owner = node.ephemeralOwner === null ? null : inHex(node.ephemeralOwner)
+      return [path, { data: bytes && Buffer.from(bytes).toString(), version: node.version, owner }]
+    }),
+  )

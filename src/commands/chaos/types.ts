@@ -88,9 +88,9 @@ export interface RunEvidence {
   readonly timeline?: RunTimeline | undefined
 }
 
-export interface ApplicationFailure extends RunEvidence {
+export interface ApplicationFailure<Property extends string = ApplicationProperty> extends RunEvidence {
   /** The violated property. */
-  readonly promise: ApplicationProperty
+  readonly promise: Property
   /** What went wrong, such as "order-4 is missing from invoices". */
   readonly says: string
   /** The timeline of the faults and the affected record. */
@@ -114,8 +114,9 @@ export interface FaultRun extends RunEvidence {
 }
 
 /** A failure with the smallest plan that showed it. */
-export interface ShrunkFailure extends ApplicationFailure {
-  readonly plan: FaultPlan
+export interface ShrunkFailure<Property extends string = ApplicationProperty, Fault = PlannedFault>
+  extends ApplicationFailure<Property> {
+  readonly plan: readonly Fault[]
   /** The number of faults before shrinking. */
   readonly shrunkFrom: number
   readonly reruns: number
@@ -126,20 +127,26 @@ export interface ShrunkFailure extends ApplicationFailure {
 }
 
 /** The result of `testApplication`. */
-export interface ChaosReport extends Pick<FaultRun, "verdict" | "checks">, RunEvidence {
-  readonly failure?: ShrunkFailure
+export interface ChaosReport<
+  Property extends string = ApplicationProperty,
+  Fault extends { readonly kind: string } = PlannedFault,
+> extends Pick<FaultRun, "verdict">,
+    RunEvidence {
+  /** For each enabled property, how often it was checked. */
+  readonly checks: Readonly<Partial<Record<Property, number>>>
+  readonly failure?: ShrunkFailure<Property, Fault>
   /** With `keepGoing`, the distinct failures after the first. */
-  readonly otherFailures?: readonly ShrunkFailure[]
+  readonly otherFailures?: readonly ShrunkFailure<Property, Fault>[]
   /** What the verdict does not cover, and what Quorate has adapted to. */
   readonly notes?: readonly string[]
   /** The number of records in each output, over all runs. */
   readonly outputs?: Readonly<Record<string, number>>
   /** For each enabled fault type that was never injected, the cause. */
-  readonly unfired?: Readonly<Partial<Record<FaultKind, string>>>
+  readonly unfired?: Readonly<Partial<Record<Fault["kind"], string>>>
   /** Reasons why the result may be inconclusive. */
   readonly doubts: readonly string[]
   /** How often each enabled fault type was injected. */
-  readonly fired: Readonly<Partial<Record<FaultKind, number>>>
+  readonly fired: Readonly<Partial<Record<Fault["kind"], number>>>
   /** Not counting those that shrink and confirm a failure. */
   readonly runs: number
   /** How many of the `runs` had no fault. */

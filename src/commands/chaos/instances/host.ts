@@ -1,13 +1,19 @@
 import { QuorateError } from "../../../support/errors.ts"
+import type { Host } from "../core/launch.ts"
 import { type EventData, sinks, used } from "../judge/events.ts"
 import { environmentOf, type Places } from "../options/placeholders.ts"
 import type { Stage } from "../run/stage.ts"
+import type { ApplicationContext } from "../types.ts"
 import type { Instance } from "./fleet.ts"
-import type { Host } from "./launch.ts"
 import { untilSteady } from "./steadiness.ts"
 
+export interface KafkaHost extends Host, Omit<ApplicationContext, "crash" | "env"> {
+  /** Waits until a consumer in this thread can be stopped safely. */
+  untilSteady(): Promise<void>
+}
+
 /** Gives an instance its addresses, and turns its reports and its log into events. */
-export function hostOf(stage: Stage, instance: Instance, places: Places): Omit<Host, "work" | "ended"> {
+export function hostOf(stage: Stage, instance: Instance, places: Places): Omit<KafkaHost, "work" | "ended"> {
   const { setup, journal, log } = stage
   const { name, holds } = instance
   const report = (what: EventData["report"]["what"]) => (id: string) =>

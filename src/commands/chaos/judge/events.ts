@@ -1,3 +1,4 @@
+import type { EventsOf, LifeData, Stamped } from "../core/events.ts"
 import type { FaultKind, PlannedFault } from "../types.ts"
 
 /* What a run records. Everything in this folder is a pure function of these events. */
@@ -45,7 +46,7 @@ interface Offsets {
   readonly to: number
 }
 
-export interface EventData {
+export interface EventData extends LifeData {
   /** Recorded when it is offered, and again with the outcome. An HTTP request has neither topic nor place. */
   input: {
     id: string
@@ -72,17 +73,6 @@ export interface EventData {
   latest: Offsets
   commit: Offsets
   error: { instance: string; broker: number; api: string; error: string }
-  start: { instance: string }
-  /** Its first request, or its open port. */
-  up: { instance: string }
-  /** `clash` is a log line which says that another process has its port or its lock. */
-  exit: {
-    instance: string
-    isAsked: boolean
-    restarts: boolean
-    error?: string | undefined
-    clash?: string | undefined
-  }
   /** Only a fault that took effect. */
   fault: { fault: PlannedFault; says?: string | undefined; lanes: readonly string[] }
   /** `of` is the number of the fault's event. */
@@ -92,19 +82,13 @@ export interface EventData {
   calm: object
   /** The timeouts of silent members were made to expire. */
   expiry: object
-  /** `isFailure`: duplicates are to be expected from now on. */
-  note: { says: string; instance: string; isFailure?: boolean }
-  /** Quorate could not observe all that it needs. */
-  mishap: { says: string }
   end: { ending: Ending }
 }
 
 export type EventKind = keyof EventData
 
-/** `at` is in seconds from the start of the run. `number` orders the events of all kinds. */
-export type RunEvent<Kind extends EventKind> = Readonly<EventData[Kind] & { at: number; number: number }>
-
-export type Events = { readonly [Kind in EventKind]: readonly RunEvent<Kind>[] }
+export type RunEvent<Kind extends EventKind> = Stamped<EventData[Kind]>
+export type Events = EventsOf<EventData>
 
 export const noEvents = (): { [Kind in EventKind]: RunEvent<Kind>[] } => ({
   ...{ input: [], fed: [], output: [], removal: [], report: [], work: [] },
@@ -117,9 +101,6 @@ export const used = ({ use }: Events, how: EventData["use"]["how"]): readonly st
 
 export const crashesIn = ({ exit }: Events): readonly RunEvent<"exit">[] =>
   exit.filter(({ isAsked, error }) => !isAsked && error !== undefined)
-
-export const exitText = ({ instance, error }: RunEvent<"exit">): string =>
-  `${instance} terminates with ${error ?? "exit code 0"}`
 
 /** The instances that are running, or were when the run was ended. */
 export function livingIn({ start, exit, end: [end] }: Events): readonly RunEvent<"start">[] {

@@ -1,6 +1,7 @@
 import { listed } from "../../../support/text.ts"
+import { exitText } from "../core/events.ts"
 import type { ApplicationProperty, FaultRun } from "../types.ts"
-import { crashesIn, exitText, sinks, used } from "./events.ts"
+import { crashesIn, sinks, used } from "./events.ts"
 import { isForFailures } from "./ledger.ts"
 import { checkOf, lostIn } from "./properties.ts"
 import type { Finding } from "./sequences.ts"

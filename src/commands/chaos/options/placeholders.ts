@@ -1,11 +1,13 @@
 import { plain } from "../../../support/nearest.ts"
 import { distance } from "../../../support/similar-names.ts"
 import { addressText } from "../../../wire/url.ts"
-import { brokerVariables, instanceVariables, runVariables } from "./variables.ts"
+import { brokerVariables, instanceVariables, runVariables, zooKeeperVariables } from "./variables.ts"
 
 /** What the placeholders stand for, for one instance or command in one run. */
 export interface Places {
   readonly brokers: readonly string[]
+  /** The connect string, in a run on ZooKeeper. */
+  readonly zookeeper?: string
   readonly port: number
   readonly run: number
   readonly instance: number
@@ -15,7 +17,7 @@ export interface Places {
 
 /** `{{name}}` or `{name}`. A shell's `${name}`, curl's `%{name}` and kafkajs's `Kafka({brokers})` are not ours. */
 const braces = /\{\{([\w-]{1,20})\}\}|(?<![$%]|Kafka\()\{([\w-]{1,20})\}/g
-const fixedNames = ["brokers", "broker", "broker-host", "broker-port", "port", "run", "instance", "dir"]
+const fixedNames = ["brokers", "broker", "broker-host", "broker-port", "port", "run", "instance", "dir", "zookeeper"]
 
 /** The placeholders for the address, the host and the port of a proxy. */
 export const proxyNames = (index: number): readonly [string, string, string] => {
@@ -32,11 +34,11 @@ export function placeholderLike(name: string): string | undefined {
   )
 }
 
-function valuesOf({ brokers, proxies, port, run, instance, dir }: Places): ReadonlyMap<string, unknown> {
+function valuesOf({ brokers, proxies, port, run, instance, dir, zookeeper }: Places): ReadonlyMap<string, unknown> {
   const [broker, brokerHost, brokerPort] = /^(.*):(\d+)$/.exec(brokers[0] ?? "") ?? []
   return new Map<string, unknown>([
     ...Object.entries({ brokers: brokers.join(","), broker, "broker-host": brokerHost, "broker-port": brokerPort }),
-    ...Object.entries({ port, run, instance, dir }),
+    ...Object.entries({ port, run, instance, dir, zookeeper }),
     ...proxies.flatMap((proxy, index) => {
       const values = [addressText(proxy), proxy.host, proxy.port]
       return proxyNames(index).map((name, at) => [name, values[at]] as const)
@@ -78,13 +80,14 @@ export function withCodeEscaped(command: readonly string[]): readonly string[] {
 
 /** The environment of an instance or a command: the inherited variables, the defaults, and the user's. */
 export function environmentOf(env: Readonly<Record<string, string>>, places: Places): NodeJS.ProcessEnv {
+  const addresses = places.zookeeper ? zooKeeperVariables : brokerVariables
   // Spring and .NET also read other spellings, such as SPRING_KAFKA_BOOTSTRAPSERVERS.
-  const bySpelling = new Map(Object.entries(brokerVariables).map(([name, value]) => [plain(name), value]))
-  const defaults: Record<string, string> = { ...instanceVariables, ...brokerVariables, ...runVariables }
+  const bySpelling = new Map(Object.entries(addresses).map(([name, value]) => [plain(name), value]))
+  const defaults: Record<string, string> = { ...instanceVariables, ...addresses, ...runVariables }
   const all = { ...process.env }
   for (const name of Object.keys(all)) {
-    const brokers = bySpelling.get(plain(name))
-    if (brokers) defaults[name] = brokers
+    const address = bySpelling.get(plain(name))
+    if (address) defaults[name] = address
     else if (name in instanceVariables && !(name in env)) delete defaults[name]
   }
   for (const [name, value] of Object.entries({ ...defaults, ...env }))

@@ -21,6 +21,15 @@ export const brokerVariables: Readonly<Record<string, string>> = {
   ...allSetTo("{broker}", ["KAFKA_BROKER", "KAFKA_BOOTSTRAP_SERVER", "KAFKA_BROKER_URL", "KAFKA_URL"]),
 }
 
+/** The same for ZooKeeper. */
+export const zooKeeperVariables = allSetTo("{zookeeper}", [
+  "ZOOKEEPER_CONNECT",
+  "ZOOKEEPER_HOSTS",
+  "ZK_CONNECT",
+  "ZK_HOSTS",
+  "SPRING_CLOUD_ZOOKEEPER_CONNECT_STRING",
+])
+
 /** These keep the ports and the state of instances apart. An inherited value takes precedence. */
 export const instanceVariables: Readonly<Record<string, string>> = {
   ...allSetTo("{port}", [

@@ -1,22 +1,6 @@
-import { type Events, exitText, type RunEvent, sinks } from "../judge/events.ts"
+import { type Entry, entry, ofInstances } from "../core/entries.ts"
+import { type Events, type RunEvent, sinks } from "../judge/events.ts"
 import type { Standing } from "../judge/standing.ts"
-import type { RunTimelineEntry } from "../types.ts"
-
-/** An event in words. `number` is its place among the events. */
-export type Entry = RunTimelineEntry & { readonly number: number }
-
-const entry = (
-  kind: Entry["kind"],
-  { at, number }: Pick<Entry, "at" | "number">,
-  says: string,
-  ...lanes: (string | undefined)[]
-): Entry => ({
-  kind,
-  at,
-  number,
-  says,
-  lanes: lanes.filter((lane) => lane !== undefined),
-})
 
 const laneOf = (broker: number | undefined): string | undefined =>
   broker === undefined ? undefined : `broker ${broker}`
@@ -50,15 +34,6 @@ function ofFaults({ events, spec }: Standing): readonly Entry[] {
     ),
   ]
 }
-
-const ofInstances = ({ start, exit, note }: Events): readonly Entry[] => [
-  ...start.map((one) => ({
-    ...entry("life", one, `${one.instance} starts`, one.instance),
-    until: exit.find(({ instance }) => instance === one.instance)?.at,
-  })),
-  ...exit.filter(({ isAsked }) => !isAsked).map((one) => entry("error", one, exitText(one), one.instance)),
-  ...note.map((one) => entry("note", one, one.says, one.instance)),
-]
 
 /** How an input got to the application. A commit of its own offset matters only for a duplicate. */
 function ofInput({ events, inputs }: Standing, id: string, isLoss: boolean): readonly Entry[] {

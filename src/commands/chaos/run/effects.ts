@@ -1,8 +1,9 @@
 import type { CaughtRequest } from "../../../serve/index.ts"
+import { until } from "../core/scene.ts"
 import type { Fleet, Instance } from "../instances/fleet.ts"
 import type { FaultKind } from "../types.ts"
 import type { Exchange } from "./proxy.ts"
-import { type Stage, until } from "./stage.ts"
+import type { Stage } from "./stage.ts"
 
 /** Where a fault strikes. */
 export interface Strike extends Stage {

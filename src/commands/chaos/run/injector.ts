@@ -1,4 +1,5 @@
 import type { CaughtRequest, MessageFields, Moment } from "../../../serve/index.ts"
+import { until } from "../core/scene.ts"
 import type { Fleet, Instance } from "../instances/fleet.ts"
 import { isFed, isJudged } from "../judge/specification.ts"
 import { isOfRecord } from "../plans.ts"
@@ -6,7 +7,7 @@ import type { FaultKind, FaultPlan, PlannedFault } from "../types.ts"
 import { clusterEffects } from "./cluster-effects.ts"
 import { type Act, applicationEffects, type Strike } from "./effects.ts"
 import type { Exchange } from "./proxy.ts"
-import { type Stage, until } from "./stage.ts"
+import type { Stage } from "./stage.ts"
 
 /** Longer than the usual intervals of heartbeats and automatic commits. */
 const triggerSeconds = 6

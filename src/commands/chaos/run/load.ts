@@ -1,12 +1,12 @@
 import { type ServedCluster, startCluster } from "../../../serve/index.ts"
 import { groupedBy } from "../../../support/collections.ts"
 import { QuorateError } from "../../../support/errors.ts"
+import { runShell } from "../core/shell.ts"
 import { feed } from "./feed.ts"
 import { inputsMax, openHttpFront } from "./http-front.ts"
 import type { GivenRecord } from "./inputs.ts"
 import type { Pace } from "./pace.ts"
 import { partitionsOf } from "./partitions.ts"
-import { runShell } from "./shell.ts"
 import type { Stage } from "./stage.ts"
 import { bytesOf } from "./topics.ts"
 

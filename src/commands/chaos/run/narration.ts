@@ -1,9 +1,9 @@
 import { counted } from "../../../support/text.ts"
-import { type EventKind, exitText, type RunEvent } from "../judge/events.ts"
+import type { RunLog } from "../core/log.ts"
+import type { EventKind, RunEvent } from "../judge/events.ts"
 import { isFed } from "../judge/specification.ts"
 import type { Standing } from "../judge/standing.ts"
 import type { Journal } from "./journal.ts"
-import type { RunLog } from "./log.ts"
 
 /** Writes the main events into the log file, between the application's own lines. */
 export function narrate(journal: Journal, log: RunLog): void {
@@ -12,9 +12,6 @@ export function narrate(journal: Journal, log: RunLog): void {
       const line = says(event)
       if (line) log.write("quorate", line)
     })
-  tell("start", ({ instance }) => `${instance} starts`)
-  tell("exit", exitText)
-  tell("note", ({ says }) => says)
   tell("input", ({ id, topic, place, says }) =>
     place ? `input ${id} is at offset ${place.offset} of ${place.partition}` : topic ? undefined : says,
   )

@@ -1,7 +1,8 @@
+import { until } from "../core/scene.ts"
 import { recordsMin } from "../judge/ending.ts"
 import type { Injector } from "./injector.ts"
 import { burst } from "./inputs.ts"
-import { type Stage, until } from "./stage.ts"
+import type { Stage } from "./stage.ts"
 
 const burstMs = 200
 /** The rest of a fixed input comes after the last fault, and shows that the application goes on. */

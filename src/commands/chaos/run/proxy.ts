@@ -5,8 +5,8 @@ import { reason } from "../../../support/file.ts"
 import type { Address } from "../../../wire/dial.ts"
 import { type Listener, listen } from "../../../wire/listen.ts"
 import { addressText } from "../../../wire/url.ts"
+import { freePort } from "../core/ports.ts"
 import type { Setup } from "../options/setup.ts"
-import { freePort } from "./ports.ts"
 import type { Stage } from "./stage.ts"
 
 /** Bytes on their way to a dependency, or back. The proxy knows no protocol: a request is what follows a response. */

@@ -1,7 +1,8 @@
+import { until } from "../core/scene.ts"
+import { runShell } from "../core/shell.ts"
 import { sinks } from "../judge/events.ts"
 import { mentions } from "../options/placeholders.ts"
-import { runShell } from "./shell.ts"
-import { type Stage, until } from "./stage.ts"
+import type { Stage } from "./stage.ts"
 
 const rowsMax = 100_000
 

@@ -1,7 +1,9 @@
 import { randomInt } from "node:crypto"
 import { availableParallelism, cpus } from "node:os"
-import { QuorateError } from "../../../support/errors.ts"
-import { printable } from "../../../support/printable.ts"
+import { untestable } from "../core/evidence.ts"
+import { hasPassed } from "../core/outcome.ts"
+import type { Player } from "../core/player.ts"
+import type { Calibration as CalibrationOf } from "../core/search.ts"
 import { baselineOf, isBlind } from "../judge/baseline.ts"
 import { obstacleIn, unusedIn } from "../judge/obstacles.ts"
 import { isFed, namedSinks } from "../judge/specification.ts"
@@ -10,17 +12,8 @@ import { mentions } from "../options/placeholders.ts"
 import { evidenceOf } from "../report/evidence.ts"
 import type { Played } from "../run/play.ts"
 import type { RunSetup } from "../run/stage.ts"
-import { hasPassed, type Player } from "./player.ts"
 
-/** What the runs without faults have shown. */
-export interface Calibration {
-  /** With what was learnt, and with the number of concurrent runs. */
-  readonly setup: RunSetup
-  /** If one of them has not passed, faults would prove nothing. */
-  readonly runs: readonly [Played, ...Played[]]
-  /** What Quorate has adapted to. */
-  readonly notes: readonly string[]
-}
+type Calibration = CalibrationOf<RunSetup, Played>
 
 /** The processor time that the whole machine has used. Node cannot tell that of a child's children. */
 const busySeconds = (): number => cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys, 0) / 1000
@@ -32,11 +25,7 @@ const startCostOf = ({ standing: { events } }: Played, busy: number): number =>
 /** Throws if the application has done nothing, which is a matter of the options. */
 export function checkTestable(played: Played): void {
   const obstacle = obstacleIn(played.standing)
-  if (obstacle === undefined) return
-  const { excerpt = [], logs } = evidenceOf(played)
-  const lines =
-    excerpt.length > 0 ? [`From its log, ${logs}:`, ...excerpt.map((line) => `  ${line}`)] : ["It printed nothing."]
-  throw new QuorateError("USAGE", [obstacle, ...lines].map(printable).join("\n"))
+  if (obstacle !== undefined) throw untestable(obstacle, evidenceOf(played))
 }
 
 const doubted = (played: Played, says: string): Played => ({
@@ -63,7 +52,7 @@ const withFreshIds = (setup: RunSetup): RunSetup | undefined =>
     : { ...setup, parallel: 1, idsAfter: 1000 * randomInt(1000, 1_000_000) }
 
 /** An application that consumes everything and does nothing may remember the ids of an earlier check. */
-async function firstRun(setup: RunSetup, player: Player): Promise<readonly [RunSetup, Played]> {
+async function firstRun(setup: RunSetup, player: Player<RunSetup, Played>): Promise<readonly [RunSetup, Played]> {
   player.tell("a first run without faults")
   const first = await player.play(setup, { plan: [] })
   const { events, history } = first.standing
@@ -85,11 +74,11 @@ const lanesFor = (startCost: number): number =>
   Math.min(8, Math.max(2, Math.round((8 * availableParallelism()) / startCost)))
 
 /** More runs without faults: two side by side, or one alone. A baseline needs two in any case. */
-async function furtherRuns(setup: RunSetup, player: Player): Promise<readonly Played[]> {
+async function furtherRuns(setup: RunSetup, player: Player<RunSetup, Played>): Promise<readonly Played[]> {
   const isBaseline = setup.expect === "baseline"
   const jobs = (setup.parallel === 1 && !isBaseline ? [1] : [1, 2]).map((number) => ({
     plan: [],
-    interleaving: isBaseline ? number : 0,
+    changes: { interleaving: isBaseline ? number : 0 },
   }))
   const runs: Played[] = []
   player.tell(`more runs without faults`)
@@ -121,7 +110,12 @@ const sharedNote = `${oneAtATime} they share outside state. To run them side by 
 const freshNote = `${oneAtATime} the application remembers earlier runs. Each had new ids. To reset its state instead, pass --before-run`
 
 /** Tries the ways to keep runs apart, the quickest first. */
-async function separated(setup: RunSetup, first: Played, player: Player, note?: string): Promise<Calibration> {
+async function separated(
+  setup: RunSetup,
+  first: Played,
+  player: Player<RunSetup, Played>,
+  note?: string,
+): Promise<Calibration> {
   const runs = await furtherRuns(setup, player)
   const { doubt, breach } = runs.at(-1) ?? {}
   const notes = setup.idsAfter ? [freshNote] : note ? [note] : []
@@ -144,7 +138,11 @@ async function separated(setup: RunSetup, first: Played, player: Player, note?: 
 }
 
 /** Runs the application without faults, to learn what it does, how quick it is, and whether runs can go side by side. */
-export async function calibrate(given: RunSetup, player: Player, isOneRun = false): Promise<Calibration> {
+export async function calibrate(
+  given: RunSetup,
+  player: Player<RunSetup, Played>,
+  isOneRun = false,
+): Promise<Calibration> {
   const busy = busySeconds()
   const [setup, first] = await firstRun(given, player)
   const startCost = startCostOf(first, busySeconds() - busy)

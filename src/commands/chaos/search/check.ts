@@ -1,22 +1,11 @@
+import { hasPassed } from "../core/outcome.ts"
+import { withPlayer } from "../core/player.ts"
 import type { Setup } from "../options/setup.ts"
 import { faultRunOf } from "../report/evidence.ts"
-import { withLogFolder } from "../run/log.ts"
+import { play } from "../run/play.ts"
 import type { ChaosReport, FaultRun } from "../types.ts"
 import { calibrate, checkTestable } from "./calibrate.ts"
-import { hasPassed, Player } from "./player.ts"
-import { Search } from "./search.ts"
-
-/** Logs stay unless the check passes. */
-const withPlayer = <Result extends Pick<FaultRun, "verdict">>(
-  { logs, onProgress }: Setup,
-  check: (player: Player) => Promise<Result>,
-): Promise<Result> =>
-  withLogFolder(logs, async (folder) => {
-    const player = new Player(folder, onProgress)
-    const result = await check(player)
-    if (result.verdict === "passed") player.dropLogs()
-    return result
-  })
+import { KafkaSearch } from "./search.ts"
 
 /** The baseline says which outputs are due, in place of the properties that expect one for each input. */
 const withOwnProperties = (setup: Setup): Setup =>
@@ -28,7 +17,9 @@ const withOwnProperties = (setup: Setup): Setup =>
     : setup
 
 export const searchFaults = (setup: Setup): Promise<ChaosReport> =>
-  withPlayer(setup, async (player) => new Search(await calibrate(withOwnProperties(setup), player), player).run())
+  withPlayer(play, setup, async (player) =>
+    new KafkaSearch(await calibrate(withOwnProperties(setup), player), player).run(),
+  )
 
 /** Whether only runs without faults can tell what is due, and where. */
 const needsCalibration = ({ expect, load, results, output, beforeRun }: Setup): boolean =>
@@ -37,7 +28,7 @@ const needsCalibration = ({ expect, load, results, output, beforeRun }: Setup): 
   (results !== undefined && (output.length > 0 || beforeRun === undefined))
 
 export const playPlan = (given: Setup): Promise<FaultRun> =>
-  withPlayer(given, async (player) => {
+  withPlayer(play, given, async (player) => {
     const { setup, runs } = needsCalibration(given)
       ? await calibrate(withOwnProperties(given), player, true)
       : { setup: given, runs: [] }

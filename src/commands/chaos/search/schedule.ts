@@ -1,9 +1,10 @@
 import fc from "fast-check"
+import type { Job } from "../core/outcome.ts"
 import { faultPlans } from "../plans.ts"
+import type { Played } from "../run/play.ts"
 import type { RunSetup } from "../run/stage.ts"
 import type { FaultKind, FaultPlan } from "../types.ts"
 import { coveringPlans, type Habits, obstacleTo, recoveryPlans, sureFault } from "./coverage.ts"
-import type { Job } from "./player.ts"
 
 const usualRuns = 40
 const replays = 8
@@ -22,7 +23,7 @@ export class Schedule {
   readonly #random: fc.Arbitrary<FaultPlan>
   readonly #runs: number
   readonly #seconds: number
-  readonly #extra: Job[] = []
+  readonly #extra: Job<RunSetup, Played>[] = []
   readonly #retried: FaultKind[] = []
   readonly #known: FaultPlan[] = []
   #drawn = 0
@@ -61,7 +62,7 @@ export class Schedule {
         ]
   }
 
-  next(seconds: number): Job | undefined {
+  next(seconds: number): Job<RunSetup, Played> | undefined {
     const { seed = 1 } = this.#setup
     const extra = this.#extra.shift()
     if (extra) {
@@ -77,8 +78,8 @@ export class Schedule {
     return { plan: this.#withoutKnown(plan) }
   }
 
-  add(job: Job): void {
-    this.#extra.push(job)
+  add(job: Job<RunSetup, Played>): void {
+    this.#extra.push(job.isSecondChance ? { ...job, changes: { waits: "long" } } : job)
   }
 
   /** Gives each of these kinds one run of its own, and returns whether there is a new one. A limit of the user holds for all but the named kinds. */

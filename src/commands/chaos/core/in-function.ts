@@ -1,16 +1,22 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import type { ApplicationContext } from "../types.ts"
 import type { Host, Running } from "./launch.ts"
 
 /** How long a function that stops an instance may take after the verdict. */
 const disposeMs = 30_000
 
+export interface Life {
+  crash(error?: unknown): void
+  isAlive(): boolean
+}
+
+interface Manner {
+  /** What to call an application that must run until it is stopped. */
+  readonly service?: string
+  beforeStop?(): Promise<void>
+}
+
 /** Nobody can kill a function. So a killed instance is cut off: its requests and its work wait until the verdict, and its reports do not count. */
-export function startFunction(
-  start: (context: ApplicationContext) => unknown,
-  host: Host,
-  isConsumer: boolean,
-): Running {
+export function startFunction(start: (life: Life) => unknown, host: Host, { service, beforeStop }: Manner): Running {
   let release: (() => void) | undefined
   let stopping: Promise<unknown> | undefined
   function end(error?: string): void {
@@ -20,29 +26,16 @@ export function startFunction(
     host.ended(error)
   }
   const crash = (error: unknown = "an error"): void => end(`${error}`)
-  const whileAlive = (report: (id: string) => void) => (id: string) => release ?? report(`${id}`)
-  const { brokers, bootstrapServers, env } = host
-  const context = {
-    brokers,
-    bootstrapServers,
-    env,
-    crash,
-    work: (id: string) => host.work(`${id}`),
-    sent: whileAlive(host.sent),
-    acknowledged: whileAlive(host.acknowledged),
-    failed: whileAlive(host.failed),
-    processed: whileAlive(host.processed),
-  }
-  const started = Promise.resolve(context)
+  const started = Promise.resolve({ crash, isAlive: () => release === undefined })
     .then(start)
     .then((stop) => {
       if (typeof stop === "function") return stop
-      if (isConsumer) host.refuse("the function that starts a consumer must return a function that stops it")
+      if (service) host.refuse(`the function that starts ${service} must return a function that stops it`)
       return end()
     }, crash)
   async function stopWith(own: unknown): Promise<void> {
     if (typeof own !== "function") return
-    if (isConsumer) await host.untilSteady()
+    await beforeStop?.()
     await own()
   }
   function stop(): Promise<unknown> {

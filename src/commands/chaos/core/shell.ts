@@ -1,6 +1,8 @@
-import { startGroup } from "../instances/process-group.ts"
+import { QuorateError } from "../../../support/errors.ts"
+import { printable } from "../../../support/printable.ts"
 import { environmentOf, filled, type Places } from "../options/placeholders.ts"
-import { type Stage, until } from "./stage.ts"
+import { startGroup } from "./process-group.ts"
+import { type Scene, until } from "./scene.ts"
 
 interface ShellOptions {
   /** Default: `startTimeout`. */
@@ -12,14 +14,14 @@ interface ShellOptions {
 
 /** Runs the shell command of an option such as `--before-run`. Returns why it failed, with its last lines, or undefined. */
 export async function runShell(
-  stage: Stage,
+  scene: Scene,
   option: string,
   command: string,
   options: ShellOptions = {},
 ): Promise<string | undefined> {
-  const { setup, log } = stage
+  const { setup, log } = scene
   const { seconds = setup.startTimeout, onLine } = options
-  const places = { ...stage.places, ...options.places }
+  const places = { ...scene.places, ...options.places }
   const last: string[] = []
   function print(line: string): void {
     log.print(option, line)
@@ -31,13 +33,20 @@ export async function runShell(
     onOut: onLine ?? print,
     onErr: print,
   })
-  stage.defer(group.kill)
+  scene.defer(group.kill)
   let isOver = false
   const error = await Promise.race([
     group.ended.then((how) => how && `failed with ${how}`),
-    until(stage, () => isOver, seconds).then(() => `did not end within the --start-timeout of ${seconds} s`),
+    until(scene, () => isOver, seconds).then(() => `did not end within the --start-timeout of ${seconds} s`),
   ])
   isOver = true
   group.kill()
   return error && `${option} ${error}${last.length > 0 ? `: ${last.join(" ")}` : ""}`
+}
+
+/** Runs the command of `--before-run`, and throws if it fails. */
+export async function prepare(scene: Scene): Promise<void> {
+  const { beforeRun, shouldStop } = scene.setup
+  const error = beforeRun && (await runShell(scene, "--before-run", beforeRun))
+  if (error && !shouldStop?.()) throw new QuorateError("USAGE", printable(error))
 }

@@ -1,14 +1,11 @@
-import type { ApplicationContext } from "../types.ts"
-
 /** What an instance reports to its run. */
-export interface Host extends Omit<ApplicationContext, "crash"> {
+export interface Host {
+  readonly env: NodeJS.ProcessEnv
   print(line: string): void
   /** It has ended, with an error or without. */
   ended(error: string | undefined): void
   /** It cannot be tested at all. */
   refuse(message: string): void
-  /** Waits until a consumer in this thread can be stopped safely. */
-  untilSteady(): Promise<void>
   /** Holds its requests back, until the returned function is called. */
   silence(): () => void
 }
@@ -21,5 +18,5 @@ export interface Running {
   /** Returns the function that resumes it. */
   pause(): () => void
   /** Frees what is left of it, after the verdict. */
-  dispose(): Promise<void>
+  dispose?(): Promise<void>
 }

@@ -1,33 +1,28 @@
 import { readdirSync, rmSync } from "node:fs"
 import { join } from "node:path"
-import { type Played, play } from "../run/play.ts"
-import type { RunSetup } from "../run/stage.ts"
-import type { FaultPlan } from "../types.ts"
+import { withLogFolder } from "./log.ts"
+import { hasPassed, type Job, type Order, type Outcome, type Provisional, type SearchSetup } from "./outcome.ts"
 
-/** A plan, and how its run differs from the others. */
-export type Job = Partial<Omit<RunSetup, "plan">> & { readonly plan: FaultPlan }
-
-/** With `final`, the run has stalled and still waits. It may yet catch up. */
-export type Provisional = Played & { readonly final?: Promise<Played> }
-
-export const hasPassed = ({ breach, doubt }: Played): boolean => !breach && !doubt
+type Play<Setup, Run extends Outcome> = (setup: Setup, order: Order<Run>) => Promise<Run>
 
 /** Concurrent checks in one process must not get the same `{run}`. */
 let runs = 0
 
 /** Plays the runs of one check, and keeps the logs of the first run and of those that did not pass. */
-export class Player {
+export class Player<Setup extends SearchSetup<Run>, Run extends Outcome> {
+  readonly #play: Play<Setup, Run>
   readonly #folder: string
   readonly #start = performance.now()
-  readonly #onProgress: RunSetup["onProgress"]
+  readonly #onProgress: Setup["onProgress"]
   /** The runs that are under way, the oldest first. */
   readonly #open = new Set<number>()
   #count = 0
   #phase = ""
   #line = ""
 
-  constructor(logFolder: string, onProgress: RunSetup["onProgress"]) {
+  constructor(play: Play<Setup, Run>, logFolder: string, onProgress: Setup["onProgress"]) {
     this.#onProgress = onProgress
+    this.#play = play
     this.#folder = logFolder
   }
 
@@ -43,14 +38,13 @@ export class Player {
     this.#line = line
   }
 
-  async play(setup: RunSetup, { plan, ...changes }: Job, onStall?: (provisional: Played) => void): Promise<Played> {
+  async play(setup: Setup, { plan, changes }: Job<Setup, Run>, onStall?: (provisional: Run) => void): Promise<Run> {
     const count = this.#count++
-    const idsAfter = setup.idsAfter && setup.idsAfter + 1000 * count
     const onStep = (step: string): unknown => count === Math.min(...this.#open) && this.tell(this.#phase, step)
     this.#open.add(count)
-    const played = await play(
-      { ...setup, ...changes, idsAfter },
-      { plan, run: ++runs, logFolder: this.#folder, onStep, onStall },
+    const played = await this.#play(
+      { ...setup, ...changes },
+      { plan, run: ++runs, index: count, logFolder: this.#folder, onStep, onStall },
     )
     this.#open.delete(count)
     if (count > 0 && (hasPassed(played) || played.doubt?.cause === "stopped")) rmSync(played.log.file, { force: true })
@@ -59,9 +53,9 @@ export class Player {
 
   /** Plays jobs side by side. Once `isEnough` says so, or one throws, the others are stopped and not counted. */
   async playAll(
-    setup: RunSetup,
-    next: () => Job | undefined,
-    isEnough: (played: Provisional, job: Job) => boolean,
+    setup: Setup,
+    next: () => Job<Setup, Run> | undefined,
+    isEnough: (played: Provisional<Run>, job: Job<Setup, Run>) => boolean,
     takesStalls = false,
   ): Promise<void> {
     let isOver = false
@@ -85,7 +79,7 @@ export class Player {
   }
 
   /** A run that has been returned as provisional goes on, although the others are stopped. */
-  #untilStall(setup: RunSetup, job: Job, shouldStop: () => boolean): Promise<Provisional> {
+  #untilStall(setup: Setup, job: Job<Setup, Run>, shouldStop: () => boolean): Promise<Provisional<Run>> {
     return new Promise((resolve, reject) => {
       let isReturned = false
       const own = { ...setup, shouldStop: () => (isReturned ? setup.shouldStop?.() === true : shouldStop()) }
@@ -96,8 +90,20 @@ export class Player {
       final.then(resolve, reject)
     })
   }
-
-  dropLogs(): void {
-    for (const name of readdirSync(this.#folder)) rmSync(join(this.#folder, name))
-  }
 }
+
+/** Gives a check its player. Logs stay unless the check passes. */
+export const withPlayer = <
+  Setup extends SearchSetup<Run>,
+  Run extends Outcome,
+  Result extends { readonly verdict: string },
+>(
+  play: Play<Setup, Run>,
+  { logs, onProgress }: NoInfer<Setup>,
+  check: (player: Player<Setup, Run>) => Promise<Result>,
+): Promise<Result> =>
+  withLogFolder(logs, async (folder) => {
+    const result = await check(new Player(play, folder, onProgress))
+    if (result.verdict === "passed") for (const name of readdirSync(folder)) rmSync(join(folder, name))
+    return result
+  })

@@ -1,0 +1,51 @@
+import type { EventsOf, LifeData, Stamped } from "./events.ts"
+
+/** For each kind. An application that loops could cause events without end. */
+const eventsMax = 200_000
+
+type Lists<Data> = { [Kind in keyof Data]: Stamped<Data[Kind]>[] }
+
+/** The append-only record of one run. The parts of a run share no other state. */
+export class Recorder<Data extends LifeData> {
+  readonly #events: Lists<Data>
+  readonly #advice: string
+  readonly #start = performance.now()
+  readonly #listeners: [keyof Data, (event: never) => void][] = []
+  #count = 0
+  #isSealed = false
+
+  /** `advice` tells the user how to cause fewer events. */
+  constructor(empty: Lists<Data>, advice: string) {
+    this.#events = empty
+    this.#advice = advice
+  }
+
+  get events(): EventsOf<Data> {
+    return this.#events
+  }
+
+  /** In seconds. */
+  get now(): number {
+    return (performance.now() - this.#start) / 1000
+  }
+
+  /** What a function does while it is disposed of is no part of the run. */
+  seal(): void {
+    this.#isSealed = true
+  }
+
+  /** Returns the number of the event. */
+  add<Kind extends keyof Data & string>(kind: Kind, data: Data[Kind]): number {
+    if (this.#isSealed) return this.#count
+    const event = { ...data, at: this.now, number: this.#count++ }
+    if (this.#events[kind].length < eventsMax) this.#events[kind].push(event)
+    else if (kind !== "error" && this.#events.mishap.length === 0)
+      this.add("mishap", { says: `a run passed the limit of ${eventsMax} ${kind} events. ${this.#advice}` })
+    for (const [wanted, listener] of this.#listeners) if (wanted === kind) listener(event as never)
+    return event.number
+  }
+
+  on<Kind extends keyof Data>(kind: Kind, listener: (event: Stamped<Data[Kind]>) => void): void {
+    this.#listeners.push([kind, listener])
+  }
+}

@@ -1,0 +1,70 @@
+import { randomUUID } from "node:crypto"
+import { createServer } from "node:http"
+import { unescape as decoded } from "node:querystring"
+import { listen } from "../../../wire/listen.ts"
+import { addressText } from "../../../wire/url.ts"
+import { type Life, startFunction } from "../core/in-function.ts"
+import { startProcess } from "../core/in-process.ts"
+import type { Running } from "../core/launch.ts"
+import type { ApplicationContext } from "../types.ts"
+import type { KafkaHost } from "./host.ts"
+
+const reports = ["sent", "acknowledged", "failed", "processed"] as const
+
+/** `work` for a process: a request to this URL with the id at its end. The URL cannot be guessed. */
+async function openWorkPort(host: KafkaHost): Promise<{ readonly url: string; close(): Promise<void> }> {
+  const path = `/${randomUUID()}/`
+  const http = createServer(async ({ url = "" }, response) => {
+    const status = url.startsWith(path)
+      ? await host.work(decoded(url.slice(path.length))).then(
+          () => 200,
+          () => 500,
+        )
+      : 404
+    response.writeHead(status, { "content-length": 0 }).end()
+  })
+  const { address, close } = await listen((socket) => http.emit("connection", socket))
+  return { url: `http://${addressText(address)}${path}`, close }
+}
+
+/** A command prints its reports. */
+export async function startCommand(command: readonly string[], host: KafkaHost): Promise<Running> {
+  const work = await openWorkPort(host)
+  const running = startProcess(command, { ...host, env: { ...host.env, QUORATE_WORK_URL: work.url } }, (data, line) => {
+    const [report, id] = [reports.find((one) => one === data.quorate), data.id ?? data.key]
+    if (report !== undefined && typeof id === "string") host[report](id)
+    else
+      host.refuse(
+        `expected a report such as {"quorate":"processed","id":"a"} with one of ${reports.join(", ")}, found ${line.slice(0, 200)}`,
+      )
+  })
+  return { ...running, dispose: work.close }
+}
+
+/** A function calls the methods of its argument. */
+export function startWithContext(
+  start: (context: ApplicationContext) => unknown,
+  host: KafkaHost,
+  isConsumer: boolean,
+): Running {
+  function contextOf({ crash, isAlive }: Life): ApplicationContext {
+    const whileAlive = (report: (id: string) => void) => (id: string) => isAlive() && report(`${id}`)
+    const { brokers, bootstrapServers, env } = host
+    return {
+      brokers,
+      bootstrapServers,
+      env,
+      crash,
+      work: (id) => host.work(`${id}`),
+      sent: whileAlive(host.sent),
+      acknowledged: whileAlive(host.acknowledged),
+      failed: whileAlive(host.failed),
+      processed: whileAlive(host.processed),
+    }
+  }
+  return startFunction(
+    (life) => start(contextOf(life)),
+    host,
+    isConsumer ? { service: "a consumer", beforeStop: host.untilSteady } : {},
+  )
+}

@@ -7,7 +7,8 @@
 
 export { copyOf as replicaOf, storedMetadata as committedMetadata } from "../properties/kafka/stored-partitions.ts"
 export { zooKeeperProperties } from "../properties/zookeeper/index.ts"
-export { assertApplication, runFaultPlan, testApplication } from "./commands/chaos/library.ts"
+export { assertApplication, assertLocks, runFaultPlan, testApplication, testLocks } from "./commands/chaos/library.ts"
+export type * from "./commands/chaos/locks/types.ts"
 export { faultPlans } from "./commands/chaos/plans.ts"
 export type * from "./commands/chaos/types.ts"
 export { assertScenario, search } from "./commands/check/library.ts"

@@ -11,6 +11,7 @@ export const chaosFlags = {
   ...{ fault: texts, "skip-fault": texts, "keep-going": toggle },
   ...{ runs: text, budget: text, seed: text, parallel: text, slow: text, outage: text, timeout: text },
   ...{ save: text, replay: text, logs: text, html: text, junit: text, json: toggle },
+  ...{ zookeeper: text, instances: text, leading: text, overlap: text },
   ...clusterFlags,
   // Aliases of --property and --timeout.
   ...{ promise: texts, patience: text },

@@ -1,4 +1,5 @@
 import { applicationProperties, faultKinds, faultLabel } from "../../commands/chaos/catalogue.ts"
+import { lockFaults, lockProperties } from "../../commands/chaos/locks/catalogue.ts"
 
 const rows = (entries: readonly (readonly [string, { readonly says: string }])[]): string =>
   entries.map(([name, { says }]) => `  ${name.padEnd(24)}  ${says}`).join("\n")
@@ -11,6 +12,7 @@ quorate chaos --config FILE [OPTIONS]
 
 Tests whether your producer or consumer loses records or gets stuck. Runs COMMAND against in-memory Kafka clusters,
 injects random faults, and reports the smallest set of faults that still fails.
+With --zookeeper, it tests a lock or a leader election for split brain instead.
 
 Quorate sets KAFKA_BOOTSTRAP_SERVERS, KAFKA_BROKERS, PORT and the variables of common frameworks, such as Spring Boot.
 COMMAND, --env and each CMD take placeholders: {brokers}, {broker}, a free {port}, a fresh {dir}, {run}, {instance}
@@ -74,8 +76,21 @@ ${rows(faults.filter(([, { family }]) => family !== "on request"))}
 Only with --fault
 ${rows(faults.filter(([, { family }]) => family === "on request"))}
 
+Locks and elections (docs/guides/locks.md)
+  --zookeeper N             run COMMAND against N ZooKeeper servers, which are in ZOOKEEPER_CONNECT and {zookeeper}.
+                            For each piece of work, the leader prints {"quorate":"leading"}, with an optional "token"
+  --leading REGEX           count a matching log line instead. A group (?<token>…) is the fencing token
+  --instances N             how many instances compete (default 2)
+  --overlap TIME            how long a former leader may keep working (default: at least its session timeout)
+  Options about Kafka, input and output do not apply. --set takes zoo.cfg settings, and --restart defaults to always.
+Properties with --zookeeper
+${rows(Object.entries(lockProperties))}
+Faults with --zookeeper
+${rows(Object.entries(lockFaults))}
+
 Examples
 $ quorate chaos --input orders --output invoices -- node app.js
 $ quorate chaos --input orders --output totals --expect baseline --env BROKERS={brokers} -- ./totals
 $ quorate chaos --config chaos.yaml --keep-going --html report.html
-$ quorate chaos --input orders --property exactly-once --budget 5m -- python3 app.py`
+$ quorate chaos --input orders --property exactly-once --budget 5m -- python3 app.py
+$ quorate chaos --zookeeper 3 -- python3 scheduler.py`

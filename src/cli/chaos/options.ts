@@ -1,24 +1,25 @@
 import { existsSync } from "node:fs"
 import { faultLabel, faultNames, propertyNames } from "../../commands/chaos/catalogue.ts"
+import { lockFaultNames } from "../../commands/chaos/locks/catalogue.ts"
 import { type Note, readRecords } from "../../commands/chaos/options/records/file.ts"
 import type { RecordSet } from "../../commands/chaos/options/records/topics.ts"
+import type { GivenOptions } from "../../commands/chaos/options/saved.ts"
 import { expectations, restartPolicies } from "../../commands/chaos/options/schema.ts"
-import type { ChaosOptions } from "../../commands/chaos/types.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { duration, namesIn, oneOf, seedNumber, wholeNumber } from "../input/arguments.ts"
 import { clusterOptionsIn } from "../serve/options.ts"
 import type { ChaosValues } from "./flags.ts"
 
 /** The library's options for the flags that are set, except for the records. */
-export function optionsIn(values: ChaosValues): ChaosOptions {
+export function optionsIn(values: ChaosValues, isForLocks = false): GivenOptions {
   const { topics, set, ...cluster } = clusterOptionsIn(values)
   const among = <Name extends string>(
     flag: "property" | "promise" | "fault" | "skip-fault",
     valid: readonly Name[],
   ): readonly Name[] => (namesIn(values[flag]) ?? []).flatMap((name) => oneOf(flag, faultLabel(name), valid) ?? [])
-  const faults = faultNames.map(faultLabel)
+  const faults = isForLocks ? lockFaultNames : faultNames.map(faultLabel)
   const olderTimeout = duration("patience", values.patience)
-  const options: ChaosOptions = {
+  const options: GivenOptions = {
     ...cluster,
     topics: values.topic && topics,
     set: (values.set ?? values["set-file"]) && set,
@@ -52,13 +53,17 @@ export function optionsIn(values: ChaosValues): ChaosOptions {
     slow: duration("slow", values.slow),
     outage: duration("outage", values.outage),
     timeout: duration("timeout", values.timeout) ?? olderTimeout,
+    zookeeper: wholeNumber("zookeeper", values.zookeeper, 1, 7),
+    instances: wholeNumber("instances", values.instances, 2, 9),
+    leading: values.leading,
+    overlap: duration("overlap", values.overlap),
     logs: values.logs,
   }
   return withoutUnset(options)
 }
 
 /** So that spreading the options overrides only those that are set. */
-export const withoutUnset = (options: ChaosOptions): ChaosOptions =>
+export const withoutUnset = (options: GivenOptions): GivenOptions =>
   Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined))
 
 function variableIn(text: string): readonly [name: string, value: string] {

@@ -1,11 +1,6 @@
-import {
-  applicationProperties,
-  faultKinds,
-  faultLabel,
-  faultNames,
-  propertyNames,
-} from "../../commands/chaos/catalogue.ts"
-import type { ChaosReport, RunEvidence, ShrunkFailure } from "../../commands/chaos/types.ts"
+import { descriptionOf, faultLabel } from "../../commands/chaos/catalogue.ts"
+import type { FailureOf, ReportOf } from "../../commands/chaos/core/outcome.ts"
+import type { RunEvidence } from "../../commands/chaos/types.ts"
 import { chaosWords, effortOf } from "../../commands/chaos/words.ts"
 import type { ChaosPage, ShownRun, Tally } from "../../page/chaos/data.ts"
 import { groupedBy } from "../../support/collections.ts"
@@ -14,7 +9,7 @@ import { counted, grouped } from "../../support/text.ts"
 import { drawnTimeline } from "./page-rows.ts"
 
 /** The page of a report. `replayCommands` has one command for each failure, in the report's order. */
-export function chaosPage(report: ChaosReport, source: string, replayCommands: readonly string[]): ChaosPage {
+export function chaosPage(report: ReportOf, source: string, replayCommands: readonly string[]): ChaosPage {
   const { failure, otherFailures = [], doubts, notes = [] } = report
   const { verdict, says } = chaosWords(report)
   const failures = failure ? [failure, ...otherFailures] : []
@@ -37,7 +32,7 @@ export function chaosPage(report: ChaosReport, source: string, replayCommands: r
   }
 }
 
-function failedRun(failure: ShrunkFailure, replayCommand: string | undefined): ShownRun {
+function failedRun(failure: FailureOf, replayCommand: string | undefined): ShownRun {
   const { promise: property, says, story, cure, plan, shrunkFrom, repeats, reruns, timeline } = failure
   const faults = plan.map(({ kind }) => faultLabel(kind)).join(", ") || "none"
   const shrunk = shrunkFrom > plan.length ? `, shrunk from ${shrunkFrom}` : ""
@@ -54,7 +49,7 @@ function failedRun(failure: ShrunkFailure, replayCommand: string | undefined): S
   }
 }
 
-function undecidedRuns(report: ChaosReport): readonly ShownRun[] {
+function undecidedRuns(report: ReportOf): readonly ShownRun[] {
   const facts = logFacts(report)
   const timeline = report.timeline && drawnTimeline(report.timeline)
   return timeline || facts.some(({ says }) => says) ? [{ title: "The undecided run", story: [], facts, timeline }] : []
@@ -66,19 +61,17 @@ const logFacts = ({ logs, excerpt, timeline }: RunEvidence): ShownRun["facts"] =
   { name: "Full log", says: logs, isCode: true },
 ]
 
-function propertyTally({ checks }: ChaosReport, failures: readonly ShrunkFailure[]): Tally {
-  const rows = propertyNames
-    .filter((name) => name in checks)
-    .map((name) => ({
-      name: failures.some(({ promise }) => promise === name) ? `✗ ${name}` : name,
-      count: grouped(checks[name] ?? 0),
-      says: applicationProperties[name].says,
-      warning: checks[name] ? undefined : "Nothing to check",
-    }))
+function propertyTally({ checks }: ReportOf, failures: readonly FailureOf[]): Tally {
+  const rows = Object.keys(checks).map((name) => ({
+    name: failures.some(({ promise }) => promise === name) ? `✗ ${name}` : name,
+    count: grouped(checks[name] ?? 0),
+    says: descriptionOf(name),
+    warning: checks[name] ? undefined : "Nothing to check",
+  }))
   return { heads: ["Property", "Checks"], rows }
 }
 
-function outputTally({ outputs = {} }: ChaosReport): Tally {
+function outputTally({ outputs = {} }: ReportOf): Tally {
   const rows = Object.entries(outputs).map(([name, count]) => ({
     name,
     count: grouped(count),
@@ -88,10 +81,10 @@ function outputTally({ outputs = {} }: ChaosReport): Tally {
 }
 
 /** Faults that were never injected share a row for each cause. */
-function faultTally({ fired, unfired = {} }: ChaosReport): Tally {
-  const injected = faultNames
+function faultTally({ fired, unfired = {} }: ReportOf): Tally {
+  const injected = Object.keys(fired)
     .filter((kind) => fired[kind])
-    .map((kind) => ({ name: faultLabel(kind), count: grouped(fired[kind] ?? 0), says: faultKinds[kind].says }))
+    .map((kind) => ({ name: faultLabel(kind), count: grouped(fired[kind] ?? 0), says: descriptionOf(kind) }))
   const others = [...groupedBy(Object.entries(unfired), ([, cause]) => cause)].map(([cause, kinds]) => ({
     name: kinds.map(([kind]) => faultLabel(kind)).join(", "),
     count: "0",

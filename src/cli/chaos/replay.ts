@@ -1,6 +1,5 @@
 import type { Note } from "../../commands/chaos/options/records/file.ts"
-import { readSaved, unsavedOptions } from "../../commands/chaos/options/saved.ts"
-import type { ChaosOptions } from "../../commands/chaos/types.ts"
+import { type GivenOptions, readSaved, unsavedOptions } from "../../commands/chaos/options/saved.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { listed } from "../../support/text.ts"
 import { type ChaosValues, flagOf } from "./flags.ts"
@@ -20,7 +19,7 @@ const only = (values: ChaosValues, isKept: (flag: string) => boolean): ChaosValu
 export const withoutSearch = (values: ChaosValues): ChaosValues => only(values, (flag) => !searchFlags.includes(flag))
 
 /** The options in the file of `--replay`, if there is one. Names those that the failure needed and `values` lacks. */
-export function savedOptions(values: ChaosValues, note: Note): ChaosOptions {
+export function savedOptions(values: ChaosValues, note: Note): GivenOptions {
   if (values.replay === undefined) return {}
   const useless = faultFlags.find((flag) => values[flag])
   if (useless)
@@ -29,6 +28,8 @@ export function savedOptions(values: ChaosValues, note: Note): ChaosOptions {
       `--${useless}: cannot be combined with --replay, which takes the faults from its file`,
     )
   const { needs = [], ...options } = readSaved(values.replay)
+  if (values.zookeeper && !options.zookeeper)
+    throw new QuorateError("USAGE", `--zookeeper: ${values.replay} is a failure on Kafka. Leave this option out`)
   const missing = needs.map(flagOf).filter((flag) => !(flag in values))
   const says = `${values.replay} was found with ${listed(missing.map((flag) => `--${flag}`))}, which a saved failure does not hold. Pass the same options or --config again`
   if (missing.some((flag) => essentialFlags.includes(flag))) throw new QuorateError("USAGE", says)

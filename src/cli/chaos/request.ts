@@ -1,18 +1,18 @@
 import type { Note } from "../../commands/chaos/options/records/file.ts"
 import { inputsOf } from "../../commands/chaos/options/records/topics.ts"
-import { setupOf } from "../../commands/chaos/options/setup.ts"
-import type { ChaosOptions } from "../../commands/chaos/types.ts"
+import type { GivenOptions } from "../../commands/chaos/options/saved.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { checkOutputFiles } from "../print/output-files.ts"
 import { Config } from "./config.ts"
 import { type ChaosValues, chaosFlags, flagOf } from "./flags.ts"
 import { optionsIn, recordSetIn, withoutUnset } from "./options.ts"
 import { replayArguments, savedOptions, withoutSearch } from "./replay.ts"
+import { systemOf } from "./systems.ts"
 
 /** A check as the user has asked for it. */
 export interface ChaosRequest {
   readonly command: readonly string[]
-  readonly options: ChaosOptions
+  readonly options: GivenOptions
   /** The flags, with those of the config file. */
   readonly values: ChaosValues
   argumentsToReplay(saved: string | undefined): readonly string[]
@@ -24,24 +24,26 @@ export function requestOf(words: readonly string[], flags: ChaosValues, note: No
   if (second !== undefined) throw new QuorateError("USAGE", `--config: expected one file, found also ${second}`)
   const config = file === undefined ? undefined : new Config(file)
   const inFile = flags.replay === undefined ? { ...config?.values } : withoutSearch({ ...config?.values })
-  const base = located(config, {}, () => optionsIn(inFile))
+  const isForLocks = (flags.zookeeper ?? inFile.zookeeper) !== undefined
+  const base = located(config, {}, () => optionsIn(inFile, isForLocks))
   return located(config, { ...flags, ...(words.length > 0 && { command: words }) }, () => {
     const command = config && words.length === 0 ? config.command() : words
     const values = { ...inFile, ...flags }
     const saved = savedOptions(values, note)
-    const given = overridden(base, { ...saved, ...optionsIn(flags) })
+    const given = overridden(base, { ...saved, ...optionsIn(flags, isForLocks) })
+    const system = systemOf({ ...given, ...((flags.records ?? config?.has("records")) && { records: [] }) })
     const sets =
       flags.records?.map((one) => recordSetIn(one, note)) ??
       (saved.records || flags.load || !config ? [] : config.records(note))
     const options = { ...given, ...(sets.length > 0 && inputsOf(sets, given.input, note)) }
-    setupOf(command, options)
+    system.validate(command, options)
     checkOutputFiles({ ...values, records: sets.map((set) => set.file) })
     return { command, options, values, argumentsToReplay: (failure) => replayArguments(words, flags, failure) }
   })
 }
 
 /** Maps are merged by name. If one side requests a fault and the other skips it, `top` decides. */
-function overridden(base: ChaosOptions, top: ChaosOptions): ChaosOptions {
+function overridden(base: GivenOptions, top: GivenOptions): GivenOptions {
   const maps = (["env", "set", "topics"] as const).filter((name) => base[name])
   return withoutUnset({
     ...base,

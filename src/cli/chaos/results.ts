@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto"
+import type { FailureOf, ReportOf } from "../../commands/chaos/core/outcome.ts"
 import { savedText } from "../../commands/chaos/options/saved.ts"
-import type { ChaosReport, ShrunkFailure } from "../../commands/chaos/types.ts"
 import { chaosLines } from "../../commands/chaos/words.ts"
 import type { Io } from "../io.ts"
 import { commandLine } from "../print/command-line.ts"
@@ -11,13 +11,13 @@ import { chaosPage } from "./page.ts"
 import type { ChaosRequest } from "./request.ts"
 
 /** A failure, its new file if it has one, and the command that replays it. */
-interface Finding extends ShrunkFailure {
+interface Finding extends FailureOf {
   readonly saved: string | undefined
   readonly replay: string
 }
 
 /** Saves each failure, and prints or writes the report in each requested format. Returns whether all files were written. */
-export function writeResults(report: ChaosReport, request: ChaosRequest, io: Io): boolean {
+export function writeResults(report: ReportOf, request: ChaosRequest, io: Io): boolean {
   const { values, command, argumentsToReplay } = request
   const shouldSave = values.replay === undefined || values.save !== undefined
   const findings = [report.failure ?? [], report.otherFailures ?? []].flat().map((failure, index): Finding => {
@@ -42,7 +42,7 @@ export function writeResults(report: ChaosReport, request: ChaosRequest, io: Io)
 }
 
 /** With `--save found.json`, further failures go to `found-2.json` and so on. */
-function save(failure: ShrunkFailure, index: number, { options, values }: ChaosRequest, io: Io): string | undefined {
+function save(failure: FailureOf, index: number, { options, values }: ChaosRequest, io: Io): string | undefined {
   const text = savedText(options, failure)
   const file =
     values.save?.replace(/(\.\w+)?$/, index === 0 ? "$&" : `-${index + 1}$&`) ??
@@ -51,15 +51,15 @@ function save(failure: ShrunkFailure, index: number, { options, values }: ChaosR
 }
 
 /** Timelines hold thousands of log lines, and are meant for the HTML report. */
-function jsonOf(report: ChaosReport, findings: readonly Finding[]): string {
+function jsonOf(report: ReportOf, findings: readonly Finding[]): string {
   const [failure, ...others] = findings.map((one) => ({ ...one, timeline: undefined }))
   const otherFailures = report.otherFailures && others
   return JSON.stringify({ ...report, timeline: undefined, failure, otherFailures, saved: failure?.saved }, null, 2)
 }
 
 /** One test case per property, and one more for each further failure of the same property. */
-function casesOf(report: ChaosReport, findings: readonly Finding[]): readonly Case[] {
-  return Object.entries(report.checks).flatMap(([name, checks]): Case | readonly Case[] => {
+function casesOf(report: ReportOf, findings: readonly Finding[]): readonly Case[] {
+  return Object.entries(report.checks).flatMap(([name, checks = 0]): Case | readonly Case[] => {
     const own = findings.filter(({ promise }) => promise === name)
     if (own.length > 0)
       return own.map((failure, index) => ({

@@ -1,8 +1,7 @@
 import { mkdirSync } from "node:fs"
-import { testApplication } from "../../commands/chaos/library.ts"
-import type { ChaosOptions, ChaosReport } from "../../commands/chaos/types.ts"
+import type { FailureOf, ReportOf } from "../../commands/chaos/core/outcome.ts"
+import type { GivenOptions } from "../../commands/chaos/options/saved.ts"
 import { sightingLines } from "../../commands/chaos/words.ts"
-import { startCluster } from "../../serve/index.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { printable } from "../../support/printable.ts"
 import { exitCodes, exitInterrupted, exitUnwritable } from "../exit.ts"
@@ -12,6 +11,7 @@ import { noteRelease } from "../print/release-note.ts"
 import type { ChaosValues } from "./flags.ts"
 import { requestOf } from "./request.ts"
 import { writeResults } from "./results.ts"
+import { systemOf } from "./systems.ts"
 
 export async function runChaos(words: readonly string[], flags: ChaosValues, io: Io): Promise<number> {
   const request = requestOf(words, flags, (says) => io.err(`note: ${printable(says)}`))
@@ -34,19 +34,19 @@ function createLogFolder(folder: string): void {
   }
 }
 
-async function withProgress(command: readonly string[], options: ChaosOptions, io: Io): Promise<ChaosReport> {
+async function withProgress(command: readonly string[], options: GivenOptions, io: Io): Promise<ReportOf> {
   const progress = progressLine(io, io.now(), (line: string, seconds) => `… ${Math.round(seconds)} s: ${line}`)
   let latest = ""
   const timer = setInterval(() => progress.show(latest), 500)
   try {
-    return await testApplication(command, {
+    return await systemOf(options).test(command, {
       ...options,
       shouldStop: io.isInterrupted,
-      onFailure(failure) {
+      onFailure(failure: FailureOf) {
         progress.end()
         io.err(sightingLines(failure, io.width).join("\n"))
       },
-      onProgress(line) {
+      onProgress(line: string) {
         latest = line
       },
     })
@@ -57,10 +57,10 @@ async function withProgress(command: readonly string[], options: ChaosOptions, i
 }
 
 /** Names the settings without effect once, and drops them: a saved failure should not hold the passwords of a Compose file. */
-async function withEffectiveSettings(options: ChaosOptions, io: Io): Promise<ChaosOptions> {
-  const { brokers, kafka, set } = options
+async function withEffectiveSettings(options: GivenOptions, io: Io): Promise<GivenOptions> {
+  const { set } = options
   if (set === undefined) return options
-  const { ignoredSettings, stop } = await startCluster({ brokers, kafka, set, log: (line) => io.err(printable(line)) })
+  const { ignoredSettings, stop } = await systemOf(options).serve(options, (line) => io.err(printable(line)))
   await stop()
   return {
     ...options,

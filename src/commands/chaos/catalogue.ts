@@ -1,3 +1,5 @@
+import { lockFaults, lockProperties } from "./locks/catalogue.ts"
+
 /** The faults, each with its family, its weight there, and what it does. `needs` names requests, of which the application must make one. */
 export const faultKinds = {
   kill: { family: "application", weight: 5, says: "the application is killed and restarted" },
@@ -94,3 +96,8 @@ export const faultId = (name: keyof typeof faultKinds | (typeof labels)[number][
   (labels.find(([, label]) => label === name)?.[0] ?? name) as keyof typeof faultKinds
 
 export const usualFaults = faultNames.filter((kind) => faultKinds[kind].family !== "on request")
+
+const described = new Map(Object.entries({ ...lockFaults, ...lockProperties, ...faultKinds, ...applicationProperties }))
+
+/** What a fault does or a property says, on Kafka or on ZooKeeper. */
+export const descriptionOf = (name: string): string => described.get(name)?.says ?? name

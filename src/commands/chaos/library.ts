@@ -1,3 +1,5 @@
+import type { ReportOf } from "./core/outcome.ts"
+import type { LockApplication, LockOptions, LockReport } from "./locks/types.ts"
 import type { Application, ChaosOptions, ChaosReport, FaultName, FaultPlan, FaultRun } from "./types.ts"
 import { chaosLines } from "./words.ts"
 
@@ -22,10 +24,7 @@ export async function testApplication(application: Application, options: ChaosOp
  * await assertApplication(["node", "app.js"], { input: "orders", output: "invoices", properties: ["order"] })
  */
 export async function assertApplication(application: Application, options: ChaosOptions): Promise<ChaosReport> {
-  const report = await testApplication(application, options)
-  if (report.verdict === "passed") return report
-  const again = report.failure ? [`To run it again, add the option plan: ${JSON.stringify(report.failure.plan)}`] : []
-  throw new Error([...chaosLines(report), ...again].join("\n"))
+  return passed(await testApplication(application, options))
 }
 
 /**
@@ -43,4 +42,35 @@ export async function runFaultPlan(
 ): Promise<FaultRun> {
   const [{ setupOf }, { playPlan }] = await Promise.all([import("./options/setup.ts"), import("./search/check.ts")])
   return playPlan(setupOf(application, { ...options, plan }))
+}
+
+/**
+ * Tests a lock or a leader election on in-memory ZooKeeper ensembles under faults: no two instances keep leading, and
+ * some instance leads again. Resolves with the report whatever its verdict; `assertLocks` throws instead.
+ *
+ * @example
+ * const report = await testLocks(["python3", "scheduler.py"], { leading: /running job/ })
+ */
+export async function testLocks(application: LockApplication, options: LockOptions = {}): Promise<LockReport> {
+  const [{ lockSetupOf }, { searchLockFaults }] = await Promise.all([
+    import("./locks/setup.ts"),
+    import("./locks/search/check.ts"),
+  ])
+  return searchLockFaults(lockSetupOf(application, options))
+}
+
+/**
+ * `testLocks` as an assertion: rejects with the report as text unless the verdict is `passed`.
+ *
+ * @example
+ * await assertLocks(["python3", "scheduler.py"], { instances: 3 })
+ */
+export async function assertLocks(application: LockApplication, options: LockOptions = {}): Promise<LockReport> {
+  return passed(await testLocks(application, options))
+}
+
+function passed<Report extends ReportOf>(report: Report): Report {
+  if (report.verdict === "passed") return report
+  const again = report.failure ? [`To run it again, add the option plan: ${JSON.stringify(report.failure.plan)}`] : []
+  throw new Error([...chaosLines(report), ...again].join("\n"))
 }

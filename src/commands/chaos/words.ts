@@ -1,8 +1,9 @@
 import { groupedBy } from "../../support/collections.ts"
 import { printable } from "../../support/printable.ts"
 import { counted, grouped, wrapped } from "../../support/text.ts"
-import { applicationProperties, faultLabel } from "./catalogue.ts"
-import type { ApplicationFailure, ChaosReport, RunEvidence, ShrunkFailure } from "./types.ts"
+import { descriptionOf, faultLabel } from "./catalogue.ts"
+import type { FailureOf, ReportOf } from "./core/outcome.ts"
+import type { ApplicationFailure, RunEvidence } from "./types.ts"
 
 /** A report in sentences, for the terminal, a page or an error. */
 export interface ChaosWords {
@@ -12,8 +13,8 @@ export interface ChaosWords {
   readonly remarks: readonly string[]
 }
 
-function tally(title: string, counts: Readonly<Record<string, number>>, never: string): readonly string[] {
-  const some = Object.entries(counts).flatMap(([name, count]) => (count > 0 ? `${name} ${grouped(count)}` : []))
+function tally(title: string, counts: ReportOf["checks"], never: string): readonly string[] {
+  const some = Object.entries(counts).flatMap(([name, count = 0]) => (count > 0 ? `${name} ${grouped(count)}` : []))
   const none = Object.keys(counts).filter((name) => counts[name] === 0)
   return [
     ...(some.length > 0 ? [`${title}: ${some.join(", ")}`] : []),
@@ -27,17 +28,17 @@ const logLines = ({ excerpt = [], logs }: RunEvidence): readonly string[] => [
 ]
 
 /** The faults that were never injected, by cause. */
-const unfiredLines = ({ unfired = {} }: ChaosReport): readonly string[] =>
+const unfiredLines = ({ unfired = {} }: ReportOf): readonly string[] =>
   [...groupedBy(Object.entries(unfired), ([, cause]) => cause)].map(
     ([cause, kinds]) => `Never injected: ${kinds.map(([kind]) => faultLabel(kind)).join(", ")} (${cause})`,
   )
 
-function failureWords(failure: ShrunkFailure, effort = ""): ChaosWords {
+function failureWords(failure: FailureOf, effort = ""): ChaosWords {
   const { promise: property, story, cure, plan, shrunkFrom, repeats, reruns } = failure
   const faults = plan.map(({ kind }) => faultLabel(kind)).join(", ") || "none"
   return {
     verdict: "✗ violated",
-    says: `${property}. ${applicationProperties[property].says}`,
+    says: `${property}. ${descriptionOf(property)}`,
     story,
     remarks: [
       ...(cure ? [`The usual fix: ${cure}`] : []),
@@ -47,10 +48,10 @@ function failureWords(failure: ShrunkFailure, effort = ""): ChaosWords {
   }
 }
 
-export const effortOf = ({ runs, runsWithoutFaults, seed, seconds }: ChaosReport): string =>
+export const effortOf = ({ runs, runsWithoutFaults, seed, seconds }: ReportOf): string =>
   `${counted(runs, "run")}${runsWithoutFaults ? ` (${runsWithoutFaults} without faults)` : ""} with seed ${seed}, ${Math.round(seconds)} s`
 
-export function chaosWords(report: ChaosReport): ChaosWords {
+export function chaosWords(report: ReportOf): ChaosWords {
   const { verdict, failure, doubts, notes = [], checks, outputs = {}, fired } = report
   const effort = effortOf(report)
   const asides = notes.map((note) => `Note: ${note}`)
@@ -58,7 +59,9 @@ export function chaosWords(report: ChaosReport): ChaosWords {
     const words = failureWords(failure, ` ${effort}.`)
     return { ...words, remarks: [...words.remarks, ...asides] }
   }
-  const injected = Object.entries(fired).flatMap(([kind, count]) => (count > 0 ? `${faultLabel(kind)} ${count}` : []))
+  const injected = Object.entries(fired).flatMap(([kind, count = 0]) =>
+    count > 0 ? `${faultLabel(kind)} ${count}` : [],
+  )
   return {
     verdict: `${verdict === "passed" ? "✓" : "?"} ${verdict}`,
     says: doubts[0] ?? "no run violated a property. Random testing is not a proof",
@@ -79,7 +82,7 @@ export function chaosWords(report: ChaosReport): ChaosWords {
   }
 }
 
-export const chaosLines = (report: ChaosReport, width = 120): readonly string[] => [
+export const chaosLines = (report: ReportOf, width = 120): readonly string[] => [
   ...linesOf(chaosWords(report), width),
   ...(report.otherFailures ?? []).flatMap((failure, index) => [
     "",
@@ -89,10 +92,10 @@ export const chaosLines = (report: ChaosReport, width = 120): readonly string[] 
 ]
 
 /** A failure as it is first seen. */
-export const sightingLines = ({ promise, story }: ApplicationFailure, width = 120): readonly string[] =>
+export const sightingLines = ({ promise, story }: ApplicationFailure<string>, width = 120): readonly string[] =>
   linesOf(
     {
-      verdict: promise.includes("catch") ? "A run seems stuck" : "A run failed",
+      verdict: /catch|again/.test(promise) ? "A run seems stuck" : "A run failed",
       says: `${promise}. Shrinking and confirming it now`,
       story,
       remarks: [],

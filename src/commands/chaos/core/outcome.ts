@@ -64,5 +64,5 @@ export interface Order<Run extends Outcome> {
   readonly onStall?: ((provisional: Run) => void) | undefined
 }
 
-export const hasPassed = ({ breach, doubt }: Outcome): boolean => !breach && !doubt
+export const hasPassed = ({ breach, doubt }: Pick<Outcome, "breach" | "doubt">): boolean => !breach && !doubt
 export const hasFailed = <Run extends Outcome>(played: Run): played is Failed<Run> => played.breach !== undefined

@@ -3,7 +3,7 @@ import { QuorateError } from "../../../support/errors.ts"
 import { mentions, namesInBraces, placeholderLike, proxyNames } from "./placeholders.ts"
 import type { Setup } from "./setup.ts"
 
-type OptionName = keyof Setup | "command"
+type OptionName = keyof Setup | "command" | "leading"
 type Conflicts = Iterable<readonly [option: OptionName, says: string]>
 
 /** The message begins with the option, which the command line replaces with its flag or its line in a file. */
@@ -14,7 +14,7 @@ export const optionError = (option: OptionName, says: string): QuorateError =>
 export function rejectConflicts(setup: Setup): void {
   if (setup.input.length + setup.output.length === 0 && !setup.load)
     throw new QuorateError("USAGE", "expected the input topic, the output topic, or both")
-  const [first] = [inInputs, inChecks, inFunction, inPlaceholders, inProxies].flatMap((find) => [...find(setup)])
+  const [first] = [inInputs, inChecks, inFunction, inProxies].flatMap((find) => [...find(setup)])
   if (first) throw optionError(...first)
 }
 
@@ -55,17 +55,19 @@ function* inFunction({ application, port, processed }: Setup): Conflicts {
   if (processed) yield ["processed", "only for a command. A function calls processed() on its argument"]
 }
 
-const wordsOf = ({ application }: Setup): readonly string[] => (typeof application === "function" ? [] : application)
+/** The options that take placeholders. */
+type Templates = Pick<Setup, "env" | "beforeRun" | "load" | "results"> & { readonly application: unknown }
 
-function* inPlaceholders(setup: Setup): Conflicts {
-  const proxies = setup.proxy.flatMap((_, index) => proxyNames(index))
+const wordsOf = ({ application }: Templates): readonly string[] => (Array.isArray(application) ? application : [])
+
+/** `lackOf` says why a placeholder has no value in this check. */
+export function* inPlaceholders(setup: Templates, lackOf: (name: string) => string | false): Conflicts {
   const texts = { ...setup, command: wordsOf(setup).join(" "), env: Object.values(setup.env).join(" ") }
   for (const option of ["command", "env", "beforeRun", "load", "results"] as const)
     for (const name of namesInBraces(texts[option])) {
       const meant = placeholderLike(name)
       const orEscape = `To pass it on as it is, write {{${name}}}`
-      if (meant === name && name.startsWith("proxy") && !proxies.includes(name))
-        yield [option, `{${name}} has no proxy. Add the dependency's HOST:PORT to the option proxy. ${orEscape}`]
+      if (meant === name && lackOf(name)) yield [option, `{${name}} ${lackOf(name)}. ${orEscape}`]
       // A command may have templates of its own, and words such as {part} resemble a short name by chance.
       if (meant && meant !== name && (option === "env" || meant.length > 4))
         yield [option, `{${name}} is not a placeholder; did you mean {${meant}}? ${orEscape}`]
@@ -73,6 +75,14 @@ function* inPlaceholders(setup: Setup): Conflicts {
 }
 
 function* inProxies(setup: Setup): Conflicts {
+  const proxies = setup.proxy.flatMap((_, index) => proxyNames(index))
+  yield* inPlaceholders(
+    setup,
+    (name) =>
+      name.startsWith("proxy") &&
+      !proxies.includes(name) &&
+      "has no proxy. Add the dependency's HOST:PORT to the option proxy",
+  )
   const text = [...wordsOf(setup), ...Object.values(setup.env)].join(" ")
   for (const [index, { listenPort, host, port }] of setup.proxy.entries()) {
     const [address, , portName] = proxyNames(index)

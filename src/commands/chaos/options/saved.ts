@@ -1,8 +1,10 @@
 import { z } from "zod"
 import { readText } from "../../../support/file.ts"
-import { checkDocument } from "../../../support/validate.ts"
+import { checkDocument, partAt } from "../../../support/validate.ts"
 import { parseText } from "../../../support/yaml/document.ts"
-import type { ShrunkFailure } from "../types.ts"
+import type { FailureOf } from "../core/outcome.ts"
+import { lockDataOptions } from "../locks/setup.ts"
+import type { LockOptions } from "../locks/types.ts"
 import { fileBytesMax } from "./records/file.ts"
 import type { RecordData } from "./records/record.ts"
 import { dataOptions, recordsOf } from "./schema.ts"
@@ -18,15 +20,23 @@ const bytes = z.codec(z.strictObject({ base64: z.base64() }), z.instanceof(Uint8
   encode: (data) => ({ base64: Buffer.from(data).toString("base64") }),
 })
 const data: z.ZodType<RecordData> = z.union([z.string(), z.null(), bytes])
-const contents = dataOptions
-  .required({ plan: true })
-  .extend({ needs: z.array(z.enum(unsavedOptions)).optional(), records: recordsOf(data).optional() })
+const needed = z.array(z.enum(unsavedOptions)).optional()
+const ofKafka = dataOptions.required({ plan: true }).extend({ needs: needed, records: recordsOf(data).optional() })
+const ofLocks = lockDataOptions.required({ plan: true }).extend({ needs: needed })
+
+type Differing = "plan" | "faults" | "skipFaults"
+
+/** The options of flags and files, before they are checked. With `zookeeper`, they are meant for a lock. */
+export type GivenOptions = Omit<ChaosOptions & LockOptions, Differing> & {
+  readonly [Name in Differing]?: readonly NonNullable<(ChaosOptions | LockOptions)[Name]>[number][] | undefined
+}
 
 /** The options that a failure was found with, and the names of those that a replay must be given again. */
-export type SavedFailure = ChaosOptions & Pick<z.output<typeof contents>, "needs">
+type SavedFailure = GivenOptions & { readonly needs?: z.output<typeof needed> }
 
-/** In the file format, `properties` is called `promises`, and `timeout` is called `patience`. */
-export function savedText(options: ChaosOptions, failure: Pick<ShrunkFailure, "plan" | "story">): string {
+/** In a file for Kafka, `properties` is called `promises`, and `timeout` is called `patience`. */
+export function savedText(options: GivenOptions, failure: Pick<FailureOf, "plan" | "story">): string {
+  const contents: z.ZodObject = options.zookeeper ? ofLocks : ofKafka
   const needs = unsavedOptions.filter((name) => options[name] !== undefined)
   const addresses = [options.proxy ?? []].flat().map((proxy) => proxy.replace(/^\d+:/, ""))
   const story = failure.story.map((line) => addresses.reduce((text, one) => text.replaceAll(one, "HOST:PORT"), line))
@@ -37,13 +47,18 @@ export function savedText(options: ChaosOptions, failure: Pick<ShrunkFailure, "p
     plan: failure.plan,
     ...(needs.length > 0 && { needs }),
   }
-  return `${JSON.stringify({ format, story, ...contents.strip().encode(all as z.output<typeof contents>) }, null, 2)}\n`
+  return `${JSON.stringify({ format, story, ...contents.strip().encode(all) }, null, 2)}\n`
 }
 
 export function readSaved(file: string): SavedFailure {
   const document = parseText(readText(file, 4 * fileBytesMax), file)
   checkDocument(document, z.object({ format: z.literal(format) }))
-  checkDocument(document, contents.extend({ format: z.string(), story: z.array(z.string()).optional() }))
-  const { promises: properties, patience: timeout, ...options } = contents.strip().parse(document.data)
+  const header = { format: z.string(), story: z.array(z.string()).optional() }
+  if (partAt(document.data, ["zookeeper"]) !== undefined) {
+    checkDocument(document, ofLocks.extend(header))
+    return ofLocks.strip().parse(document.data)
+  }
+  checkDocument(document, ofKafka.extend(header))
+  const { promises: properties, patience: timeout, ...options } = ofKafka.strip().parse(document.data)
   return { ...options, properties, timeout }
 }

@@ -40,11 +40,6 @@ const withFaultIds = (plan: FaultPlan<FaultName>): FaultPlan =>
 /** Checks the options before anything starts, and fills in the defaults. */
 export function setupOf(application: Application, options: ChaosOptions, platform = process.platform): Setup {
   const isCommand = typeof application !== "function"
-  if (isCommand && !(Array.isArray(application) && application[0]))
-    throw new QuorateError(
-      "USAGE",
-      "expected a function that starts the application, or its command as an array of strings",
-    )
   checkOptions(optionsSchema, options)
   const proxy = listOf(options.proxy).map(proxyIn)
   const hasFixedPort = options.port || options.servicePort || proxy.some(({ listenPort }) => listenPort)
@@ -54,7 +49,7 @@ export function setupOf(application: Application, options: ChaosOptions, platfor
     ...options,
     ...checksOf(options),
     ...faultsOf(options, isCommand && platform === "win32"),
-    application: isCommand ? withCodeEscaped(application.map(String)) : application,
+    application: applicationIn(application),
     plan: options.plan && withFaultIds(options.plan),
     input: listOf(options.input),
     output: listOf(options.output),
@@ -62,7 +57,7 @@ export function setupOf(application: Application, options: ChaosOptions, platfor
     ignore: listOf(options.ignore),
     restart: options.restart ?? "on-failure",
     env: options.env ?? {},
-    processed: options.processed === undefined ? undefined : patternIn(options.processed),
+    processed: options.processed === undefined ? undefined : patternIn("processed", options.processed),
     proxy,
     slow: options.slow ?? 3,
     outage: options.outage ?? 3,
@@ -72,6 +67,18 @@ export function setupOf(application: Application, options: ChaosOptions, platfor
   }
   rejectConflicts(setup)
   return setup
+}
+
+/** Checks a command, and protects its inline code from placeholders. */
+export function applicationIn<Start extends (context: never) => unknown>(
+  given: readonly string[] | Start,
+): readonly string[] | Start {
+  if (typeof given === "function") return given
+  if (Array.isArray(given) && given[0]) return withCodeEscaped(given.map(String))
+  throw new QuorateError(
+    "USAGE",
+    "expected a function that starts the application, or its command as an array of strings",
+  )
 }
 
 const listOf = (given: string | readonly string[] = []): readonly string[] => [...new Set([given].flat())]
@@ -120,10 +127,10 @@ function proxyIn(text: string): Setup["proxy"][number] {
 }
 
 /** Drops the flags that would make a match depend on the previous one. */
-function patternIn(given: string | RegExp): RegExp {
+export function patternIn(option: "processed" | "leading", given: string | RegExp): RegExp {
   try {
     return new RegExp(given, typeof given === "string" ? "" : given.flags.replaceAll(/[gy]/g, ""))
   } catch (error) {
-    throw optionError("processed", (error as Error).message)
+    throw optionError(option, (error as Error).message)
   }
 }

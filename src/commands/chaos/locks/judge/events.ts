@@ -1,0 +1,44 @@
+import type { EventsOf, LifeData, Stamped } from "../../core/events.ts"
+import type { LockFault } from "../types.ts"
+
+/* What a run on ZooKeeper records. Everything in this folder is a pure function of these events. */
+
+export interface LockData extends LifeData {
+  /** A piece of work as the leader or lock holder. */
+  report: { instance: string; token?: bigint | undefined }
+  /** A request that the ensemble has handled, other than a ping. */
+  request: { instance: string; slot: number; api: string; path?: string | undefined; error?: string | undefined }
+  /** An ephemeral node appears or disappears. */
+  node: { instance: string; path: string; isOwned: boolean }
+  /** `timeout` is the negotiated one, in seconds. */
+  session: { instance: string; timeout: number }
+  /** A session has expired, or was closed. */
+  sessionEnd: { instance: string }
+  fault: { fault: LockFault; says: string; lanes: readonly string[] }
+  /** `of` is the number of the fault's event. */
+  recovery: { of: number }
+  skip: { fault: LockFault; cause: string }
+  /** No fault is under way, and the instances have had time to connect. */
+  calm: object
+}
+
+export type LockEvents = EventsOf<LockData>
+export type LockEvent<Kind extends keyof LockData> = Stamped<LockData[Kind]>
+
+export const noLockEvents = (): { [Kind in keyof LockData]: LockEvent<Kind>[] } => ({
+  ...{ start: [], up: [], exit: [], note: [], mishap: [], report: [], request: [], node: [] },
+  ...{ session: [], sessionEnd: [], fault: [], recovery: [], skip: [], calm: [] },
+})
+
+/** The times by which a run is judged, in seconds. */
+export interface Limits {
+  readonly session: number
+  /** The longest time without a report, when there is no fault. */
+  readonly gap: number
+  /** The longest turn. It is 0 if a leader never gives up its role. */
+  readonly turn: number
+  /** How long a former leader may keep working beside its successor. */
+  readonly overlap: number
+  /** How long there may be no leader after the last fault. */
+  readonly timeout: number
+}

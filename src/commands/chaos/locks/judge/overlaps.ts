@@ -1,0 +1,52 @@
+import type { Limits, LockEvents } from "./events.ts"
+import { isReleased, type Term, type Work } from "./terms.ts"
+
+/** Another instance has reported between the reports of one term. */
+export interface Overlap {
+  readonly terms: readonly [own: Term, other: Term]
+  readonly from: number
+  readonly to: number
+  /** How often that happened. */
+  readonly count: number
+}
+
+/** Output can arrive late, and so put a report on the wrong side of a handover, at either end of a term. */
+const [countMin, secondsMin] = [3, 0.3]
+
+/** After so long without interleaved reports, an overlap is over. */
+export const lullOf = ({ session, gap }: Limits): number => Math.max(session, 2 * gap)
+
+export function overlapsIn(work: readonly Work[], limits: Limits): readonly Overlap[] {
+  const [latest, open, closed] = [new Map<string, Work>(), new Map<string, Overlap>(), [] as Overlap[]]
+  for (const report of work) {
+    const { instance, term, at } = report
+    const previous = latest.get(instance)
+    const others = previous?.term === term ? [...latest.values()].filter(({ number }) => number > previous.number) : []
+    for (const other of others) {
+      const pair = `${instance} ${other.instance}`
+      const known = open.get(pair)
+      const goesOn = known?.terms[0] === term && at - known.to <= lullOf(limits)
+      if (known && !goesOn) closed.push(known)
+      open.set(
+        pair,
+        goesOn
+          ? { ...known, to: at, count: known.count + 1 }
+          : { terms: [term, other.term], from: at, to: at, count: 1 },
+      )
+    }
+    latest.set(instance, report)
+  }
+  return [...closed, ...open.values()]
+}
+
+/** Whether late output cannot explain it. */
+export const isReal = ({ count, from, to }: Overlap): boolean => count >= countMin && to - from >= secondsMin
+
+/** Whether an instance may not know yet that it has lost its role. A pause or a silent network delays that news. */
+export function mayBeUnaware(term: Term, at: number, events: LockEvents, { overlap }: Limits): boolean {
+  const ends = events.sessionEnd.filter((one) => one.instance === term.instance && one.at <= at)
+  return (
+    (isReleased(term, at) && events.fault.some((one) => one.at <= at)) ||
+    (ends.length > 0 && [...ends, ...events.recovery].some((one) => one.at <= at && at - one.at <= overlap))
+  )
+}

@@ -1,0 +1,52 @@
+import { cached } from "../../../../support/collections.ts"
+import type { LockOptions } from "../types.ts"
+import type { Limits, LockEvent, LockEvents } from "./events.ts"
+
+/**
+ * The time from one claim of an instance to its next. To get a lock back, an instance must create a node. So it has
+ * believed that it leads throughout the reports of one term, however quickly the lock changes hands.
+ */
+export interface Term {
+  readonly instance: string
+  /** When the instance first lost a node in this term. */
+  releasedAt?: number
+}
+
+export type Work = LockEvent<"report"> & { readonly term: Term }
+
+/** A recipe without ephemeral nodes claims with persistent ones. */
+function ownershipIn({ node, request }: LockEvents): readonly LockEvent<"node">[] {
+  if (node.length > 0) return node
+  return request
+    .filter(({ api, error }) => !error && (api === "create" || api === "delete"))
+    .map((one) => ({ ...one, path: one.path ?? "", isOwned: one.api === "create" }))
+}
+
+/** The reports, each with its term. */
+export function workIn(events: LockEvents): readonly Work[] {
+  const terms = new Map<string, Term>()
+  return [...events.report, ...ownershipIn(events)]
+    .sort((one, other) => one.number - other.number)
+    .flatMap((event) => {
+      const { instance, at } = event
+      const term = cached(terms, instance, (): Term => ({ instance }))
+      if (!("isOwned" in event)) return { ...event, term }
+      if (event.isOwned) terms.delete(instance)
+      else term.releasedAt ??= at
+      return []
+    })
+}
+
+export const isReleased = ({ releasedAt }: Term, at: number): boolean => releasedAt !== undefined && releasedAt <= at
+
+export const longest = (times: readonly number[]): number => times.reduce((most, one) => Math.max(most, one), 0)
+
+/** The limits that suit an application, from a run without faults. */
+export function limitsIn(events: LockEvents, given: Pick<LockOptions, "overlap" | "timeout">): Limits {
+  const work = workIn(events)
+  const session = longest(events.session.map(({ timeout }) => timeout))
+  const gap = longest(work.map(({ at }, index) => at - (work[index - 1]?.at ?? at)))
+  const turn = longest(work.map(({ at, term }) => (term.releasedAt ?? at) - at))
+  const { overlap = Math.max(session, 2 * turn, 3 * gap), timeout = Math.max(30, 4 * gap) } = given
+  return { session, gap, turn, overlap, timeout }
+}

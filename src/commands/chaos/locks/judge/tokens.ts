@@ -1,0 +1,38 @@
+import type { Limits, LockEvents } from "./events.ts"
+import { mayBeUnaware } from "./overlaps.ts"
+import { isReleased, type Work } from "./terms.ts"
+
+type Fenced = Work & { readonly token: bigint }
+
+/** Reports of two instances that are closer than this may have arrived in the wrong order. */
+const latencySeconds = 0.5
+
+/** A former leader may still use its old token: that is what fencing is for. */
+function isNewLeader(report: Fenced, previous: Fenced | undefined, events: LockEvents, limits: Limits): boolean {
+  const { term, token, at } = report
+  if (isReleased(term, at) || (previous?.term === term && previous.token === token)) return false
+  return previous?.token !== token || !mayBeUnaware(term, at, events, limits)
+}
+
+/** How many tokens were compared with those of earlier leaders, and the first that was not higher. */
+export function checkTokens(work: readonly Work[], events: LockEvents, limits: Limits): readonly [number, string?] {
+  const reports = work.filter((one): one is Fenced => one.token !== undefined)
+  const [latest, highest] = [new Map<string, Fenced>(), new Map<string, Fenced>()]
+  let [checks, settled] = [0, 0]
+  for (const report of reports) {
+    const { instance, token, at } = report
+    for (let old = reports[settled]; old && old.at <= at - latencySeconds; old = reports[++settled])
+      if (old.token >= (highest.get(old.instance) ?? old).token) highest.set(old.instance, old)
+    const isNew = isNewLeader(report, latest.get(instance), events, limits)
+    const earlier = isNew ? [...highest.values()].filter((one) => one.instance !== instance) : []
+    latest.set(instance, report)
+    if (earlier.length > 0) checks += 1
+    const rival = earlier.find((one) => one.token >= token)
+    if (rival)
+      return [
+        checks,
+        `${instance} leads with token ${token}, after ${rival.instance} has led with token ${rival.token}`,
+      ]
+  }
+  return [checks]
+}

@@ -1,0 +1,145 @@
+import type { Moment, ZooKeeperRequest } from "../../../../serve/index.ts"
+import { hasPassed } from "../../core/outcome.ts"
+import { tickSeconds, until } from "../../core/scene.ts"
+import type { Supervised } from "../../core/supervisor.ts"
+import type { LockVerdict } from "../judge/verdict.ts"
+import type { LockFault } from "../types.ts"
+import { Contenders } from "./contenders.ts"
+import { lockEffects } from "./effects.ts"
+import { Sessions } from "./sessions.ts"
+import type { LockStage } from "./stage.ts"
+
+/** A run without faults waits for so many reports, which show the application's pace. */
+const reportsMin = 8
+
+/** Runs the application under a plan, and records what happens in the journal. */
+export class Conductor {
+  readonly #stage: LockStage
+  readonly #contenders: Contenders
+  readonly #sessions: Sessions
+  readonly #judge: () => LockVerdict
+  /** The faults that are still to come. */
+  readonly #plan: LockFault[]
+  readonly #hasFaults: boolean
+  /** The requests that have matched the trigger of the next fault. */
+  #matches = 0
+  /** Whether the next report triggers a fault. */
+  #isArmed = false
+  #isOpen = false
+  #isOver = false
+
+  constructor(stage: LockStage, plan: readonly LockFault[], judge: () => LockVerdict) {
+    const shouldStop = (): boolean => this.#isOver || stage.setup.shouldStop?.() === true
+    this.#stage = { ...stage, setup: { ...stage.setup, shouldStop } }
+    this.#contenders = new Contenders(this.#stage)
+    this.#sessions = new Sessions(this.#stage, this.#contenders)
+    this.#judge = judge
+    this.#plan = [...plan]
+    this.#hasFaults = plan.length > 0
+  }
+
+  /** Ends with the plan, or as soon as the run cannot pass. */
+  async run(): Promise<void> {
+    const { setup, ensemble, journal, clock, fail } = this.#stage
+    const unwatch = ensemble.watch((request, moment) => this.#see(request, moment))
+    journal.on("report", ({ instance }) => this.#isArmed && this.#inject(this.#contenders.named(instance)))
+    const end = (): void => {
+      this.#isOver = true
+    }
+    this.#followPlan().then(end, fail)
+    while (!setup.shouldStop?.()) {
+      // Judging takes time in proportion to the events, and the servers share this thread.
+      await clock.sleep(2000 * tickSeconds + (journal.events.report.length + journal.events.node.length) / 10)
+      this.#sessions.read()
+      const verdict = this.#judge()
+      this.#isOpen = verdict.isOpen
+      if (!hasPassed(verdict)) end()
+    }
+    unwatch()
+  }
+
+  async #followPlan(): Promise<void> {
+    const { setup, journal, limits } = this.#stage
+    const { fault, recovery } = journal.events
+    await this.#start()
+    while (!setup.shouldStop?.()) {
+      await until(this.#stage, () => recovery.length === fault.length)
+      const [next, left] = [this.#plan[0], this.#plan.length]
+      const hasFired = (): boolean => this.#plan.length < left
+      await this.#sessions.untilRestored()
+      if (!hasFired()) await this.#observe(hasFired)
+      if (next === undefined) return
+      this.#isArmed = !next.at && !hasFired()
+      const seconds = next.at && limits().session + 2 * limits().turn
+      if (!(await until(this.#stage, hasFired, seconds))) this.#skip("its request did not come")
+    }
+  }
+
+  /** Instance 1 gets a head start, so that the roles are the same in each run. */
+  async #start(): Promise<void> {
+    const { setup, journal, limits } = this.#stage
+    const { report, fault } = journal.events
+    await this.#contenders.join(1)
+    await until(this.#stage, () => report.length + fault.length > 0, Math.min(10, 2 * limits().session))
+    await Promise.all(Array.from({ length: setup.instances - 1 }, (_, index) => this.#contenders.join(index + 2)))
+  }
+
+  /** Waits for a report so late that a blocked queue or a second leader would have shown. */
+  async #observe(isInterrupted: () => boolean): Promise<void> {
+    const { journal, limits } = this.#stage
+    const { report, fault } = journal.events
+    const [{ session, gap, turn, overlap, timeout }, since, before] = [limits(), journal.now, report.length]
+    const afterFault = 2 * gap + (this.#contenders.living.length - 1) * turn
+    const seconds = this.#hasFaults ? session / 4 + (fault.length > 0 ? afterFault : 0) : Math.min(6, 1.5 * session)
+    const hasWorked = (): boolean =>
+      (report.at(-1)?.at ?? 0) > since + seconds && (this.#hasFaults || report.length >= before + reportsMin)
+    journal.add("calm", {})
+    await until(this.#stage, () => isInterrupted() || hasWorked())
+    await until(this.#stage, () => isInterrupted() || !this.#isOpen, overlap + timeout)
+  }
+
+  #see(request: ZooKeeperRequest, moment: Moment): void {
+    const { api, path, listener, response } = request
+    const [sender, next] = [this.#contenders.named(listener), this.#plan[0]]
+    if (sender === undefined) return
+    if (moment === "done" && api !== "ping") {
+      this.#stage.journal.add("request", { instance: listener, slot: sender.slot, api, path, error: response?.error })
+      this.#sessions.read()
+    }
+    if (next?.at?.api !== api || next.at.from !== sender.slot) return
+    const isBefore = next.kind.endsWith("-request") || next.kind === "remove-instance"
+    if (moment === (isBefore ? "received" : "done") && ++this.#matches === next.at.count) this.#inject(sender, request)
+  }
+
+  #inject(sender: Supervised | undefined, request?: ZooKeeperRequest): void {
+    const [{ journal, fail }, fault, contenders] = [this.#stage, this.#plan[0], this.#contenders]
+    if (fault === undefined || this.#isOver) return
+    const { kind, on = sender?.slot } = fault
+    const leader = journal.events.report.at(-1)?.instance
+    const instance = contenders.living.find(
+      ({ name, slot, status }) => status === "running" && (on === "waiter" ? name !== leader : slot === on),
+    )
+    const effect = instance
+      ? lockEffects[kind]({ ...this.#stage, contenders, sessions: this.#sessions, instance, request })
+      : "the instance was not running"
+    if (typeof effect === "string") {
+      this.#skip(effect)
+      return
+    }
+    this.#advance()
+    const trigger = request ? `${request.listener} sends ${`${request.api} ${request.path ?? ""}`.trim()}: ` : ""
+    const of = journal.add("fault", { fault, says: trigger + effect.says, lanes: effect.lanes })
+    new Promise((resolve) => resolve(effect.act())).then(() => journal.add("recovery", { of }), fail)
+  }
+
+  #skip(cause: string): void {
+    const fault = this.#advance()
+    if (fault && !this.#isOver) this.#stage.journal.add("skip", { fault, cause })
+  }
+
+  #advance(): LockFault | undefined {
+    this.#matches = 0
+    this.#isArmed = false
+    return this.#plan.shift()
+  }
+}

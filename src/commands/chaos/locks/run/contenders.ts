@@ -1,0 +1,113 @@
+import { cached } from "../../../../support/collections.ts"
+import { QuorateError } from "../../../../support/errors.ts"
+import { printable } from "../../../../support/printable.ts"
+import { cut, textOf } from "../../../../support/text.ts"
+import { startFunction } from "../../core/in-function.ts"
+import { startProcess } from "../../core/in-process.ts"
+import type { Host, Running } from "../../core/launch.ts"
+import { freePort, unusedListener } from "../../core/ports.ts"
+import { until } from "../../core/scene.ts"
+import { type Supervised, Supervisor } from "../../core/supervisor.ts"
+import { environmentOf, filled } from "../../options/placeholders.ts"
+import type { LockStage } from "./stage.ts"
+
+/** Closer reports of one instance add nothing, and a tight loop prints millions. */
+const resolutionSeconds = 0.02
+const attemptsMax = 3
+
+/** The instances that compete for the lock. Each has a listener of its name. */
+export class Contenders extends Supervisor<Supervised> {
+  readonly #stage: LockStage
+  readonly #ports = new Map<number, Promise<number>>()
+
+  constructor(stage: LockStage) {
+    super(stage)
+    this.#stage = stage
+  }
+
+  named(name: string): Supervised | undefined {
+    return this.all.find((one) => one.name === name)
+  }
+
+  isUp({ name }: Supervised): boolean {
+    return this.#stage.journal.events.up.some(({ instance }) => instance === name)
+  }
+
+  /** Starts an instance, by default an additional one, and waits until it has a session. */
+  async join(slot = Math.max(0, ...this.all.map((one) => one.slot)) + 1): Promise<void> {
+    const [{ setup, journal }, before] = [this.#stage, this.all.length]
+    const attempts = (): readonly Supervised[] => this.all.slice(before).filter((one) => one.slot === slot)
+    const isUp = (): boolean => attempts().some((one) => this.isUp(one))
+    const hasGivenUp = (): boolean =>
+      (attempts().length > attemptsMax && journal.events.fault.length === 0) ||
+      (this.coming === 0 && attempts().every(({ status }) => status === "ended"))
+    await this.start(0, slot)
+    await until(this.#stage, () => isUp() || hasGivenUp(), setup.startTimeout)
+    if (isUp() || setup.shouldStop?.() || (hasGivenUp() && journal.events.fault.length > 0)) return
+    const how = hasGivenUp()
+      ? "exited before it connected"
+      : `did not connect within the --start-timeout of ${setup.startTimeout} s`
+    journal.add("mishap", { says: `an instance ${how}` })
+  }
+
+  protected instanceOf(basics: Supervised): Supervised {
+    return basics
+  }
+
+  protected async launch(instance: Supervised): Promise<Running> {
+    const { setup, ensemble, log, defer } = this.#stage
+    const [{ name, slot }, { application }] = [instance, setup]
+    const { connectString } = await unusedListener(
+      () => ensemble.listen(name),
+      (one) => one.servers,
+    )
+    const port = await cached(this.#ports, slot, () => freePort(defer))
+    const places = { ...this.#stage.places, zookeeper: connectString, port, instance: slot }
+    const host: Host = {
+      env: environmentOf(setup.env, places),
+      ended: (error) => this.ended(instance, error),
+      refuse: (message) => this.#refuse(message),
+      silence: () => ensemble.inject("silence", name),
+      print: (line) => {
+        log.print(name, line)
+        const match = setup.leading?.exec(line)
+        if (match) this.#report(name, match.groups?.token)
+      },
+    }
+    if (typeof application === "function")
+      return startFunction(
+        ({ crash, isAlive }) =>
+          application({
+            connectString,
+            crash,
+            env: host.env,
+            leading: (token) => isAlive() && this.#report(name, token),
+          }),
+        host,
+        { service: "an instance" },
+      )
+    return startProcess(
+      application.map((part) => filled(part, places)),
+      host,
+      ({ quorate, token }, line) => {
+        log.write(name, line)
+        if (quorate === "leading") this.#report(name, token)
+        else this.#refuse(`expected a report such as {"quorate":"leading","token":7}, found ${line}`)
+      },
+    )
+  }
+
+  #report(instance: string, given: unknown): void {
+    const { journal } = this.#stage
+    const last = journal.events.report.at(-1)
+    const isExact =
+      typeof given === "number" ? Number.isSafeInteger(given) : /^(-?\d+|0x[\da-f]+)$/i.test(`${given ?? 0}`)
+    if (!isExact) this.#refuse(`expected an exact whole number as the fencing token, found ${textOf(given)}`)
+    else if (last?.instance !== instance || journal.now - last.at >= resolutionSeconds)
+      journal.add("report", { instance, token: given === undefined || given === null ? undefined : BigInt(`${given}`) })
+  }
+
+  #refuse(message: string): void {
+    this.#stage.fail(new QuorateError("USAGE", printable(cut(message, 400))))
+  }
+}

@@ -1,0 +1,72 @@
+import type { SessionStatus } from "../../../../serve/index.ts"
+import { until } from "../../core/scene.ts"
+import type { Contenders } from "./contenders.ts"
+import type { LockStage } from "./stage.ts"
+
+/** Turns the ensemble's sessions and ephemeral nodes into events. */
+export class Sessions {
+  readonly #stage: LockStage
+  readonly #contenders: Contenders
+  #known = new Map<string, SessionStatus>()
+
+  constructor(stage: LockStage, contenders: Contenders) {
+    this.#stage = stage
+    this.#contenders = contenders
+  }
+
+  /** Records what has changed since the last call. */
+  read(): void {
+    const { ensemble, journal } = this.#stage
+    const before = this.#known
+    const now = new Map(
+      Object.entries(ensemble.status().sessions).filter(([, { listener }]) => this.#contenders.named(listener)),
+    )
+    this.#known = now
+    for (const [id, session] of before) {
+      if (!now.has(id)) journal.add("sessionEnd", { instance: session.listener })
+      this.#addNodes(session, now.get(id), false)
+    }
+    for (const [id, session] of now) {
+      const instance = session.listener
+      if (!journal.events.up.some((one) => one.instance === instance)) journal.add("up", { instance })
+      if (!before.has(id)) journal.add("session", { instance, timeout: session.timeoutMs / 1000 })
+      this.#addNodes(session, before.get(id), true)
+    }
+  }
+
+  of(instance: string): readonly SessionStatus[] {
+    this.read()
+    return [...this.#known.values()].filter(({ listener }) => listener === instance)
+  }
+
+  isConnected(instance: string): boolean {
+    return this.of(instance).some(({ server }) => server !== null)
+  }
+
+  /** Waits until each instance is back, and each abandoned session has expired, because that can change the leader. */
+  async untilRestored(): Promise<void> {
+    const [stage, contenders] = [this.#stage, this.#contenders]
+    const seconds = 2 * stage.limits().session
+    this.read()
+    await Promise.all([
+      ...[...this.#known.keys()].map((id) => until(stage, () => this.#known.get(id)?.server !== null, seconds)),
+      ...contenders.living.map((one) =>
+        until(stage, () => one.status === "ended" || this.isConnected(one.name), seconds),
+      ),
+    ])
+    await Promise.all(
+      contenders.living.map((one) =>
+        until(stage, () => one.status === "ended" || contenders.isUp(one), stage.setup.startTimeout),
+      ),
+    )
+  }
+
+  #addNodes(
+    { listener: instance, ephemerals }: SessionStatus,
+    except: SessionStatus | undefined,
+    isOwned: boolean,
+  ): void {
+    const same = new Set(except?.ephemerals)
+    for (const path of ephemerals) if (!same.has(path)) this.#stage.journal.add("node", { instance, path, isOwned })
+  }
+}

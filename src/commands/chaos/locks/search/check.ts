@@ -1,0 +1,46 @@
+import { availableParallelism } from "node:os"
+import { untestable } from "../../core/evidence.ts"
+import { type Player, withPlayer } from "../../core/player.ts"
+import type { Calibration } from "../../core/search.ts"
+import { lockEvidenceOf } from "../evidence.ts"
+import { obstacleIn } from "../judge/obstacles.ts"
+import { limitsIn } from "../judge/terms.ts"
+import { secondsText } from "../judge/verdict.ts"
+import { hasOwnTimeouts, type LockRun, playLocks } from "../run/play.ts"
+import type { LockSetup } from "../setup.ts"
+import type { LockReport } from "../types.ts"
+import { LockSearch } from "./search.ts"
+
+/** A run takes several session timeouts, so longer ones are negotiated down to this. */
+const sessionSeconds = 6
+/** What the servers of all runs, which share one thread, can easily handle. */
+const requestsPerSecond = 800
+
+/** Runs mostly wait. What limits their number is the processor time for starts and for requests. */
+function lanesFor({ events: { start, up, request }, seconds }: LockRun): number {
+  const startSeconds = (up[0]?.at ?? 0) - (start[0]?.at ?? 0)
+  const lanes = Math.min((12 * availableParallelism()) / startSeconds, (requestsPerSecond * seconds) / request.length)
+  return Math.min(24, Math.max(5, Math.round(lanes) || 0))
+}
+
+/** Runs the application without faults, to learn its session timeout, its pace and its requests. */
+async function calibrate(
+  given: LockSetup,
+  player: Player<LockSetup, LockRun>,
+): Promise<Calibration<LockSetup, LockRun>> {
+  player.tell("a first run without faults")
+  const first = await player.play(given, { plan: [] })
+  const obstacle = first.doubt && first.doubt.cause !== "stopped" && obstacleIn(first.events)
+  if (obstacle) throw untestable(obstacle, lockEvidenceOf(first))
+  const own = limitsIn(first.events, given)
+  const session = hasOwnTimeouts(given) ? own.session : Math.min(own.session, sessionSeconds)
+  const note = `To save time, the servers negotiated the session timeout down from ${secondsText(own.session)} to ${secondsText(session)}. To keep it, pass --set maxSessionTimeout=${Math.round(1000 * own.session)}`
+  return {
+    setup: { ...given, limits: { ...own, session }, parallel: given.parallel ?? lanesFor(first) },
+    runs: [first],
+    notes: session < own.session ? [note] : [],
+  }
+}
+
+export const searchLockFaults = (setup: LockSetup): Promise<LockReport> =>
+  withPlayer(playLocks, setup, async (player) => new LockSearch(await calibrate(setup, player), player).run())

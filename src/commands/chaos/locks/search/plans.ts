@@ -1,0 +1,85 @@
+import fc from "fast-check"
+import { groupedBy } from "../../../../support/collections.ts"
+import { lockFaults } from "../catalogue.ts"
+import type { LockEvents } from "../judge/events.ts"
+import type { LockFault, LockFaultKind } from "../types.ts"
+
+export type LockPlan = readonly LockFault[]
+/** One request of the recipe. */
+export type Step = NonNullable<LockFault["at"]>
+
+/** An orphaned node or a lost watch does no harm until the leader goes. */
+const handover: LockFault = { kind: "remove-instance" }
+
+const ofInstance = ["silence", "expire-session", "kill", "pause", "disconnect", "short-silence", "stop"] as const
+const ofServers = ["quorum-loss", "short-quorum-loss", "crash-server", "isolate-server"] as const
+
+/** Each fault that needs no request, on the ensemble and on the leader. */
+export const leaderPlans: readonly LockPlan[] = [...ofServers.slice(0, 1), ...ofInstance, ...ofServers.slice(1)].map(
+  (kind) => [{ kind }, handover],
+)
+
+/** The same on a waiter. With a third instance, a waiter's predecessor can go while the leader stays. */
+export const waiterPlans: readonly LockPlan[] = [
+  ...ofInstance.map((kind): LockPlan => [{ kind, on: "waiter" }, handover]),
+  [{ kind: "add-instance" }, { ...handover, on: "waiter" }, handover],
+  [{ kind: "add-instance" }, handover, handover],
+  [{ kind: "add-instance" }, { kind: "quorum-loss" }, handover],
+]
+
+/** These show the requests of a successor, and those after a reconnect and in a new session. */
+export const scouts: readonly LockPlan[] = [
+  [{ ...handover, on: 1 }],
+  [{ kind: "disconnect", on: 2 }],
+  [{ kind: "disconnect", on: 1 }],
+  [{ kind: "expire-session", on: 1 }],
+]
+
+/** The requests after the last fault, those of waiters first. A loop counts once, since its requests differ only in ids. */
+export function stepsIn({ request, fault }: LockEvents): readonly Step[] {
+  const later = request.filter(({ number }) => number > (fault.at(-1)?.number ?? -1))
+  return [2, 1].flatMap((from) => {
+    const own = later.filter(({ slot }) => slot === from)
+    const alike = groupedBy(own.entries(), ([index, { api, path, error }]) =>
+      [own[index - 1]?.api, api, path?.replace(/[^/]*\d[^/]*/g, "*"), error].join(),
+    )
+    return [...alike.values()].map(([[index, { api }]]) => ({
+      api,
+      from,
+      count: own.slice(0, index + 1).filter((one) => one.api === api).length,
+    }))
+  })
+}
+
+/** Loses the request and the response of a step. The instance that was hit must then be able to lead alone. */
+export function sweepOf(before: LockPlan, at: Step, takesTurns: boolean): readonly LockPlan[] {
+  const other: LockFault = { ...handover, on: at.from === 1 ? 2 : 1 }
+  const isAlone = before.some(({ kind }) => kind === handover.kind)
+  const after = isAlone ? [] : [takesTurns ? other : handover]
+  return (["lose-request", "lose-response"] as const).map((kind) => [...before, { kind, at }, ...after])
+}
+
+/** Lets the other instance act just before a step: the leader goes, or a rival overtakes. */
+export function racesOf(before: LockPlan, at: Step): readonly LockPlan[] {
+  if (before.some(({ on }) => on === 1)) return []
+  if (at.from === 2) return [[...before, { ...handover, on: 1, at }]]
+  return before.length === 0 && /create|setData|multi/.test(at.api) ? [[{ kind: "delay-request", at }]] : []
+}
+
+/** Up to three faults, of which the first may strike at a step. */
+export function randomPlans(kinds: readonly LockFaultKind[], steps: readonly Step[]): fc.Arbitrary<LockPlan> {
+  const settled = kinds
+    .filter((kind) => lockFaults[kind].hits !== "message")
+    .flatMap(
+      (kind): LockPlan => (lockFaults[kind].hits === "instance" ? [{ kind }, { kind, on: "waiter" }] : [{ kind }]),
+    )
+  const atStep = kinds
+    .filter((kind) => !kind.endsWith("-instance"))
+    .flatMap((kind) => steps.map((at) => ({ kind, at })))
+  return fc
+    .tuple(
+      fc.constantFrom(...settled, ...atStep),
+      fc.shuffledSubarray(settled, { maxLength: Math.min(1, settled.length) }),
+    )
+    .map(([first, more]) => [first, ...more, handover])
+}

@@ -1,0 +1,65 @@
+import { counted } from "../../../../support/text.ts"
+import type { Trial } from "../../core/confirm.ts"
+import { type Failed, hasPassed } from "../../core/outcome.ts"
+import { Search } from "../../core/search.ts"
+import { lockEvidenceOf, lockFailureOf } from "../evidence.ts"
+import type { Limits } from "../judge/events.ts"
+import { secondsText } from "../judge/verdict.ts"
+import { hasty, type LockRun } from "../run/play.ts"
+import { type LockSetup, obstacleTo } from "../setup.ts"
+import type { LockFaultKind } from "../types.ts"
+import { LockSchedule } from "./schedule.ts"
+
+/** The search for two leaders, or none. */
+export class LockSearch extends Search<LockSetup, LockRun> {
+  protected readonly schedule = new LockSchedule(this.calibration.setup, this.calibration.runs[0].events)
+  protected readonly evidenceOf = lockEvidenceOf
+  #overlap = 0
+  /** Faults whose request did not come. */
+  #missed = 0
+
+  protected override count(played: LockRun): void {
+    super.count(played)
+    if (!hasPassed(played)) return
+    this.schedule.learn(played)
+    this.#overlap = Math.max(this.#overlap, played.overlap)
+    this.#missed += played.events.skip.filter(({ fault }) => fault.at).length
+  }
+
+  protected trialOf(found: Failed<LockRun>): Trial<LockSetup, LockRun> {
+    const { limits } = this.calibration.setup
+    return {
+      found,
+      seconds: 60,
+      changes: limits ? { shrink: { limits: hasty(limits) } } : {},
+      failureOf: lockFailureOf,
+      objectionOf: ({ breach, doubt }) =>
+        found.breach.mustRepeat ? (doubt?.says ?? (breach && `even without faults, ${breach.says}`)) : undefined,
+    }
+  }
+
+  protected obstacleTo(kind: LockFaultKind): string | undefined {
+    return obstacleTo(kind, this.calibration.setup)
+  }
+
+  protected isRequired(): boolean {
+    return false
+  }
+
+  protected notes(isComplete: boolean): readonly string[] {
+    const { limits } = this.calibration.setup
+    return isComplete && limits ? [...this.#coverage(limits), ...this.schedule.notes] : []
+  }
+
+  #coverage({ overlap }: Limits): readonly string[] {
+    const [{ checks, events }] = this.calibration.runs
+    return [
+      checks["one-leader"] === 0
+        ? "Each turn had only one report, so overlapping turns could not be seen. Report repeatedly while the lock is held"
+        : `A former leader was allowed to overlap with its successor for ${secondsText(overlap)} (--overlap). The longest overlap was ${secondsText(this.#overlap)}`,
+      events.report.every(({ token }) => token === undefined) &&
+        'To check fencing tokens, report them, as in {"quorate":"leading","token":7}',
+      this.#missed > 0 && `Left out, because the requests differ between runs: ${counted(this.#missed, "fault")}`,
+    ].filter((note) => note !== false)
+  }
+}

@@ -1,0 +1,117 @@
+import { z } from "zod"
+import { checkOptions } from "../../../support/validate.ts"
+import { inPlaceholders, optionError } from "../options/conflicts.ts"
+import { optionsSchema } from "../options/schema.ts"
+import { applicationIn, patternIn, type Setup } from "../options/setup.ts"
+import { lockFaultNames, lockFaults, lockPropertyNames } from "./catalogue.ts"
+import type { Limits } from "./judge/events.ts"
+import type { LockApplication, LockFault, LockFaultKind, LockOptions, LockProperty } from "./types.ts"
+
+/** The options with their defaults, and what the search has learnt. */
+export interface LockSetup
+  extends Omit<LockOptions, "env" | "restart" | "startTimeout" | "parallel">,
+    Pick<Setup, "env" | "restart" | "startTimeout" | "parallel"> {
+  readonly application: LockApplication
+  readonly zookeeper: number
+  readonly instances: number
+  readonly leading: RegExp | undefined
+  readonly plan: readonly LockFault[] | undefined
+  readonly properties: readonly LockProperty[]
+  /** The enabled fault types. */
+  readonly kinds: readonly LockFaultKind[]
+  /** The fault types that the user has named. */
+  readonly requested: readonly LockFaultKind[]
+  /** Unknown in the first run. */
+  readonly limits?: Limits
+}
+
+const [kind, ordinal, { shape }] = [z.enum(lockFaultNames), z.int().min(1), optionsSchema]
+
+const fault = z
+  .strictObject({
+    kind,
+    on: z.union([ordinal, z.literal("waiter")]).optional(),
+    at: z.strictObject({ api: z.string().min(1), from: ordinal, count: ordinal }).optional(),
+  })
+  .refine(
+    (one) => one.at || lockFaults[one.kind].hits !== "message",
+    "expected the request that this fault hits, in at",
+  )
+
+/** The options that a saved failure may hold. */
+export const lockDataOptions = optionsSchema
+  .pick({ set: true, restart: true, timeout: true, startTimeout: true })
+  .extend({
+    zookeeper: ordinal.max(7),
+    instances: z.int().min(2).max(9),
+    leading: z.string().min(1),
+    overlap: shape.timeout,
+    plan: z.array(fault).max(100),
+  })
+  .partial()
+
+/** All options of the library. */
+export const lockOptionsSchema = optionsSchema
+  .pick({
+    ...{ env: true, beforeRun: true, keepGoing: true, runs: true, budget: true, seed: true, parallel: true },
+    ...{ logs: true, onFailure: true, onProgress: true, shouldStop: true },
+  })
+  .extend({
+    ...lockDataOptions.shape,
+    leading: shape.processed,
+    faults: z.array(z.enum(["default", ...lockFaultNames])).min(1),
+    skipFaults: z.array(kind),
+  })
+  .partial()
+
+/** Why a fault type cannot be injected with these options. */
+export function obstacleTo(name: LockFaultKind, { application, zookeeper }: LockSetup): string | undefined {
+  const isFunction = typeof application === "function"
+  if (name.endsWith("-server") && zookeeper < 3) return "a failover needs at least 3 servers"
+  if (name === "pause" && isFunction) return "a function cannot be paused"
+  const needsSignal = !isFunction && (name === "pause" || name === "stop")
+  return needsSignal && process.platform === "win32" ? "Windows has no signals" : undefined
+}
+
+/** Checks the options before anything starts, and fills in the defaults. */
+export function lockSetupOf(application: LockApplication, options: LockOptions): LockSetup {
+  checkOptions(lockOptionsSchema, options)
+  const { plan, parallel, leading, faults = ["default"], skipFaults = [] } = options
+  const named = plan?.map((one) => one.kind) ?? faults
+  const setup: LockSetup = {
+    ...options,
+    application: applicationIn(application),
+    zookeeper: options.zookeeper ?? 3,
+    instances: options.instances ?? 2,
+    leading: leading === undefined ? undefined : patternIn("leading", leading),
+    env: options.env ?? {},
+    // A leader commonly exits when it has lost its session, and with any exit code.
+    restart: options.restart ?? "always",
+    startTimeout: options.startTimeout ?? 120,
+    properties: lockPropertyNames,
+    kinds: lockFaultNames.filter(
+      (one) => (named.includes("default") || named.includes(one)) && !skipFaults.includes(one),
+    ),
+    requested: named.filter((one) => one !== "default"),
+    plan,
+    parallel,
+  }
+  rejectConflicts(setup)
+  return setup
+}
+
+function rejectConflicts(setup: LockSetup): void {
+  const { application, leading, plan, kinds, requested } = setup
+  for (const name of requested) {
+    const obstacle = kinds.includes(name) ? obstacleTo(name, setup) : "it is also skipped"
+    if (obstacle) throw optionError(plan ? "plan" : "faults", `cannot inject ${name}: ${obstacle}`)
+  }
+  if (!plan && kinds.length === 0) throw optionError("skipFaults", "no fault is left to inject")
+  if (leading && typeof application === "function")
+    throw optionError("leading", "only for a command. A function calls leading() on its argument")
+  const [conflict] = inPlaceholders(
+    setup,
+    (name) => /^(broker|proxy)/.test(name) && "is only for Kafka. The servers are in {zookeeper}",
+  )
+  if (conflict) throw optionError(...conflict)
+}

@@ -7,6 +7,7 @@ import { judgeTable } from "./judge/judge-table.ts"
 import { type Measured, type Prepared, prepareOthers, prepareSimulations } from "./others.ts"
 import { type OurCase, type OurRun, ours, runOurs } from "./ours.ts"
 import { machine, report } from "./report.ts"
+import { ensembleTable } from "./serve/ensemble.ts"
 import { serveTable } from "./serve/table.ts"
 import { startTable } from "./start.ts"
 import { surviveTable } from "./survive.ts"
@@ -60,6 +61,8 @@ try {
   if (isWanted("survive"))
     report("survive", [...surviveTable(dist, directory, rounds), "", machine].join("\n"), values.write)
   if (isWanted("serve")) report("serve", [...(await serveTable(dist, rounds)), "", machine].join("\n"), values.write)
+  if (isWanted("ensemble"))
+    report("ensemble", [...(await ensembleTable(dist, rounds)), "", machine].join("\n"), values.write)
   if (isWanted("judging"))
     report("judging", [...judgeTable(dist, directory, rounds), "", machine].join("\n"), values.write)
 } finally {

@@ -18,6 +18,15 @@ test("a person types a fault, and sees what changes", async () => {
   expect(err).not.toContain("\u001b")
 })
 
+test("it serves ZooKeeper, and shows the election after a fault", async () => {
+  const child = serve("--zookeeper", "3")
+  const ends = Promise.all([text(child.stdout), text(child.stderr), once(child, "close")])
+  child.stdin.write("crash\nquit\n")
+  const [out, err, [code]] = await ends
+  expect([code, out]).toEqual([0, expect.stringMatching(/^zookeeper:\/\/(127.0.0.1:\d+[,\n]){3}$/)])
+  expect(err).toMatch(/server 2: leader.*server 3: down/s)
+})
+
 test("it runs without input until a signal comes", async () => {
   const child = serve("--json", "--http", "0")
   child.stdin.end()

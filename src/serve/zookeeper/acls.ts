@@ -5,6 +5,10 @@ import { Garbled } from "../../wire/garbled.ts"
 
 const entriesMax = 1000
 
+/** Each `auth` entry of a request grows to so many entries. */
+const credentialsMax = 20
+const secretMax = 1000
+
 const idChecks = new Map<string, (id: string) => boolean>([
   ["world", (id) => id === "anyone"],
   ["digest", (id) => /^[^:]*:[^:]+$/.test(id)],
@@ -20,9 +24,9 @@ export class Identity {
   /** False if ZooKeeper does not know the scheme. */
   add(scheme: string, secret: string): boolean {
     if (scheme !== "digest") return scheme === "ip"
-    if (this.#digests.size >= entriesMax || secret.length > entriesMax)
-      throw new Garbled("it sent more than 1,000 credentials, or one of more than 1,000 characters")
     this.#digests.add(`${secret.split(":", 1)}:${createHash("sha1").update(secret).digest("base64")}`)
+    if (this.#digests.size > credentialsMax || secret.length > secretMax)
+      throw new Garbled("it sent more than 20 credentials, or one of more than 1,000 characters")
     return true
   }
 

@@ -6,6 +6,7 @@ import type { ClientConnection, WatchName, Znode } from "../../model/zookeeper/s
 import { Garbled } from "../../wire/garbled.ts"
 import type { Call } from "../../wire/zookeeper/server-requests.ts"
 import type { Response } from "../../wire/zookeeper/server-responses.ts"
+import { inHashOrder } from "./child-order.ts"
 import type { Connection } from "./connection.ts"
 import { fromWire, toWire } from "./zxids.ts"
 
@@ -86,11 +87,15 @@ function writeAll(writes: readonly OpenWrite[], caller: Caller): Response {
 
 function readNode(call: CallOf<"exists" | "getData" | "getChildren">, { from, known }: Caller): Response {
   const { driver } = from.keeper
+  if (call.op === "exists" && call.path.includes("\0")) return { error: "BadArguments" }
   if (!call.path.startsWith("/")) return { error: "NoNode" }
   if (call.watch) checkRoom(known, [call.path])
   const result = read(driver.state, from.server, from.name, call, {})
-  const node = driver.server(from.server).tree.nodes[call.path]
-  return result.ok ? { children: result.children ?? [], ...(node && shown(node)) } : { error: result.error }
+  const { tree } = driver.server(from.server)
+  const node = tree.nodes[call.path]
+  return result.ok
+    ? { children: inHashOrder(result.children ?? [], call.path, tree), ...(node && shown(node)) }
+    : { error: result.error }
 }
 
 function shown(node: Znode): Response {

@@ -1,0 +1,77 @@
+import { connect } from "node:net"
+import { text } from "node:stream/consumers"
+import type { Address } from "../../../src/wire/dial.ts"
+import { asTrouble, Trouble } from "../../../src/wire/trouble.ts"
+import { Connection, newTicket, type Ticket } from "../../../src/wire/zookeeper/connection.ts"
+import type { Operation } from "../../../src/wire/zookeeper/operations.ts"
+import { type Reply, type Request, requests } from "../../../src/wire/zookeeper/requests.ts"
+
+/** A request that our client has no operation for. */
+export type RawRequest = Request & { readonly label: string }
+
+export interface Client {
+  readonly ticket: Ticket
+  readonly connection: Connection
+  /** Sends one request after the other, and returns the last response. */
+  send(...steps: readonly (Operation | RawRequest)[]): Promise<Reply | undefined>
+}
+
+/** What one server tells its clients, as lines that are equal for servers that behave alike. */
+export class Transcript {
+  readonly lines: string[] = []
+  readonly #address: Address
+  readonly #connections: Connection[] = []
+  /** Zxids and session ids, in the order of their first appearance. */
+  readonly #ids = new Set(["0x0"])
+
+  constructor(address: Address) {
+    this.#address = address
+  }
+
+  async open(ticket = newTicket(30_000), lastZxid = 0): Promise<Client> {
+    const events: string[] = []
+    const connection = await Connection.open(
+      this.#address,
+      { timeout: 20_000 },
+      { onWatch: ({ event, path }) => events.push(`${event} ${path}`) },
+    )
+    this.#connections.push(connection)
+    const outcome = await connection.handshake(ticket, lastZxid).catch((error) => asTrouble(error).message)
+    const isRefused = typeof outcome === "string"
+    this.note(`connect for ${ticket.timeout} ms`, isRefused ? outcome : outcome.timeout)
+    const send: Client["send"] = async (...steps) => {
+      let last: Reply | undefined
+      for (const step of steps) {
+        const request = "f" in step ? requests.operation(step, { create2: true, getChildren2: true }) : step
+        const reply = await connection.send(request).catch(asTrouble)
+        last = reply instanceof Trouble ? undefined : reply
+        const label = "f" in step ? JSON.stringify(step).slice(0, 200) : step.label
+        this.note(label, [...events.splice(0), reply instanceof Trouble ? reply.message : reply])
+      }
+      return last
+    }
+    return { ticket: isRefused ? ticket : outcome, connection, send }
+  }
+
+  /** The response to a four-letter word. */
+  ask(word: string): Promise<string> {
+    const socket = connect(this.#address)
+    socket.write(word)
+    return text(socket)
+  }
+
+  note(label: string, seen: unknown): void {
+    this.lines.push(`${label} → ${JSON.stringify(seen, (key, value) => this.#comparable(key, value))}`)
+  }
+
+  close(): void {
+    for (const connection of this.#connections) connection.close()
+  }
+
+  #comparable(key: string, value: unknown): unknown {
+    if (key === "zxid") return undefined
+    if (/zxid|Owner/.test(key)) return [...this.#ids.add(String(value))].indexOf(String(value))
+    if (/^[cm]time/.test(key)) return Math.abs(Date.now() - Number(value)) < 600_000 ? "recent" : value
+    return value
+  }
+}

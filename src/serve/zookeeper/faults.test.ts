@@ -16,7 +16,7 @@ test("a minority accepts no client, and gets the majority's writes afterwards", 
   await expect(client(3, old.ticket)).rejects.toThrow("closed")
   expect(await (await client(1, old.ticket)).create("/kept")).toMatchObject({ zxid: 0x200000001 })
   ensemble.heal()
-  expect(await (await client(3)).call({ f: "children", path: "/" })).toMatchObject({ children: ["kept", "zookeeper"] })
+  expect(await (await client(3)).call({ f: "children", path: "/" })).toMatchObject({ children: ["zookeeper", "kept"] })
 })
 
 test.each([2, 3, 4, 5])("%i servers write only with a majority, and keep what they acknowledged", async (servers) => {

@@ -18,8 +18,8 @@ Run a cluster
   quorate quorum N…            how many of N servers make a quorum, and how many may fail
 
 Write applications or servers
-  quorate serve                a Kafka cluster for your tests, with fault injection. It needs neither Java nor Docker
-  quorate chaos -- COMMAND…    run your producer or consumer under random faults, and find the smallest set that fails
+  quorate serve                Kafka or ZooKeeper for your tests, with fault injection. It needs neither Java nor Docker
+  quorate chaos -- COMMAND…    run your application under random faults, and find the smallest set that fails
   quorate test URL             does a live server respond like Kafka or ZooKeeper? Shows the shortest failing requests
   quorate judge HISTORY…       could a correct cluster have sent the responses that your clients recorded?
   quorate vectors              test vectors for another implementation: requests with all their valid responses

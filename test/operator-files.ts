@@ -1,3 +1,4 @@
+import { noReplicas } from "../src/commands/survive/cluster.ts"
 import { readInputs } from "../src/commands/survive/files/read-inputs.ts"
 import { kindsOf } from "../src/commands/survive/kinds.ts"
 import { summaryOf } from "../src/commands/survive/layout.ts"
@@ -15,8 +16,7 @@ export function meanings(texts: readonly (string | Uint8Array)[], given: Given =
     return fileIn(root, `file-${files}`, text)
   })
   return understand(readInputs(paths), given).map((one) => {
-    const kind = kindsOf(one.layout.topics)[0]
-    if (kind === undefined) throw new Error("no topics")
+    const kind = kindsOf(one.layout.topics)[0] ?? { settings: noReplicas, topics: [] }
     return { ...one, kind, cluster: summaryOf(one.layout, kind.settings) }
   })
 }
@@ -58,6 +58,24 @@ export function kraftNodes(roles: readonly string[], variables: (id: number) => 
     ]),
   )
 }
+
+/** The `ZOO_SERVERS` of the official image for these hosts. */
+export const zooServers = (...hosts: readonly string[]): string =>
+  hosts.map((host, at) => `server.${at + 1}=${host}:2888:3888;2181`).join(" ")
+
+/** A Compose file with the ZooKeeper servers `z1`, `z2` and `z3`. `changes` replaces variables and keys of each service. */
+export const threeServers = (changes: (id: number) => readonly [Variables, object?] = () => [{}]): string =>
+  compose(
+    Object.fromEntries(
+      [1, 2, 3].map((id) => {
+        const [variables, more] = changes(id)
+        return [
+          `z${id}`,
+          service("zookeeper:3.9.4", { ZOO_MY_ID: id, ZOO_SERVERS: zooServers("z1", "z2", "z3"), ...variables }, more),
+        ]
+      }),
+    ),
+  )
 
 export const combined = "broker,controller"
 

@@ -6,7 +6,7 @@ import { type Io, paintFor } from "../io.ts"
 import { isUnavoidable } from "./table.ts"
 import { some } from "./text.ts"
 
-const names = {
+const ofKafka = {
   keepsRecords: "acknowledged records",
   writes: "acks=all writes",
   reads: "reads",
@@ -15,16 +15,21 @@ const names = {
   newTopics: "new topics",
 } as const
 
+const namesBySystem = {
+  kafka: ofKafka,
+  zookeeper: { ...ofKafka, keepsRecords: "acknowledged writes", writes: "writes" },
+}
+
 /** A change that was tried, and a sentence for what it brings and one for what it costs. */
-export function adviceText(advice: Advice, { events, otherTopics }: Survival): readonly string[] {
+export function adviceText(advice: Advice, { system, events, otherTopics }: Survival): readonly string[] {
   const { change, topics, gains, costs, keepsRecords } = advice
   const of =
     topics.length === 0 || !otherTopics.some(({ names }) => names.some((name) => !name.startsWith("__")))
       ? ""
       : ` (checked for ${some(topics)})`
   const kept = `no acknowledged record is lost in any sequence of up to ${counted(events, "event")}, unless a disk is lost`
-  const brings = [...(keepsRecords ? [kept] : []), ...byFailure(gains, "keep working", "are kept")]
-  const stops = byFailure(costs, "stop", "are lost")
+  const brings = [...(keepsRecords ? [kept] : []), ...byFailure(system, gains, "keep working", "are kept")]
+  const stops = byFailure(system, costs, "stop", "are lost")
   return [
     change + of,
     `Benefit: ${brings.join("; ")}.`,
@@ -41,7 +46,13 @@ export function adviceLines(advice: Advice, survival: Survival, io: Io): readonl
 }
 
 /** `after "1 broker" or "rolling restart", reads and new topics keep working`. Failures with the same differences share a sentence. */
-function byFailure(differences: readonly Difference[], ofClients: string, ofRecords: string): readonly string[] {
+function byFailure(
+  system: Survival["system"],
+  differences: readonly Difference[],
+  ofClients: string,
+  ofRecords: string,
+): readonly string[] {
+  const names = namesBySystem[system]
   const texts = [
     ...groupedBy(
       differences.filter(({ fails }) => !isUnavoidable(fails)),

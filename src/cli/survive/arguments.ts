@@ -45,7 +45,7 @@ export function inputOf(
     composeProfiles: values["compose-profile"],
     require: values.require,
     events: wholeNumber("events", values.events, 1, most.events),
-    brokers: wholeNumber("brokers", values.brokers, 1, most.brokers),
+    brokers: wholeNumber("brokers", values.brokers, 0, most.brokers),
     replicationFactor: wholeNumber("replication", values.replication, 1, most.replicationFactor),
     minInsyncReplicas: wholeNumber("min-isr", values["min-isr"], 1, most.minInsyncReplicas),
     zookeeper: wholeNumber("zookeeper", values.zookeeper, 1, most.zookeeper),

@@ -51,7 +51,8 @@ test("--json prints the same as data", () => {
 
 describe("a mistake is said with what is right", () => {
   test.each([
-    [["--brokers", "0"], "--brokers: expected a whole number from 1 to 1000, found 0"],
+    [["--brokers", "1001"], "--brokers: expected a whole number from 0 to 1000, found 1001"],
+    [["--brokers", "0", "--controllers", "3"], "--brokers 0: expected a ZooKeeper ensemble alone"],
     [["--brokers", "2", "--replication", "3"], "expected at most 2, the number of brokers, because each replica needs"],
     [["--zookeeper", "3", "--controllers", "3"], "expected --zookeeper or --controllers, found both"],
     [["--broker", "3"], "did you mean --brokers?"],

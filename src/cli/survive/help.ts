@@ -2,11 +2,12 @@ export const surviveHelp = `quorate survive [FILE…] [kafka://HOST:PORT[,…]]
 
 Shows which failures your cluster survives. It fails brokers, racks, ZooKeeper servers and controllers in a model of the
 cluster, and reports the effect on writes, reads, topic creation, acknowledged records, consumer groups and
-transactions. It also lists the topics at risk, and finds the shortest timelines that lose a record.
+transactions. It also lists the topics at risk, and finds the shortest timelines that lose a record. If the input has
+only ZooKeeper, it judges the ensemble. It also checks that the ids, hosts and ports of the voters let a quorum form.
 
 FILE is a file, a folder, a pipe, or - for standard input, up to 128 MB in total. Supported inputs:
   - Docker Compose files, server.properties and zoo.cfg;
-  - Kubernetes resources (Strimzi, Confluent, Koperator, StatefulSets), and the values of Bitnami's Helm chart;
+  - Kubernetes resources (Strimzi, Confluent, Koperator, StatefulSets), and the values of Bitnami's Helm charts;
   - the output of kafka-topics --describe, kafka-configs --describe, kafka-metadata-quorum describe,
     kafka-broker-api-versions, kcat -L and confluent kafka replica list.
 Each cluster in the input gets its own report. Without input, the cluster has three brokers, replication factor 3,
@@ -20,7 +21,7 @@ With a URL, it sends read-only requests to a running cluster. If no broker respo
   --timeout TIME    request timeout; 10s by default
 
 Describe the cluster, or override the input to try a change
-  --brokers N       number of brokers
+  --brokers N       number of brokers; 0 to judge the ZooKeeper ensemble alone
   --replication N   replication factor of every topic except the internal ones
   --min-isr N       min.insync.replicas of each topic
   --zookeeper N     number of ZooKeeper servers

@@ -1,4 +1,5 @@
 import { someFail } from "../../commands/survive/failures.ts"
+import { kindNames, mainKindOf } from "../../commands/survive/layout.ts"
 import type { Loss } from "../../commands/survive/losses.ts"
 import type { Row } from "../../commands/survive/rows.ts"
 import type { Answer } from "../../commands/survive/survive.ts"
@@ -25,16 +26,18 @@ const tablesShown = 3
 const paragraph = (lines: readonly string[]): readonly string[] => (lines.length === 0 ? [] : ["", ...lines])
 const sentence = (text: string, io: Io): readonly string[] => wrapped(text, io.width, "", "  ")
 
-/** What a cluster survives. The verdicts and the advice come first. Without a requirement, the verdict is on any broker. */
+/** What a cluster survives. The verdicts and the advice come first. Without a requirement, the verdict is on any one server. */
 export function surviveLines(answer: Answer, showsAll: boolean, io: Io): readonly string[] {
   const { survival, reading } = answer
   const { atRisk, requirements, advice } = survival
-  const verdicts = requirements.length > 0 ? requirements : [verdictOn(answer, "any broker", someFail("broker", 1))]
+  const kind = mainKindOf(answer.layout)
+  const verdicts =
+    requirements.length > 0 ? requirements : [verdictOn(answer, `any ${kindNames[kind]}`, someFail(kind, 1))]
   return [
     ...titleLines(describe(answer), io.width).map(paintFor(io).strong),
-    ...paragraph(verdicts.flatMap((one) => requirementLines(one, reading, showsAll, io))),
+    ...paragraph(verdicts.flatMap((one) => requirementLines(one, answer, showsAll, io))),
     ...paragraph(advice === null ? [] : adviceLines(advice, survival, io)),
-    ...paragraph(requirements.flatMap((one) => requirementStory(one, io))),
+    ...paragraph(requirements.flatMap((one) => requirementStory(one, survival, io))),
     ...tableLines(answer, showsAll, io),
     ...atRiskLines(atRisk, showsAll, io),
     ...paragraph(lossesLines(answer, showsAll, io)),
@@ -45,12 +48,12 @@ export function surviveLines(answer: Answer, showsAll: boolean, io: Io): readonl
 
 function tableLines(answer: Answer, showsAll: boolean, io: Io): readonly string[] {
   const {
-    survival: { cluster, rows },
+    survival: { system, cluster, rows },
     reading,
   } = answer
   const table = (all: readonly Row[], copies: number): readonly string[] => {
     const shown = all.filter(({ fails }) => showsAll || !isUnavoidable(fails))
-    return shown.length === 0 ? [] : failureTable(shown, copies, io)
+    return shown.length === 0 ? [] : failureTable(shown, copies, io, system)
   }
   const others = otherTables(answer)
   const isShort = !showsAll && others.length > tablesShown
@@ -82,7 +85,8 @@ function tableLines(answer: Answer, showsAll: boolean, io: Io): readonly string[
 const isTelling = ({ kind, story }: Loss): boolean => kind === "failures" || (story?.length ?? 0) <= 3
 
 function lossesLines(answer: Answer, showsAll: boolean, io: Io): readonly string[] {
-  const { cluster, losses } = answer.survival
+  const { system, losses } = answer.survival
+  if (system === "zookeeper") return showsAll ? overlapLines(answer, io) : []
   const shown = losses.filter((loss) => wasSearched(loss) && (showsAll || hasOrders(loss)))
   const lines = shown.flatMap((loss) => lossLines(loss, answer, showsAll || isTelling(loss), io))
   const more =
@@ -92,7 +96,11 @@ function lossesLines(answer: Answer, showsAll: boolean, io: Io): readonly string
     ...lines,
     ...(losses.some(({ story }) => story !== null) ? sentence(staging, io) : []),
     "",
-    "These results assume that the cluster settles after each event. To check overlapping failures:",
-    `  ${fullSearch(io.program, cluster)}`,
+    ...overlapLines(answer, io),
   ]
 }
+
+const overlapLines = ({ survival }: Answer, io: Io): readonly string[] => [
+  "These results assume that the cluster settles after each event. To check overlapping failures:",
+  `  ${fullSearch(io.program, survival.cluster)}`,
+]

@@ -10,7 +10,7 @@ import { riskText } from "./at-risk.ts"
 import { unusedTexts } from "./reading.ts"
 import { releaseTexts } from "./release.ts"
 import { doubtAbout, lossEnding, lossText, requirementEnding, requirementText, wasSearched } from "./stories.ts"
-import { cellsOf, heads, isAlarming } from "./table.ts"
+import { columnsBySystem, isAlarming } from "./table.ts"
 import { describe, explanations, otherTables, otherTitle } from "./text.ts"
 
 /** A page lists so many settings and topics. `--json` has all of them. */
@@ -21,6 +21,8 @@ export function survivePage(answer: Answer): SurvivePage {
   const { survival, reading } = answer
   const { taken, assumed, ignored, notes } = reading
   const { cluster, rows, losses, atRisk, requirements, advice } = survival
+  const { heads, cellsOf } = columnsBySystem[survival.system]
+  const subject = survival.system === "kafka" ? "cluster" : "ensemble"
   const stories: DrawnStory[] = []
   const table = (says: string, names: readonly string[], some: readonly Row[], copies: number): FailureTable => ({
     says,
@@ -52,10 +54,10 @@ export function survivePage(answer: Answer): SurvivePage {
     source: list(files, 3),
     verdict:
       unmet.length > 0
-        ? `✗ This cluster ${requirements.some(({ broken }) => broken !== null) ? "does" : "may"} not survive ${unmet.join(", or ")}`
+        ? `✗ This ${subject} ${requirements.some(({ broken }) => broken !== null) ? "does" : "may"} not survive ${unmet.join(", or ")}`
         : requirements.length > 0
-          ? "✓ This cluster survives all required failures"
-          : "What this cluster survives",
+          ? `✓ This ${subject} survives all required failures`
+          : `What this ${subject} survives`,
     isBroken: unmet.length > 0,
     says: describe(answer),
     settings: taken.slice(0, listedMost).map(({ setting, value, ...place }) => ({
@@ -87,7 +89,12 @@ export function survivePage(answer: Answer): SurvivePage {
     ],
     findings: [
       ...requirements.map((one) => ({
-        ...finding(requirementText(one, reading), `Required: ${one.requires}`, requirementEnding(one), one.story),
+        ...finding(
+          requirementText(one, answer),
+          `Required: ${one.requires}`,
+          requirementEnding(one, survival),
+          one.story,
+        ),
         isBad: !one.isMet,
         isOpen: one.doubts.length > 0,
       })),

@@ -1,19 +1,29 @@
+import type { ReleaseDefects } from "../../commands/survive/defects.ts"
 import type { Survival } from "../../commands/survive/survival.ts"
 import { list } from "../../support/nearest.ts"
 import { rulesText } from "../print/backing.ts"
 
 /** What backs the rules of the cluster's release, and which of its bugs can lose records. */
 export function releaseTexts(
-  { cluster: { profiles, metadata }, releaseDefects }: Survival,
+  { system, cluster: { profiles, metadata }, releaseDefects }: Survival,
   program: string,
 ): readonly string[] {
+  if (system === "zookeeper") return [ensembleText(releaseDefects, program)]
   if (profiles?.kafka === undefined) return []
   const rules = rulesText(profiles.kafka, metadata.kind === "kraft" ? "kraft" : "cluster")
   if (!releaseDefects?.defects.length) return [rules]
-  const { release, defects } = releaseDefects
-  const names = defects.map(({ id, isPredicted }) => (isPredicted ? `${id} (predicted)` : id))
+  const { release } = releaseDefects
   return [
     rules,
-    `Known bugs in Kafka ${release} can lose acknowledged records with these settings: ${list(names, 8)}. See ${program} bugs --kafka ${release} --mode ${metadata.kind}`,
+    `Known bugs in Kafka ${release} can lose acknowledged records with these settings: ${list(namesOf(releaseDefects), 8)}. See ${program} bugs --kafka ${release} --mode ${metadata.kind}`,
   ]
+}
+
+const namesOf = ({ defects }: ReleaseDefects): readonly string[] =>
+  defects.map(({ id, isPredicted }) => (isPredicted ? `${id} (predicted)` : id))
+
+function ensembleText(known: ReleaseDefects | null, program: string): string {
+  const command = `${program} bugs --zookeeper ${known?.release ?? "VERSION"}`
+  if (known === null) return `The ZooKeeper version is unknown. For its known bugs, see ${command}`
+  return `Known bugs in ZooKeeper ${known.release}, worst first: ${namesOf(known).join(", ") || "none"}. The table does not include them. See ${command}`
 }

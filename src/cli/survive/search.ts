@@ -4,6 +4,13 @@ import { commandLine } from "../print/command-line.ts"
 /** The command that searches for events that overlap, in the same cluster. */
 export function fullSearch(program: string, cluster: Cluster): string {
   const { brokers, replicationFactor, minInsyncReplicas, uncleanElection, metadata, profiles } = cluster
+  if (brokers === 0 && metadata.kind === "zookeeper") {
+    const { servers, groups, weights } = metadata
+    const own = Object.entries({ groups, weights, profile: profiles?.zookeeper }).flatMap(([name, value]) =>
+      value === undefined ? [] : ["--set", `zookeeper.${name}=${JSON.stringify(value)}`],
+    )
+    return commandLine(program, "check", "ensemble", "--set", `servers=${servers}`, ...own)
+  }
   const topic = `{partitions: 1, replicationFactor: ${Math.min(replicationFactor, brokers, modelledMost)}, minInsyncReplicas: ${Math.min(minInsyncReplicas, modelledMost)}}`
   const settings = [
     `kafka.brokers=${Math.min(brokers, modelledMost)}`,

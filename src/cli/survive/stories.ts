@@ -1,7 +1,9 @@
 import { defaultTopics } from "../../commands/survive/kinds.ts"
+import { hasQuorum, mistakesOf } from "../../commands/survive/layout.ts"
 import type { Loss, LossKind } from "../../commands/survive/losses.ts"
 import type { Breach, Broken, Judged } from "../../commands/survive/requirement.ts"
 import type { Chapter } from "../../commands/survive/runs/chapter.ts"
+import type { Survival } from "../../commands/survive/survival.ts"
 import type { Answer } from "../../commands/survive/survive.ts"
 import type { Reading } from "../../commands/survive/understand/understand.ts"
 import { columns, widest } from "../../support/columns.ts"
@@ -46,8 +48,10 @@ export const hasOrders = ({ kind }: Loss): boolean => kind === "failures" || kin
 const shortestStory = 3
 
 /** Why it says little that a search has found no loss. */
-export function doubtAbout(loss: Loss, { survival: { events }, doubts }: Answer): string | undefined {
+export function doubtAbout(loss: Loss, { survival: { events }, doubts, layout }: Answer): string | undefined {
   if (loss.story !== null) return undefined
+  if (mistakesOf(layout).length > 0 && !hasQuorum(layout)) return "the quorum does not form"
+  if (doubts.some(({ gap }) => gap === "reach of voters")) return "the quorum may not form"
   if (hasOrders(loss) && events < shortestStory) return `finding such a loss needs --events ${shortestStory} or more`
   if (loss.kind === "acks1") return "the record is only in one machine's page cache until it is flushed"
   return doubts.some(({ gap }) => !/voters|brokers/.test(gap))
@@ -71,7 +75,7 @@ export function lossLines(loss: Loss, answer: Answer, showsStory: boolean, io: I
     wrapped(`${mark} ${lossText(loss, answer)}${end}`, io.width, "", "  ")
   if (loss.story === null) return line(doubtAbout(loss, answer) === undefined ? good("✓") : "?")
   return showsStory
-    ? [...line(bad("✗"), ":"), ...storyLines(loss.story, lossEnding, io)]
+    ? [...line(bad("✗"), ":"), ...storyLines(loss.story, lossEnding, answer.survival, io)]
     : line(bad("✗"), `, in ${counted(loss.story.length, "event")}`)
 }
 
@@ -82,16 +86,28 @@ const breaches: Readonly<Record<Breach, string>> = {
   transactions: "transactions stop",
 }
 
-/** What a timeline of a requirement that is not met ends with. */
-export const requirementEnding = ({ broken }: Judged): string => breaches[broken ?? "writes"]
+const breachesBySystem = {
+  kafka: breaches,
+  zookeeper: { ...breaches, records: "an acknowledged write can be lost", writes: "writes and reads stop" },
+}
 
-function brokenText({ what, topics, partitions, brokenAlready, isBrokenAlready }: Broken, limit: number): string {
+/** What a timeline of a requirement that is not met ends with. */
+export const requirementEnding = ({ broken }: Judged, { system }: Survival): string =>
+  breachesBySystem[system][broken ?? "writes"]
+
+function brokenText(
+  { what, topics, partitions, brokenAlready, isBrokenAlready }: Broken,
+  { system }: Survival,
+  limit: number,
+): string {
   const old = isBrokenAlready || brokenAlready === 0 ? "" : `, ${grouped(brokenAlready)} of them already`
   const where =
     partitions.length === 0 ? "" : ` (${counted(partitions.length, "partition")}${old}: ${some(partitions, 2 * limit)})`
   const isOfClients = what === "groups" || what === "transactions"
-  const of = topics.join() === defaultTopics ? "" : ` ${isOfClients ? "because of" : "for"} ${some(topics, limit)}`
-  return `${breaches[what]}${of}${where}${isBrokenAlready ? ", even before anything fails" : ""}`
+  const of = topics.every((name) => name === defaultTopics)
+    ? ""
+    : ` ${isOfClients ? "because of" : "for"} ${some(topics, limit)}`
+  return `${breachesBySystem[system][what]}${of}${where}${isBrokenAlready ? ", even before anything fails" : ""}`
 }
 
 /** Kafka's defaults are certain if the input has the brokers' settings. A tick names the other assumptions, and the most important default. */
@@ -101,38 +117,56 @@ const guessesIn = ({ assumed }: Reading): readonly string[] =>
     .map((one) => one.replace(/^min\.insync\.replicas=\d+$/, "$& as the broker default"))
 
 /** Whether a requirement is met. It names up to so many topics. */
-export function requirementText(judged: Judged, reading: Reading, limit = 3): string {
+export function requirementText(judged: Judged, { reading, survival, layout }: Answer, limit = 3): string {
   const { requires, isMet, doubts, breaches: broken, covers } = judged
   if (doubts.length > 0) return `Cannot tell whether it survives ${requires}: ${doubts.join("; ")}`
-  if (!isMet) return `Does not survive ${requires}: ${broken.map((one) => brokenText(one, limit)).join("; ")}`
+  if (!isMet) {
+    const mistakes = mistakesOf(layout).slice(0, limit)
+    const cause = mistakes.length === 0 ? "" : `. Fix the configuration: ${mistakes.join("; ")}`
+    return `Does not survive ${requires}: ${broken.map((one) => brokenText(one, survival, limit)).join("; ")}${cause}`
+  }
+  const guesses = reading.taken.length === 0 ? [] : guessesIn(reading)
+  const assumes = guesses.length === 0 ? [] : [`This assumes ${guesses.join("; ")}`]
+  if (survival.system === "zookeeper")
+    return [`Survives ${requires}: writes and reads keep working, and no acknowledged write is lost`, ...assumes].join(
+      ". ",
+    )
   const hasTransactions = covers.includes("__transaction_state")
   const clients = hasTransactions ? "writes, consumer groups and transactions" : "writes and consumer groups"
-  const guesses = reading.taken.length === 0 ? [] : guessesIn(reading)
   return [
     `Survives ${requires}: ${clients} keep working, and no acknowledged record is lost (${coverage(covers)})`,
-    ...(guesses.length === 0 ? [] : [`This assumes ${guesses.join("; ")}`]),
+    ...assumes,
     ...(hasTransactions ? [] : ["Transactions are not part of this verdict, because the input does not mention them"]),
   ].join(". ")
 }
 
 /** The same, with its mark. */
-export function requirementLines(judged: Judged, reading: Reading, showsAll: boolean, io: Io): readonly string[] {
+export function requirementLines(judged: Judged, answer: Answer, showsAll: boolean, io: Io): readonly string[] {
   const { good, bad } = paintFor(io)
-  const text = requirementText(judged, reading, showsAll ? Number.POSITIVE_INFINITY : 3)
+  const text = requirementText(judged, answer, showsAll ? Number.POSITIVE_INFINITY : 3)
   return wrapped(`${judged.isMet ? good("✓") : bad(judged.broken === null ? "?" : "✗")} ${text}`, io.width, "", "  ")
 }
 
 /** One way in which a requirement is violated. */
-export const requirementStory = (judged: Judged, io: Io): readonly string[] =>
+export const requirementStory = (judged: Judged, survival: Survival, io: Io): readonly string[] =>
   judged.story?.length
-    ? [`Counterexample for "${judged.requires}":`, ...storyLines(judged.story, requirementEnding(judged), io)]
+    ? [
+        `Counterexample for "${judged.requires}":`,
+        ...storyLines(judged.story, requirementEnding(judged, survival), survival, io),
+      ]
     : []
 
-function storyLines(story: readonly Chapter[], ending: string, { width, ...io }: Io): readonly string[] {
+function storyLines(
+  story: readonly Chapter[],
+  ending: string,
+  { system }: Survival,
+  { width, ...io }: Io,
+): readonly string[] {
   const { bad } = paintFor(io)
   const places = story.map(({ leader, isr }, index) => {
     const isLast = index === story.length - 1
-    const state = leader === null ? "no leader" : `leader ${leader}, ISR ${isr.join()}`
+    const state =
+      leader === null ? "no leader" : `leader ${leader}, ${system === "kafka" ? "ISR" : "quorum"} ${isr.join()}`
     return isLast ? `${state}: ${bad(ending)}` : state
   })
   const most = Math.max(30, width - 5 - 42)

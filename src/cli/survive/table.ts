@@ -1,8 +1,9 @@
 import type { Row } from "../../commands/survive/rows.ts"
+import type { Survival } from "../../commands/survive/survival.ts"
 import { columns, widest } from "../../support/columns.ts"
 import { type Io, paintFor } from "../io.ts"
 
-export const heads = [
+const heads = [
   "What fails",
   "acks=all writes",
   "reads",
@@ -15,7 +16,7 @@ export const heads = [
 const cell = (goesOn: boolean): string => (goesOn ? "ok" : "STOP")
 
 /** What happens to clients in a failure. A single replica is worth a word where there should be more. */
-export const cellsOf = ({ fails, outcome }: Row, replicationFactor: number): readonly [string, ...string[]] => [
+const cellsOf = ({ fails, outcome }: Row, replicationFactor: number): readonly [string, ...string[]] => [
   fails,
   outcome.writes && outcome.copies === 1 && replicationFactor > 1 ? "ok, on 1 replica" : cell(outcome.writes),
   cell(outcome.reads),
@@ -36,8 +37,34 @@ const narrowHeads = [
   ["What fails", "writes", "reads", "topics", "records", "groups", "actions"],
 ]
 
+/** The columns of a table of failures. */
+interface Columns {
+  readonly heads: readonly string[]
+  readonly narrowHeads?: readonly (readonly string[])[]
+  readonly cellsOf: typeof cellsOf
+}
+
+export const columnsBySystem: Readonly<Record<Survival["system"], Columns>> = {
+  kafka: { heads, narrowHeads, cellsOf },
+  zookeeper: {
+    heads: ["What fails", "writes", "reads", "acknowledged writes"],
+    cellsOf: ({ fails, outcome }) => [
+      fails,
+      cell(outcome.writes),
+      cell(outcome.reads),
+      outcome.keepsRecords ? "kept" : "LOST",
+    ],
+  },
+}
+
 /** The failures as a table for a terminal. */
-export function failureTable(rows: readonly Row[], replicationFactor: number, io: Io): readonly string[] {
+export function failureTable(
+  rows: readonly Row[],
+  replicationFactor: number,
+  io: Io,
+  system: Survival["system"] = "kafka",
+): readonly string[] {
+  const { heads, narrowHeads = [heads], cellsOf } = columnsBySystem[system]
   const { strong, bad } = paintFor(io)
   const alarming = (cell: string): string => (isAlarming(cell) ? bad(cell) : cell)
   const cells = rows.map((row) => cellsOf(row, replicationFactor).map(alarming))

@@ -1,5 +1,13 @@
 import type { Cluster, TopicSettings } from "../../commands/survive/cluster.ts"
-import { brokersOf, canExist, type Layout, nameOf, racksOf, type Topic } from "../../commands/survive/layout.ts"
+import {
+  brokersOf,
+  canExist,
+  isEnsemble,
+  type Layout,
+  nameOf,
+  racksOf,
+  type Topic,
+} from "../../commands/survive/layout.ts"
 import type { OtherTopics } from "../../commands/survive/survival.ts"
 import type { Answer } from "../../commands/survive/survive.ts"
 import { list } from "../../support/nearest.ts"
@@ -16,12 +24,15 @@ export const some = (names: readonly string[], limit = 3): string =>
 export function describe({ title, layout, survival: { cluster, topics } }: Answer): string {
   const { brokers, uncleanElection, profiles = {} } = cluster
   const racks = racksOf(layout).size
-  const versions = [profiles.kafka, profiles.zookeeper].filter((name) => name !== undefined)
+  const versions = isEnsemble(layout) ? [] : [profiles.kafka, profiles.zookeeper].filter((name) => name !== undefined)
+  const observers = layout.servers.filter(({ kind, seat }) => kind === "zookeeper" && seat === undefined).length
+  const quorum = quorumText(cluster, layout)
+  const [first, ...others] = isEnsemble(layout)
+    ? [quorum, ...(observers === 0 ? [] : [counted(observers, "observer")])]
+    : [counted(brokers, "broker"), quorum, copies(cluster), `unclean election ${uncleanElection ? "on" : "off"}`]
   return [
-    `${title === "" ? "" : `${title}: `}${counted(brokers, "broker")}`,
-    quorumText(cluster, layout),
-    copies(cluster),
-    `unclean election ${uncleanElection ? "on" : "off"}`,
+    title === "" ? first : `${title}: ${first}`,
+    ...others,
     ...(racks === 0 ? [] : [counted(racks, "rack")]),
     ...(layout.servers.some(({ isEphemeral }) => isEphemeral) ? ["ephemeral storage"] : []),
     ...(versions.length === 0 ? [] : [`modelled as ${versions.join(" and ")}`]),

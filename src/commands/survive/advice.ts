@@ -68,13 +68,14 @@ export function adviceFor(whole: Layout, kind: Kind, events: number): Advice | n
  * Advice is about what fails alone. Nobody adds servers for a second failure while the first one does harm. No configuration
  * helps a broker without clients.
  */
-const isFirst = (fails: string): boolean => /^(nothing|1 (?!broker cut off)|rolling)/.test(fails)
+export const isFirst = (fails: string): boolean => /^(nothing|1 (?!broker cut off)|rolling)/.test(fails)
 
 /** Writes that continue with a single replica after a failure are no gain: its disk may be the next to fail. */
 const isSafe = (outcome: Outcome, part: Part, fails: string): boolean =>
   outcome[part] === true && (part !== "writes" || outcome.copies > 1 || fails === "nothing")
 
-const differences = (worse: readonly Row[], better: readonly Row[]): readonly Difference[] =>
+/** The cells that work only in the second table. */
+export const differences = (worse: readonly Row[], better: readonly Row[]): readonly Difference[] =>
   worse.flatMap(({ fails, outcome }, index) =>
     parts
       .filter((part) => outcome[part] === false && better[index]?.outcome[part] === true)

@@ -22,11 +22,7 @@ export function changesOf(layout: Layout, settings: TopicSettings): readonly Cha
   const isShown = [...layout.topics, layout.offsets].some(({ partitions }) => partitions !== undefined)
   const hasRacks = racksOf(layout).size > 0
   return [
-    ...when(
-      layout.servers.some(({ isEphemeral }) => isEphemeral),
-      "persistent storage",
-      () => ({ ...layout, servers: layout.servers.map(({ isEphemeral: _, ...server }) => server) }),
-    ),
+    ...storageChanges(layout),
     ...when(
       layout.servers.some(({ unknownSeats }) => unknownSeats),
       "all ZooKeeper servers in zookeeper.connect",
@@ -57,6 +53,12 @@ export function changesOf(layout: Layout, settings: TopicSettings): readonly Cha
     ]),
     ...quorumChanges(layout, settings),
   ]
+}
+
+/** Persistent storage, if some server lacks it. */
+export function storageChanges(layout: Layout): readonly Change[] {
+  const changed = { ...layout, servers: layout.servers.map(({ isEphemeral: _, ...server }) => server) }
+  return layout.servers.some(({ isEphemeral }) => isEphemeral) ? [{ says: "persistent storage", changed }] : []
 }
 
 const withEachTopic = (layout: Layout, change: (topic: Topic) => Topic): Layout => ({
@@ -113,7 +115,7 @@ const withBrokers = (layout: Layout, count: number): Layout => ({
 })
 
 /** The next odd number of voters: an even one survives no more than one less. Groups are left as they are. */
-function quorumChanges(layout: Layout, { replicationFactor }: TopicSettings): readonly Change[] {
+export function quorumChanges(layout: Layout, { replicationFactor }: TopicSettings): readonly Change[] {
   const { metadata } = layout
   const voters = votersOf(layout).length
   const count = voters + 1 + (voters % 2)

@@ -22,6 +22,9 @@ export interface TopicSettings {
   readonly uncleanElection: boolean
 }
 
+/** What stands for the topic settings of an ensemble without Kafka. */
+export const noReplicas: TopicSettings = { replicationFactor: 0, minInsyncReplicas: 0, uncleanElection: false }
+
 /** A summary of a cluster, for one topic configuration. */
 export interface Cluster extends TopicSettings {
   readonly brokers: number

@@ -6,7 +6,7 @@ import type { Need } from "../../formats/spec/impact.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import type { Understood } from "./understand/understand.ts"
 
-/** The known bugs in a cluster's Kafka version that can lose acknowledged records with its settings. */
+/** The known bugs in a cluster's Kafka version that can lose acknowledged records with its settings, or all those of an ensemble's ZooKeeper version. */
 export interface ReleaseDefects {
   readonly release: string
   readonly defects: readonly Pick<Defect, "id" | "says" | "isPredicted">[]
@@ -30,6 +30,20 @@ export function releaseDefectsOf({
   }
   const defects = defectsIn(losing, { product: "kafka", version: release, mode: metadata.kind })
     .filter(({ needs = [] }) => needs.every((need) => has[need]))
-    .map(({ id, says, isPredicted }) => ({ id, says, isPredicted }))
+    .map(briefly)
   return { release, defects }
 }
+
+let ofZooKeeper: readonly Defect[] | undefined
+
+/** The known bugs of a ZooKeeper release, worst first. An image tag such as `3.8` has the last patch of its series. */
+export function zooKeeperDefects(release: string): readonly Defect[] {
+  ofZooKeeper ??= readEntriesWith(/^system: zookeeper$/m, join(packageRoot, "spec/bugs")).map(defectOf)
+  return defectsIn(ofZooKeeper, { product: "zookeeper", version: release.replace(/^\d+\.\d+$/, "$&.99") })
+}
+
+/** Null if the release is not known. */
+export const ensembleDefectsOf = ({ release }: Understood): ReleaseDefects | null =>
+  release === undefined ? null : { release, defects: zooKeeperDefects(release).map(briefly) }
+
+const briefly = ({ id, says, isPredicted }: Defect): ReleaseDefects["defects"][number] => ({ id, says, isPredicted })

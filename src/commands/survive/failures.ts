@@ -3,9 +3,11 @@ import { counted } from "../../support/text.ts"
 import {
   brokersOf,
   hasDistinctSeats,
+  isEnsemble,
   isQuorumIn,
   kindNames,
   type Layout,
+  mainKindOf,
   nameOf,
   racksOf,
   type Server,
@@ -113,11 +115,11 @@ export const brokersWithoutClients = (count: number): Failure => ({
     ),
 })
 
-/** Brokers fail, and then come back together with empty disks. Both moments count. */
+/** Servers fail, and then come back together with empty disks. Both moments count. */
 export const disksFail = (count: number): Failure => ({
   says: counted(count, "disk"),
   cases: (scope) =>
-    choicesOf(scope, "broker", count).flatMap((servers) => {
+    choicesOf(scope, mainKindOf(scope.layout), count).flatMap((servers) => {
       const says = `${servers.map(nameOf).join(" and ")} ${servers.length === 1 ? "comes" : "come"} back with an empty disk`
       const failures = servers.map(failureOf)
       return [failures, [...failures, { does: "comeBack", servers, says, losesDisk: true }]]
@@ -135,9 +137,10 @@ export const hastyRestart: Failure = {
 
 /** A broker that lags catches up when it is restarted. So it comes last, which is the worst order. */
 function restartsOf(scope: Scope, comesBack: (server: Server) => Incident): readonly (readonly Incident[])[] {
-  const brokers = poolsOf({ ...scope, placement: undefined }, "broker").flatMap((pool) => pool.slice(0, 1))
-  const restarts = brokers.map((last, index) => [
-    ...brokers.slice(0, index).flatMap((before) => [shutdownOf(before), comesBack(before)]),
+  const pools = poolsOf({ ...scope, placement: undefined }, mainKindOf(scope.layout))
+  const servers = isEnsemble(scope.layout) ? pools.flat() : pools.flatMap((pool) => pool.slice(0, 1))
+  const restarts = servers.map((last, index) => [
+    ...servers.slice(0, index).flatMap((before) => [shutdownOf(before), comesBack(before)]),
     shutdownOf(last),
   ])
   // Voters are restarted too. That matters only if one of them has all the metadata, and loses it.

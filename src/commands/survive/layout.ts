@@ -16,6 +16,10 @@ export interface Server {
   readonly isEphemeral?: boolean | undefined
   /** Whether it is down before anything fails. */
   readonly isDown?: boolean | undefined
+  /** The mistake in the configuration because of which it is down. */
+  readonly mistake?: string | undefined
+  /** Whether it stays out of its ensemble after a restart. */
+  readonly cannotRejoin?: boolean | undefined
   /** The seats of the ZooKeeper servers that a broker has no address of. */
   readonly unknownSeats?: readonly number[] | undefined
 }
@@ -34,7 +38,7 @@ export interface Layout {
   readonly profiles?: Profiles | undefined
   /** Whether Kafka knows the racks, and spreads the replicas of a new partition over them. */
   readonly isRackAware: boolean
-  /** The topics of applications. There is at least one. */
+  /** The topics of applications. There is at least one, if there are brokers. */
   readonly topics: readonly Topic[]
   /** `__consumer_offsets`. */
   readonly offsets: Topic
@@ -54,6 +58,19 @@ export const brokersOf = ({ servers }: Pick<Layout, "servers">): readonly Server
 
 export const votersOf = ({ servers }: Pick<Layout, "servers">): readonly Server[] =>
   servers.filter(({ seat }) => seat !== undefined)
+
+/** Whether it is a ZooKeeper ensemble without Kafka. */
+export const isEnsemble = ({ servers }: Pick<Layout, "servers">): boolean =>
+  servers.every(({ kind }) => kind === "zookeeper")
+
+/** The kind of process that clients use. Disks, racks and rolling restarts are about these. */
+export const mainKindOf = (layout: Pick<Layout, "servers">): Server["kind"] =>
+  isEnsemble(layout) ? "zookeeper" : "broker"
+
+/** Why servers are down, as far as their configuration is the cause. */
+export const mistakesOf = ({ servers }: Pick<Layout, "servers">): readonly string[] => [
+  ...new Set(servers.flatMap(({ mistake }) => mistake ?? [])),
+]
 
 /** Whether it matters which of ZooKeeper's servers fail, and not only how many. */
 export const hasDistinctSeats = ({ metadata, servers }: Layout): boolean =>
@@ -76,6 +93,13 @@ export function isQuorumIn({ metadata }: Pick<Layout, "metadata">, servers: Iter
   const voters = upTo(metadata.servers).map((id) => ({ id, group: 1, weight: 1, ...seats?.[id] }))
   return isHierarchicalQuorum(present, voters)
 }
+
+/** Whether there is a quorum before anything fails. */
+export const hasQuorum = (layout: Pick<Layout, "metadata" | "servers">): boolean =>
+  isQuorumIn(
+    layout,
+    layout.servers.filter(({ isDown }) => !isDown),
+  )
 
 /** A topic that no tool has shown, and that has more replicas than there are brokers, cannot be created. */
 export const canExist = (layout: Pick<Layout, "servers">, { partitions, replicationFactor }: Topic): boolean =>

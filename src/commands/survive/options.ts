@@ -28,7 +28,7 @@ export interface LiveOptions extends SurviveOptions {
   readonly timeout?: number | undefined
 }
 
-/** The largest value of each number. The smallest is 1. */
+/** The largest value of each number. The smallest is 1, or 0 for `brokers`. */
 export const most = {
   brokers: 1_000,
   replicationFactor: 7,
@@ -52,6 +52,7 @@ export function checkOptions(options: SurviveOptions, more: z.ZodRawShape = {}):
   const names = z.array(z.string())
   const schema = z.strictObject({
     ...Object.fromEntries(Object.entries(most).map(([name, limit]) => [name, z.int().min(1).max(limit)])),
+    brokers: z.int().min(0).max(most.brokers),
     uncleanElection: z.boolean(),
     kafka: z.string(),
     cluster: z.string(),

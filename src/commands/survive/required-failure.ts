@@ -13,7 +13,7 @@ import {
   theseFail,
   thisRack,
 } from "./failures.ts"
-import { brokersOf, kindNames, type Layout, racksOf, type Server, votersOf } from "./layout.ts"
+import { brokersOf, isEnsemble, kindNames, type Layout, mainKindOf, racksOf, type Server, votersOf } from "./layout.ts"
 
 const things = [
   "broker",
@@ -58,6 +58,12 @@ const kinds: Readonly<Record<string, Server["kind"]>> = {
 }
 
 function serversOf({ layout, lacking }: Asking, kind: Server["kind"]): readonly Server[] {
+  if (isEnsemble(layout)) {
+    if (kind === "zookeeper") return layout.servers
+    throw lacking(
+      'the input has only ZooKeeper. Require "a ZooKeeper server", or add the files of Kafka or --brokers N',
+    )
+  }
   if (kind === "broker") return brokersOf(layout)
   if ((kind === "controller") === (layout.metadata.kind === "kraft")) return votersOf(layout)
   throw lacking(
@@ -70,6 +76,8 @@ function serversOf({ layout, lacking }: Asking, kind: Server["kind"]): readonly 
 function knownRacks({ layout, lacking }: Asking): ReadonlyMap<string, readonly Server[]> {
   const racks = racksOf(layout)
   if (racks.size > 0) return racks
+  if (isEnsemble(layout))
+    throw lacking("the input does not show where the servers run. Add --racks N, the number of racks or sites")
   throw lacking(
     "the input does not show the brokers' racks. Pass the output of kafka-broker-api-versions, or add --racks N, the number of racks or sites",
   )
@@ -114,14 +122,17 @@ function byNumber(asking: Asking, text: string): Failure | undefined {
     if (count >= 1 && count <= most) return count
     throw asking.lacking(`expected a number from 1 to ${most}, found ${count}`)
   }
-  const brokers = brokersOf(asking.layout).length
+  const some = (kind: Server["kind"]): number => upTo(serversOf(asking, kind).length)
   const racks = (does: RackFault): Failure => someRacks(does, upTo(knownRacks(asking).size))
   const kind = Object.hasOwn(kinds, thing) ? kinds[thing] : undefined
-  if (kind !== undefined) return someFail(kind, upTo(serversOf(asking, kind).length))
+  if (kind !== undefined) return someFail(kind, some(kind))
   if (/^(rack|site|zone)$/.test(thing)) return racks("fail")
   if (/^(rack|site|zone) cut off$/.test(thing)) return racks("cutOff")
-  if (/^broker cut off from clients?$/.test(thing)) return brokersWithoutClients(upTo(brokers))
-  if (thing === "disk") return disksFail(upTo(brokers))
+  if (/^broker cut off from clients?$/.test(thing)) return brokersWithoutClients(some("broker"))
+  if (thing === "disk") return disksFail(some(mainKindOf(asking.layout)))
   if (thing === "rolling restart") return rollingRestart
-  return thing === "rolling restart without waiting" ? hastyRestart : undefined
+  if (thing !== "rolling restart without waiting") return undefined
+  if (isEnsemble(asking.layout))
+    throw asking.lacking('an ensemble has no ISR to wait for. For restarts that overlap, require "2 ZooKeeper servers"')
+  return hastyRestart
 }

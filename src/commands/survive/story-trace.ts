@@ -1,15 +1,19 @@
 import { systemCalled } from "../../driver/release.ts"
 import { enabledAmong } from "../../engine/walk.ts"
-import { withValue } from "../../formats/spec/profiled-config.ts"
 import { propertiesByName } from "../../formats/spec/system.ts"
 import { baselineFor } from "../../formats/trace/baseline.ts"
 import { judgeTrace } from "../../formats/trace/judge.ts"
 import type { TraceData } from "../../formats/trace/trace.ts"
-import type { Chapter } from "./runs/chapter.ts"
+import type { Chapter, Retraced } from "./runs/chapter.ts"
 
 /** What the model calls each ending of a timeline. The first property or allowed outcome that the steps show names the trace. */
 const endings = {
-  records: ["acknowledged-records-survive", "a-lost-disk-costs-an-acknowledged-record", "a-record-with-acks-1-is-lost"],
+  records: [
+    "acknowledged-records-survive",
+    "a-lost-disk-costs-an-acknowledged-record",
+    "a-record-with-acks-1-is-lost",
+    "acknowledged-writes-survive",
+  ],
   writes: ["writes-go-on"],
 } as const
 
@@ -19,8 +23,8 @@ export type Ending = keyof typeof endings
 export function storyTrace(story: readonly Chapter[], ending: Ending): TraceData | undefined {
   const run = story.at(-1)?.retrace()
   if (run === undefined) return undefined
-  const system = systemCalled(run.driver.hasZooKeeper ? "cluster" : "kraft")
-  const config = withValue(run.driver.config, ["kafka", "remembersAcks1"], true) as TraceData["config"]
+  const system = systemCalled(run.system)
+  const config = run.config as TraceData["config"]
   const model = system.model(config)
   const properties = propertiesByName(system, config)
   // A record may prove lost only when its partition has a leader again.
@@ -28,15 +32,15 @@ export function storyTrace(story: readonly Chapter[], ending: Ending): TraceData
   const steps = enabledAmong(model, all).map(({ action, choice }) => ({ action, choice })) as TraceData["steps"]
   const shared = { model: system.name, baseline: baselineFor(system.name, config), config, steps }
   for (const property of endings[ending].flatMap((name) => properties.filter((one) => one.name === name))) {
-    const data = { ...shared, property: property.name, says: summary(story, run.brokers) }
+    const data = { ...shared, property: property.name, says: summary(story, run) }
     const judgement = judgeTrace({ data, system, config, model, property, file: "", notes: [], overrides: [] })
     if ("step" in judgement) return { ...data, steps: steps.slice(0, Math.max(judgement.step, run.steps.length)) }
   }
   return undefined
 }
 
-function summary(story: readonly Chapter[], brokers: readonly number[]): string {
+function summary(story: readonly Chapter[], { ids, system }: Retraced): string {
   const events = story.map(({ event }) => event).join("; ")
-  const isRenamed = brokers.some((id, index) => id !== index + 1)
-  return `A timeline from quorate survive: ${events}${isRenamed ? `. In this trace, brokers ${brokers.join(", ")} are renumbered from 1` : ""}`
+  const isRenamed = ids.some((id, index) => id !== index + 1)
+  return `A timeline from quorate survive: ${events}${isRenamed ? `. In this trace, ${system === "zookeeper" ? "servers" : "brokers"} ${ids.join(", ")} are renumbered from 1` : ""}`
 }

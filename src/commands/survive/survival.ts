@@ -6,7 +6,7 @@ import type { Failure } from "./failures.ts"
 import { someFail } from "./failures.ts"
 import { type Kind, kindsOf, labelsOf, namesOf } from "./kinds.ts"
 import type { Layout } from "./layout.ts"
-import { internalTopicsOf, summaryOf } from "./layout.ts"
+import { internalTopicsOf, mistakesOf, summaryOf } from "./layout.ts"
 import { type Loss, lossesOf } from "./losses.ts"
 import type { Judged } from "./requirement.ts"
 import { type Row, rowOf, rowsOf } from "./rows.ts"
@@ -23,6 +23,8 @@ export interface OtherTopics {
 
 /** What a cluster survives. */
 export interface Survival {
+  /** `zookeeper` for an ensemble without Kafka. It has no brokers or topics, and its records are writes to nodes. */
+  readonly system: "kafka" | "zookeeper"
   /** The topics that `rows` covers. Empty if it covers new topics with the broker defaults. */
   readonly topics: readonly string[]
   readonly cluster: Cluster
@@ -65,6 +67,7 @@ export function survivalOf(cluster: Understood, { events, requires }: Question):
   // Without a list of topics, the table says it all.
   const isListed = layout.topics.some(({ name }) => name !== null)
   return {
+    system: "kafka",
     topics: namesOf(main.topics),
     cluster: summaryOf(layout, main.settings),
     rows,
@@ -80,7 +83,7 @@ export function survivalOf(cluster: Understood, { events, requires }: Question):
     })),
     atRisk: isListed ? topicsAtRisk(layout, all) : [],
     requirements: requires.map(([text, failure]) => verdictOn(cluster, text, failure)),
-    advice: adviceFor(layout, weakest(layout, kinds, losses) ?? main, events),
+    advice: mistakesOf(layout).length > 0 ? null : adviceFor(layout, weakest(layout, kinds, losses) ?? main, events),
     releaseDefects: releaseDefectsOf(cluster),
   }
 }

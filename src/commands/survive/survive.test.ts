@@ -44,7 +44,7 @@ test("an error escapes the control characters of an option, in the function and 
 })
 
 test.each([
-  [{ brokers: 0 }, "survive: brokers: expected a whole number from 1 to 1000, found 0"],
+  [{ brokers: -1 }, "survive: brokers: expected a whole number from 0 to 1000, found -1"],
   [{ events: 2.5 }, "survive: events: expected a whole number from 1 to 8, found 2.5"],
   [{ broker: 3 }, "found broker; did you mean brokers?"],
   [{ require: "any broker" }, "survive: require: expected a list"],

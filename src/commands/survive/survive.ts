@@ -1,7 +1,9 @@
 import { QuorateError } from "../../support/errors.ts"
 import { printable } from "../../support/printable.ts"
+import { ensembleSurvivalOf } from "./ensemble/survival.ts"
 import { readInputs } from "./files/read-inputs.ts"
 import type { Described } from "./files/setting.ts"
+import { isEnsemble } from "./layout.ts"
 import { checkOptions, type SurviveOptions } from "./options.ts"
 import { failureIn, NotInCluster } from "./required-failure.ts"
 import { type Question, type Survival, survivalOf } from "./survival.ts"
@@ -77,7 +79,8 @@ export function answersTo(
     .map((cluster) => ({ cluster, requires: requiredOf(cluster, clusters.length, required) }))
     .map(({ cluster, requires }, index): Answer => {
       const title = clusters.length === 1 ? "" : `Cluster ${cluster.name} (${index + 1} of ${clusters.length})`
-      return { ...cluster, title, survival: survivalOf(cluster, { events, requires }) }
+      const survival = (isEnsemble(cluster.layout) ? ensembleSurvivalOf : survivalOf)(cluster, { events, requires })
+      return { ...cluster, title, survival }
     })
 }
 

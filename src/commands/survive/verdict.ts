@@ -1,7 +1,8 @@
 import { cached } from "../../support/collections.ts"
+import { judgedEnsemble } from "./ensemble/rows.ts"
 import type { Failure } from "./failures.ts"
 import type { Gap } from "./files/setting.ts"
-import type { Layout } from "./layout.ts"
+import { isEnsemble, type Layout } from "./layout.ts"
 import { failureIn, NotInCluster } from "./required-failure.ts"
 import { type Judged, judged } from "./requirement.ts"
 import type { Understood } from "./understand/understand.ts"
@@ -11,7 +12,8 @@ import type { Understood } from "./understand/understand.ts"
  * Otherwise it is undecided, and names the doubts that change the result.
  */
 export function verdictOn({ layout, doubts, leaning }: Understood, requires: string, failure: Failure): Judged {
-  const usual = judged(layout, requires, failure)
+  const judge = isEnsemble(layout) ? judgedEnsemble : judged
+  const usual = judge(layout, requires, failure)
   const towards = usual.isMet ? "worst" : "best"
   const known = new Map<string, boolean>()
   const changes = (gaps: readonly Gap[]): boolean =>
@@ -21,10 +23,11 @@ export function verdictOn({ layout, doubts, leaning }: Understood, requires: str
       if (relevant.length === 0) return false
       const other = leaning({ towards, gaps: relevant, rack: failure.named?.[0]?.rack })
       const same = sameFailureIn(other, requires, failure)
-      return same === undefined || judged(other, requires, same).isMet !== usual.isMet
+      return same === undefined || judge(other, requires, same).isMet !== usual.isMet
     })
   const all = [...new Set(doubts.map(({ gap }) => gap))]
-  if (!changes(all)) return usual
+  // Another number of voters would hide that the listed ones cannot be reached.
+  if (!changes(all) && !changes(all.filter((gap) => gap === "reach of voters"))) return usual
   const decisive = doubts.filter(({ gap }) => changes([gap]) || !changes(all.filter((other) => other !== gap)))
   const named = (decisive.length > 0 ? decisive : doubts).map(({ says }) => says)
   return { ...usual, isMet: false, doubts: named, broken: null, topics: [], story: null, breaches: [] }
@@ -33,7 +36,7 @@ export function verdictOn({ layout, doubts, leaning }: Understood, requires: str
 /** Undefined if the other cluster lacks a process that the requirement names. */
 function sameFailureIn(other: Layout, requires: string, failure: Failure): Failure | undefined {
   try {
-    return failure.named?.length ? failureIn(other, requires) : failure
+    return failure.named?.length || isEnsemble(other) ? failureIn(other, requires) : failure
   } catch (error) {
     if (error instanceof NotInCluster) return undefined
     throw error

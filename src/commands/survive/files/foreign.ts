@@ -88,7 +88,7 @@ const others: readonly Kind[] = [
     title: "values of a Helm chart that is not recognised as Bitnami's Kafka",
     name: /values.*\.ya?ml$/,
     text: /^ {0,4}(?:replicaCount|nameOverride|fullnameOverride|imagePullSecrets|pullPolicy|externalAccess|persistence):/m,
-    instead: `${rendered}. If they are for Bitnami's chart, you can instead add image.repository: bitnami/kafka to them`,
+    instead: `${rendered}. If they are for Bitnami's chart, you can instead add image.repository: bitnami/kafka to them, or bitnami/zookeeper`,
   },
   { title: "a logging configuration", text: /^(?:log4j2?\.|rootLogger\.|appender\.)/m, instead: ofBroker },
   {

@@ -45,10 +45,26 @@ export interface Configured extends Place {
    * `zk-0.zk-headless.svc`. They include `localhost` only if it shares the network of its machine.
    */
   readonly hosts?: readonly string[]
+  /** Absent for the file of a server, and where an operator or a chart connects the servers. */
+  readonly network?: Network
   /** The id of each process, if there are several and their ids are known. */
   readonly ids?: readonly number[]
   /** Set if it comes back with an empty disk after each restart. */
   readonly ephemeral?: Place
+}
+
+/** How a container is connected to others. */
+export interface Network {
+  /** Containers with the same network stack share `localhost`. That of the machine is `host`. */
+  readonly stack: string
+  /** Whether a host name or an address leads to the process with this id. */
+  readonly isAt: (host: string, id: number | undefined) => boolean
+  /** With Kubernetes: the Services with an address of their own, to which the process cannot bind. */
+  readonly proxies?: readonly string[]
+  /** With Compose: its networks, the addresses in `extra_hosts`, and its own port behind each port of the machine. */
+  readonly joined?: readonly string[]
+  readonly extraHosts?: ReadonlyMap<string, string>
+  readonly published?: ReadonlyMap<string, string>
 }
 
 /** A process of a running cluster, as a tool shows it. */
@@ -98,6 +114,9 @@ export type Gap =
   | "brokers"
   | "voters"
   | "racks of voters"
+  /** Whether the voters start and reach each other, and whether they rejoin after a restart. */
+  | "reach of voters"
+  | "return of voters"
   | "release"
 
 /** A fact about the input. Notes with the same text are printed as one. */

@@ -7,6 +7,7 @@ import { refuseTemplate } from "./foreign.ts"
 import { chartReleaseFor } from "./kubernetes/bitnami-release.ts"
 import { bitnamiValues, isBitnamiValues } from "./kubernetes/bitnami-values.ts"
 import { isResource, kubernetesResources } from "./kubernetes/resources.ts"
+import { isZooKeeperValues, zooKeeperValues } from "./kubernetes/zookeeper-values.ts"
 import { mistakeAt } from "./mistake.ts"
 import type { Described, Note, Place } from "./setting.ts"
 import type { Source } from "./sources.ts"
@@ -36,7 +37,8 @@ export function readYaml(sources: readonly Source[], profiles: readonly string[]
         if (isResource(root)) yield document
         else if (isCompose(root)) compose.push(document)
         // A named file of values may only change a few values of another.
-        else if (isBitnamiValues(root) || (values.length > 0 && isMoreValues(source))) values.push(document)
+        else if (isBitnamiValues(root) || isZooKeeperValues(root) || (values.length > 0 && isMoreValues(source)))
+          values.push(document)
         else if (!root.isNull) others.push({ file: source.file, line: root.line })
       }
   }
@@ -120,7 +122,14 @@ function take(group: readonly Document[], described: Described, outcome: Outcome
   for (const { identity } of group) outcome.used.add(identity)
 }
 
-function readValues(group: readonly Document[], sources: readonly Source[], outcome: Outcome): void {
+function readValues(all: readonly Document[], sources: readonly Source[], outcome: Outcome): void {
+  // A file that fits no chart changes the values before it.
+  const chartAt = (index: number): Document | undefined =>
+    all.slice(0, index + 1).findLast(({ root }) => isBitnamiValues(root) || isZooKeeperValues(root))
+  const ensemble = all.filter((one, index) => isZooKeeperValues((chartAt(index) ?? one).root))
+  if (ensemble.length > 0) take(ensemble, zooKeeperValues(ensemble.map(({ root }) => root)), outcome)
+  const group = all.filter((one) => !ensemble.includes(one))
+  if (group.length === 0) return
   const release = chartReleaseFor(group, sources, group[0]?.root.at("kafka") !== undefined)
   take(group, bitnamiValues(group, release), outcome)
   if (release !== undefined) markUsed(release.file, outcome)

@@ -1,9 +1,10 @@
 import type { Driver, Situation, Trail } from "../../../driver/driver.ts"
 import { settle } from "../../../driver/settle.ts"
-import type { ActionKind, Step, Summary } from "../../../engine/index.ts"
+import type { ActionKind, EnabledStep, Model, Step, Summary } from "../../../engine/index.ts"
 import { take } from "../../../engine/walk.ts"
 import { type DrawnArrow, together } from "../../../formats/picture/arrows.ts"
 import { drawStep } from "../../../formats/picture/picture.ts"
+import { withValue } from "../../../formats/spec/profiled-config.ts"
 import { isUp } from "../../../model/broker/liveness.ts"
 import { partition } from "./one-partition.ts"
 import { storedPartition } from "./records.ts"
@@ -13,6 +14,7 @@ export interface Chapter {
   readonly event: string
   /** Null if the partition has no live leader. */
   readonly leader: number | null
+  /** In an ensemble without Kafka, the leader and its followers. */
   readonly isr: readonly number[]
   /** What a diagram shows of it. Only a page needs that. */
   readonly draw: () => Scene
@@ -22,12 +24,13 @@ export interface Chapter {
 
 /** The steps of a model from its start state on. */
 export interface Retraced {
-  readonly driver: Driver
+  readonly system: "cluster" | "kraft" | "zookeeper"
+  readonly config: unknown
   readonly steps: readonly Step[]
   /** What follows once the faults have stopped. */
   readonly healing: readonly Step[]
-  /** The real ids of the model's brokers 1, 2, … */
-  readonly brokers: readonly number[]
+  /** The real ids of the model's brokers or servers 1, 2, … */
+  readonly ids: readonly number[]
 }
 
 /** An event as a diagram shows it. */
@@ -55,12 +58,18 @@ export function chapterOf({ replicas, driver, situation }: Before, after: Situat
     event,
     leader: leader != null && isUp(after.state, leader) ? realId(leader) : null,
     isr: isr.map(realId),
-    draw: () => renumbered(sceneOf(driver, situation, after), realId),
+    draw: () =>
+      renumbered(
+        sceneOf(driver.model, situation.state, after.state, trailsBetween(situation.trail, after.trail)),
+        realId,
+        brokerWords,
+      ),
     retrace: () => ({
-      driver,
+      system: driver.hasZooKeeper ? "cluster" : "kraft",
+      config: withValue(driver.config, ["kafka", "remembersAcks1"], true),
       steps: trailsBetween(null, after.trail).flatMap(({ steps }) => steps),
       healing: settle(driver, { ...after, lagging: [] }, { heals: true }).trail?.steps ?? [],
-      brokers: driver.brokers.map(realId),
+      ids: driver.brokers.map(realId),
     }),
   }
 }
@@ -68,11 +77,12 @@ export function chapterOf({ replicas, driver, situation }: Before, after: Situat
 /** The facts of a summary that are ids of brokers. */
 const idFacts = ["leader", "ISR", "ELR", "controller"]
 
-/** Ids of brokers in a sentence. With ZooKeeper, a controller has the id of its broker. */
-const idsInText = /\b(?:brokers?|controller|leader|ISR|replicas|target) \d+(?:(?:, ?| and )\d+)*/g
+/** The words before ids of brokers in a sentence. With ZooKeeper, a controller has the id of its broker. */
+const brokerWords = "brokers?|controller|leader|ISR|replicas|target"
 
-/** A scene with the real ids of its brokers. */
-function renumbered(scene: Scene, realId: (broker: number) => number): Scene {
+/** A scene with the real ids of its servers. `words` is a pattern for what comes before such ids. */
+export function renumbered(scene: Scene, realId: (id: number) => number, words: string): Scene {
+  const idsInText = new RegExp(String.raw`\b(?:${words}) \d+(?:(?:, ?| and )\d+)*`, "g")
   const ids = (text: string): string => text.replaceAll(/\d+/g, (id) => String(realId(Number(id))))
   const named = (text: string): string => text.replaceAll(idsInText, ids)
   const summary = (columns: Summary): Summary =>
@@ -90,8 +100,14 @@ function renumbered(scene: Scene, realId: (broker: number) => number): Scene {
 
 const where = { partition }
 
-function sceneOf({ model }: Driver, before: Situation, after: Situation): Scene {
-  const steps = trailsBetween(before.trail, after.trail).flatMap(({ from, steps }) => {
+/** Draws the steps between two states as one event. */
+export function sceneOf<S extends object>(
+  model: Model<S>,
+  before: S,
+  after: S,
+  trails: readonly { readonly from: S; readonly steps: readonly EnabledStep<S>[] }[],
+): Scene {
+  const steps = trails.flatMap(({ from, steps }) => {
     let state = from
     return steps.map((step) => {
       const was = state
@@ -100,7 +116,7 @@ function sceneOf({ model }: Driver, before: Situation, after: Situation): Scene 
     })
   })
   const major = steps.filter(({ isMinor }) => !isMinor)
-  const summary = ({ state }: Situation): Summary => model.story?.summary(state, where) ?? {}
+  const summary = (state: S): Summary => model.story?.summary(state, where) ?? {}
   return {
     kind: steps[0]?.kind ?? "protocol",
     before: summary(before),

@@ -1,4 +1,4 @@
-import type { Configured } from "../files/setting.ts"
+import type { Configured, Setting } from "../files/setting.ts"
 import { type HasSettings, itemsOf, settingOf } from "./values.ts"
 
 /** Where a process looks for another one. */
@@ -37,11 +37,13 @@ export const controllersOf = (process: HasSettings): readonly Address[] => [
   ...addressesIn(settingOf(process, "controller.quorum.bootstrap.servers")?.value),
 ]
 
-export const isServerLine = (name: string): boolean => /^server\.\d+$/.test(name)
+/** The lines `server.N` of a ZooKeeper server. */
+export const serverLines = ({ settings }: HasSettings): readonly Setting[] =>
+  settings.filter(({ name }) => /^server\.\d+$/.test(name))
 
 /** The servers that a ZooKeeper server lists as its ensemble. */
-export const peersOf = ({ settings }: HasSettings): readonly Address[] =>
-  settings.filter(({ name }) => isServerLine(name)).map(({ value }) => addressIn(value))
+export const peersOf = (server: HasSettings): readonly Address[] =>
+  serverLines(server).map(({ value }) => addressIn(value))
 
 /** Whether an address stays within the container that uses it. */
 export const isOwn = ({ hosts }: Configured, { host }: Address): boolean =>

@@ -2,18 +2,22 @@ import { upTo } from "../../../model/up-to.ts"
 import { list } from "../../../support/nearest.ts"
 import { counted } from "../../../support/text.ts"
 import { type Metadata, modelledMost } from "../cluster.ts"
+import { zooKeeperDefects } from "../defects.ts"
 import { mistakeAt } from "../files/mistake.ts"
 import type { Configured, Place, Setting } from "../files/setting.ts"
 import type { Server } from "../layout.ts"
-import { addressIn, isServerLine, zooKeeperOf } from "./addresses.ts"
+import { addressIn, serverLines, zooKeeperOf } from "./addresses.ts"
 import type { Findings } from "./findings.ts"
-import type { Parts } from "./parts.ts"
-import { type HasSettings, idIn, mistakeIn, rackOf, settingOf } from "./values.ts"
+import { isRunning, type Parts } from "./parts.ts"
+import { withMistakes } from "./quorum/mistakes.ts"
+import { zooKeeperMembers } from "./quorum/zookeeper-members.ts"
+import { type HasSettings, idIn, mistakeIn, numberIn, rackOf, serverIds, settingOf } from "./values.ts"
 
 /** ZooKeeper's voters. */
 export interface Ensemble {
   readonly metadata: Extract<Metadata, { kind: "zookeeper" }>
   readonly servers: readonly Server[]
+  readonly observers?: readonly Server[]
 }
 
 /** So many servers, of which nothing else is known. */
@@ -23,19 +27,14 @@ export const plainEnsemble = (servers: number): Ensemble => ({
 })
 
 /** The ensemble that files describe: by the servers in its own configuration, its processes, or the brokers' addresses of it. */
-export function ensembleFrom(
-  { ensembles, stopped, candidates }: Parts,
-  brokers: readonly HasSettings[],
-  findings: Findings,
-): Ensemble | undefined {
+export function ensembleFrom(parts: Parts, brokers: readonly HasSettings[], findings: Findings): Ensemble | undefined {
+  const { ensembles, stopped, candidates } = parts
   const [own = [], second] = ensembles
   if (second?.[0] !== undefined) {
     const says = `the brokers use ${ensembles.length} ZooKeeper servers or ensembles that do not list each other, so each has its own data. The table is for ${own[0]?.name}; if they are one ensemble, add --zookeeper N`
     findings.note(second[0], says, "voters")
   }
-  const [listed = []] = own
-    .map(({ settings }) => settings.filter(({ name }) => isServerLine(name)))
-    .toSorted((a, b) => b.length - a.length)
+  const [listed = []] = own.map(serverLines).toSorted((a, b) => b.length - a.length)
   const [first] = own
   if (first === undefined) return ofAddresses(brokers, findings)
   const count = own.reduce((sum, one) => (one.isAlone ? Math.max(sum, 1) : sum + one.count), 0)
@@ -55,7 +54,9 @@ export function ensembleFrom(
   if (elsewhere > 0 && !first.isAlone) findings.assume(`${counted(elsewhere, "ZooKeeper server")} running elsewhere`)
   const ephemeral = own.find((one) => one.ephemeral !== undefined)?.ephemeral
   if (ephemeral !== undefined) findings.take({ ...ephemeral, name: "storage", value: "" }, "ephemeral")
-  const servers = ensemble.servers.map((server): Server => {
+  noteOpenVoters(own, findings)
+  const cannotRejoin = hitsWildcardBug(own, findings)
+  const located = (server: Server): Server => {
     const process = own.find((one) => serverIds(one).includes(server.id))
     // Without ids, the servers come in the order of their processes.
     const described = process ?? own.flatMap((one) => upTo(one.count).map(() => one))[(server.seat ?? 1) - 1]
@@ -64,13 +65,61 @@ export function ensembleFrom(
       rack: described && rackOf(described)?.value.trim(),
       isEphemeral: (described ?? first).ephemeral !== undefined,
       isDown: down.includes(server.id),
+      cannotRejoin,
     }
-  })
-  return { ...ensemble, servers }
+  }
+  return {
+    metadata: ensemble.metadata,
+    servers: withMistakes(ensemble.servers.map(located), isRunning(parts) ? [] : zooKeeperMembers(own), findings),
+    observers: listed.filter(isObserver).map((line) => located({ kind: "zookeeper", id: numberIn(line) })),
+  }
 }
 
-export const serverIds = (server: Configured): readonly (number | undefined)[] =>
-  server.ids ?? [idIn(settingOf(server, "myid"))]
+const isObserver = ({ value }: Setting): boolean => /:observer\b/i.test(value)
+
+/** Names what makes the longest list of servers an unsafe guide to the quorum. */
+function noteOpenVoters(own: readonly Configured[], findings: Findings): void {
+  const votersFor = (one: Configured): string =>
+    serverLines(one)
+      .filter((line) => !isObserver(line))
+      .map(numberIn)
+      .sort()
+      .join(", ")
+  const first = own.find(votersFor)
+  const other = first && own.find((one) => ![votersFor(first), ""].includes(votersFor(one)))
+  if (other !== undefined)
+    findings.note(
+      other,
+      `${other.name} has other voters (${votersFor(other)}) than ${first?.name}, so two quorums may form. Give all servers the same list`,
+      "anything",
+    )
+  const scaled = own.find(({ count, network }) => count > 1 && network?.joined)
+  if (scaled !== undefined)
+    findings.note(
+      scaled,
+      `the replicas of ${scaled.name} have the same id and settings. If they do form one ensemble, add --zookeeper N`,
+      "voters",
+    )
+  const oracle = own.map((one) => settingOf(one, "oraclePath")).find(Boolean)
+  if (oracle !== undefined)
+    findings.note(oracle, "a quorum with an oracle is not modelled. The table is for a majority", "voters")
+}
+
+/** Notes a release and a configuration with ZOOKEEPER-2164. It depends on the order of restarts, so it is true only in the worst case. */
+function hitsWildcardBug(own: readonly Configured[], findings: Findings): boolean | undefined {
+  const bug = "ZOOKEEPER-2164"
+  for (const process of own) {
+    const lines = serverLines(process)
+    const wildcard = lines.length > 1 && lines.find(({ value }) => value.startsWith("0.0.0.0:"))
+    const release = process.version?.value
+    const defect = wildcard && release && zooKeeperDefects(release).find(({ id }) => id === bug)
+    if (!defect) continue
+    const says = `with 0.0.0.0 as its own address, a server of ZooKeeper ${release} may not rejoin after a restart (${bug}, fixed in ${defect.fixed}). Use host names, or upgrade`
+    findings.note(wildcard, says, "return of voters")
+    return findings.lean(["return of voters"], { worst: true })
+  }
+  return undefined
+}
 
 /** Says that no address leads to the ensemble. The file of a server has no host name, so the only one needs no note. */
 function noteChoice(
@@ -128,16 +177,12 @@ function ofAddresses(brokers: readonly HasSettings[], findings: Findings): Ensem
   return ofCount(setting, count, findings)
 }
 
-export const numberIn = ({ name }: Setting): number => Number(name.slice(name.lastIndexOf(".") + 1))
-
 /** Voters with their groups and weights. They get their seats in the order of their numbers. */
 function withVotes(listed: readonly Setting[], own: readonly Configured[], findings: Findings): Ensemble {
   const observers = own
     .filter((one) => settingOf(one, "peerType")?.value === "observer")
     .map((one) => idIn(settingOf(one, "myid")))
-  const voters = listed
-    .filter((server) => !/:observer\b/i.test(server.value))
-    .toSorted((a, b) => numberIn(a) - numberIn(b))
+  const voters = listed.filter((server) => !isObserver(server)).toSorted((a, b) => numberIn(a) - numberIn(b))
   const [first] = voters
   if (first === undefined) throw mistakeIn(listed[0] as Setting, "a server that votes")
   const { metadata } = ofCount(first, voters.length, findings)

@@ -1,5 +1,6 @@
 /** Options that describe the cluster. They override the input files. */
 export interface Given {
+  /** With 0, the ZooKeeper ensemble is judged alone. */
   readonly brokers?: number | undefined
   readonly replicationFactor?: number | undefined
   readonly minInsyncReplicas?: number | undefined

@@ -1,15 +1,15 @@
 import { list } from "../../../support/nearest.ts"
 import type { Configured } from "../files/setting.ts"
-import { type Address, addressIn, isServerLine, resolverFor, zooKeeperOf } from "./addresses.ts"
-import { type Ensemble, numberIn, serverIds } from "./ensemble.ts"
+import { type Address, addressIn, resolverFor, serverLines, zooKeeperOf } from "./addresses.ts"
+import type { Ensemble } from "./ensemble.ts"
 import type { Findings } from "./findings.ts"
-import { type HasSettings, settingOf } from "./values.ts"
+import { type HasSettings, numberIn, serverIds, settingOf } from "./values.ts"
 
 const labelOf = ({ host }: Address): string => (/^[\d.]+$/.test(host) ? host : (host.split(".")[0] ?? host))
 
 /** The id of the one server at an address. Undefined for a name that may lead to any, such as that of a Service. */
 function serverAt(address: Address, own: readonly Configured[]): number | undefined {
-  const lines = own.flatMap(({ settings }) => settings.filter(({ name }) => isServerLine(name)))
+  const lines = own.flatMap(serverLines)
   const listed = lines.filter(
     ({ value }) => address.host !== "localhost" && labelOf(addressIn(value)) === labelOf(address),
   )

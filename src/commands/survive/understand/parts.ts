@@ -34,6 +34,10 @@ export function replicaIds(topics: readonly ConfiguredTopic[]): ReadonlySet<numb
   return ids
 }
 
+/** Whether a tool has shown the cluster. Its quorum has then formed, whatever the files say. */
+export const isRunning = ({ observed, topics }: Parts): boolean =>
+  observed.length > 0 || topics.some(({ partitions }) => partitions !== undefined)
+
 function named(processes: Processes): Named {
   const all = [...processes.kafka, ...processes.ensembles.flat()]
   const label = processes.kafka[0]?.cluster
@@ -95,8 +99,8 @@ export function partsOf(
       }),
       ...all
         .filter((cluster) => !clusters.includes(cluster))
-        .flatMap(({ name, kafka }) =>
-          kafka.slice(0, 1).map(({ file, line }) => ({ file, line, name, kind: "cluster" })),
+        .flatMap(({ name, kafka, ensembles }) =>
+          [...kafka, ...ensembles.flat()].slice(0, 1).map(({ file, line }) => ({ file, line, name, kind: "cluster" })),
         ),
     ],
   }
@@ -117,7 +121,7 @@ function allClusters(processes: readonly Configured[], topics: readonly Configur
 function chosen(clusters: readonly Named[], wanted: string): Named {
   const found =
     clusters.find(({ name }) => name === wanted) ??
-    clusters.find(({ kafka }) => kafka.some(({ name }) => name === wanted))
+    clusters.find(({ kafka, ensembles }) => [...kafka, ...ensembles.flat()].some(({ name }) => name === wanted))
   if (found !== undefined) return found
   const names = clusters.map(({ name }) => name).filter((name) => name !== "")
   throw new QuorateError(

@@ -2,7 +2,7 @@ import { upTo } from "../../../model/up-to.ts"
 import { list } from "../../../support/nearest.ts"
 import { printable } from "../../../support/printable.ts"
 import type { Setting } from "../files/setting.ts"
-import { brokersOf, nameOf, type Server } from "../layout.ts"
+import { kindNames, mainKindOf, nameOf, type Server } from "../layout.ts"
 import type { Findings } from "./findings.ts"
 import type { Given } from "./given.ts"
 
@@ -19,10 +19,13 @@ export function inRacks(
   const { racks } = given
   const own = ({ rack }: Server): string | undefined =>
     racks === undefined && rack !== undefined ? printable(rack) : undefined
-  const brokers = brokersOf({ servers }).filter(({ isDown }) => racks !== undefined || !isDown)
+  const main = mainKindOf({ servers })
+  const placed = servers.filter(
+    ({ kind, isDown, mistake }) => kind === main && (racks !== undefined || !isDown || mistake),
+  )
   const names =
-    racks === undefined ? [...new Set(brokers.flatMap((one) => own(one) ?? []))].sort() : upTo(racks).map(String)
-  const without = brokers.filter((broker) => own(broker) === undefined)
+    racks === undefined ? [...new Set(placed.flatMap((one) => own(one) ?? []))].sort() : upTo(racks).map(String)
+  const without = placed.filter((broker) => own(broker) === undefined)
   if (names.length === 0 || (without.length > 0 && racks === undefined && given.brokers === undefined)) {
     if (setting !== undefined)
       findings.note(setting, `racks are ignored, because no rack is set for ${list(without.map(nameOf), 3)}`)
@@ -32,8 +35,8 @@ export function inRacks(
   if (racks !== undefined && setting !== undefined)
     findings.note(setting, `--racks ${racks} replaces the racks of the input`)
   if (without.length > 0)
-    findings.assume(`${racks === undefined ? "new brokers" : "brokers"} assigned to racks round-robin by id`)
-  const others = servers.filter((server) => server.kind !== "broker" && own(server) === undefined)
+    findings.assume(`${racks === undefined ? "new " : ""}${kindNames[main]}s assigned to racks round-robin by id`)
+  const others = servers.filter((server) => server.kind !== main && own(server) === undefined)
   if (others[0] !== undefined)
     findings.assume(`${others[0].kind === "zookeeper" ? "ZooKeeper servers" : "controllers"} spread over the racks`)
   if (others[0] !== undefined && racks === undefined) {
@@ -43,7 +46,7 @@ export function inRacks(
       `the input does not show the racks of the quorum. If its servers are spread round-robin across the brokers' racks, add ${option}`,
     )
   }
-  const turnOf = (server: Server): number => (server.kind === "broker" ? without : others).indexOf(server)
+  const turnOf = (server: Server): number => (server.kind === main ? without : others).indexOf(server)
   // At best the voters have a site of their own, which does not fail.
   if (findings.lean(["racks of voters"], { best: true }))
     return servers.map((server) => ({ ...server, rack: own(server) ?? names[without.indexOf(server) % names.length] }))

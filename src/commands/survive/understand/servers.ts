@@ -2,14 +2,16 @@ import { compareVersions } from "../../../formats/spec/versions.ts"
 import type { Metadata } from "../cluster.ts"
 import { modelledMost } from "../cluster.ts"
 import type { Place } from "../files/setting.ts"
-import type { Server } from "../layout.ts"
+import { hasQuorum, type Server } from "../layout.ts"
 import { downIn } from "./down.ts"
 import { type Ensemble, ensembleFrom, plainEnsemble } from "./ensemble.ts"
 import type { Findings } from "./findings.ts"
 import type { Given } from "./given.ts"
 import { unknownSeatsOf } from "./known-servers.ts"
 import { freeIds, type KafkaNode, nodeLike, nodesOf, sharedProcesses } from "./nodes.ts"
-import type { Parts } from "./parts.ts"
+import { isRunning, type Parts } from "./parts.ts"
+import { kraftMembers } from "./quorum/kraft-members.ts"
+import { withMistakes } from "./quorum/mistakes.ts"
 import { inRacks } from "./racks.ts"
 import { countOf, rackOf, rolesOf, settingOf } from "./values.ts"
 import { hasRoles, showsKraft, withVoterCount, withVoters } from "./voters.ts"
@@ -58,15 +60,23 @@ export function serversOf(parts: Parts, given: Given, release: string | undefine
           : undefined,
     }),
   )
+  const metadata: Metadata = ensemble?.metadata ?? {
+    kind: "kraft",
+    controllers: voters.length,
+    onBrokers: voters.some((one) => one.isBroker),
+  }
+  const isChecked = (ensemble ?? controllers) === undefined && !isRunning(parts)
+  const shared = sharedProcesses(parts)
+  const members = isChecked ? kraftMembers(parts.kafka.filter((one) => !shared.includes(one))) : []
+  const all = [...withMistakes(servers, members, findings), ...(ensemble?.servers ?? [])]
+  const placed = inRacks(all, nodes.map(rackOf).find(Boolean), given, findings)
+  // A broker outlives its quorum, but does not start without one.
+  const starts = isRunning(parts) || hasQuorum({ metadata, servers: all })
   return {
     nodes,
     isRackAware: given.racks !== undefined || !nodes.some((node) => node.isBroker && rackOf(node)?.name === "zone"),
-    servers: inRacks([...servers, ...(ensemble?.servers ?? [])], nodes.map(rackOf).find(Boolean), given, findings),
-    metadata: ensemble?.metadata ?? {
-      kind: "kraft",
-      controllers: voters.length,
-      onBrokers: voters.some((one) => one.isBroker),
-    },
+    servers: starts ? placed : placed.map((one) => (one.kind === "broker" ? { ...one, isDown: true } : one)),
+    metadata,
   }
 }
 

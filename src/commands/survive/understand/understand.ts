@@ -3,13 +3,14 @@ import { list } from "../../../support/nearest.ts"
 import { printable } from "../../../support/printable.ts"
 import type { Gap } from "../files/setting.ts"
 import { type Described, isRelevant, placeText, type Unused } from "../files/setting.ts"
-import { type Layout, votersOf } from "../layout.ts"
+import { isEnsemble, type Layout, votersOf } from "../layout.ts"
+import { ensembleLayout, isEnsembleAlone } from "./ensemble-alone.ts"
 import { Findings, type Leaning, type Taken } from "./findings.ts"
 import type { Given } from "./given.ts"
 import { type Parts, partsOf } from "./parts.ts"
 import { serversOf } from "./servers.ts"
 import { topicsOf } from "./topics.ts"
-import { profilesFrom, releaseOf } from "./versions.ts"
+import { profilesFrom, releaseOf, zooKeeperReleaseOf } from "./versions.ts"
 
 /** What was read from the input, what was assumed, and what was ignored. */
 export interface Reading {
@@ -27,7 +28,7 @@ export interface Understood {
   /** What the input calls it, or its first broker. It may be empty. */
   readonly name: string
   readonly layout: Layout
-  /** The release of Kafka, if the input names it. */
+  /** The release of Kafka, or of an ensemble without Kafka, if the input names it. */
   readonly release: string | undefined
   readonly reading: Reading
   readonly doubts: readonly Doubt[]
@@ -57,7 +58,7 @@ export function understand(described: readonly Described[], given: Given): reado
     return {
       name: printable(parts.name),
       layout,
-      release: releaseOf(parts, given)?.replace(/\.x$/i, ""),
+      release: isEnsemble(layout) ? zooKeeperReleaseOf(parts) : releaseOf(parts, given)?.replace(/\.x$/i, ""),
       // Without files, the options describe a cluster that has the defaults.
       doubts: described.length === 0 ? [] : doubtsIn(findings, described, given),
       leaning: (leaning) => layoutWith(new Findings(leaning)),
@@ -75,6 +76,7 @@ export function understand(described: readonly Described[], given: Given): reado
 }
 
 function layoutOf(parts: Parts, given: Given, hasFiles: boolean, findings: Findings): Layout {
+  if (isEnsembleAlone(parts, given)) return ensembleLayout(parts, given, findings)
   const { nodes, ...servers } = serversOf(parts, given, releaseOf(parts, given), findings)
   const profiles = profilesFrom(parts, given, servers.metadata, findings)
   return { ...servers, profiles, ...topicsOf({ ...servers, nodes, parts, given, profiles, hasFiles }, findings) }

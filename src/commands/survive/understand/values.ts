@@ -1,6 +1,6 @@
 import { cut } from "../../../support/text.ts"
 import { mistakeAt } from "../files/mistake.ts"
-import type { Setting } from "../files/setting.ts"
+import type { Configured, Setting } from "../files/setting.ts"
 
 /** Something that has settings. If a name occurs twice, the first one wins. */
 export interface HasSettings {
@@ -50,3 +50,10 @@ export function rolesOf(process: HasSettings): { readonly isBroker: boolean; rea
 /** Where a process runs. */
 export const rackOf = (process: HasSettings): Setting | undefined =>
   settingOf(process, "broker.rack") ?? settingOf(process, "zone")
+
+/** The ids of the ZooKeeper servers that a process stands for. */
+export const serverIds = (server: Configured): readonly (number | undefined)[] =>
+  server.ids ?? [idIn(settingOf(server, "myid"))]
+
+/** The N of `server.N` or `weight.N`. */
+export const numberIn = ({ name }: Setting): number => Number(name.slice(name.lastIndexOf(".") + 1))

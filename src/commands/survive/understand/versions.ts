@@ -20,6 +20,9 @@ const kafkaOf = ({ kafka, release }: Parts): readonly Versioned[] => (release ? 
 export const releaseOf = (parts: Parts, given: Given): string | undefined =>
   releaseNamed(given.kafka ?? "")?.version ?? versionsOf(kafkaOf(parts))[0]?.value
 
+/** The oldest release of ZooKeeper that a server runs. */
+export const zooKeeperReleaseOf = ({ ensembles }: Parts): string | undefined => versionsOf(ensembles.flat())[0]?.value
+
 /** The versions whose rules apply, with what there is to say of them. */
 export function profilesFrom(parts: Parts, given: Given, { kind }: Metadata, findings: Findings): Profiles | undefined {
   const system = kind === "kraft" ? "kraft" : "cluster"

@@ -14,7 +14,8 @@ export function hostsOf(services: ReadonlyMap<string, readonly Layer[]>): (name:
   }
 }
 
-const modeOf = (service: readonly Layer[]): string | undefined =>
+/** The network mode of a service. Format 1 calls it `net`. */
+export const modeOf = (service: readonly Layer[]): string | undefined =>
   (valueAt(service, "network_mode") ?? valueAt(service, "net"))?.value
 
 function ownHosts(service: readonly Layer[]): readonly string[] {

@@ -9,6 +9,8 @@ export interface Mount extends Place {
   readonly target: string
   /** The file or folder beside the project. */
   readonly source?: string
+  /** The volume or the folder of the machine, as the file names it. */
+  readonly volume?: string
   /** The content of a config that the Compose file has itself. */
   readonly text?: string
   readonly isMemory?: boolean
@@ -54,6 +56,7 @@ function volume(item: Layer, { volumes }: Declared): readonly Mount[] {
       target: posix.resolve("/", target),
       file: item.file,
       line: item.part.line,
+      volume: source,
       isMemory: type === "tmpfs" || valueAt(options, "type")?.value === "tmpfs",
       ...((type === "bind" || /^[./]/.test(source)) && { source: pathFrom(item.folder, source) }),
     },

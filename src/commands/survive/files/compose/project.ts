@@ -1,5 +1,6 @@
 import { basename, join } from "node:path"
 import { imitationIn } from "../../../../formats/spec/images.ts"
+import { cached } from "../../../../support/collections.ts"
 import { QuorateError } from "../../../../support/errors.ts"
 import { mistakeAt } from "../mistake.ts"
 import { type Configured, type ConfiguredTopic, type Described, type Note, placeOf, type Unused } from "../setting.ts"
@@ -9,6 +10,7 @@ import { hostsOf } from "./hosts.ts"
 import { type Layer, type Value, valueAt, valuesAt } from "./layers.ts"
 import { hasImage, isFormat1, Model, scopeOf } from "./model.ts"
 import { declaredIn } from "./mounts.ts"
+import { networkOf } from "./network.ts"
 import { type Service, serverOf } from "./service.ts"
 
 /** A document of a Compose file. `folder` is where the files that it names are looked for. */
@@ -71,6 +73,7 @@ export function composeProject(
   const topics: ConfiguredTopic[] = []
   const unused: Unused[] = []
   const resting: Service[] = []
+  const owners = new Map<string, string>()
   const offered = new Set(["*"])
   for (const [name, layers] of services) {
     const service = serviceOf(name, layers)
@@ -88,7 +91,15 @@ export function composeProject(
         notes.push({ file, line, says: `${product} is not Kafka and replicates differently, so it is ignored` })
       continue
     }
-    const { kind, settings, version, ephemeral } = server
+    const { kind, settings, version, ephemeral, storage } = server
+    const owner = kind === "zookeeper" && storage ? cached(owners, storage, () => name) : name
+    if (owner !== name)
+      notes.push({
+        file,
+        line,
+        gap: "voters",
+        says: `${name} shares its data and its myid file with ${owner}, in ${storage}. Give each server its own volume`,
+      })
     const count = countOf(layers, notes)
     processes.push({
       kind,
@@ -98,6 +109,7 @@ export function composeProject(
       ...count,
       settings,
       hosts: hosts(name),
+      network: networkOf(name, hosts(name), services),
       ...(version && { version }),
       ...(ephemeral && { ephemeral }),
     })

@@ -20,7 +20,7 @@ export function serverOf(
   { name, file, line, layers }: Service,
   declared: Declared,
   disk: Disk,
-): (Contained & { readonly ephemeral?: Place }) | undefined {
+): (Contained & { readonly ephemeral?: Place; readonly storage?: string }) | undefined {
   const built = builtFor(layers, disk)
   const { variables, missing } = variablesOf(layers, disk)
   const mounts = new Map(
@@ -58,8 +58,13 @@ export function serverOf(
     }
   })
   const memory = found.dataFolders.map((folder) => mountAt(mounts, folder)).find((mount) => mount?.isMemory)
+  const [data = ""] = found.dataFolders
+  const stored = mountAt(mounts, data)
+  // In a swarm, each machine has its own volumes.
+  const isLocal = layersAt(layers, "deploy", "placement").length === 0
   return {
     ...found,
+    ...(stored?.volume && isLocal && { storage: stored.volume + data.slice(stored.target.length) }),
     notes: notesOf(found.kind, [...found.notes, ...(built?.notes ?? []), ...lost]),
     ...(memory && { ephemeral: placeOf(memory) }),
   }

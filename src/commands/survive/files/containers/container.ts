@@ -9,7 +9,7 @@ import { namesEdited, noteIgnored, noteSources } from "./notes.ts"
 import { type Container, Reading } from "./reading.ts"
 import { type Start, startOf } from "./start.ts"
 import { topicsOf } from "./topics.ts"
-import { dynamicSettings, zooKeeperSettings } from "./zookeeper-images.ts"
+import { dynamicSettings, mountedId, zooKeeperSettings } from "./zookeeper-images.ts"
 
 export type { Container }
 
@@ -35,7 +35,7 @@ export function processIn(container: Container): Contained | undefined {
   if (start === undefined || kind === undefined) return undefined
   const { drafts, followed, isPlain } =
     "words" in start ? directSettings(reading, start) : ofImage(reading, start, kind)
-  const dynamic = kind === "zookeeper" ? dynamicSettings(reading, drafts) : []
+  const dynamic = kind === "zookeeper" ? [...dynamicSettings(reading, drafts), ...mountedId(reading, drafts)] : []
   const last = new Map([...drafts, ...dynamic].map((draft) => [draft.name, draft]))
   // A setting that is taken as not set has the default of the image. Ids have none that fits several servers.
   const standards = drafts.filter(
@@ -47,7 +47,7 @@ export function processIn(container: Container): Contained | undefined {
   const lost = [...edited].filter(isRelevant).join(", ")
   if (lost !== "")
     reading.doubt(
-      [...edited].some(isTopicDefault) ? "settings" : undefined,
+      [...edited].some((name) => isTopicDefault(name) || /^server\.\d/.test(name)) ? "settings" : undefined,
       `the command edits ${lost} at startup. These edits are not applied`,
       container,
     )
@@ -65,7 +65,7 @@ export function processIn(container: Container): Contained | undefined {
     kind,
     settings,
     ...(value !== undefined && { version: { name: "image", value, ...reading.place } }),
-    dataFolders: folders?.split(",").map((folder) => folder.trim()) ?? [],
+    dataFolders: [folders?.split(",") ?? [], settled("dataLogDir") ?? []].flat().map((folder) => folder.trim()),
     isDataSure,
     topics: kind === "broker" ? topicsOf(reading) : [],
     notes: notesOf(kind, reading.notes),

@@ -9,7 +9,7 @@ const ofBrokers =
 const ofZooKeepers = /^(ZOO(KEEPER)?_SERVER_ID|ZOO_MY_ID|ZOOKEEPER_(CLIENT_PORT|TICK_TIME)|ZOO_SERVERS)$/
 /** Words in the names of programs that work with a cluster. */
 const ofTools =
-  /connect|registry|ksql|export|manager|kafdrop|mirror|cruise|control-center|proxy|console|navigator|producer|consumer|client|cat\b|(\b|_)(ui|rest|init|setup|topics?|cli|tools?)(\b|_)/
+  /connect|registry|ksql|export|manager|kafdrop|mirror|cruise|control-center|proxy|console|navigator|producer|consumer|client|cat\b|(\b|_)((web|zk)?ui|web|browser|rest|init|setup|topics?|cli|tools?)(\b|_)/
 
 /** Which server a container runs, if any. Where image and command do not show it, the variables and the names decide. */
 export function kindOf(reading: Reading, start: Start): "broker" | "zookeeper" | undefined {

@@ -26,11 +26,21 @@ function lines(
 /** Links and Services set variables of the same names to a URL. */
 const isPort = ({ value }: Draft): boolean => /^\d+$/.test(value)
 
+/** From 3.5.5 on, the official image writes no `clientPort`, so `ZOO_SERVERS` must have it. To ZooKeeper, 0 means none. */
+function officialClientPort(reading: Reading): readonly Draft[] {
+  const { image, release } = reading
+  const isNew = release === undefined ? /^(latest)?$/.test(image.tag) : !/^3\.([34]|5\.[0-4])\b/.test(release)
+  const isOmitted =
+    isNew && image.family === "official" && !image.title.includes("fabric") && reading.variable("ZOO_SERVERS")
+  return isOmitted ? reading.supplied({ clientPort: "0" }) : reading.from("clientPort", "ZOO_PORT").filter(isPort)
+}
+
 /** 31z4/zookeeper-docker, `docker-entrypoint.sh`: each word of the two lists is a line. A mounted file replaces them. */
 const official = (reading: Reading): readonly Draft[] => [
   ...reading.supplied({ dataDir: reading.variable("ZOO_DATA_DIR")?.value ?? "/data", myid: "1" }),
   ...(mounted(reading, `${reading.variable("ZOO_CONF_DIR")?.value ?? "/conf"}/zoo.cfg`) ?? [
-    ...reading.from("clientPort", "ZOO_PORT").filter(isPort),
+    ...reading.supplied({ dataLogDir: reading.variable("ZOO_DATA_LOG_DIR")?.value ?? "/datalog" }),
+    ...officialClientPort(reading),
     ...["ZOO_SERVERS", "ZOO_CFG_EXTRA"].flatMap((name) => lines(reading, name, /\s+/, (item) => item)),
   ]),
   ...reading.from("myid", "ZOO_MY_ID"),
@@ -38,7 +48,8 @@ const official = (reading: Reading): readonly Draft[] => [
 
 /** confluentinc/kafka-images, `zookeeper.properties.template`: it numbers the items, and has no line for `peerType`. */
 const confluent = (reading: Reading): readonly Draft[] => [
-  ...reading.supplied({ dataDir: "/var/lib/zookeeper/data" }),
+  ...reading.supplied({ dataDir: "/var/lib/zookeeper/data", dataLogDir: "/var/lib/zookeeper/log" }),
+  ...reading.from("quorumListenOnAllIPs", "ZOOKEEPER_QUORUM_LISTEN_ON_ALL_IPS"),
   ...["server", "group", "weight"].flatMap((name) =>
     lines(reading, `ZOOKEEPER_${name.toUpperCase()}S`, /;/, (item, number) => `${name}.${number}=${item}`),
   ),
@@ -59,6 +70,7 @@ function bitnami(reading: Reading): readonly Draft[] {
     ...(mounted(reading, "/opt/bitnami/zookeeper/conf/zoo.cfg") ?? [
       ...servers,
       ...reading.from("clientPort", "ZOO_PORT_NUMBER"),
+      ...reading.from("quorumListenOnAllIPs", "ZOO_LISTEN_ALLIPS_ENABLED"),
     ]),
     ...reading.from("myid", "ZOO_SERVER_ID"),
   ]
@@ -118,7 +130,16 @@ export function dynamicSettings(reading: Reading, drafts: readonly Draft[]): rea
   const { container } = reading
   // A relative path starts in the working folder, which the files rarely show.
   const paths = path.startsWith("/") ? [path] : container.mounted.filter((one) => one.endsWith(posix.join("/", path)))
-  return reading.file(...paths.filter((one) => container.mounted.includes(one) || container.fileAt(one))) ?? []
+  const found = reading.file(...paths.filter((one) => container.mounted.includes(one) || container.fileAt(one)))
+  if (found === undefined) reading.missing.push(path)
+  return found ?? []
+}
+
+/** The id in a mounted `myid` file. Only Confluent's image overwrites that file. */
+export function mountedId({ container, image }: Reading, drafts: readonly Draft[]): readonly Draft[] {
+  const folder = drafts.findLast(({ name }) => name === "dataDir")?.value.trim()
+  const found = folder && image.family !== "confluent" && container.fileAt(posix.join(folder, "myid"))
+  return found ? [{ name: "myid", value: found.text, file: found.file, line: found.firstLine ?? 1 }] : []
 }
 
 const readers: Partial<Record<Family, (reading: Reading) => readonly Draft[]>> = {

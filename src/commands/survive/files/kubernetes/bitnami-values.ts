@@ -54,7 +54,7 @@ export function bitnamiValues(
 }
 
 /** The pods of one StatefulSet. `prefix` leads to its keys. */
-function pods(
+export function pods(
   values: Values,
   prefix: string,
   standard: { readonly count: number; readonly firstId: number },

@@ -2,6 +2,7 @@ import { imageIn } from "../../../../formats/spec/images.ts"
 import { type Configured, type ConfiguredTopic, isRelevant, type Note, type Place, placeOf } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
 import { type Inventory, isNear, labelOf, type Resource } from "./inventory.ts"
+import { addressesOf } from "./network.ts"
 import { editsOf, idsOf, isId, type Server, serversIn } from "./server.ts"
 import { placed } from "./zones.ts"
 
@@ -107,7 +108,7 @@ function run(server: Server, cluster: Pick<Configured, "cluster">, inventory: In
     ...{ kind, name: resource.name, count: pods.length, ...cluster },
     ...placeOf(resource.root.at("spec", "replicas") ?? resource),
     settings: ids?.length === 1 ? [...own, { name: id, value: String(ids[0]), ...placeOf(container) }] : own,
-    hosts: hostsOf(server, inventory),
+    ...addressesOf(server, ids, inventory),
     ...(ids && { ids }),
     ...(version && { version }),
     ...(ephemeral && { ephemeral: placeOf(ephemeral) }),
@@ -171,22 +172,4 @@ function ephemeralOf({ pod, container, contained }: Server, inventory: Inventory
       : "the files do not show where the data is. It is assumed to be on the pod's persistent volume",
   )
   return isSure ? at : undefined
-}
-
-function hostsOf({ resource, spec, pods }: Server, inventory: Inventory): readonly string[] {
-  const { type, name, root } = resource
-  const labels = (type === "Pod" ? root : root.at("spec", "template"))?.at("metadata", "labels")
-  const services = inventory.of("Service").filter((service) => {
-    const selector = [...(service.root.at("spec", "selector")?.entries ?? [])]
-    const isSelected = ([key, { text = "" }]: readonly [string, YamlPart]): boolean =>
-      key === "statefulset.kubernetes.io/pod-name" ? pods.includes(text) : labels?.at(key)?.text === text
-    return isNear(service, resource) && selector.length > 0 && selector.every(isSelected)
-  })
-  for (const service of services) inventory.taken.add(service)
-  const others = [root.at("spec", "serviceName"), spec.at("hostname"), spec.at("subdomain")].flatMap(
-    (one) => one?.text ?? [],
-  )
-  return [
-    ...new Set([name, ...(type === "StatefulSet" ? pods : []), ...others, ...services.map((service) => service.name)]),
-  ]
 }

@@ -1,0 +1,51 @@
+import type { Configured } from "../setting.ts"
+import type { YamlPart } from "../yaml-part.ts"
+import { type Inventory, isNear, type Resource } from "./inventory.ts"
+import type { Server } from "./server.ts"
+
+/** The names of some pods. DNS has `SERVICE.NAMESPACE` and `POD.SERVICE.NAMESPACE`, and the namespace may be left out. */
+export function addressesOf(
+  server: Server,
+  ids: readonly number[] | undefined,
+  inventory: Inventory,
+): Pick<Configured, "hosts" | "network"> {
+  const { resource, spec, pods } = server
+  const { type, name, root, namespace } = resource
+  const selecting = servicesOf(server, inventory)
+  const services = selecting.map((one) => one.name)
+  const domain = (root.at("spec", "serviceName") ?? spec.at("subdomain"))?.text
+  const hostname = spec.at("hostname")?.text
+  const isInNamespace = (label?: string): boolean => !label || label.includes("$") || label === (namespace ?? label)
+  // A Service that the files lack usually has the name of its workload.
+  const presumed = services.length === 0 && inventory.of("Service", domain ?? name).length === 0 ? [name, domain] : []
+  const known = [...services, ...presumed]
+  const proxies = selecting
+    .filter((one) => one.root.at("spec", "clusterIP")?.text !== "None")
+    .map((one) => one.name)
+    .filter((one) => ![hostname, ...pods].includes(one))
+  const isAt = (host: string, id: number | undefined): boolean => {
+    const [first = "", second, third] = host.split(".")
+    const own = pods.filter((_, index) => ids === undefined || ids[index] === id)
+    if (known.includes(first) && isInNamespace(second)) return true
+    const isInDomain =
+      second === undefined ? pods.length === 1 : (second === domain && known.includes(domain)) || second.includes("$")
+    return [...own, hostname].includes(first) && isInDomain && isInNamespace(third)
+  }
+  return {
+    hosts: [...new Set([name, type === "StatefulSet" ? pods : [], domain ?? [], hostname ?? [], services].flat())],
+    network: { stack: spec.at("hostNetwork")?.text === "true" ? "host" : `pod ${pods[0]}`, isAt, proxies },
+  }
+}
+
+function servicesOf({ resource, pods }: Server, inventory: Inventory): readonly Resource[] {
+  const { type, root } = resource
+  const labels = (type === "Pod" ? root : root.at("spec", "template"))?.at("metadata", "labels")
+  const services = inventory.of("Service").filter((service) => {
+    const selector = [...(service.root.at("spec", "selector")?.entries ?? [])]
+    const isSelected = ([key, { text = "" }]: readonly [string, YamlPart]): boolean =>
+      key === "statefulset.kubernetes.io/pod-name" ? pods.includes(text) : labels?.at(key)?.text === text
+    return isNear(service, resource) && selector.length > 0 && selector.every(isSelected)
+  })
+  for (const service of services) inventory.taken.add(service)
+  return services
+}

@@ -1,0 +1,25 @@
+import { mistakeAt } from "../mistake.ts"
+import type { Described } from "../setting.ts"
+import type { YamlPart } from "../yaml-part.ts"
+import { pods } from "./bitnami-values.ts"
+import { merged, Values, valueAt } from "./helm-values.ts"
+import { settingsIn } from "./parts.ts"
+
+const ownKeys = ["minServerId", "fourlwCommandsWhitelist", "listenOnAllIPs", "allowAnonymousLogin", "auth.quorum"]
+
+/** Whether a document has values for Bitnami's ZooKeeper chart. */
+export const isZooKeeperValues = (root: YamlPart): boolean =>
+  /bitnami\w*\/zookeeper$/.test(valueAt(root, "image.repository")?.text ?? "") ||
+  ownKeys.some((key) => valueAt(root, key))
+
+/** Reads those values (bitnami/charts, `bitnami/zookeeper`). Later files win, as with `helm -f`. */
+export function zooKeeperValues(roots: readonly YamlPart[]): Described {
+  const values = new Values(roots.reduce(merged))
+  const list = values.at("extraEnvVars")?.items.find((one) => one.at("name")?.text === "ZOO_SERVERS")
+  const says = "this may replace the chart's list of servers. Pass the output of helm template to be sure"
+  values.note(list ?? values.at("configuration", "config", "existingConfigmap"), says, "voters")
+  const [found] = pods(values, "", { count: 1, firstId: 1 }, settingsIn(values.at("configuration", "config")))
+  if (found === undefined) throw mistakeAt(values.root, "expected a replicaCount above 0, found 0")
+  const { cluster: _, ...servers } = found
+  return { processes: [{ ...servers, kind: "zookeeper", name: "zookeeper" }], notes: values.notes }
+}

@@ -165,3 +165,28 @@ records: [{key: null, valueBase64: AMgB, headersBase64: {h: /w==}}]`)
   expect(() => request("--replay", saved, "--", "app")).toThrow("found with --env, --results and --proxy")
   expect(request("--replay", saved, "--config", file, "--results=x").notes.join()).toContain("found with --env,")
 })
+
+test.each([
+  ["--zookeeper=3 --input=a", "--input: only for Kafka"],
+  ["--zookeeper=3 --records=a", "--records: only for Kafka"],
+  ["--input=a --leading=b", "--leading: only for locks"],
+  ["--zookeeper=3 --fault=outage", "--fault: expected"],
+  ["--zookeeper=1 --fault=crash-server", "at least 3 servers"],
+  ["--zookeeper=3 --env=A={brokers}", "The servers are in {zookeeper}"],
+  ["--zookeeper=3 --leading=(", "--leading: Invalid regular expression"],
+])("%s is refused", (flags, says) => expect(() => request(...flags.split(" "), "--", "app")).toThrow(says))
+
+test("a failure on ZooKeeper is replayed with the options of its config file", () => {
+  const { options } = request(
+    "--config",
+    config("zookeeper: 5\nleading: job\ntimeout: 9s\nfault: silence\ncommand: app"),
+  )
+  const failure = { plan: [{ kind: "lose-response", at: { api: "create", from: 2, count: 1 } }], story: [] }
+  const saved = temporaryFile("found.json", savedText(options, failure))
+  expect(request("--replay", saved, "--", "app").options).toEqual({
+    zookeeper: 5,
+    leading: "job",
+    timeout: 9,
+    plan: failure.plan,
+  })
+})

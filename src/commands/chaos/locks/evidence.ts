@@ -5,8 +5,9 @@ import type { Failed } from "../core/outcome.ts"
 import type { ApplicationFailure, RunEvidence } from "../types.ts"
 import type { LockEvent, LockEvents } from "./judge/events.ts"
 import { isReleased, workIn } from "./judge/terms.ts"
+import { unexplained } from "./judge/verdict.ts"
 import type { LockRun } from "./run/play.ts"
-import type { LockFaultKind, LockProperty } from "./types.ts"
+import type { LockProperty } from "./types.ts"
 
 /** Recipes put a random id into the names of their nodes. */
 const brief = (says: string): string => says.replace(/([\da-f]{4})[\da-f-]{27,31}[\da-f]/g, "$1…")
@@ -44,11 +45,22 @@ function ofNodes(events: LockEvents): readonly Entry[] {
     )
 }
 
+/** What each instance holds, and where it has stopped. */
+function ofStall(events: LockEvents, at: number): readonly Entry[] {
+  const end = { at, number: Number.MAX_SAFE_INTEGER }
+  const lastRequests = new Map(events.request.map((one) => [one.instance, one]))
+  for (const { instance } of events.exit) lastRequests.delete(instance)
+  return [
+    ...[...lastRequests].map(([instance, one]) =>
+      entry("note", one, `${instance} sends its last request: ${one.api} ${one.path ?? ""}`.trim(), instance),
+    ),
+    ...nodesLeftIn(events).map(({ instance, path }) => entry("note", end, `${instance} still owns ${path}`, instance)),
+  ]
+}
+
 function entriesOf({ events, breach, seconds }: LockRun): readonly Entry[] {
   const { fault, recovery, session, sessionEnd } = events
-  const end = { at: seconds, number: Number.MAX_SAFE_INTEGER }
   const renewed = [...groupedBy(session, ({ instance }) => instance).values()].flatMap((own) => own.slice(1))
-  const left = breach?.property === "leads-again" ? nodesLeftIn(events) : []
   return [
     ...ofInstances(events),
     ...ofWork(events),
@@ -59,7 +71,7 @@ function entriesOf({ events, breach, seconds }: LockRun): readonly Entry[] {
     })),
     ...sessionEnd.map((one) => entry("note", one, `a session of ${one.instance} ends`, one.instance)),
     ...renewed.map((one) => entry("note", one, `${one.instance} opens a new session`, one.instance)),
-    ...left.map(({ instance, path }) => entry("note", end, `${instance} still owns ${path}`, instance)),
+    ...(breach?.property === "leads-again" ? ofStall(events, seconds) : []),
   ]
     .map((one) => ({ ...one, says: brief(one.says) }))
     .sort((one, other) => one.number - other.number)
@@ -83,9 +95,8 @@ function accountOf(played: LockRun): Account {
   }
 }
 
-/** The usual fix, if the pattern is a known one. */
-function fixOf({ breach: { property }, events, fired }: Failed<LockRun>): string | undefined {
-  const had = (...kinds: LockFaultKind[]): boolean => fired.some(({ kind }) => kinds.includes(kind))
+/** The usual fix for the pattern of a failure. */
+function fixOf({ breach: { property, says }, events, fired }: Failed<LockRun>): string {
   if (property === "tokens-increase")
     return "Use the czxid of the lock node as the token. Versions and sequence numbers start again when a node or its parent is recreated."
   if (property === "leads-again") {
@@ -94,11 +105,11 @@ function fixOf({ breach: { property }, events, fired }: Failed<LockRun>): string
       ? "A node outlives a lost connection. After an error, find your node again or retry its deletion, or else close the session. Check the lock again after each reconnect."
       : "Compete again after each error, reconnect and new session. Set a watch in the request that checks the node."
   }
-  if (had("silence"))
+  if (says.endsWith(unexplained))
+    return "After each watch event or error, list and sort the nodes again, and lead only if the first is yours. Release it only when the work is done."
+  if (fired.some(({ kind }) => kind === "silence"))
     return "Stop leading when the connection is suspended, and also when ZooKeeper has not responded for two thirds of the session timeout. A client that is cut off is never told that its session has expired."
-  return events.sessionEnd.length > 0
-    ? "Stop leading when the session ends. Before you lead, check that the first node's ephemeralOwner is your current session."
-    : undefined
+  return "Stop leading when the session ends. Before you lead, check that the first node's ephemeralOwner is your current session."
 }
 
 export const lockEvidenceOf = (played: LockRun): RunEvidence => evidenceIn(accountOf(played))

@@ -31,7 +31,9 @@ const fault = z
   .strictObject({
     kind,
     on: z.union([ordinal, z.literal("waiter")]).optional(),
-    at: z.strictObject({ api: z.string().min(1), from: ordinal, count: ordinal }).optional(),
+    at: z
+      .strictObject({ api: z.string().min(1), from: ordinal, count: ordinal, hasLed: z.boolean().optional() })
+      .optional(),
   })
   .refine(
     (one) => one.at || lockFaults[one.kind].hits !== "message",

@@ -6,13 +6,22 @@ import type { lockFaults, lockProperties } from "./catalogue.ts"
 export type LockFaultKind = keyof typeof lockFaults
 export type LockProperty = keyof typeof lockProperties
 
+/** The `count`th request of this `api` that the instance `from` sends. */
+export interface LockTrigger {
+  readonly api: string
+  readonly from: number
+  readonly count: number
+  /** Counts only requests before, or after, the instance has led with its newest node. Default: both. */
+  readonly hasLed?: boolean | undefined
+}
+
 /** A fault, and when to inject it. An instance's number is its `{instance}`, and instance 1 starts first. */
 export interface LockFault {
   readonly kind: LockFaultKind
   /** The instance that it hits. Default: the one whose request or report triggers it. */
   readonly on?: number | "waiter" | undefined
   /** The trigger: a request, counted from the previous fault. Default: the first report after recovery from that fault. */
-  readonly at?: { readonly api: string; readonly from: number; readonly count: number } | undefined
+  readonly at?: LockTrigger | undefined
 }
 
 /** The argument of the function that starts an instance. */

@@ -7,7 +7,7 @@ import { Schedule } from "./schedule.ts"
 const everything = ["Fetch", "JoinGroup", "OffsetCommit", "Produce", "EndTxn", "dependency"]
 const scheduleOf = (options: ChaosOptions, triggers = everything) =>
   new Schedule(
-    setupOf(["app"], { input: "in", proxy: "5433:localhost:5432", ...options }, "linux"),
+    setupOf(["app", "{proxy}"], { input: "in", proxy: "localhost:5432", ...options }, "linux"),
     { triggers, callsWork: false },
     1,
   )

@@ -7,9 +7,16 @@ export interface LockData extends LifeData {
   /** A piece of work as the leader or lock holder. */
   report: { instance: string; token?: bigint | undefined }
   /** A request that the ensemble has handled, other than a ping. */
-  request: { instance: string; slot: number; api: string; path?: string | undefined; error?: string | undefined }
+  request: {
+    instance: string
+    slot: number
+    hasLed: boolean
+    api: string
+    path?: string | undefined
+    error?: string | undefined
+  }
   /** An ephemeral node appears or disappears. */
-  node: { instance: string; path: string; isOwned: boolean }
+  node: { instance: string; session?: string; path: string; isOwned: boolean }
   /** `timeout` is the negotiated one, in seconds. */
   session: { instance: string; timeout: number }
   /** A session has expired, or was closed. */

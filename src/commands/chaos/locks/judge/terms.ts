@@ -8,7 +8,8 @@ import type { Limits, LockEvent, LockEvents } from "./events.ts"
  */
 export interface Term {
   readonly instance: string
-  /** When the instance first lost a node in this term. */
+  readonly session?: string | undefined
+  /** When the instance first lost a node in this term. Nodes of its former sessions do not count. */
   releasedAt?: number
 }
 
@@ -31,8 +32,8 @@ export function workIn(events: LockEvents): readonly Work[] {
       const { instance, at } = event
       const term = cached(terms, instance, (): Term => ({ instance }))
       if (!("isOwned" in event)) return { ...event, term }
-      if (event.isOwned) terms.delete(instance)
-      else term.releasedAt ??= at
+      if (event.isOwned) terms.set(instance, { instance, session: event.session })
+      else if (event.session === term.session) term.releasedAt ??= at
       return []
     })
 }

@@ -18,6 +18,8 @@ export interface LockVerdict extends Finding {
   readonly isOpen: boolean
 }
 
+export const unexplained = "which no lost session explains"
+
 export const secondsText = (seconds: number): string => `${Number(seconds.toFixed(1))} s`
 
 function ofOverlap({ terms, from, to }: Overlap, events: LockEvents, limits: Limits): Finding | undefined {
@@ -39,7 +41,7 @@ function ofOverlap({ terms, from, to }: Overlap, events: LockEvents, limits: Lim
         says: `without any fault, ${says}, unless they hand over with setData. Only handovers that create a node can be checked`,
       },
     }
-  return { breach: { property: "one-leader", says: `${says}, which no lost session explains`, mustRepeat: true } }
+  return { breach: { property: "one-leader", says: `${says}, ${unexplained}`, mustRepeat: true } }
 }
 
 function ofSilence(

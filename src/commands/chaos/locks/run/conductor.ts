@@ -2,6 +2,7 @@ import type { Moment, ZooKeeperRequest } from "../../../../serve/index.ts"
 import { hasPassed } from "../../core/outcome.ts"
 import { tickSeconds, until } from "../../core/scene.ts"
 import type { Supervised } from "../../core/supervisor.ts"
+import type { LockData } from "../judge/events.ts"
 import type { LockVerdict } from "../judge/verdict.ts"
 import type { LockFault } from "../types.ts"
 import { Contenders } from "./contenders.ts"
@@ -10,7 +11,7 @@ import { Sessions } from "./sessions.ts"
 import type { LockStage } from "./stage.ts"
 
 /** A run without faults waits for so many reports, which show the application's pace. */
-const reportsMin = 8
+const reportsMin = 5
 
 /** Runs the application under a plan, and records what happens in the journal. */
 export class Conductor {
@@ -21,6 +22,8 @@ export class Conductor {
   /** The faults that are still to come. */
   readonly #plan: LockFault[]
   readonly #hasFaults: boolean
+  /** The instances that have reported since their newest node. A release and a failed attempt may send the same request. */
+  readonly #haveLed = new Set<string>()
   /** The requests that have matched the trigger of the next fault. */
   #matches = 0
   /** Whether the next report triggers a fault. */
@@ -31,7 +34,7 @@ export class Conductor {
   constructor(stage: LockStage, plan: readonly LockFault[], judge: () => LockVerdict) {
     const shouldStop = (): boolean => this.#isOver || stage.setup.shouldStop?.() === true
     this.#stage = { ...stage, setup: { ...stage.setup, shouldStop } }
-    this.#contenders = new Contenders(this.#stage)
+    this.#contenders = new Contenders(this.#stage, (report) => this.#seeReport(report))
     this.#sessions = new Sessions(this.#stage, this.#contenders)
     this.#judge = judge
     this.#plan = [...plan]
@@ -42,7 +45,7 @@ export class Conductor {
   async run(): Promise<void> {
     const { setup, ensemble, journal, clock, fail } = this.#stage
     const unwatch = ensemble.watch((request, moment) => this.#see(request, moment))
-    journal.on("report", ({ instance }) => this.#isArmed && this.#inject(this.#contenders.named(instance)))
+    journal.on("node", ({ instance, isOwned }) => isOwned && this.#haveLed.delete(instance))
     const end = (): void => {
       this.#isOver = true
     }
@@ -55,6 +58,7 @@ export class Conductor {
       this.#isOpen = verdict.isOpen
       if (!hasPassed(verdict)) end()
     }
+    end()
     unwatch()
   }
 
@@ -98,15 +102,32 @@ export class Conductor {
     await until(this.#stage, () => isInterrupted() || !this.#isOpen, overlap + timeout)
   }
 
+  #seeReport(report: LockData["report"]): void {
+    if (this.#isOver) return
+    // An expiry that has caused this report must come before it.
+    this.#sessions.read()
+    this.#stage.journal.add("report", report)
+    this.#haveLed.add(report.instance)
+    if (this.#isArmed) this.#inject(this.#contenders.named(report.instance))
+  }
+
   #see(request: ZooKeeperRequest, moment: Moment): void {
     const { api, path, listener, response } = request
     const [sender, next] = [this.#contenders.named(listener), this.#plan[0]]
     if (sender === undefined) return
+    const hasLed = this.#haveLed.has(listener)
     if (moment === "done" && api !== "ping") {
-      this.#stage.journal.add("request", { instance: listener, slot: sender.slot, api, path, error: response?.error })
+      this.#stage.journal.add("request", {
+        instance: listener,
+        slot: sender.slot,
+        hasLed,
+        api,
+        path,
+        error: response?.error,
+      })
       this.#sessions.read()
     }
-    if (next?.at?.api !== api || next.at.from !== sender.slot) return
+    if (next?.at?.api !== api || next.at.from !== sender.slot || next.at.hasLed === !hasLed) return
     const isBefore = next.kind.endsWith("-request") || next.kind === "remove-instance"
     if (moment === (isBefore ? "received" : "done") && ++this.#matches === next.at.count) this.#inject(sender, request)
   }

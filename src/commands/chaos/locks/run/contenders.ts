@@ -9,20 +9,25 @@ import { freePort, unusedListener } from "../../core/ports.ts"
 import { until } from "../../core/scene.ts"
 import { type Supervised, Supervisor } from "../../core/supervisor.ts"
 import { environmentOf, filled } from "../../options/placeholders.ts"
+import type { LockData } from "../judge/events.ts"
 import type { LockStage } from "./stage.ts"
 
 /** Closer reports of one instance add nothing, and a tight loop prints millions. */
 const resolutionSeconds = 0.02
 const attemptsMax = 3
 
+type OnReport = (report: LockData["report"]) => void
+
 /** The instances that compete for the lock. Each has a listener of its name. */
 export class Contenders extends Supervisor<Supervised> {
   readonly #stage: LockStage
+  readonly #onReport: OnReport
   readonly #ports = new Map<number, Promise<number>>()
 
-  constructor(stage: LockStage) {
+  constructor(stage: LockStage, onReport: OnReport) {
     super(stage)
     this.#stage = stage
+    this.#onReport = onReport
   }
 
   named(name: string): Supervised | undefined {
@@ -104,7 +109,7 @@ export class Contenders extends Supervisor<Supervised> {
       typeof given === "number" ? Number.isSafeInteger(given) : /^(-?\d+|0x[\da-f]+)$/i.test(`${given ?? 0}`)
     if (!isExact) this.#refuse(`expected an exact whole number as the fencing token, found ${textOf(given)}`)
     else if (last?.instance !== instance || journal.now - last.at >= resolutionSeconds)
-      journal.add("report", { instance, token: given === undefined || given === null ? undefined : BigInt(`${given}`) })
+      this.#onReport({ instance, token: given === undefined || given === null ? undefined : BigInt(`${given}`) })
   }
 
   #refuse(message: string): void {

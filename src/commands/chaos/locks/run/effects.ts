@@ -123,7 +123,7 @@ export const lockEffects: Readonly<Record<LockFaultKind, Effect>> = {
     lasting(strike, [strike.ensemble.inject("silence", name)], wait(strike, spans.short)),
   ),
   "expire-session": onInstance(
-    "ZooKeeper expires the session of NAME",
+    "the session of NAME is made to expire",
     ({ ensemble }, name) => ensemble.expireSession(name),
     unconnected,
   ),

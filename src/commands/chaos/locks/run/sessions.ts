@@ -24,13 +24,13 @@ export class Sessions {
     this.#known = now
     for (const [id, session] of before) {
       if (!now.has(id)) journal.add("sessionEnd", { instance: session.listener })
-      this.#addNodes(session, now.get(id), false)
+      this.#addNodes(id, session, now.get(id), false)
     }
     for (const [id, session] of now) {
       const instance = session.listener
       if (!journal.events.up.some((one) => one.instance === instance)) journal.add("up", { instance })
       if (!before.has(id)) journal.add("session", { instance, timeout: session.timeoutMs / 1000 })
-      this.#addNodes(session, before.get(id), true)
+      this.#addNodes(id, session, before.get(id), true)
     }
   }
 
@@ -62,11 +62,13 @@ export class Sessions {
   }
 
   #addNodes(
+    session: string,
     { listener: instance, ephemerals }: SessionStatus,
     except: SessionStatus | undefined,
     isOwned: boolean,
   ): void {
     const same = new Set(except?.ephemerals)
-    for (const path of ephemerals) if (!same.has(path)) this.#stage.journal.add("node", { instance, path, isOwned })
+    for (const path of ephemerals)
+      if (!same.has(path)) this.#stage.journal.add("node", { instance, session, path, isOwned })
   }
 }

@@ -2,11 +2,9 @@ import fc from "fast-check"
 import { groupedBy } from "../../../../support/collections.ts"
 import { lockFaults } from "../catalogue.ts"
 import type { LockEvents } from "../judge/events.ts"
-import type { LockFault, LockFaultKind } from "../types.ts"
+import type { LockFault, LockFaultKind, LockTrigger } from "../types.ts"
 
 export type LockPlan = readonly LockFault[]
-/** One request of the recipe. */
-export type Step = NonNullable<LockFault["at"]>
 
 /** An orphaned node or a lost watch does no harm until the leader goes. */
 const handover: LockFault = { kind: "remove-instance" }
@@ -35,24 +33,25 @@ export const scouts: readonly LockPlan[] = [
   [{ kind: "expire-session", on: 1 }],
 ]
 
-/** The requests after the last fault, those of waiters first. A loop counts once, since its requests differ only in ids. */
-export function stepsIn({ request, fault }: LockEvents): readonly Step[] {
+/** The requests after the last fault. A loop counts once, since its requests differ only in ids. */
+export function stepsIn({ request, fault }: LockEvents): readonly LockTrigger[] {
   const later = request.filter(({ number }) => number > (fault.at(-1)?.number ?? -1))
   return [2, 1].flatMap((from) => {
     const own = later.filter(({ slot }) => slot === from)
-    const alike = groupedBy(own.entries(), ([index, { api, path, error }]) =>
-      [own[index - 1]?.api, api, path?.replace(/[^/]*\d[^/]*/g, "*"), error].join(),
+    const alike = groupedBy(own.entries(), ([index, { api, path, error, hasLed }]) =>
+      [own[index - 1]?.api, api, path?.replace(/[^/]*\d[^/]*/g, "*"), error, hasLed].join(),
     )
-    return [...alike.values()].map(([[index, { api }]]) => ({
+    return [...alike.values()].map(([[index, { api, hasLed }]]) => ({
       api,
       from,
-      count: own.slice(0, index + 1).filter((one) => one.api === api).length,
+      hasLed,
+      count: own.slice(0, index + 1).filter((one) => one.api === api && one.hasLed === hasLed).length,
     }))
   })
 }
 
 /** Loses the request and the response of a step. The instance that was hit must then be able to lead alone. */
-export function sweepOf(before: LockPlan, at: Step, takesTurns: boolean): readonly LockPlan[] {
+export function sweepOf(before: LockPlan, at: LockTrigger, takesTurns: boolean): readonly LockPlan[] {
   const other: LockFault = { ...handover, on: at.from === 1 ? 2 : 1 }
   const isAlone = before.some(({ kind }) => kind === handover.kind)
   const after = isAlone ? [] : [takesTurns ? other : handover]
@@ -60,14 +59,14 @@ export function sweepOf(before: LockPlan, at: Step, takesTurns: boolean): readon
 }
 
 /** Lets the other instance act just before a step: the leader goes, or a rival overtakes. */
-export function racesOf(before: LockPlan, at: Step): readonly LockPlan[] {
+export function racesOf(before: LockPlan, at: LockTrigger): readonly LockPlan[] {
   if (before.some(({ on }) => on === 1)) return []
   if (at.from === 2) return [[...before, { ...handover, on: 1, at }]]
   return before.length === 0 && /create|setData|multi/.test(at.api) ? [[{ kind: "delay-request", at }]] : []
 }
 
 /** Up to three faults, of which the first may strike at a step. */
-export function randomPlans(kinds: readonly LockFaultKind[], steps: readonly Step[]): fc.Arbitrary<LockPlan> {
+export function randomPlans(kinds: readonly LockFaultKind[], steps: readonly LockTrigger[]): fc.Arbitrary<LockPlan> {
   const settled = kinds
     .filter((kind) => lockFaults[kind].hits !== "message")
     .flatMap(

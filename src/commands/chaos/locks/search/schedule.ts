@@ -6,18 +6,8 @@ import { lockFaults } from "../catalogue.ts"
 import type { LockEvents } from "../judge/events.ts"
 import type { LockRun } from "../run/play.ts"
 import { type LockSetup, obstacleTo } from "../setup.ts"
-import type { LockFaultKind } from "../types.ts"
-import {
-  type LockPlan,
-  leaderPlans,
-  racesOf,
-  randomPlans,
-  type Step,
-  scouts,
-  stepsIn,
-  sweepOf,
-  waiterPlans,
-} from "./plans.ts"
+import type { LockFaultKind, LockTrigger } from "../types.ts"
+import { type LockPlan, leaderPlans, racesOf, randomPlans, scouts, stepsIn, sweepOf, waiterPlans } from "./plans.ts"
 
 type LockJob = Job<LockSetup, LockRun>
 
@@ -31,7 +21,7 @@ const keyOf = (plan: LockPlan): string => JSON.stringify(plan)
 export class LockSchedule implements Agenda<LockSetup, LockRun> {
   readonly #setup: LockSetup
   readonly #kinds: readonly LockFaultKind[]
-  readonly #steps: readonly Step[]
+  readonly #steps: readonly LockTrigger[]
   readonly #queue: LockJob[] = []
   /** Runs that were interrupted, or get a second chance. */
   readonly #again: LockJob[] = []
@@ -107,7 +97,7 @@ export class LockSchedule implements Agenda<LockSetup, LockRun> {
   #sweep(before: LockPlan, events: LockEvents, from: number): readonly LockPlan[] {
     const takesTurns = Boolean(this.#setup.limits?.turn)
     // Instances that take turns have shown all their roles already. Only a reconnect is new.
-    const isNew = ({ api }: Step): boolean =>
+    const isNew = ({ api }: LockTrigger): boolean =>
       before.length === 0 || !takesTurns || api === "connect" || !this.#steps.some((one) => one.api === api)
     const steps = stepsIn(events).filter((step) => step.from === from && isNew(step))
     return [

@@ -51,7 +51,7 @@ export class LockSearch extends Search<LockSetup, LockRun> {
     return isComplete && limits ? [...this.#coverage(limits), ...this.schedule.notes] : []
   }
 
-  #coverage({ overlap }: Limits): readonly string[] {
+  #coverage({ overlap, gap, session }: Limits): readonly string[] {
     const [{ checks, events }] = this.calibration.runs
     return [
       checks["one-leader"] === 0
@@ -59,7 +59,9 @@ export class LockSearch extends Search<LockSetup, LockRun> {
         : `A former leader was allowed to overlap with its successor for ${secondsText(overlap)} (--overlap). The longest overlap was ${secondsText(this.#overlap)}`,
       events.report.every(({ token }) => token === undefined) &&
         'To check fencing tokens, report them, as in {"quorate":"leading","token":7}',
-      this.#missed > 0 && `Left out, because the requests differ between runs: ${counted(this.#missed, "fault")}`,
+      gap > session / 2 &&
+        `Reports were up to ${secondsText(gap)} apart, which hides shorter overlaps. Report more often, and flush the output`,
+      this.#missed > 0 && `Skipped ${counted(this.#missed, "fault")} at requests that did not come again`,
     ].filter((note) => note !== false)
   }
 }

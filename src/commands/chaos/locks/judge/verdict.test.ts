@@ -1,0 +1,92 @@
+import { expect, test } from "vitest"
+import {
+  claims,
+  expires,
+  fault,
+  type Line,
+  leads,
+  lockEvents,
+  releases,
+  sends,
+} from "../../../../../test/lock-events.ts"
+import { obstacleIn } from "./obstacles.ts"
+import { limitsIn } from "./terms.ts"
+import { lockVerdictOf } from "./verdict.ts"
+
+const limits = { session: 6, gap: 0.2, turn: 0, overlap: 6, timeout: 30 }
+const queue = [...claims("A", 0), ...claims("B", 0)]
+const deposed = [...queue, ...fault(2), ...expires("A", 2)]
+const exits = (instance: string, more = {}): Line[] => [
+  [3, "exit", { instance, isAsked: false, restarts: false, ...more }],
+]
+const [big, up] = [2n ** 60n, [[0, "up", { instance: "A" }]] as Line[]]
+
+/** A and B alternate every 10 ms. The reports of A arrive `late`. */
+const turns = (late: number, claim = claims): Line[] =>
+  Array.from({ length: 400 }, (_, turn) => {
+    const [name, at] = [turn % 2 ? "A" : "B", turn / 100]
+    return [...claim(name, at), ...leads(name, at + (turn % 2) * late, undefined, BigInt(turn))]
+  }).flat()
+
+test.each<[string, string, Line[][], number?]>([
+  ["one leader", "passed", [queue, leads("A", 1, 20)]],
+  ["quick turns", "passed", [turns(0)]],
+  ["quick turns with late output", "passed", [turns(0.3)]],
+  ["quick turns with persistent nodes", "passed", [turns(0, (name, at) => sends(name, at, "create"))]],
+  ["quick turns without a claim", "one-leader", [turns(0, () => [])]],
+  ["quick turns by setData", "ambiguous", [turns(0, (name, at) => sends(name, at, "setData"))]],
+  ["a stray report at each end of a term", "passed", [queue, leads("A", 1, 5), leads("B", 1.1), leads("B", 4.9)]],
+  ["a brief overlap after an expiry", "passed", [deposed, leads("A", 1, 7), leads("B", 2.1, 20)]],
+  ["a lasting overlap after an expiry", "one-leader", [deposed, leads("A", 1, 9), leads("B", 2.1, 20)]],
+  ["the same, while A competes again", "one-leader", [deposed, claims("A", 5), leads("A", 1, 9), leads("B", 2.1, 20)]],
+  [
+    "a brief overlap after a long pause",
+    "passed",
+    [queue, leads("A", 1, 2), fault(2, 18), expires("A", 8), leads("B", 8.1, 20), claims("A", 18), leads("A", 18, 20)],
+  ],
+  ["a brief overlap of live sessions", "one-leader", [queue, fault(2), leads("A", 1, 4), leads("B", 3.1, 9)]],
+  ["a release before the work is done", "one-leader", [queue, releases("A", 3), leads("A", 1, 4), leads("B", 3.1, 9)]],
+  ["no successor yet", "passed", [deposed, leads("A", 1, 2)], 31],
+  ["no successor", "leads-again", [deposed, leads("A", 1, 2)], 33],
+  ["a queue that blocks later", "leads-again", [queue, fault(2), leads("A", 1, 5)], 36],
+  ["no leader during a fault", "passed", [queue, leads("A", 1, 2), fault(2).slice(0, 1)], 99],
+  ["no leader without a fault", "slow", [queue, leads("A", 1, 2)], 33],
+  ["no instance", "exited", [deposed, exits("A"), exits("B")]],
+  ["a higher token beyond 2^53", "passed", [deposed, leads("A", 1, 2, big), leads("B", 3, 4, big + 1n)]],
+  ["the same token", "tokens-increase", [deposed, leads("A", 1, 2, 7n), leads("B", 3, 4, 7n)]],
+  ["a lower token", "tokens-increase", [deposed, leads("A", 1, 2, big + 1n), leads("B", 3, 4, big)]],
+  ["a former leader's token", "passed", [deposed, leads("A", 1, 5, 1n), leads("B", 2.1, 9, 2n)]],
+  ["a leader that was paused before its first report", "passed", [deposed, leads("B", 3, 9, 2n), leads("A", 6, 6, 1n)]],
+  [
+    "a token that is used again",
+    "tokens-increase",
+    [queue, leads("A", 1, 2, 1n), claims("A", 3), leads("B", 3, 4, 2n), leads("A", 5, 6, 1n)],
+  ],
+])("%s: %s", (_, expected, parts, now = 20) => {
+  const { breach, doubt } = lockVerdictOf(lockEvents(...parts), limits, now)
+  expect(breach?.property ?? doubt?.cause ?? "passed").toBe(expected)
+})
+
+test.each<[string, boolean, Line[][]]>([
+  ["an overlap goes on", true, [deposed, leads("A", 1, 4), leads("B", 2.1, 4.1)]],
+  ["a former leader has no successor yet", true, [deposed, leads("A", 1, 4)]],
+  ["only the node of a former session is gone", false, [deposed, claims("A", 1, "2"), leads("A", 3, 4)]],
+])("if %s, the run stays open: %s", (_, isOpen, parts) =>
+  expect(lockVerdictOf(lockEvents(...parts), limits, 4.2).isOpen).toBe(isOpen),
+)
+
+test("a former holder may finish its turn, unless the user says otherwise", () => {
+  const events = lockEvents([[0, "session", { instance: "A", timeout: 6 }]], queue, leads("A", 1, 5), releases("A", 5))
+  expect(limitsIn(events, {})).toMatchObject({ session: 6, turn: 4, overlap: 8, timeout: 30 })
+  expect(limitsIn(events, { overlap: 1 }).overlap).toBe(1)
+})
+
+test.each<[string, Line[][]]>([
+  ["never connected: A terminates with exit code 1", [exits("A", { error: "exit code 1" })]],
+  ["PORT={port}", [up, exits("B", { error: "exit code 1", clash: "EADDRINUSE" })]],
+  ["flush the output", [up, queue]],
+  ["only once", [up, leads("A", 1)]],
+  ["chroot", [up, sends("A", 1, "create", { error: "NoNode" })]],
+])("an application that cannot be tested is told: %s", (says, parts) =>
+  expect(obstacleIn(lockEvents(...parts))).toContain(says),
+)

@@ -1,0 +1,60 @@
+import { expect, test } from "vitest"
+import { fault, lockEvents, sends } from "../../../../../test/lock-events.ts"
+import { lockFaultNames } from "../catalogue.ts"
+import { lockSetupOf } from "../setup.ts"
+import type { LockOptions } from "../types.ts"
+import { type LockPlan, stepsIn } from "./plans.ts"
+import { LockSchedule } from "./schedule.ts"
+
+/** B tries the lock four times, and gets it the last time. */
+const events = lockEvents(
+  sends("A", 0, "create"),
+  ...[1, 2, 3, 4].flatMap((at) => [
+    sends("B", at, "create"),
+    sends("B", at, "delete", { path: `/lock/n-${at}`, hasLed: at === 4 }),
+  ]),
+)
+const scheduleOf = (options: LockOptions = {}) => new LockSchedule(lockSetupOf(["app"], options), events)
+
+function plansOf(schedule: LockSchedule): LockPlan[] {
+  const job = schedule.next(0)
+  return job ? [job.plan, ...plansOf(schedule)] : []
+}
+const kindsOf = (plans: LockPlan[]) => new Set(plans.flat().map(({ kind }) => kind))
+
+test("a loop is swept once, and a release apart from a failed attempt", () => {
+  expect(stepsIn(events).filter(({ api }) => api === "delete")).toEqual(
+    [false, true].map((hasLed) => ({ api: "delete", from: 2, count: 1, hasLed })),
+  )
+})
+
+test("each request and each response is lost, and then the leader goes", () => {
+  const plans = plansOf(scheduleOf())
+  for (const kind of ["lose-request", "lose-response"])
+    for (const at of stepsIn(events)) expect(plans).toContainEqual([{ kind, at }, { kind: "remove-instance" }])
+})
+
+test("the requests after a reconnect are swept too", () => {
+  const [schedule, plan] = [scheduleOf(), [{ kind: "disconnect", on: 2 }] as const]
+  plansOf(schedule)
+  schedule.learn({ plan, fired: plan, events: lockEvents(fault(1), sends("B", 2, "setWatches")) })
+  expect(plansOf(schedule)[0]).toMatchObject([...plan, { kind: "lose-request", at: { api: "setWatches" } }, {}])
+})
+
+test("each fault type gets a run", () => {
+  const schedule = scheduleOf()
+  schedule.retry(["delay-response"])
+  expect(kindsOf(plansOf(schedule))).toEqual(new Set(lockFaultNames))
+})
+
+test("no plan has a fault that is left out, or a known failure", () => {
+  const schedule = scheduleOf({ faults: ["kill", "silence"], runs: 20 })
+  schedule.avoid([{ kind: "silence" }])
+  expect(kindsOf(plansOf(schedule))).toEqual(new Set(["kill"]))
+})
+
+test("a sweep that is cut short says so", () => {
+  const schedule = scheduleOf({ runs: 3 })
+  expect(plansOf(schedule)).toHaveLength(3)
+  expect(schedule.notes.join()).toContain("incomplete")
+})

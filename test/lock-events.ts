@@ -1,0 +1,47 @@
+import { type LockData, type LockEvents, noLockEvents } from "../src/commands/chaos/locks/judge/events.ts"
+
+export type Line = { [Kind in keyof LockData]: readonly [at: number, Kind, LockData[Kind]] }[keyof LockData]
+
+/** The events of a run of the instances A and B, which are calm from the start. */
+export function lockEvents(...parts: readonly (readonly Line[])[]): LockEvents {
+  const events = noLockEvents()
+  const lines: Line[] = [
+    [0, "start", { instance: "A" }],
+    [0, "start", { instance: "B" }],
+    [0, "calm", {}],
+    ...parts.flat(),
+  ]
+  for (const [number, [at, kind, data]] of lines.sort(([one], [other]) => one - other).entries())
+    events[kind].push({ ...data, at, number } as never)
+  return events
+}
+
+/** Five reports a second. */
+export const leads = (instance: string, from: number, to = from, token?: bigint): Line[] =>
+  Array.from({ length: Math.round(5 * (to - from)) + 1 }, (_, index) => [
+    from + index / 5,
+    "report",
+    { instance, token },
+  ])
+
+const node =
+  (isOwned: boolean) =>
+  (instance: string, at: number, session = "1"): Line[] => [
+    [at, "node", { instance, session, path: `/${instance}`, isOwned }],
+  ]
+export const [claims, releases] = [node(true), node(false)]
+
+export const expires = (instance: string, at: number): Line[] => [
+  [at, "sessionEnd", { instance }],
+  ...releases(instance, at),
+]
+
+export const fault = (from: number, to = from): Line[] => [
+  [from, "fault", { fault: { kind: "pause" }, says: "", lanes: [] }],
+  [to, "recovery", { of: 0 }],
+  [to, "calm", {}],
+]
+
+export const sends = (instance: string, at: number, api: string, more: Partial<LockData["request"]> = {}): Line[] => [
+  [at, "request", { instance, slot: instance === "A" ? 1 : 2, hasLed: false, api, path: "/lock", ...more }],
+]

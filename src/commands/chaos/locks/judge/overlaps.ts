@@ -1,3 +1,4 @@
+import { groupedBy } from "../../../../support/collections.ts"
 import type { Limits, LockEvents } from "./events.ts"
 import { isReleased, type Term, type Work } from "./terms.ts"
 
@@ -40,7 +41,14 @@ export function overlapsIn(work: readonly Work[], limits: Limits): readonly Over
 }
 
 /** Whether late output cannot explain it. */
-export const isReal = ({ count, from, to }: Overlap): boolean => count >= countMin && to - from >= secondsMin
+export const isReal = ({ count, from, to }: Omit<Overlap, "terms">): boolean =>
+  count >= countMin && to - from >= secondsMin
+
+/** Whether any term is long enough for a real overlap. */
+export const showsOverlaps = (work: readonly Work[]): boolean =>
+  [...groupedBy(work, ({ term }) => term).values()].some(([, ...later]) =>
+    isReal({ count: later.length, from: later[0]?.at ?? 0, to: later.at(-1)?.at ?? 0 }),
+  )
 
 /** Whether an instance may not know yet that it has lost its role. A pause or a silent network delays that news. */
 export function mayBeUnaware(term: Term, at: number, events: LockEvents, { overlap }: Limits): boolean {

@@ -4,6 +4,7 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { build } from "esbuild"
+import { compressed } from "./compressed.js"
 
 const root = fileURLToPath(new URL("..", import.meta.url))
 const dist = join(root, "dist")
@@ -23,12 +24,12 @@ for (const [name] of entries)
 const zstddec = import.meta.resolve("zstddec")
 const licence = readFileSync(new URL("../LICENSE", zstddec), "utf8")
 
-await build({
+const { outputFiles } = await build({
   stdin: {
     contents: entries.map(([name, path]) => `exports.${name} = () => require("${path}")`).join("\n"),
     resolveDir: root,
   },
-  outfile: join(outdir, "bundle.js"),
+  write: false,
   bundle: true,
   packages: "external",
   alias: { zstddec: fileURLToPath(zstddec) },
@@ -43,3 +44,10 @@ await build({
   lineLimit: 500,
   logLevel: "warning",
 })
+writeFileSync(join(outdir, "bundle.js.br"), compressed(outputFiles[0].contents))
+
+// Unlike `node:vm`, `Function` gives the code the globals of Jest's sandbox.
+const loader = `const code = require("node:zlib").brotliDecompressSync(require("node:fs").readFileSync(__filename + ".br"))
+new Function("exports", "require", "__filename", code + "//# sourceURL=quorate/bundle.js")(exports, require, __filename)
+`
+writeFileSync(join(outdir, "bundle.js"), loader)

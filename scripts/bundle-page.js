@@ -4,8 +4,8 @@
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
-import { brotliCompressSync } from "node:zlib"
 import { build, transformSync } from "esbuild"
+import { compressed } from "./compressed.js"
 import { oneLanguage } from "./one-language.js"
 
 const pathOf = (path) => fileURLToPath(new URL(`../${path}`, import.meta.url))
@@ -81,4 +81,4 @@ const { outputFiles } = await build({
   logLevel: "warning",
 })
 if (isPrinted) process.stdout.write(outputFiles[0].text)
-else writeFileSync(pathOf("dist/page.js.br"), brotliCompressSync(outputFiles[0].text))
+else writeFileSync(pathOf("dist/page.js.br"), compressed(outputFiles[0].text))

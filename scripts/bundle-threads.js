@@ -3,8 +3,8 @@
 import { readdirSync, readFileSync } from "node:fs"
 import { basename, join } from "node:path"
 import { fileURLToPath } from "node:url"
-import { brotliCompressSync } from "node:zlib"
 import { build } from "esbuild"
+import { compressed } from "./compressed.js"
 import { oneLanguage } from "./one-language.js"
 
 const threads = ["check-worker", "judge-worker"]
@@ -62,8 +62,7 @@ async function buildScript(thread, options) {
   const path = join(options.outdir, `src/cli/${thread}.cjs`)
   const contents = Buffer.from(inAscii([outputFiles[0].text, ...licences(metafile, root)].join("")))
   if (!options.minify) return { path, contents }
-  // A script repeats much of the library, so the package has it compressed.
-  return { path: `${path}.br`, contents: brotliCompressSync(contents) }
+  return { path: `${path}.br`, contents: compressed(contents) }
 }
 
 /** Builds the scripts with these options of esbuild. */

@@ -3,7 +3,7 @@ import { createHash } from "node:crypto"
 import { existsSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { createContext, runInContext } from "node:vm"
-import { brotliDecompressSync } from "node:zlib"
+import { brotliDecompressSync, gzipSync } from "node:zlib"
 import type { PageData } from "../../page/page-data.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { packageRoot } from "../../support/package-root.ts"
@@ -11,10 +11,19 @@ import { packageRoot } from "../../support/package-root.ts"
 /** What the page's code offers outside a browser. */
 interface PageCode {
   readonly code: string
+  readonly loader: string
   readonly styleOf: (kind: PageData["kind"]) => string
   /** The page as HTML, where every text stays a text. */
   readonly draw: (data: string) => string
 }
+
+/** A page has its code compressed, which halves its size. The policy checks the hash of the unpacked code too. */
+const loaderOf = (code: string): string => `
+const loader = document.currentScript
+const bytes = Uint8Array.from(atob("${gzipSync(code).toString("base64")}"), (byte) => byte.charCodeAt(0))
+new Response(new Response(bytes).body.pipeThrough(new DecompressionStream("gzip"))).text()
+  .then((text) => loader.replaceWith(Object.assign(document.createElement("script"), { id: "code", text })))
+`
 
 let known: PageCode | undefined
 
@@ -24,13 +33,13 @@ let known: PageCode | undefined
  */
 export function pageText(data: PageData): string {
   known ??= pageCode()
-  const { code, styleOf, draw } = known
+  const { code, loader, styleOf, draw } = known
   const style = styleOf(data.kind)
   const json = JSON.stringify(data).replaceAll("<", "\\u003c")
   // The page of a test is only read, so it needs neither the code nor the models in it.
   const isStatic = data.kind === "test" || data.kind === "chaos"
-  const scripts = `<script type="application/json" id="data">${json}</script>\n<script>${code}</script>\n`
-  const policy = `default-src 'none'; script-src ${isStatic ? "'none'" : hashOf(code)}; style-src ${hashOf(style)}; base-uri 'none'; form-action 'none'`
+  const scripts = `<script type="application/json" id="data">${json}</script>\n<script>${loader}</script>\n`
+  const policy = `default-src 'none'; script-src ${isStatic ? "'none'" : [loader, code].map(hashOf).join(" ")}; style-src ${hashOf(style)}; base-uri 'none'; form-action 'none'`
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -53,11 +62,10 @@ const escaped = (text: string): string =>
   text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;")
 
 function pageCode(): PageCode {
-  // An end tag or a comment within a text of the code would end the script, or hide what follows.
-  const code = bundle().replaceAll("</script", "<\\/script").replaceAll("<!--", "<\\!--")
+  const code = bundle()
   const context = createContext({ TextEncoder, TextDecoder, structuredClone, URL })
   runInContext(code, context)
-  return { code, ...(context as Omit<PageCode, "code">) }
+  return { code, loader: loaderOf(code), ...(context as Pick<PageCode, "styleOf" | "draw">) }
 }
 
 /** The code of the page, with the engine and the models. A package has it ready, and a clone bundles its current sources. */

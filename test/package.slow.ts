@@ -1,4 +1,5 @@
 import { execFile, execFileSync, spawnSync } from "node:child_process"
+import { hash } from "node:crypto"
 import {
   cpSync,
   existsSync,
@@ -79,11 +80,25 @@ beforeAll(() => {
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-describe.each([
-  { way: "npm pack", source: () => join(folder, pack().filename) },
-  { way: "a Git URL", source: () => `git+file://${repositoryFolder()}` },
-])("installed from $way, where there is nothing else", ({ way, source }) => {
-  const app = join(folder, way.replaceAll(" ", "-"))
+/** Installs the package in a new project, and returns the folder of the package. */
+function install(app: string, source: string): string {
+  mkdirSync(app)
+  writeFileSync(join(app, "package.json"), '{ "private": true, "type": "module" }')
+  run(app, "npm", "install", "--no-audit", "--no-fund", "--prefer-offline", source)
+  return join(app, "node_modules/quorate")
+}
+
+/** Each file in a folder, with its mode and the hash of its contents. */
+const fingerprints = (root: string): readonly string[] =>
+  readdirSync(root, { recursive: true, encoding: "utf8" })
+    .toSorted()
+    .flatMap((path) => {
+      const stat = statSync(join(root, path))
+      return stat.isFile() ? `${path} ${stat.mode} ${hash("sha256", readFileSync(join(root, path)))}` : []
+    })
+
+describe("installed from npm pack, where there is nothing else", () => {
+  const app = join(folder, "app")
   const installed = join(app, "node_modules/quorate")
 
   const npx = (...args: readonly string[]) => {
@@ -92,12 +107,16 @@ describe.each([
   }
 
   beforeAll(() => {
-    mkdirSync(app)
-    writeFileSync(join(app, "package.json"), '{ "private": true, "type": "module" }')
-    run(app, "npm", "install", "--no-audit", "--no-fund", "--prefer-offline", source())
+    install(app, join(folder, pack().filename))
     // The user's own tools, which nothing of the package may need.
     for (const tool of ["node_modules/vitest", "node_modules/kafkajs"])
       symlinkSync(join(packageRoot, tool), join(app, tool))
+  })
+
+  test("a Git URL installs the same files, and the command", () => {
+    const other = join(folder, "from-git")
+    expect(fingerprints(install(other, `git+file://${repositoryFolder()}`))).toEqual(fingerprints(installed))
+    expect(run(other, "npx", "--no-install", "quorate", "quorum", "3", "--json")).toContain('"quorum": 2')
   })
 
   test("it has what it needs, nothing else, and is small", () => {
@@ -233,24 +252,22 @@ describe.each([
   }
   const vitest = ["node_modules/vitest/vitest.mjs", "run", "--globals", "--testTimeout=600000"]
 
-  // Both ways install the same files.
-  if (way === "npm pack")
-    test.each([
-      ["Jest", "cjs", [jest, "--testTimeout=600000"], ""],
-      ["Jest", "mjs", ["--experimental-vm-modules", jest, "--testTimeout=600000"], ""],
-      ["vitest", "cjs", vitest, ""],
-      ["vitest", "mjs", vitest, ""],
-      ["node:test", "cjs", ["--test"], 'const { test } = require("node:test")'],
-      ["node:test", "mjs", ["--test"], 'import { test } from "node:test"'],
-    ] as const)("the library works in %s from a .%s file", (_, format, args, head) => {
-      const project = projectWith({
-        "tour.cjs": readFileSync(join(packageRoot, "test/consumer/tour.cjs"), "utf8"),
-        [`tour.test.${format}`]: `${head}\n${loading[format]}\ntest("tour", () => tour(quorate, serve))`,
-      })
-      const env = { ...process.env, VITEST: undefined }
-      const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: project, encoding: "utf8", env })
-      expect([status, stdout + stderr]).toEqual([0, expect.stringMatching(/1 passed|pass 1/)])
+  test.each([
+    ["Jest", "cjs", [jest, "--testTimeout=600000"], ""],
+    ["Jest", "mjs", ["--experimental-vm-modules", jest, "--testTimeout=600000"], ""],
+    ["vitest", "cjs", vitest, ""],
+    ["vitest", "mjs", vitest, ""],
+    ["node:test", "cjs", ["--test"], 'const { test } = require("node:test")'],
+    ["node:test", "mjs", ["--test"], 'import { test } from "node:test"'],
+  ] as const)("the library works in %s from a .%s file", (_, format, args, head) => {
+    const project = projectWith({
+      "tour.cjs": readFileSync(join(packageRoot, "test/consumer/tour.cjs"), "utf8"),
+      [`tour.test.${format}`]: `${head}\n${loading[format]}\ntest("tour", () => tour(quorate, serve))`,
     })
+    const env = { ...process.env, VITEST: undefined }
+    const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: project, encoding: "utf8", env })
+    expect([status, stdout + stderr]).toEqual([0, expect.stringMatching(/1 passed|pass 1/)])
+  })
 
   test("both entries have types, in CommonJS and in ES modules", () => {
     const code = `import { type ServedCluster } from "quorate"

@@ -6,10 +6,14 @@ import { paths, type StoredPartition } from "../../src/model/zk-mode/index.ts"
 import { cluster } from "../../src/model/zk-mode/model.ts"
 import type { ClusterState } from "../../src/model/zk-mode/state.ts"
 import { authoritativeTree } from "../../src/model/zookeeper/index.ts"
+import { cached } from "../../src/support/collections.ts"
 import { invariant } from "../../src/support/errors.ts"
 import { run } from "./zookeeper.ts"
 
 type Given = Readonly<Record<string, unknown>>
+
+/** To settle a new cluster takes longer than most tests. */
+const models = new Map<string, Model<ClusterState>>()
 
 /**
  * For tests: a cluster with only the faults and changes that its budgets allow. A link that breaks keeps its messages.
@@ -21,7 +25,7 @@ export function clusterOf(given: Given, budgets: Given = {}): Model<ClusterState
     ...given,
     budgets: { ...noBudgets, ...budgets },
   })
-  return cluster(config)
+  return cached(models, JSON.stringify(config), () => cluster(config))
 }
 
 /** Limits for `goOn`: the steps that must not happen, and when to stop. */

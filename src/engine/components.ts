@@ -1,3 +1,4 @@
+import { cached } from "../support/collections.ts"
 import { notARecord, notData, wrongKeys } from "./check-model.ts"
 import { isPlainRecord, newIntern } from "./intern.ts"
 import { componentsOf, type Model } from "./model.ts"
@@ -59,9 +60,7 @@ export function newInterner<S extends object>(model: Pick<Model<S>, "name" | "in
   function remembered(column: Column, value: unknown): readonly Entry[] {
     const isShared = typeof value === "object" && value !== null && Object.isFrozen(value)
     if (!isShared) return entries(column, value)
-    const known = column.known.get(value) ?? entries(column, value)
-    column.known.set(value, known)
-    return known
+    return cached(column.known, value, () => entries(column, value))
   }
 
   function row(state: S): Row {

@@ -33,9 +33,9 @@ export function newIntern(): Intern {
     return id
   }
 
-  /** The text of a part of a value: JSON for a primitive, and the number of an object. Empty where it is not plain data. */
+  /** The text of a part of a value: a primitive itself, and the number of an object. Empty where it is not plain data. */
   function textOf(value: unknown): string {
-    if (typeof value === "string") return JSON.stringify(value)
+    if (typeof value === "string") return quoted(value)
     if (typeof value === "number") return Number.isFinite(value) ? `${value}` : ""
     if (typeof value === "boolean" || value === null) return `${value}`
     if (typeof value !== "object") return ""
@@ -59,13 +59,16 @@ export function newIntern(): Intern {
     for (const key of Object.keys(record).sort()) {
       const part = textOf(record[key])
       if (part === "") return ""
-      text += `${JSON.stringify(key)}:${part},`
+      text += `${quoted(key)}${part},`
     }
     return `${text}}`
   }
 
   return { idOf }
 }
+
+/** The length says where a string ends, which is quicker than to escape it. */
+const quoted = (text: string): string => `${text.length}"${text}`
 
 /** Whether this is a plain object, and not an array, a Map, a Date or an instance of a class. */
 export function isPlainRecord(value: unknown): value is Readonly<Record<string, unknown>> {

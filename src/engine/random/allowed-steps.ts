@@ -1,5 +1,6 @@
+import { cached } from "../../support/collections.ts"
 import { dataText } from "../data.ts"
-import type { EnabledStep, Model } from "../model.ts"
+import type { EnabledStep, Model, Step } from "../model.ts"
 import type { Successors } from "./successors.ts"
 import { sameStepIn } from "./trace-tester.ts"
 
@@ -50,9 +51,9 @@ export function countSteps<S>(steps: readonly EnabledStep<S>[]): StepCounts<S> {
   return counts
 }
 
-function textOf<S>({ action, choice }: EnabledStep<S>): string {
-  return `${action} ${dataText(choice)}`
-}
+/** A search counts the same steps in each of its states. */
+const texts = new WeakMap<Step, string>()
+const textOf = (step: Step): string => cached(texts, step, () => `${step.action} ${dataText(step.choice)}`)
 
 /** Whether one trace has every step of another, at least as often. */
 export function hasAllSteps<S>(trace: StepCounts<S>, other: StepCounts<S>): boolean {

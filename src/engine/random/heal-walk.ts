@@ -5,13 +5,17 @@ import type { Walk } from "./walk.ts"
 /** Like `heal`, from the current state of a walk. It ends at a step that violates a property. */
 export function healWalk<S extends object>(walk: Walk<S>, stepsMax: number, ending: Ending = {}): Healed<S> {
   const isFair = isFairIn(ending)
-  const possible = (): readonly number[] => [...walk.all(isFair)]
+  function possible(isNew: (step: number) => boolean, idle: number): readonly number[] {
+    const steps: number[] = []
+    for (const step of walk.all(isFair)) if (steps.push(step) > idle && isNew(step)) break
+    return steps
+  }
   function take(step: number): boolean {
     const changes = walk.changes(step)
     if (changes) walk.take(step)
     return changes
   }
   const { steps, end } = runSchedule({ possible, keyOf: (step) => step, take, isDone: () => walk.isBroken }, stepsMax)
-  const settled = end === "settled" || possible().length === 0
+  const settled = end === "settled" || [...walk.all(isFair)].length === 0
   return { state: walk.state(), steps: steps.map((step) => walk.stepOf(step)), settled }
 }

@@ -69,7 +69,7 @@ export function searchFrom<S extends object>(tester: TraceTester<S>, from: S, li
       const after = tester.next(node.state, step)
       const faults = node.faults + (step.definition.kind === "fault" ? 1 : 0)
       const reached: Node<S> = { state: after, depth: node.depth + 1, faults, step, parent: node }
-      const finding = tester.judgeStep(node.state, after, step)
+      const finding = tester.judgeStep(node.state, step)
       consider(reached, finding)
       if (finding !== null) continue
       const key = tester.keyOf(after)

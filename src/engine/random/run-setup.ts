@@ -78,7 +78,7 @@ export function newRunSetup<S extends object>(
     sortedModel,
     lastRun: { steps: 0 },
     healEvery,
-    successors: newSuccessors(sortedModel),
+    successors: newSuccessors(sortedModel, judge),
   }
 }
 

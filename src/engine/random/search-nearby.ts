@@ -83,7 +83,7 @@ function walkNear<S extends object>(
     const after = tester.next(state, step)
     steps.push(step)
     states.push(after)
-    const finding = tester.judgeStep(state, after, step)
+    const finding = tester.judgeStep(state, step)
     if (finding !== null) return finding.kind === "target" ? { steps, states, found: finding } : null
   }
   const finding = tester.judgeHealed(states[steps.length] as S)

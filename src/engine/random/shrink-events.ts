@@ -70,7 +70,7 @@ function play<S extends object>(tester: TraceTester<S>, script: Script): Trace<S
   function take(step: EnabledStep<S>): boolean {
     const after = tester.next(state, step)
     if (sameData(after, state)) return false
-    found = tester.judgeStep(state, after, step)
+    found = tester.judgeStep(state, step)
     state = after
     states.push(after)
     steps.push(step)

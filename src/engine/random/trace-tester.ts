@@ -1,3 +1,4 @@
+import { cached } from "../../support/collections.ts"
 import { exhaustive } from "../exhaustive/exhaustive.ts"
 import { type Healed, heal } from "../healing.ts"
 import { type Broken, type Judge, judgeEndings, judgeOf } from "../judge.ts"
@@ -23,6 +24,12 @@ interface TargetBroken<S> {
 /** What a step or a last state violates: the target, another property, or nothing. */
 export type Finding<S> = TargetBroken<S> | { readonly kind: "other" } | null
 
+/** What the healing of a state violates, and its number of steps. */
+interface Healing<S> {
+  readonly finding: Finding<S>
+  readonly cost: number
+}
+
 /** Tests whether traces violate one property, the target, and counts the states that this costs. */
 export interface TraceTester<S extends object> extends Pick<Successors<S>, "enabled" | "keyOf"> {
   readonly model: Model<S>
@@ -30,7 +37,7 @@ export interface TraceTester<S extends object> extends Pick<Successors<S>, "enab
   test(steps: readonly EnabledStep<S>[]): Trace<S> | null
   /** The state after a step, which is counted. */
   next(state: S, step: EnabledStep<S>): S
-  judgeStep(before: S, after: S, step: EnabledStep<S>): Finding<S>
+  judgeStep(before: S, step: EnabledStep<S>): Finding<S>
   /** Where the target is `afterHealing`: heals a state and checks the result. */
   judgeHealed(state: S): Finding<S>
   /** Searches all traces that are shorter, within a limit. Null for `afterHealing`, which costs too much to check everywhere. */
@@ -72,6 +79,8 @@ export function newTraceTester<S extends object>(setup: TraceTesterSetup<S>): Tr
   const { sortedModel: model, judge, target, successors, healingStepsMax, statesMax, shouldStop } = setup
   const { enabled, keyOf } = successors
   const targetJudge = judgeOf(setup.properties, target)
+  /** Equal states are the same object, and shrinking returns to them often. */
+  const healings = new WeakMap<S, Healing<S>>()
   let made = 0
 
   function next(state: S, step: EnabledStep<S>): S {
@@ -79,20 +88,28 @@ export function newTraceTester<S extends object>(setup: TraceTesterSetup<S>): Tr
     return successors.next(state, step)
   }
 
-  function judgeStep(before: S, after: S, step: EnabledStep<S>): Finding<S> {
-    const broken = judge.ofStep(before, after, step)
+  function judgeStep(before: S, step: EnabledStep<S>): Finding<S> {
+    const broken = successors.brokenBy(before, step)
     if (broken === null) return null
     return broken.property === target ? { kind: "target", broken } : { kind: "other" }
   }
 
   function judgeHealed(state: S): Finding<S> {
+    if (targetJudge.endings.length === 0) return null
+    const { finding, cost } = cached(healings, state, () => healingOf(state))
+    made += cost
+    return finding
+  }
+
+  function healingOf(state: S): Healing<S> {
+    let cost = 0
     const found = judgeEndings(targetJudge, (ending) => {
       const healed = heal(setup.model, state, healingStepsMax, ending)
-      made += healed.steps.length
+      cost += healed.steps.length
       return healed
     })
-    if (found === null) return null
-    return isUnsafe(state, found.healed.steps) ? { kind: "other" } : { kind: "target", ...found }
+    if (found === null) return { finding: null, cost }
+    return { finding: isUnsafe(state, found.healed.steps) ? { kind: "other" } : { kind: "target", ...found }, cost }
   }
 
   function isUnsafe(from: S, steps: readonly EnabledStep<S>[]): boolean {
@@ -115,7 +132,7 @@ export function newTraceTester<S extends object>(setup: TraceTesterSetup<S>): Tr
       const after = next(before, known)
       steps.push(known)
       states.push(after)
-      const finding = judgeStep(before, after, known)
+      const finding = judgeStep(before, known)
       if (finding !== null) return finding.kind === "target" ? { steps, states, found: finding } : null
       before = after
     }

@@ -36,13 +36,17 @@ export interface Profile extends Omit<z.infer<typeof profileSchema>, "system"> {
 
 const folder = "spec/profiles"
 
+/** `localeCompare` with options would build one for each comparison. */
+let collator: Intl.Collator | undefined
+
 /** The names of the profiles of a package, from the oldest version on. */
 export function profileNames(root: string): readonly string[] {
   const all = existsSync(join(root, folder)) ? readdirSync(join(root, folder)) : []
+  collator ??= new Intl.Collator("en", { numeric: true })
   return all
     .filter((file) => file.endsWith(".yaml"))
     .map((file) => file.slice(0, -".yaml".length))
-    .sort((a, b) => a.localeCompare(b, "en", { numeric: true }))
+    .sort(collator.compare)
 }
 
 /** All profiles of a package, or those of one system. Fails with BAD_SPEC where a profile or a history is wrong. */

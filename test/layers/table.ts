@@ -24,8 +24,13 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
     "Consumer groups, on one log or on replicas",
   ],
   [
+    "model/compaction",
+    "model/broker model/network model/transactions",
+    "The log cleaner, and a partition with keys and gaps",
+  ],
+  [
     "model/open",
-    "model/broker model/transactions model/kraft model/groups",
+    "model/compaction model/broker model/transactions model/kraft model/groups",
     "A KRaft cluster whose clients are outside the model",
   ],
   ["model/published", "model/broker model/network model/quorum model/zookeeper", "Published TLA+ specifications"],

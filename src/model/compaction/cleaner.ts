@@ -1,0 +1,104 @@
+import type { AbortedRange, Batch, KeyedRecord } from "./batch.ts"
+import type { CleanerRules } from "./behaviour.ts"
+import type { ProducerSnapshot } from "./producers.ts"
+import { TransactionScan } from "./transaction-scan.ts"
+
+/* Kafka's log cleaner, as a function of one replica's batches. The model `compaction` and a served cluster both use it. */
+
+/** One pass over a log. Its producers and its aborted transactions are those of the whole log. */
+export interface Pass extends ProducerSnapshot {
+  /** Where the previous pass has ended. */
+  readonly dirtyFrom: number
+  /** The base offset of the first segment that is not cleaned. */
+  readonly end: number
+  /** Where the offset map is full, if that is before `end`. The next pass begins there. */
+  readonly mapEnd?: number
+  readonly now: number
+  /** The delete horizon for a batch that needs one: `now` plus delete.retention.ms. */
+  horizonFor(batch: Batch): number | undefined
+}
+
+interface Limits {
+  readonly highWatermark: number
+  /** Where the oldest transaction begins whose marker is not committed, or else the log end. */
+  readonly firstUnstable: number
+}
+
+/** The cleaner leaves the segment of this offset alone, and the active one (LogCleanerManager.cleanableOffsets). */
+export function cleanableEnd(rules: CleanerRules, { highWatermark, firstUnstable }: Limits): number {
+  if (rules.cleanableEnd === "lastStableOffset") return Math.min(highWatermark, firstUnstable)
+  return rules.cleanableEnd === "highWatermark" ? highWatermark : firstUnstable
+}
+
+/** A log and its transaction index after a pass (Cleaner.doClean). A batch that does not change stays the same object. */
+export function cleaned<B extends Batch>(
+  rules: CleanerRules,
+  batches: readonly B[],
+  pass: Pass,
+): { readonly batches: readonly B[]; readonly aborted: readonly AbortedRange[] } {
+  const latest = offsetMap(rules, batches, pass)
+  const scan = new TransactionScan(pass.aborted.filter((range) => !overlooks(rules, pass, range)))
+  function clean(batch: B): B | [] {
+    if (batch.first >= pass.end) return batch
+    if (batch.marker && rules.markers === "bySegment") scan.forgetData()
+    const isObsolete = scan.isObsolete(batch)
+    const records = keptRecords(rules, batch, isObsolete, latest, pass)
+    if (records.length === 0 && !staysEmpty(rules, batch, pass)) return []
+    const awaitsRemoval = records.some(({ value }) => value === null || isObsolete)
+    const deleteHorizon = awaitsRemoval && batch.deleteHorizon === undefined ? pass.horizonFor(batch) : undefined
+    if (deleteHorizon !== undefined) return { ...batch, records, deleteHorizon }
+    return records.length === batch.records.length ? batch : { ...batch, records }
+  }
+  return {
+    batches: batches.flatMap(clean),
+    aborted: [...scan.stillAborted, ...pass.aborted.filter(({ last }) => last >= pass.end)],
+  }
+}
+
+type OffsetMap = ReadonlyMap<string | null, number>
+
+/** The latest offset of each key in the dirty section (Cleaner.buildOffsetMap). */
+function offsetMap(rules: CleanerRules, batches: readonly Batch[], pass: Pass): OffsetMap {
+  const { dirtyFrom, end, mapEnd = end, aborted } = pass
+  const scan = new TransactionScan(aborted.filter(({ last }) => last >= dirtyFrom))
+  const latest = new Map<string | null, number>()
+  for (const batch of batches.filter(({ first, last }) => last >= dirtyFrom && first < mapEnd)) {
+    const isObsolete = scan.isObsolete(batch)
+    if (batch.marker || (isObsolete && rules.offsetMap === "withoutAborted")) continue
+    for (const { key, offset } of batch.records) latest.set(key, offset)
+  }
+  return latest
+}
+
+/** Cleaner.shouldRetainRecord. */
+function keptRecords(
+  rules: CleanerRules,
+  { records, marker, first, deleteHorizon }: Batch,
+  isObsolete: boolean,
+  latest: OffsetMap,
+  { now, end, mapEnd = end }: Pass,
+): readonly KeyedRecord[] {
+  const isDue = deleteHorizon !== undefined && deleteHorizon <= now
+  const isLatest = ({ key, offset }: KeyedRecord): boolean => offset >= (latest.get(key) ?? offset)
+  if (isObsolete && (!marker || isDue)) return []
+  if (first >= mapEnd) return records
+  if (marker) return records.filter((record) => isLatest(record) || rules.markerKeys === "ignored")
+  return records.filter(
+    (record) => record.key !== null && isLatest(record) && (record.value !== null || keepsTombstone(rules, isDue)),
+  )
+}
+
+/** The last batch of a producer has its sequence number and its epoch. The last batch of a pass has the offset after the gap. */
+function staysEmpty(rules: CleanerRules, { producer, marker, last }: Batch, { producers, end }: Pass): boolean {
+  const known = producer && producers[producer.id]
+  const isLastOfProducer =
+    known?.lastData === null ? marker !== undefined && producer?.epoch === known.epoch : known?.lastData === last
+  return (isLastOfProducer && rules.producerBatch === "kept") || (last + 1 === end && rules.lastBatch === "kept")
+}
+
+const keepsTombstone = ({ tombstones }: CleanerRules, isDue: boolean): boolean =>
+  tombstones === "afterRetention" ? !isDue : tombstones === "never"
+
+/** Before KAFKA-13727, the cleaner did not look up the aborted transactions in the rest of a partly cleaned segment. */
+const overlooks = (rules: CleanerRules, { mapEnd }: Pass, { first }: AbortedRange): boolean =>
+  mapEnd !== undefined && first >= mapEnd && rules.partialIndex === "cleanedPart"

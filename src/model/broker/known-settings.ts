@@ -121,7 +121,10 @@ const inTopics = [
   { name: "replicas", is: "kafka.topics.*.replicationFactor", says: "write `replicationFactor`" },
   { name: "retention.ms", says: "`budgets.retentions` sets how often a replica deletes its oldest record" },
   { name: "retention.bytes", says: "`budgets.retentions` sets how often a replica deletes its oldest record" },
-  { name: "cleanup.policy", says: "compaction is not modelled; `budgets.retentions` lets replicas delete old records" },
+  {
+    name: "cleanup.policy",
+    says: "only the model `compaction` compacts logs; here, `budgets.retentions` lets replicas delete old records",
+  },
 ] as const
 
 const withZooKeeper: DecidedElsewhere = {

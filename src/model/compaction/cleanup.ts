@@ -1,0 +1,149 @@
+import { type Action, action, type Visible } from "../../engine/model.ts"
+import type { BrokerId } from "../broker/ids.ts"
+import type { Batch } from "./batch.ts"
+import { cleanableEnd, cleaned } from "./cleaner.ts"
+import { eachProducer, type OfProducer } from "./clients.ts"
+import type { CompactionConfig } from "./config.ts"
+import { firstUnstable, type Log, producersOf, snapshotAt, startingAt } from "./log.ts"
+import { eachBroker, type OfBroker } from "./replication.ts"
+import { type CompactedPartition, changeLog, logOf, type PartitionDraft } from "./state.ts"
+
+type View = Visible<CompactedPartition>
+
+const cleanerRules = [
+  "latest-value",
+  "cleanable-range",
+  "tombstones",
+  "markers",
+  "marker-keys",
+  "producer-batch",
+  "last-batch",
+  "independent-replicas",
+]
+
+/** What each replica removes on its own: obsolete records, old segments and idle producers. */
+export function cleanupActions(config: CompactionConfig): readonly Action<CompactedPartition>[] {
+  const brokersIf = (policy: "compact" | "delete"): readonly OfBroker[] =>
+    config.kafka.cleanupPolicy.includes(policy) ? eachBroker(config) : []
+  const logsOf = (state: View): readonly Log[] => eachBroker(config).map(({ broker }) => logOf(state, broker))
+  return [
+    action<CompactedPartition, OfBroker>("CleanLog", {
+      kind: "workload",
+      spends: "cleanings",
+      cites: cleanerRules.map((rule) => `compaction.${rule}`),
+      choices: brokersIf("compact"),
+      guard: (state, { broker }) => dirtyBatches(config, state, broker).length > 0,
+      effect: (draft, { broker }) => clean(config, draft, broker),
+    }),
+    action<CompactedPartition, OfBroker>("CleanLogPartly", {
+      kind: "fault",
+      spends: "partialCleanings",
+      cites: ["compaction.full-offset-map"],
+      choices: brokersIf("compact"),
+      guard: (state, { broker }) => fullMapAt(config, state, broker) !== undefined,
+      effect: (draft, { broker }) => clean(config, draft, broker, fullMapAt(config, draft, broker)),
+    }),
+    action<CompactedPartition>("PassDeleteRetention", {
+      kind: "workload",
+      spends: "retentionPeriods",
+      cites: ["compaction.tombstones"],
+      guard(state) {
+        const logs = logsOf(state)
+        const waiting = logs.flatMap(({ batches }) =>
+          batches.filter(({ deleteHorizon = 0 }) => deleteHorizon > state.now),
+        )
+        return (
+          waiting.length > 0 &&
+          (config.kafka.longOutages || waiting.every((batch) => logs.every((log) => isDoneWith(log, batch))))
+        )
+      },
+      effect(draft) {
+        draft.now += 1
+        if (draft.consumer) draft.history.overdue.push({ from: draft.consumer.position, to: draft.history.committed })
+      },
+    }),
+    action<CompactedPartition, OfBroker>("DeleteOldSegment", {
+      kind: "workload",
+      spends: "retentions",
+      cites: ["kafka.retention", "kafka.producer-state"],
+      choices: brokersIf("delete"),
+      guard(state, { broker }) {
+        const log = logOf(state, broker)
+        return !state.down.includes(broker) && log.batches.length > 0 && secondSegment(log) <= log.highWatermark
+      },
+      effect(draft, { broker }) {
+        const start = secondSegment(logOf(draft, broker))
+        changeLog(draft, broker, (log) => startingAt(log, start, config.kafka))
+        draft.history.deletedBelow = Math.max(draft.history.deletedBelow, Math.min(start, draft.history.committed))
+      },
+    }),
+    action<CompactedPartition, OfProducer>("ExpireProducer", {
+      kind: "fault",
+      spends: "producerExpiries",
+      cites: ["compaction.producer-expiry"],
+      choices: eachProducer(config, "idempotent", "transactional"),
+      guard: (state, { producer }) => isIdle(logOf(state), producer),
+      effect(draft, { producer }) {
+        for (const { broker } of eachBroker(config)) changeLog(draft, broker, (log) => withoutIdle(log, producer))
+        delete draft.history.lastSent[producer]
+      },
+    }),
+  ]
+}
+
+const secondSegment = ({ batches, end }: Log): number => batches[1]?.first ?? end
+
+/** The base offset of the first segment that the cleaner must leave alone. */
+function passEnd({ compaction }: CompactionConfig, log: Log): number {
+  const limit = cleanableEnd(compaction, { highWatermark: log.highWatermark, firstUnstable: firstUnstable(log) })
+  return log.batches.findLast(({ first }) => first <= limit)?.first ?? 0
+}
+
+/** The cleaner picks only a log that has some. */
+function dirtyBatches(config: CompactionConfig, state: View, broker: BrokerId): readonly Batch[] {
+  if (state.down.includes(broker)) return []
+  const log = logOf(state, broker)
+  const end = passEnd(config, log)
+  return log.batches.filter(({ first }) => first >= log.dirtyFrom && first < end)
+}
+
+/** In a partial pass, the dirty batches share one segment, and the map has room for the first data batch. */
+const fullMapAt = (config: CompactionConfig, state: View, broker: BrokerId): number | undefined =>
+  dirtyBatches(config, state, broker).filter(({ marker }) => !marker)[1]?.first
+
+function clean(config: CompactionConfig, draft: PartitionDraft, broker: BrokerId, mapEnd?: number): void {
+  const { now } = draft
+  const log = logOf(draft, broker)
+  const end = passEnd(config, log)
+  const dirtyFrom = mapEnd ?? end
+  const horizonFor = (batch: Batch): number | undefined =>
+    config.compaction.replicas === "independent" ||
+    eachBroker(config).every((one) =>
+      isDoneWith(one.broker === broker ? { ...log, dirtyFrom } : logOf(draft, one.broker), batch),
+    )
+      ? now + 1
+      : undefined
+  const pass = { ...producersOf(log), dirtyFrom: log.dirtyFrom, end, mapEnd: dirtyFrom, now, horizonFor }
+  const { batches, aborted } = cleaned(config.compaction, log.batches, pass)
+  const before = snapshotAt(log, end)
+  const snapshot = { ...before, aborted: aborted.filter(({ last }) => last < before.offset) }
+  changeLog(draft, broker, () => ({ ...log, batches, dirtyFrom, snapshot }))
+}
+
+/** Whether a replica has removed all records that a tombstone or a marker applies to. */
+function isDoneWith({ dirtyFrom, batches }: Log, { last, marker, producer }: Batch): boolean {
+  const previous = marker && batches.findLast((one) => one.last < last && one.producer?.id === producer?.id)
+  return dirtyFrom > last && (!previous || previous.marker !== undefined)
+}
+
+/** A producer with an open transaction never expires (ProducerStateManager.isProducerExpired). */
+const isIdle = (log: Log, producer: number): boolean =>
+  producersOf(log).producers[producer]?.openFrom === null &&
+  log.batches.every((batch) => batch.last < log.highWatermark || batch.producer?.id !== `${producer}`)
+
+function withoutIdle(log: Log, producer: number): Log {
+  if (!isIdle(log, producer)) return log
+  const snapshot = snapshotAt(log, log.highWatermark)
+  const { [producer]: _, ...producers } = snapshot.producers
+  return { ...log, snapshot: { ...snapshot, producers } }
+}

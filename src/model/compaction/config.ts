@@ -1,0 +1,62 @@
+import { z } from "zod"
+import { clientsBehaviour } from "../broker/behaviour/clients.ts"
+import { brokersAndClients } from "../broker/config.ts"
+import { count } from "../broker/topics-config.ts"
+import { most } from "../budgets.ts"
+import { compactionBehaviour } from "./behaviour.ts"
+
+const kafka = z.strictObject({
+  replicationFactor: count(1, 4, 2, "The number of replicas, each on its own broker"),
+  minInsyncReplicas: count(1, 4, 1, "min.insync.replicas"),
+  cleanupPolicy: z
+    .array(z.enum(["compact", "delete"]))
+    .default(["compact"])
+    .describe("cleanup.policy. `budgets.cleanings` needs compact, and `budgets.retentions` needs delete."),
+  keys: count(1, 3, 2, "The number of record keys. They are the integers from 0, shown as k0, k1 and k2"),
+  batchSize: count(1, 2, 1, "The largest number of records in a batch"),
+  producers: z
+    .array(z.enum(["plain", "idempotent", "transactional"]))
+    .min(1)
+    .max(3)
+    .default(["plain"])
+    .describe("The type of each producer. All use acks=all."),
+  transactionVersion: count(0, 2, 2, "transaction.version. With 2, each marker raises the producer's epoch (KIP-890)"),
+  longOutages: z
+    .boolean()
+    .default(true)
+    .describe("Whether a replica, or its cleaner, can be behind the others for longer than delete.retention.ms"),
+  producerState: clientsBehaviour.producerState,
+  profile: brokersAndClients.shape.profile,
+})
+
+const budgets = z.strictObject({
+  records: most(4, "A producer writes a batch of values or tombstones"),
+  cleanings: most(2, "One replica compacts its log"),
+  partialCleanings: most(0, "The same, but the cleaner's offset map fills up within a segment"),
+  retentionPeriods: most(1, "A time of delete.retention.ms passes"),
+  retentions: most(0, "One replica deletes its oldest segment, as after retention.ms"),
+  producerExpiries: most(0, "The replicas forget an idle producer, as after producer.id.expiration.ms"),
+  reads: most(0, "A read_committed consumer starts to read the partition from its beginning"),
+  brokerCrashes: most(1, "A broker crashes, and leaves the ISR. The last member of the ISR never does"),
+  diskLosses: most(0, "A broker comes back with an empty disk, like a new replica after a reassignment"),
+  leaderChanges: most(0, "Another member of the ISR becomes the leader"),
+})
+
+/** Configuration of the model `compaction`. */
+export const compactionConfig = z.strictObject({
+  kafka: kafka
+    .refine(({ minInsyncReplicas, replicationFactor }) => minInsyncReplicas <= replicationFactor, {
+      path: ["minInsyncReplicas"],
+      message: "expected at most the replication factor, or nothing can be written",
+    })
+    .prefault({})
+    .describe("One partition and its producers"),
+  compaction: compactionBehaviour.prefault({}).describe("The rules of the log cleaner, and of the readers of its gaps"),
+  prompt: z
+    .array(z.enum(["fetches"]))
+    .default([])
+    .describe("Which events happen as soon as they are possible. `fetches`: in-sync followers replicate each batch."),
+  budgets: budgets.prefault({}).describe("How often each fault and request can happen in one run"),
+})
+
+export type CompactionConfig = z.output<typeof compactionConfig>

@@ -1,0 +1,43 @@
+const policies = {
+  compact: ["compact"],
+  delete: ["delete"],
+  ...Object.fromEntries(
+    ["compact,delete", "compact, delete", "delete,compact", "delete, compact"].map((both) => [
+      both,
+      ["compact", "delete"],
+    ]),
+  ),
+}
+
+const withoutClock = {
+  "there is no clock; `budgets.retentionPeriods` says how often this time passes, and `longOutages` whether a replica can miss it":
+    ["delete.retention.ms", "log.cleaner.delete.retention.ms"],
+  "`budgets.retentions` says how often a replica deletes its oldest segment": ["retention.*", "log.retention.*"],
+  "`budgets.producerExpiries` says how often an idle producer is forgotten": ["producer.id.expiration.ms"],
+  "each batch starts a new segment": ["segment.*", "log.segment.bytes", "log.roll.*"],
+  "a replica can be compacted at any time; `budgets.cleanings` says how often": [
+    "min.cleanable.dirty.ratio",
+    "min.compaction.lag.ms",
+    "max.compaction.lag.ms",
+  ],
+  "`budgets.partialCleanings` says how often the offset map fills up": ["log.cleaner.dedupe.buffer.size"],
+  "`producers` lists the type of each producer, and all use acks=all": [
+    "acks",
+    "enable.idempotence",
+    "transactional.id",
+  ],
+  "the consumer always reads with read_committed": ["isolation.level"],
+  "this model has one partition; write its settings directly under `kafka`": ["topics", "partitions", "brokers"],
+}
+
+const same = (key: string, ...names: string[]): { name: string; is: string; says: string }[] =>
+  names.map((name) => ({ name, is: `kafka.${key}`, says: `write \`${key}\`` }))
+
+/** Kafka's names for the settings of a compacted topic. */
+export const compactionSettings = [
+  ...same("cleanupPolicy", "cleanup.policy", "log.cleanup.policy").map((one) => ({ ...one, values: policies })),
+  ...same("replicationFactor", "replication.factor", "default.replication.factor"),
+  ...same("minInsyncReplicas", "min.insync.replicas"),
+  ...same("transactionVersion", "transaction.version"),
+  ...Object.entries(withoutClock).flatMap(([says, names]) => names.map((name) => ({ name, says }))),
+].map((setting) => ({ ...setting, in: "kafka" }))

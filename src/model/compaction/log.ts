@@ -1,0 +1,97 @@
+import { epochsBefore, epochsFrom, epochsWith } from "../broker/decisions/leader-epochs.ts"
+import type { EpochStart } from "../broker/replica/state.ts"
+import type { Batch } from "./batch.ts"
+import { firstOpenOffset, noProducers, type ProducerSnapshot, producersAfter } from "./producers.ts"
+
+export interface StoredBatch extends Batch {
+  readonly leaderEpoch: number
+}
+
+/** A replica's log, which can have gaps. Each batch starts a segment, and the last segment is the active one. */
+export interface Log {
+  readonly batches: readonly StoredBatch[]
+  readonly start: number
+  readonly end: number
+  readonly highWatermark: number
+  readonly epochs: readonly EpochStart[]
+  /** The cleaner's checkpoint. */
+  readonly dirtyFrom: number
+  /** What the batches below `offset` said about producers, before any of them was removed. */
+  readonly snapshot: ProducerSnapshot & { readonly offset: number }
+}
+
+export const emptyLog = (start = 0): Log => ({
+  batches: [],
+  start,
+  end: start,
+  highWatermark: start,
+  epochs: [],
+  dirtyFrom: start,
+  snapshot: { ...noProducers, offset: start },
+})
+
+/** The producer state after the batches below an offset. */
+export const producersOf = ({ snapshot, batches, end }: Log, below = end): ProducerSnapshot =>
+  producersAfter(
+    snapshot,
+    batches.filter(({ first }) => first >= snapshot.offset && first < below),
+  )
+
+/** Kafka takes a snapshot at each segment roll. The model takes it only when it is about to remove something below it. */
+export const snapshotAt = (log: Log, offset: number): Log["snapshot"] => ({
+  ...producersOf(log, offset),
+  offset: Math.max(offset, log.snapshot.offset),
+})
+
+/** The first offset of the oldest transaction whose marker is not committed, or else the log end. */
+export function firstUnstable(log: Log): number {
+  const uncommitted = log.batches.find(({ first, producer }) => first >= log.highWatermark && producer?.isTransactional)
+  return firstOpenOffset(producersOf(log, log.highWatermark), uncommitted?.first ?? log.end)
+}
+
+export const lastStableOffset = (log: Log): number =>
+  Math.max(log.start, Math.min(log.highWatermark, firstUnstable(log)))
+
+/** A fetch from an offset in a gap gets the batches after the gap. */
+export const batchesFrom = ({ batches }: Log, offset: number): readonly StoredBatch[] =>
+  batches.filter(({ last }) => last >= offset)
+
+export const appended = (log: Log, batch: StoredBatch): Log => ({
+  ...log,
+  batches: [...log.batches, batch],
+  end: batch.last + 1,
+  epochs: epochsWith(log.epochs, batch.leaderEpoch, batch.first),
+})
+
+/** UnifiedLog.truncateTo. */
+export function truncated(log: Log, offset: number): Log {
+  if (offset < log.start) return emptyLog(offset)
+  const batches = log.batches.filter(({ last }) => last < offset)
+  const end = Math.min(offset, batchesFrom(log, offset)[0]?.first ?? log.end)
+  return {
+    ...log,
+    batches,
+    end,
+    highWatermark: Math.min(log.highWatermark, end),
+    epochs: epochsBefore(log.epochs, end),
+    dirtyFrom: Math.min(log.dirtyFrom, end),
+    snapshot: log.snapshot.offset <= end ? log.snapshot : emptyLog(log.start).snapshot,
+  }
+}
+
+/** Deletes the segments below an offset. Before KAFKA-7190, the producers whose last batch was there went with them. */
+export function startingAt(log: Log, start: number, rules: { readonly producerState: string }): Log {
+  if (start <= log.start) return log
+  const { producers, aborted, offset } = snapshotAt(log, start)
+  const known = Object.entries(producers).filter(
+    ([, { lastData }]) => (lastData ?? -1) >= start || rules.producerState === "kept",
+  )
+  return {
+    ...log,
+    batches: batchesFrom(log, start),
+    start,
+    epochs: epochsFrom(log.epochs, start),
+    dirtyFrom: Math.max(log.dirtyFrom, start),
+    snapshot: { offset, producers: Object.fromEntries(known), aborted: aborted.filter(({ last }) => last >= start) },
+  }
+}

@@ -1,0 +1,156 @@
+import { type Action, action, type Visible } from "../../engine/model.ts"
+import { advancedHighWatermark } from "../broker/decisions/high-watermark.ts"
+import { endOffsetForEpoch, epochsBefore, epochsWith, truncationPoint } from "../broker/decisions/leader-epochs.ts"
+import type { BrokerId } from "../broker/ids.ts"
+import { upTo } from "../up-to.ts"
+import type { CompactionConfig } from "./config.ts"
+import { appended, batchesFrom, emptyLog, type Log, startingAt, truncated } from "./log.ts"
+import { type CompactedPartition, changeLog, logOf, type PartitionDraft } from "./state.ts"
+
+export type OfBroker = { readonly broker: BrokerId }
+
+export const eachBroker = ({ kafka }: CompactionConfig): readonly OfBroker[] =>
+  upTo(kafka.replicationFactor).map((broker) => ({ broker }))
+
+export const leaderEpochOf = ({ epochs }: Log): number => epochs.at(-1)?.epoch ?? 0
+
+/** Followers, crashes and elections. A fetch and its response are one step. */
+export function replicationActions(config: CompactionConfig): readonly Action<CompactedPartition>[] {
+  const choices = eachBroker(config)
+  const fetching = (name: string, isInSync: boolean): Action<CompactedPartition> =>
+    action<CompactedPartition, OfBroker>(name, {
+      kind: "protocol",
+      cites: ["compaction.gaps", "compaction.epoch-starts"],
+      choices,
+      guard: (state, { broker }) =>
+        state.isr.includes(broker) === isInSync && !state.down.includes(broker) && hasNews(state, broker),
+      effect: (draft, { broker }) => fetch(config, draft, broker),
+    })
+  const restart = (draft: PartitionDraft, { broker }: OfBroker): void => {
+    draft.down = draft.down.filter((one) => one !== broker)
+    followLeader(draft, broker)
+  }
+  return [
+    fetching("Replicate", true),
+    fetching("CatchUp", false),
+    action<CompactedPartition, OfBroker>("CrashBroker", {
+      kind: "fault",
+      spends: "brokerCrashes",
+      cites: ["network.crash"],
+      choices,
+      guard: ({ isr, down }, { broker }) => !down.includes(broker) && isr.some((one) => one !== broker),
+      effect(draft, { broker }) {
+        draft.down = [...draft.down, broker].sort()
+        draft.isr = draft.isr.filter((one) => one !== broker)
+        if (draft.leader === broker) elect(config, draft, Math.min(...draft.isr))
+        advance(config, draft)
+      },
+    }),
+    action<CompactedPartition, OfBroker>("RestartBroker", {
+      kind: "healing",
+      cites: ["kafka.restart"],
+      choices,
+      guard: ({ down }, { broker }) => down.includes(broker),
+      effect: restart,
+    }),
+    action<CompactedPartition, OfBroker>("RestartBrokerWithoutDisk", {
+      kind: "fault",
+      spends: "diskLosses",
+      cites: ["compaction.gaps"],
+      choices,
+      guard: (state, { broker }) => state.down.includes(broker) && logOf(state, broker).end > 0,
+      effect(draft, choice) {
+        changeLog(draft, choice.broker, () => emptyLog())
+        restart(draft, choice)
+      },
+    }),
+    action<CompactedPartition, OfBroker>("MoveLeader", {
+      kind: "fault",
+      spends: "leaderChanges",
+      cites: ["kafka.preferred-election"],
+      choices,
+      guard: ({ isr, leader }, { broker }) => broker !== leader && isr.includes(broker),
+      effect(draft, { broker }) {
+        elect(config, draft, broker)
+        advance(config, draft)
+      },
+    }),
+  ]
+}
+
+/** Raises the leader's high watermark to what the whole ISR has. */
+export function advance({ kafka }: CompactionConfig, draft: PartitionDraft): void {
+  if (draft.isr.length < kafka.minInsyncReplicas) return
+  const leader = logOf(draft)
+  const ends = draft.isr.map((broker) => logOf(draft, broker).end)
+  const highWatermark = advancedHighWatermark(leader.highWatermark, leader.end, ends)
+  changeLog(draft, draft.leader, (log) => ({ ...log, highWatermark }))
+  draft.history.committed = Math.max(draft.history.committed, highWatermark)
+}
+
+function hasNews(state: Visible<CompactedPartition>, broker: BrokerId): boolean {
+  const [own, leader] = [logOf(state, broker), logOf(state)]
+  return (
+    batchesFrom(leader, own.end).length > 0 ||
+    own.start < leader.start ||
+    own.highWatermark < Math.min(own.end, leader.highWatermark) ||
+    mayJoin(state, broker)
+  )
+}
+
+/** Partition.isFollowerInSync. */
+function mayJoin(state: Visible<CompactedPartition>, broker: BrokerId): boolean {
+  const { highWatermark, epochs } = logOf(state)
+  return (
+    !state.isr.includes(broker) && logOf(state, broker).end >= Math.max(highWatermark, epochs.at(-1)?.startOffset ?? 0)
+  )
+}
+
+function fetch(config: CompactionConfig, draft: PartitionDraft, broker: BrokerId): void {
+  const leader = logOf(draft)
+  if (logOf(draft, broker).end < leader.start) {
+    changeLog(draft, broker, () => emptyLog(leader.start))
+    draft.history.copiedFrom[broker] = leader.start
+  }
+  changeLog(draft, broker, (log) => withNextBatch(config, log, leader))
+  if (mayJoin(draft, broker)) draft.isr = [...draft.isr, broker].sort()
+  advance(config, draft)
+  changeLog(draft, broker, (log) => {
+    const highWatermark = Math.max(log.start, Math.min(log.end, logOf(draft).highWatermark))
+    return startingAt({ ...log, highWatermark }, leader.start, config.kafka)
+  })
+}
+
+function withNextBatch({ compaction }: CompactionConfig, log: Log, leader: Log): Log {
+  const [batch] = batchesFrom(leader, log.end)
+  if (batch === undefined) return log
+  const next = appended(log, batch)
+  if (batch.first === log.end || compaction.epochStarts === "fromBatches") return next
+  return { ...next, epochs: epochsBefore(leader.epochs, next.end) }
+}
+
+function elect(config: CompactionConfig, draft: PartitionDraft, leader: BrokerId): void {
+  const epoch = leaderEpochOf(logOf(draft)) + 1
+  const { end } = logOf(draft, leader)
+  draft.leader = leader
+  changeLog(draft, leader, (log) => ({ ...log, epochs: epochsWith(log.epochs, epoch, end) }))
+  for (const { broker } of eachBroker(config))
+    if (broker !== leader && !draft.down.includes(broker)) followLeader(draft, broker)
+  const { history } = draft
+  draft.written = draft.written.filter(({ last }) => last < Math.max(end, history.committed))
+  for (const [producer, offset] of Object.entries(history.lastSent))
+    if (offset >= end) delete history.lastSent[producer]
+}
+
+function followLeader(draft: PartitionDraft, broker: BrokerId): void {
+  changeLog(draft, broker, (log) => withoutDivergence(log, logOf(draft)))
+}
+
+/** Truncates by leader epochs, in as many rounds as that takes (KIP-279). */
+function withoutDivergence(log: Log, leader: Log): Log {
+  const atLeader = log.epochs.length > 0 && endOffsetForEpoch(leader.epochs, leader.end, leaderEpochOf(log))
+  if (!atLeader) return truncated(log, log.highWatermark)
+  const own = { end: endOffsetForEpoch(log.epochs, log.end, atLeader.epoch), logEnd: log.end }
+  const { offset, complete } = truncationPoint(own, atLeader)
+  return complete ? truncated(log, offset) : withoutDivergence(truncated(log, offset), leader)
+}

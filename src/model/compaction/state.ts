@@ -1,0 +1,47 @@
+import { castDraft, type Draft } from "immer"
+import { current } from "../../engine/draft/index.ts"
+import { invariant } from "../../support/errors.ts"
+import type { BrokerId } from "../broker/ids.ts"
+import type { Budgets } from "../budgets.ts"
+import type { Batch } from "./batch.ts"
+import type { Log } from "./log.ts"
+import type { Reading } from "./reading.ts"
+
+/** One replicated partition. Its controller is not modelled: all brokers learn the leader and the ISR at once. */
+export interface CompactedPartition {
+  readonly logs: Readonly<Record<BrokerId, Log>>
+  readonly leader: BrokerId
+  readonly isr: readonly BrokerId[]
+  readonly down: readonly BrokerId[]
+  /** The time, in periods of delete.retention.ms. */
+  readonly now: number
+  /** What the producers have written, except uncommitted batches that an election has lost. No broker reads it. */
+  readonly written: readonly Batch[]
+  readonly consumer: Reading | null
+  readonly budgets: Budgets
+  readonly history: {
+    /** The highest high watermark so far. */
+    readonly committed: number
+    /** Retention has deleted records below this offset on some replica. */
+    readonly deletedBelow: number
+    /** The last offset of each producer's last request, unless that was lost or the producer has expired. */
+    readonly lastSent: Readonly<Record<string, number>>
+    /** Where a follower began an empty log, because its leader had deleted what it lacked. */
+    readonly copiedFrom: Readonly<Record<BrokerId, number>>
+    /** The consumer has taken longer than delete.retention.ms for the records from `from` to below `to`. */
+    readonly overdue: readonly { readonly from: number; readonly to: number }[]
+  }
+}
+
+export type PartitionDraft = Draft<CompactedPartition>
+
+/** A broker's log as plain data, by default the leader's. */
+export function logOf(state: Pick<CompactedPartition, "logs" | "leader">, broker = state.leader): Log {
+  const log = state.logs[broker]
+  invariant(log, `no broker ${broker}`)
+  return current(log)
+}
+
+export function changeLog(draft: PartitionDraft, broker: BrokerId, change: (log: Log) => Log): void {
+  draft.logs[broker] = castDraft(change(logOf(draft, broker)))
+}

@@ -22,6 +22,7 @@ import { cluster, clusterConfig, clusterTransactions } from "../src/model/zk-mod
 import { zooKeeper, zooKeeperConfig } from "../src/model/zookeeper/index.ts"
 import { zooKeeperSettings } from "../src/model/zookeeper/known-settings.ts"
 import { administrationProperties } from "./administration/index.ts"
+import { compactionSystem } from "./compaction/system.ts"
 import { exactlyOnceSystem } from "./exactly-once/system.ts"
 import { groupProperties } from "./groups/index.ts"
 import { expectationsOf } from "./kafka/expectations.ts"
@@ -178,6 +179,7 @@ export const systems: readonly System[] = [
     ...byNeeds((config) => groupProperties(groupWorld(config)), needsOfGroups),
   }),
   exactlyOnceSystem,
+  compactionSystem,
   ...publishedSpecs.map(({ name, about, model }) =>
     system({ name, about, config: publishedConfig, model, properties: () => publishedProperties }),
   ),

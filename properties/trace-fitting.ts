@@ -58,3 +58,14 @@ export const groupsFitting: TraceFitting = {
   sizes: ["consumers.a.protocol", "consumers.a.client", "consumers.a.handler"],
   narrowings: { ...ofTiming, consumers: sameNames },
 }
+
+export const compactionFitting: TraceFitting = {
+  sizes: ["kafka.replicationFactor"],
+  narrowings: {
+    prompt: union,
+    "kafka.producers": prefix,
+    "kafka.keys": atMost,
+    "kafka.batchSize": atMost,
+    "kafka.cleanupPolicy": subset,
+  },
+}

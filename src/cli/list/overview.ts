@@ -11,6 +11,7 @@ const mainScenarios = [
   ["transactions", "transactional producers and their coordinator"],
   ["consumer-groups", "rebalances and offset commits, classic and KIP-848"],
   ["exactly-once", "transactions in a group that rebalances"],
+  ["compaction", "tombstones, transaction markers and retention"],
   ["smallest", "an exhaustive search of a two-broker cluster"],
   ["kip-101", "a counterexample: how Kafka lost records before 0.11"],
 ] as const

@@ -1,0 +1,69 @@
+import type { Batch, KeyedRecord } from "../../src/model/compaction/batch.ts"
+import type { CompactionConfig } from "../../src/model/compaction/config.ts"
+import { afterFetch, type Reading, readingFrom } from "../../src/model/compaction/reading.ts"
+import { type CompactedPartition, logOf } from "../../src/model/compaction/state.ts"
+
+/* What the producers were told, which no cleaner changes, and what readers get. */
+
+/** The fate of a data batch. It is `open` until it is committed in the log, and its transaction's marker too. */
+export function outcomeOf({ written, history }: CompactedPartition, batch: Batch): "committed" | "aborted" | "open" {
+  const decisive = batch.producer?.isTransactional
+    ? written.find(({ marker, first, producer }) => marker && first > batch.last && producer?.id === batch.producer?.id)
+    : batch
+  if (decisive === undefined || decisive.last >= history.committed) return "open"
+  return decisive.marker === "abort" ? "aborted" : "committed"
+}
+
+export const recordsThatAre = (
+  state: CompactedPartition,
+  outcome: ReturnType<typeof outcomeOf>,
+): readonly KeyedRecord[] =>
+  state.written.flatMap((batch) => (!batch.marker && outcomeOf(state, batch) === outcome ? batch.records : []))
+
+/** How far a read_committed consumer must get. */
+export const stableEnd = (state: CompactedPartition): number =>
+  Math.min(state.history.committed, ...recordsThatAre(state, "open").map(({ offset }) => offset))
+
+/** The last record of each key. */
+export const tableOf = (records: readonly KeyedRecord[]): ReadonlyMap<KeyedRecord["key"], KeyedRecord> =>
+  new Map(records.map((record) => [record.key, record]))
+
+export interface Reader extends Reading {
+  readonly reader: string
+  /** Whether it has taken longer than delete.retention.ms to reach an offset. */
+  wasLateFor(offset: number): boolean
+}
+
+/** What a new consumer would get from each in-sync replica. Any of them can become the leader. */
+export const newReaders = ({ compaction }: CompactionConfig, state: CompactedPartition): readonly Reader[] =>
+  state.isr.map((broker) => {
+    const log = { ...logOf(state, broker), highWatermark: state.history.committed }
+    return {
+      ...afterFetch(compaction, log, readingFrom(log.start)),
+      reader: `a reader of broker ${broker}`,
+      wasLateFor: () => false,
+    }
+  })
+
+/** The consumer that reads while the logs change, if it has started. */
+export function runningReaders({ consumer, history }: CompactedPartition): readonly Reader[] {
+  const wasLateFor = (offset: number): boolean => history.overdue.some(({ from, to }) => from <= offset && offset < to)
+  return consumer ? [{ ...consumer, reader: "the consumer", wasLateFor }] : []
+}
+
+export interface WrongKey {
+  readonly reader: Reader
+  readonly latest: KeyedRecord
+  readonly found: unknown
+}
+
+/** The keys that a reader has wrong once it has reached the end. Retention may delete a key's latest value, and with it the key. */
+export function wrongKeys(state: CompactedPartition, reader: Reader): readonly WrongKey[] {
+  if (reader.position < stableEnd(state)) return []
+  const table = tableOf(reader.received)
+  return [...tableOf(recordsThatAre(state, "committed")).values()].flatMap((latest) => {
+    const found = table.get(latest.key)?.value ?? null
+    const hasExpired = found === null && latest.offset < state.history.deletedBelow
+    return found === latest.value || hasExpired || latest.offset >= reader.position ? [] : { reader, latest, found }
+  })
+}

@@ -1,0 +1,97 @@
+import { type Property, sometimes } from "../../src/engine/property.ts"
+import type { Batch } from "../../src/model/compaction/batch.ts"
+import type { CompactionConfig } from "../../src/model/compaction/config.ts"
+import { batchesFrom } from "../../src/model/compaction/log.ts"
+import type { OfBroker } from "../../src/model/compaction/replication.ts"
+import { logOf, type CompactedPartition as State } from "../../src/model/compaction/state.ts"
+import { type Needs, need } from "../needs/need.ts"
+import { runningReaders, wrongKeys } from "./facts.ts"
+import { passIn } from "./replicas.ts"
+
+/** A goal: a pass removes the last records of such a batch, and no later record has replaced them. */
+const expiry = (
+  name: string,
+  says: string,
+  isMeant: (batch: Batch, later: readonly Batch[]) => boolean,
+): Property<State> =>
+  sometimes<State>({
+    name,
+    says,
+    reached(before, after, step) {
+      const pass = passIn(before, after, step)
+      const isGone = ({ first }: Batch): boolean => !pass?.is.batches.find((one) => one.first === first)?.records.length
+      return (
+        pass?.was.batches.some(
+          (one, at, all) =>
+            one.deleteHorizon && one.records.length > 0 && isGone(one) && isMeant(one, all.slice(at + 1, -1)),
+        ) === true
+      )
+    },
+  })
+
+export const compactionGoals: readonly Property<State>[] = [
+  expiry(
+    "a-tombstone-expires",
+    "The cleaner removes a tombstone after delete.retention.ms",
+    ({ marker, records }, later) =>
+      !marker && !later.some((batch) => batch.records.some(({ key }) => key === records[0]?.key)),
+  ),
+  expiry(
+    "a-marker-expires",
+    "The cleaner removes a transaction marker after delete.retention.ms",
+    ({ marker }) => marker !== undefined,
+  ),
+  sometimes<State>({
+    name: "a-follower-crosses-a-gap",
+    says: "A follower fetches from an offset that its leader has compacted away",
+    reached(before, _, { action, choice }) {
+      if (action !== "CatchUp") return false
+      const [{ end }, leader] = [logOf(before, (choice as OfBroker).broker), logOf(before)]
+      return end >= leader.start && (batchesFrom(leader, end)[0]?.first ?? end) > end
+    },
+  }),
+  sometimes<State>({
+    name: "a-slow-consumer-misses-a-tombstone",
+    says: "A consumer keeps a deleted key, because it took longer than delete.retention.ms to reach the tombstone",
+    isNotice: true,
+    reached: (_, state) =>
+      runningReaders(state).some((reader) =>
+        wrongKeys(state, reader).some(({ latest }) => latest.value === null && reader.wasLateFor(latest.offset)),
+      ),
+  }),
+]
+
+function compacts({ kafka, budgets }: CompactionConfig, records: number, passes: number): boolean {
+  return kafka.cleanupPolicy.includes("compact") && budgets.records >= records && budgets.cleanings >= passes
+}
+
+/** If a replica has to wait for the others, each of them needs all passes but the last. */
+function expires(config: CompactionConfig, records: number, passes: number): boolean {
+  const { kafka, compaction, budgets } = config
+  const others = kafka.longOutages && compaction.replicas === "independent" ? 0 : kafka.replicationFactor - 1
+  return budgets.retentionPeriods > 0 && compacts(config, records, passes + others * (passes - 1))
+}
+
+export const needsOfCompaction: Needs<CompactionConfig> = {
+  "a-tombstone-expires": need(
+    "two keys, four records, two passes and a retention period",
+    (config) => config.kafka.keys > 1 && config.compaction.tombstones === "afterRetention" && expires(config, 4, 2),
+  ),
+  "a-marker-expires": need(
+    "a transactional producer, six records, three passes and a retention period",
+    (config) => config.kafka.producers.includes("transactional") && expires(config, 6, 3),
+  ),
+  "a-follower-crosses-a-gap": need(
+    "three records, a pass, and a crash that does not stop writes",
+    (config) =>
+      compacts(config, 3, 1) &&
+      config.budgets.brokerCrashes > 0 &&
+      config.kafka.replicationFactor > config.kafka.minInsyncReplicas,
+  ),
+  "producers-are-remembered": need("an idempotent or transactional producer", ({ kafka }) =>
+    kafka.producers.some((type) => type !== "plain"),
+  ),
+  "aborted-values-stay-hidden": need("a transactional producer", ({ kafka }) =>
+    kafka.producers.includes("transactional"),
+  ),
+}

@@ -1,0 +1,98 @@
+import { always, type Property, type Where } from "../../src/engine/property.ts"
+import type { CompactionConfig } from "../../src/model/compaction/config.ts"
+import type { CompactedPartition as State } from "../../src/model/compaction/state.ts"
+import {
+  newReaders,
+  type Reader,
+  recordsThatAre,
+  runningReaders,
+  stableEnd,
+  tableOf,
+  type WrongKey,
+  wrongKeys,
+} from "./facts.ts"
+
+const placeOf = (wrong: WrongKey | undefined): Where | null =>
+  wrong
+    ? {
+        reader: wrong.reader.reader,
+        key: wrong.latest.key,
+        offset: wrong.latest.offset,
+        found: `${wrong.found ?? "nothing"}`,
+        expected: `${wrong.latest.value}`,
+      }
+    : null
+
+/** What read_committed consumers of a compacted topic rely on. */
+export function readerProperties(config: CompactionConfig): readonly Property<State>[] {
+  const readers = (state: State): readonly Reader[] => [...newReaders(config, state), ...runningReaders(state)]
+  const allWrongKeys = (state: State): readonly WrongKey[] => readers(state).flatMap((one) => wrongKeys(state, one))
+  return [
+    always<State>({
+      name: "aborted-values-stay-hidden",
+      says: "A read_committed consumer receives no record of an aborted or open transaction",
+      cites: ["compaction.markers", "compaction.full-offset-map"],
+      broken: (state) => readers(state).flatMap((one) => hiddenRecordsOf(state, one))[0] ?? null,
+    }),
+    always<State>({
+      name: "latest-values-survive",
+      says: "A consumer ends up with the latest acknowledged value of each key, unless retention has deleted it",
+      cites: ["compaction.latest-value", "compaction.cleanable-range"],
+      broken: (state) => placeOf(allWrongKeys(state).find(({ latest }) => latest.value !== null)),
+    }),
+    always<State>({
+      name: "deleted-keys-stay-deleted",
+      says: "A consumer ends up without a deleted key, if it reaches the tombstone within delete.retention.ms",
+      cites: ["compaction.tombstones", "compaction.independent-replicas"],
+      broken: (state) =>
+        placeOf(
+          allWrongKeys(state).find(({ reader, latest }) => latest.value === null && !reader.wasLateFor(latest.offset)),
+        ),
+    }),
+    always<State>({
+      name: "readers-reach-the-end",
+      says: "On each in-sync replica, a read_committed consumer gets past all finished transactions and all gaps",
+      cites: ["compaction.markers", "compaction.last-batch", "compaction.next-offset"],
+      broken(state) {
+        const end = stableEnd(state)
+        const stuck = newReaders(config, state).find(({ position }) => position < end)
+        return stuck ? { reader: stuck.reader, offset: stuck.position, end } : null
+      },
+    }),
+    always<State>({
+      name: "replicas-agree-on-keys",
+      says: "A read_committed consumer ends up with the same keys and values on each in-sync replica",
+      cites: ["compaction.independent-replicas", "compaction.epoch-starts"],
+      broken(state) {
+        const all = newReaders(config, state)
+        return all.flatMap((one) => all.flatMap((other) => differences(state, one, other)))[0] ?? null
+      },
+    }),
+  ]
+}
+
+const hiddenRecordsOf = (state: State, { reader, received }: Reader): readonly Where[] =>
+  (["aborted", "open"] as const).flatMap((outcome) =>
+    recordsThatAre(state, outcome)
+      .filter(({ offset, key, value }) =>
+        received.some((one) => one.offset === offset && one.key === key && one.value === value),
+      )
+      .map(({ key, offset }) => ({ reader, key, offset, outcome })),
+  )
+
+/** Replicas apply retention at different times, so only later records count. */
+function differences({ history }: State, one: Reader, other: Reader): readonly Where[] {
+  if (one === other || one.position !== other.position) return []
+  const table = tableOf(other.received)
+  return [...tableOf(one.received).values()]
+    .filter(
+      ({ offset, key, value }) => offset >= history.deletedBelow && value !== null && table.get(key)?.value !== value,
+    )
+    .map(({ key, value }) => ({
+      reader: one.reader,
+      other: other.reader,
+      key,
+      found: `${value}`,
+      expected: `${table.get(key)?.value ?? "nothing"}`,
+    }))
+}

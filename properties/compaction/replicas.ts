@@ -1,0 +1,68 @@
+import type { Step } from "../../src/engine/model.ts"
+import { afterHealing, always, alwaysNext, type Property } from "../../src/engine/property.ts"
+import type { Batch } from "../../src/model/compaction/batch.ts"
+import { type Log, producersOf } from "../../src/model/compaction/log.ts"
+import type { OfBroker } from "../../src/model/compaction/replication.ts"
+import { logOf, type CompactedPartition as State } from "../../src/model/compaction/state.ts"
+import { recordsThatAre } from "./facts.ts"
+
+/** The log that a step has compacted in a whole pass. */
+export function passIn(
+  before: State,
+  after: State,
+  { action, choice }: Step,
+): (OfBroker & { was: Log; is: Log }) | null {
+  const { broker } = choice as OfBroker
+  return action === "CleanLog" ? { broker, was: logOf(before, broker), is: logOf(after, broker) } : null
+}
+
+/** What brokers and producers rely on. */
+export const replicaProperties: readonly Property<State>[] = [
+  always<State>({
+    name: "producers-are-remembered",
+    says: "Each in-sync replica recognises a retry of a producer's last batch, until the producer's id expires",
+    cites: ["compaction.producer-batch", "kafka.producer-state"],
+    broken(state) {
+      const { lastSent, committed, copiedFrom } = state.history
+      for (const { producer, marker, last } of state.written) {
+        if (!producer || marker || lastSent[producer.id] !== last || last >= committed) continue
+        // Followers do not replicate producer state, so one that began after the batch has never known it.
+        const broker = state.isr.find(
+          (id) =>
+            last >= (copiedFrom[id] ?? 0) && producersOf(logOf(state, id)).producers[producer.id]?.lastData !== last,
+        )
+        if (broker) return { broker, producer: producer.id, offset: last }
+      }
+      return null
+    },
+  }),
+  afterHealing<State>({
+    name: "followers-cross-gaps",
+    says: "Once faults stop, each follower reaches the end of its leader's log, and is in the ISR",
+    cites: ["compaction.gaps", "compaction.last-batch"],
+    broken(state) {
+      const { end } = logOf(state)
+      const brokers = Object.keys(state.logs).map(Number)
+      const broker = brokers.find((id) => !state.isr.includes(id) || logOf(state, id).end !== end)
+      return broker ? { broker, offset: logOf(state, broker).end, end } : null
+    },
+  }),
+  alwaysNext<State>({
+    name: "compaction-frees-space",
+    says: "A cleaning pass leaves at most one record per key, no aborted record, and no tombstone whose time is up",
+    cites: ["compaction.latest-value", "compaction.tombstones"],
+    broken(before, after, step) {
+      const pass = passIn(before, after, step)
+      if (pass === null) return null
+      const tail = pass.is.batches.filter(({ first, marker }) => !marker && first < pass.is.dirtyFrom)
+      const isDue = ({ deleteHorizon }: Batch): boolean => deleteHorizon !== undefined && deleteHorizon <= after.now
+      const records = tail.flatMap((batch) => batch.records)
+      const [obsolete] = [
+        ...records.filter(({ key, offset }) => records.some((one) => one.key === key && one.offset > offset)),
+        ...recordsThatAre(after, "aborted").filter(({ offset }) => records.some((one) => one.offset === offset)),
+        ...tail.filter(isDue).flatMap((batch) => batch.records.filter(({ value }) => value === null)),
+      ]
+      return obsolete ? { broker: pass.broker, offset: obsolete.offset } : null
+    },
+  }),
+]

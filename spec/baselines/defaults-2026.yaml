@@ -636,3 +636,39 @@
     budgets.coordinatorChanges: 1
     group.fencedRejoin: inBackground
     consumers.*.listener: false
+
+- models: [compaction]
+  later:
+  frozen:
+    kafka.replicationFactor: 2
+    kafka.minInsyncReplicas: 1
+    kafka.cleanupPolicy: [compact]
+    kafka.keys: 2
+    kafka.batchSize: 1
+    kafka.producers: [plain]
+    kafka.transactionVersion: 2
+    kafka.longOutages: true
+    kafka.producerState: kept
+    compaction.cleanableEnd: lastStableOffset
+    compaction.offsetMap: withoutAborted
+    compaction.tombstones: afterRetention
+    compaction.markers: afterTheirRecords
+    compaction.markerKeys: ignored
+    compaction.partialIndex: wholeSegment
+    compaction.producerBatch: kept
+    compaction.lastBatch: kept
+    compaction.replicas: independent
+    compaction.epochStarts: fromBatches
+    compaction.nextOffset: afterBatch
+    compaction.emptyMarkers: skipped
+    prompt: []
+    budgets.records: 4
+    budgets.cleanings: 2
+    budgets.partialCleanings: 0
+    budgets.retentionPeriods: 1
+    budgets.retentions: 0
+    budgets.producerExpiries: 0
+    budgets.reads: 0
+    budgets.brokerCrashes: 1
+    budgets.diskLosses: 0
+    budgets.leaderChanges: 0

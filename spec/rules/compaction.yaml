@@ -1,0 +1,226 @@
+# Log compaction: what the cleaner of one replica removes, and how followers and consumers read the gaps.
+
+- id: compaction.latest-value
+  says: >-
+    The cleaner removes aborted records, and each record whose key has a later record in the dirty section.
+  details: >-
+    The dirty section begins where the previous pass ended. An aborted record replaces nothing. The remaining records keep
+    their offsets, and a batch keeps its first and last offset.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: core/src/main/scala/kafka/log/LogCleaner.scala
+    lines: [1105, 1133]
+  choice: compaction.offsetMap
+  status: modelled
+
+- id: compaction.cleanable-range
+  says: >-
+    The cleaner stops before the active segment, and before the segment that has the last stable offset.
+  details: >-
+    So only committed records replace others. Under `openTransaction`, the high watermark is no limit. A log is cleaned only
+    if it has dirty segments in that range.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: core/src/main/scala/kafka/log/LogCleanerManager.scala
+    lines: [622, 679]
+  choice: compaction.cleanableEnd
+  history:
+    - { is: openTransaction, until: 3.1.0, see: KAFKA-13194 }
+  status: modelled
+
+- id: compaction.tombstones
+  says: >-
+    The first pass that keeps a tombstone gives its batch a delete horizon, and a pass after that time removes the
+    tombstone.
+  details: >-
+    The horizon is delete.retention.ms after the first pass. It is stored in the batch, so a follower that fetches the batch
+    later gets it too.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: core/src/main/scala/kafka/log/LogCleaner.scala
+    lines: [905, 937]
+  also: [KIP-534]
+  choice: compaction.tombstones
+  history:
+    - { is: atOnce, from: 0.10.1.0, until: 0.10.2.0, see: KAFKA-4529 }
+  status: modelled
+  coarse: >-
+    Time passes in whole periods of delete.retention.ms. Releases before 3.1 compared the modification times of segments,
+    but here they have the delete horizon too.
+  hides:
+    - see: KAFKA-8522
+      until: 3.1.0
+      says: >-
+        Tombstones can stay for ever in a log with little traffic.
+
+- id: compaction.markers
+  says: >-
+    A transaction marker gets a delete horizon once a pass finds no batch of its transaction, and is removed after that
+    time.
+  details: >-
+    An empty batch counts too. The transaction index keeps an aborted transaction as long as it has a batch. Under
+    `bySegment`, the cleaner forgets the batches of earlier segments.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: core/src/main/scala/kafka/log/LogCleaner.scala
+    lines: [1272, 1300]
+  choice: compaction.markers
+  history:
+    - { is: bySegment, until: 2.3.0, see: KAFKA-8351 }
+  status: modelled
+
+- id: compaction.marker-keys
+  says: >-
+    A later record never replaces a transaction marker, even if both have the same key.
+  details: >-
+    The key of an abort marker has the same bytes as the 32-bit integer 0, and the key of a commit marker as 1.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: core/src/main/scala/kafka/log/LogCleaner.scala
+    lines: [792, 800]
+  choice: compaction.markerKeys
+  history:
+    - { is: compared, until: 3.3.0, see: KAFKA-14055 }
+  status: modelled
+
+- id: compaction.full-offset-map
+  says: >-
+    If the offset map fills up within a segment, the cleaner still indexes the aborted transactions of the whole segment.
+  details: >-
+    From the rest of that segment, it removes only aborted records and expired markers. The next pass begins where the map
+    was full.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: core/src/main/scala/kafka/log/LogCleaner.scala
+    lines: [672, 677]
+  choice: compaction.partialIndex
+  history:
+    - { is: cleanedPart, until: 3.2.0, see: KAFKA-13727 }
+  status: modelled
+
+- id: compaction.producer-batch
+  says: >-
+    The cleaner keeps the last data batch of each active producer, even if no record is left in it.
+  details: >-
+    A replica that rebuilds its producer state from the log needs the sequence number. If the producer has no data in its
+    current epoch, the control batches of that epoch stay.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: core/src/main/scala/kafka/log/LogCleaner.scala
+    lines: [762, 780]
+  choice: compaction.producerBatch
+  history:
+    - { is: removed, until: 1.0.0, see: KAFKA-5490 }
+  status: modelled
+  coarse: >-
+    The last batch is identified by its offset in all releases, because batches have no sequence numbers here.
+  hides:
+    - see: KAFKA-8335
+      until: 2.3.0
+      says: >-
+        Empty batches and their markers pile up if sequence numbers are reused, as in __consumer_offsets.
+
+- id: compaction.last-batch
+  says: >-
+    The cleaner keeps the last batch of each pass, even if no record is left in it.
+  details: >-
+    Its last offset leads consumers and followers past the gap if no later batch can be read.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: core/src/main/scala/kafka/log/LogCleaner.scala
+    lines: [781, 784]
+  choice: compaction.lastBatch
+  history:
+    - { is: removed, until: 4.0.0, see: KAFKA-17076 }
+  status: modelled
+
+- id: compaction.independent-replicas
+  says: >-
+    Each replica cleans its own log, without regard to what the other replicas have fetched or cleaned.
+  details: >-
+    So a tombstone or a marker can be gone before a lagging replica fetches it. Under `coordinated`, it gets its delete
+    horizon only when all replicas have removed the records that it applies to.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: core/src/main/scala/kafka/log/LogCleaner.scala
+    lines: [594, 635]
+  also: ["https://www.redpanda.com/blog/kafka-log-compaction-bug-fix-streaming"]
+  choice: compaction.replicas
+  status: modelled
+
+- id: compaction.gaps
+  says: >-
+    A fetch from an offset that compaction has removed returns the next batch that is left.
+  details: >-
+    A follower appends that batch at its original offset, so its own log has the gap too.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: core/src/main/scala/kafka/log/LocalLog.scala
+    lines: [346, 400]
+  status: modelled
+
+- id: compaction.epoch-starts
+  says: >-
+    A follower records the base offset of the first batch that it gets of a leader epoch as the start of that epoch.
+  details: >-
+    If compaction has removed the first batches of the epoch, that offset is too high. Under `fromLeader`, a follower that
+    crosses a gap takes the start offsets from its leader.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: core/src/main/scala/kafka/log/UnifiedLog.scala
+    lines: [859, 862]
+  choice: compaction.epochStarts
+  status: modelled
+
+- id: compaction.next-offset
+  says: >-
+    After the last batch of a response, a consumer fetches from the offset after that batch, even if its last records were
+    removed.
+  details: >-
+    Under `afterRecord`, it continues after the last record that it has received, and so gets the same batch again.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: clients/src/main/java/org/apache/kafka/clients/consumer/internals/CompletedFetch.java
+    lines: [190, 200]
+  also: ["tulios/kafkajs#562", "dpkp/kafka-python#1724"]
+  choice: compaction.nextOffset
+  status: modelled
+
+- id: compaction.empty-markers
+  says: >-
+    A consumer skips a control batch whose marker the cleaner has removed.
+  details: >-
+    Such a batch ends no transaction, neither for a consumer nor in the producer state of a follower.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: clients/src/main/java/org/apache/kafka/clients/consumer/internals/CompletedFetch.java
+    lines: [380, 390]
+  choice: compaction.emptyMarkers
+  history:
+    - { is: fatal, until: 2.1.0, see: KAFKA-7467 }
+  status: modelled
+
+- id: compaction.producer-expiry
+  says: >-
+    A replica forgets a producer that has no open transaction and has not written for producer.id.expiration.ms.
+  details: >-
+    The cleaner can then remove that producer's last batch, and later its marker.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: storage/src/main/java/org/apache/kafka/storage/internals/log/ProducerStateManager.java
+    lines: [330, 340]
+  status: modelled

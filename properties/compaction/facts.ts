@@ -1,5 +1,6 @@
 import type { Batch, KeyedRecord } from "../../src/model/compaction/batch.ts"
 import type { CompactionConfig } from "../../src/model/compaction/config.ts"
+import type { Log } from "../../src/model/compaction/log.ts"
 import { afterFetch, type Reading, readingFrom } from "../../src/model/compaction/reading.ts"
 import { type CompactedPartition, logOf } from "../../src/model/compaction/state.ts"
 
@@ -34,10 +35,16 @@ export interface Reader extends Reading {
   wasLateFor(offset: number): boolean
 }
 
+/** A log once its replica has learned the high watermark. */
+const committedLog = (state: CompactedPartition, broker: number): Log => ({
+  ...logOf(state, broker),
+  highWatermark: state.history.committed,
+})
+
 /** What a new consumer would get from each in-sync replica. Any of them can become the leader. */
 export const newReaders = ({ compaction }: CompactionConfig, state: CompactedPartition): readonly Reader[] =>
   state.isr.map((broker) => {
-    const log = { ...logOf(state, broker), highWatermark: state.history.committed }
+    const log = committedLog(state, broker)
     return {
       ...afterFetch(compaction, log, readingFrom(log.start)),
       reader: `a reader of broker ${broker}`,
@@ -50,6 +57,12 @@ export function runningReaders({ consumer, history }: CompactedPartition): reado
   const wasLateFor = (offset: number): boolean => history.overdue.some(({ from, to }) => from <= offset && offset < to)
   return consumer ? [{ ...consumer, reader: "the consumer", wasLateFor }] : []
 }
+
+/** That consumer, if a fetch of one batch gets it no further. */
+export const stuckConsumer = ({ compaction }: CompactionConfig, state: CompactedPartition): readonly Reader[] =>
+  runningReaders(state).filter(
+    (one) => afterFetch(compaction, committedLog(state, state.leader), one, 1).position === one.position,
+  )
 
 export interface WrongKey {
   readonly reader: Reader

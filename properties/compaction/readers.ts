@@ -7,6 +7,7 @@ import {
   recordsThatAre,
   runningReaders,
   stableEnd,
+  stuckConsumer,
   tableOf,
   type WrongKey,
   wrongKeys,
@@ -55,7 +56,9 @@ export function readerProperties(config: CompactionConfig): readonly Property<St
       cites: ["compaction.markers", "compaction.last-batch", "compaction.next-offset"],
       broken(state) {
         const end = stableEnd(state)
-        const stuck = newReaders(config, state).find(({ position }) => position < end)
+        const stuck = [...newReaders(config, state), ...stuckConsumer(config, state)].find(
+          ({ position }) => position < end,
+        )
         return stuck ? { reader: stuck.reader, offset: stuck.position, end } : null
       },
     }),

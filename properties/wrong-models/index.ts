@@ -1,5 +1,6 @@
 import type { Property } from "../../src/engine/index.ts"
 import { clusterWrongModels } from "./cluster.ts"
+import { compactionWrongModels } from "./compaction.ts"
 import { consumerGroupWrongModels } from "./consumer-groups.ts"
 import { exactlyOnceWrongModels } from "./exactly-once.ts"
 import { groupWrongModels } from "./groups.ts"
@@ -40,6 +41,7 @@ export const wrongModels: readonly WrongModel[] = [
   ...groupWrongModels,
   ...consumerGroupWrongModels,
   ...exactlyOnceWrongModels,
+  ...compactionWrongModels,
 ]
 
 /**

@@ -28,7 +28,7 @@ export const cleanerBehaviour = z.strictObject({
     "Which aborted transactions the index keeps if the offset map fills up within a segment. `cleanedPart`: only those that begin before that point.",
   ),
   producerBatch: choice(
-    { kept: "current", removed: "wrong" },
+    { kept: "current", removed: "older" },
     "What happens to the last batch of an active producer if all its records are obsolete. `kept`: it stays as an empty batch.",
   ),
   lastBatch: choice(
@@ -44,6 +44,10 @@ export const compactionBehaviour = cleanerBehaviour.extend({
   replicas: choice(
     { independent: "current", coordinated: "unreleased" },
     "When delete.retention.ms starts for a tombstone or a marker. `independent`: when one replica has removed the records that it applies to. `coordinated`: when all replicas have.",
+  ),
+  gaps: choice(
+    { accepted: "current", rejected: "wrong" },
+    "What a follower does with a batch that begins above its log end. `rejected`: it stops replicating.",
   ),
   epochStarts: choice(
     { fromBatches: "current", fromLeader: "unreleased" },

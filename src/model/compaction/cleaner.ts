@@ -43,7 +43,7 @@ export function cleaned<B extends Batch>(
     if (batch.marker && rules.markers === "bySegment") scan.forgetData()
     const isObsolete = scan.isObsolete(batch)
     const records = keptRecords(rules, batch, isObsolete, latest, pass)
-    if (records.length === 0 && !staysEmpty(rules, batch, pass)) return []
+    if (records.length === 0) return staysEmpty(rules, batch, pass) ? emptied(batch) : []
     const awaitsRemoval = records.some(({ value }) => value === null || isObsolete)
     const deleteHorizon = awaitsRemoval && batch.deleteHorizon === undefined ? pass.horizonFor(batch) : undefined
     if (deleteHorizon !== undefined) return { ...batch, records, deleteHorizon }
@@ -53,6 +53,12 @@ export function cleaned<B extends Batch>(
     batches: batches.flatMap(clean),
     aborted: [...scan.stillAborted, ...pass.aborted.filter(({ last }) => last >= pass.end)],
   }
+}
+
+/** An empty batch has no delete horizon (DefaultRecordBatch.writeEmptyHeader). */
+function emptied<B extends Batch>(batch: B): B {
+  const { deleteHorizon: _, ...header }: Batch = batch
+  return batch.records.length === 0 ? batch : ({ ...header, records: [] } as Batch as B)
 }
 
 type OffsetMap = ReadonlyMap<string | null, number>

@@ -6,7 +6,8 @@ import { eachProducer, type OfProducer } from "./clients.ts"
 import type { CompactionConfig } from "./config.ts"
 import { firstUnstable, type Log, producersOf, snapshotAt, startingAt } from "./log.ts"
 import { eachBroker, type OfBroker } from "./replication.ts"
-import { type CompactedPartition, changeLog, logOf, type PartitionDraft } from "./state.ts"
+import { type CompactedPartition, changeLog, logOf } from "./state.ts"
+import { TransactionScan } from "./transaction-scan.ts"
 
 type View = Visible<CompactedPartition>
 
@@ -32,16 +33,18 @@ export function cleanupActions(config: CompactionConfig): readonly Action<Compac
       spends: "cleanings",
       cites: cleanerRules.map((rule) => `compaction.${rule}`),
       choices: brokersIf("compact"),
-      guard: (state, { broker }) => dirtyBatches(config, state, broker).length > 0,
-      effect: (draft, { broker }) => clean(config, draft, broker),
+      guard: (state, { broker }) => !state.down.includes(broker) && isWorthCleaning(config, state, broker),
+      effect: (draft, { broker }) => changeLog(draft, broker, () => afterPass(config, draft, broker)),
     }),
     action<CompactedPartition, OfBroker>("CleanLogPartly", {
       kind: "fault",
       spends: "partialCleanings",
       cites: ["compaction.full-offset-map"],
       choices: brokersIf("compact"),
-      guard: (state, { broker }) => fullMapAt(config, state, broker) !== undefined,
-      effect: (draft, { broker }) => clean(config, draft, broker, fullMapAt(config, draft, broker)),
+      guard: (state, { broker }) =>
+        !state.down.includes(broker) && fullMapAt(config, logOf(state, broker)) !== undefined,
+      effect: (draft, { broker }) =>
+        changeLog(draft, broker, (log) => afterPass(config, draft, broker, fullMapAt(config, log))),
     }),
     action<CompactedPartition>("PassDeleteRetention", {
       kind: "workload",
@@ -99,27 +102,32 @@ function passEnd({ compaction }: CompactionConfig, log: Log): number {
   return log.batches.findLast(({ first }) => first <= limit)?.first ?? 0
 }
 
-/** The cleaner picks only a log that has some. */
-function dirtyBatches(config: CompactionConfig, state: View, broker: BrokerId): readonly Batch[] {
-  if (state.down.includes(broker)) return []
+/** Kafka picks only a log with dirty records. In a repeated pass those have other keys, which the model leaves out. */
+function isWorthCleaning(config: CompactionConfig, state: View, broker: BrokerId): boolean {
   const log = logOf(state, broker)
   const end = passEnd(config, log)
-  return log.batches.filter(({ first }) => first >= log.dirtyFrom && first < end)
+  if (end !== log.dirtyFrom || end === log.start) return end > log.dirtyFrom
+  const { batches } = afterPass(config, state, broker)
+  return log.batches.some((batch, at) => batch !== batches[at])
 }
 
-/** In a partial pass, the dirty batches share one segment, and the map has room for the first data batch. */
-const fullMapAt = (config: CompactionConfig, state: View, broker: BrokerId): number | undefined =>
-  dirtyBatches(config, state, broker).filter(({ marker }) => !marker)[1]?.first
+/** In a partial pass, the dirty batches share one segment, and the map has room for the keys of one batch. */
+function fullMapAt(config: CompactionConfig, log: Log): number | undefined {
+  const end = passEnd(config, log)
+  const scan = new TransactionScan(producersOf(log).aborted)
+  const mapped = log.batches.filter((batch) => !scan.isObsolete(batch) && !batch.marker && batch.records.length > 0)
+  return mapped.filter(({ first }) => first >= log.dirtyFrom && first < end)[1]?.first
+}
 
-function clean(config: CompactionConfig, draft: PartitionDraft, broker: BrokerId, mapEnd?: number): void {
-  const { now } = draft
-  const log = logOf(draft, broker)
+function afterPass(config: CompactionConfig, state: View, broker: BrokerId, mapEnd?: number): Log {
+  const { now } = state
+  const log = logOf(state, broker)
   const end = passEnd(config, log)
   const dirtyFrom = mapEnd ?? end
   const horizonFor = (batch: Batch): number | undefined =>
     config.compaction.replicas === "independent" ||
     eachBroker(config).every((one) =>
-      isDoneWith(one.broker === broker ? { ...log, dirtyFrom } : logOf(draft, one.broker), batch),
+      isDoneWith(one.broker === broker ? { ...log, dirtyFrom } : logOf(state, one.broker), batch),
     )
       ? now + 1
       : undefined
@@ -127,7 +135,7 @@ function clean(config: CompactionConfig, draft: PartitionDraft, broker: BrokerId
   const { batches, aborted } = cleaned(config.compaction, log.batches, pass)
   const before = snapshotAt(log, end)
   const snapshot = { ...before, aborted: aborted.filter(({ last }) => last < before.offset) }
-  changeLog(draft, broker, () => ({ ...log, batches, dirtyFrom, snapshot }))
+  return { ...log, batches, dirtyFrom, snapshot }
 }
 
 /** Whether a replica has removed all records that a tombstone or a marker applies to. */

@@ -19,6 +19,7 @@ export const noProducers: ProducerSnapshot = { producers: {}, aborted: [] }
 
 /** The state after more batches (ProducerAppendInfo.append). */
 export function producersAfter(before: ProducerSnapshot, batches: readonly Batch[]): ProducerSnapshot {
+  if (batches.every(({ producer }) => producer === undefined)) return before
   const [producers, aborted] = [{ ...before.producers }, [...before.aborted]]
   for (const batch of batches) {
     if (batch.producer === undefined) continue

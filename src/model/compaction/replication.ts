@@ -23,7 +23,7 @@ export function replicationActions(config: CompactionConfig): readonly Action<Co
       cites: ["compaction.gaps", "compaction.epoch-starts"],
       choices,
       guard: (state, { broker }) =>
-        state.isr.includes(broker) === isInSync && !state.down.includes(broker) && hasNews(state, broker),
+        state.isr.includes(broker) === isInSync && !state.down.includes(broker) && hasNews(config, state, broker),
       effect: (draft, { broker }) => fetch(config, draft, broker),
     })
   const restart = (draft: PartitionDraft, { broker }: OfBroker): void => {
@@ -88,13 +88,12 @@ export function advance({ kafka }: CompactionConfig, draft: PartitionDraft): voi
   draft.history.committed = Math.max(draft.history.committed, highWatermark)
 }
 
-function hasNews(state: Visible<CompactedPartition>, broker: BrokerId): boolean {
+function hasNews({ compaction }: CompactionConfig, state: Visible<CompactedPartition>, broker: BrokerId): boolean {
   const [own, leader] = [logOf(state, broker), logOf(state)]
+  const [next] = batchesFrom(leader, own.end)
+  if (next) return next.first <= Math.max(own.end, leader.start) || compaction.gaps === "accepted"
   return (
-    batchesFrom(leader, own.end).length > 0 ||
-    own.start < leader.start ||
-    own.highWatermark < Math.min(own.end, leader.highWatermark) ||
-    mayJoin(state, broker)
+    own.start < leader.start || own.highWatermark < Math.min(own.end, leader.highWatermark) || mayJoin(state, broker)
   )
 }
 

@@ -3,27 +3,33 @@ import type { CompactionConfig } from "../../src/model/compaction/config.ts"
 import type { Log } from "../../src/model/compaction/log.ts"
 import { afterFetch, type Reading, readingFrom } from "../../src/model/compaction/reading.ts"
 import { type CompactedPartition, logOf } from "../../src/model/compaction/state.ts"
+import { memoizeOn } from "../../src/model/memoized.ts"
 
 /* What the producers were told, which no cleaner changes, and what readers get. */
 
+type Outcome = "committed" | "aborted" | "open"
+
 /** The fate of a data batch. It is `open` until it is committed in the log, and its transaction's marker too. */
-export function outcomeOf({ written, history }: CompactedPartition, batch: Batch): "committed" | "aborted" | "open" {
+function outcomeOf(written: readonly Batch[], committed: number, batch: Batch): Outcome {
   const decisive = batch.producer?.isTransactional
     ? written.find(({ marker, first, producer }) => marker && first > batch.last && producer?.id === batch.producer?.id)
     : batch
-  if (decisive === undefined || decisive.last >= history.committed) return "open"
+  if (decisive === undefined || decisive.last >= committed) return "open"
   return decisive.marker === "abort" ? "aborted" : "committed"
 }
 
-export const recordsThatAre = (
-  state: CompactedPartition,
-  outcome: ReturnType<typeof outcomeOf>,
-): readonly KeyedRecord[] =>
-  state.written.flatMap((batch) => (!batch.marker && outcomeOf(state, batch) === outcome ? batch.records : []))
+const byOutcome = memoizeOn((written: readonly Batch[], committed) => {
+  const records: Record<Outcome, KeyedRecord[]> = { committed: [], aborted: [], open: [] }
+  for (const batch of written) if (!batch.marker) records[outcomeOf(written, committed, batch)].push(...batch.records)
+  return records
+})
+
+export const recordsThatAre = ({ written, history }: CompactedPartition, outcome: Outcome): readonly KeyedRecord[] =>
+  byOutcome(written, history.committed)[outcome]
 
 /** How far a read_committed consumer must get. */
 export const stableEnd = (state: CompactedPartition): number =>
-  Math.min(state.history.committed, ...recordsThatAre(state, "open").map(({ offset }) => offset))
+  Math.min(state.history.committed, recordsThatAre(state, "open")[0]?.offset ?? Number.POSITIVE_INFINITY)
 
 /** The last record of each key. */
 export const tableOf = (records: readonly KeyedRecord[]): ReadonlyMap<KeyedRecord["key"], KeyedRecord> =>
@@ -36,21 +42,21 @@ export interface Reader extends Reading {
 }
 
 /** A log once its replica has learned the high watermark. */
-const committedLog = (state: CompactedPartition, broker: number): Log => ({
-  ...logOf(state, broker),
-  highWatermark: state.history.committed,
-})
+const committedLog = memoizeOn(
+  (log: Log, highWatermark): Log => (log.highWatermark === highWatermark ? log : { ...log, highWatermark }),
+)
 
 /** What a new consumer would get from each in-sync replica. Any of them can become the leader. */
-export const newReaders = ({ compaction }: CompactionConfig, state: CompactedPartition): readonly Reader[] =>
-  state.isr.map((broker) => {
-    const log = committedLog(state, broker)
-    return {
+export function newReadersFor({ compaction }: CompactionConfig): (state: CompactedPartition) => readonly Reader[] {
+  const readerOf = memoizeOn(
+    (log: Log, broker): Reader => ({
       ...afterFetch(compaction, log, readingFrom(log.start)),
       reader: `a reader of broker ${broker}`,
       wasLateFor: () => false,
-    }
-  })
+    }),
+  )
+  return (state) => state.isr.map((id) => readerOf(committedLog(logOf(state, id), state.history.committed), id))
+}
 
 /** The consumer that reads while the logs change, if it has started. */
 export function runningReaders({ consumer, history }: CompactedPartition): readonly Reader[] {
@@ -61,7 +67,8 @@ export function runningReaders({ consumer, history }: CompactedPartition): reado
 /** That consumer, if a fetch of one batch gets it no further. */
 export const stuckConsumer = ({ compaction }: CompactionConfig, state: CompactedPartition): readonly Reader[] =>
   runningReaders(state).filter(
-    (one) => afterFetch(compaction, committedLog(state, state.leader), one, 1).position === one.position,
+    (one) =>
+      afterFetch(compaction, committedLog(logOf(state), state.history.committed), one, 1).position === one.position,
   )
 
 export interface WrongKey {

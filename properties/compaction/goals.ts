@@ -23,7 +23,7 @@ const expiry = (
       return (
         pass?.was.batches.some(
           (one, at, all) =>
-            one.deleteHorizon && one.records.length > 0 && isGone(one) && isMeant(one, all.slice(at + 1, -1)),
+            one.deleteHorizon && one.records.length > 0 && isGone(one) && isMeant(one, all.slice(at + 1)),
         ) === true
       )
     },
@@ -74,17 +74,17 @@ function expires(config: CompactionConfig, records: number, passes: number): boo
 
 export const needsOfCompaction: Needs<CompactionConfig> = {
   "a-tombstone-expires": need(
-    "two keys, four records, two passes and a retention period",
-    (config) => config.kafka.keys > 1 && config.compaction.tombstones === "afterRetention" && expires(config, 4, 2),
+    "two records, two passes and a retention period",
+    (config) => config.compaction.tombstones === "afterRetention" && expires(config, 2, 2),
   ),
   "a-marker-expires": need(
-    "a transactional producer, six records, three passes and a retention period",
-    (config) => config.kafka.producers.includes("transactional") && expires(config, 6, 3),
+    "a transactional producer, two records, three passes and a retention period",
+    (config) => config.kafka.producers.includes("transactional") && expires(config, 2, 3),
   ),
   "a-follower-crosses-a-gap": need(
-    "three records, a pass, and a crash that does not stop writes",
+    "two records, a pass, and a crash that does not stop writes",
     (config) =>
-      compacts(config, 3, 1) &&
+      compacts(config, 2, 1) &&
       config.budgets.brokerCrashes > 0 &&
       config.kafka.replicationFactor > config.kafka.minInsyncReplicas,
   ),

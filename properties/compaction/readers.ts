@@ -2,7 +2,7 @@ import { always, type Property, type Where } from "../../src/engine/property.ts"
 import type { CompactionConfig } from "../../src/model/compaction/config.ts"
 import type { CompactedPartition as State } from "../../src/model/compaction/state.ts"
 import {
-  newReaders,
+  newReadersFor,
   type Reader,
   recordsThatAre,
   runningReaders,
@@ -26,7 +26,8 @@ const placeOf = (wrong: WrongKey | undefined): Where | null =>
 
 /** What read_committed consumers of a compacted topic rely on. */
 export function readerProperties(config: CompactionConfig): readonly Property<State>[] {
-  const readers = (state: State): readonly Reader[] => [...newReaders(config, state), ...runningReaders(state)]
+  const newReaders = newReadersFor(config)
+  const readers = (state: State): readonly Reader[] => [...newReaders(state), ...runningReaders(state)]
   const allWrongKeys = (state: State): readonly WrongKey[] => readers(state).flatMap((one) => wrongKeys(state, one))
   return [
     always<State>({
@@ -56,9 +57,7 @@ export function readerProperties(config: CompactionConfig): readonly Property<St
       cites: ["compaction.markers", "compaction.last-batch", "compaction.next-offset"],
       broken(state) {
         const end = stableEnd(state)
-        const stuck = [...newReaders(config, state), ...stuckConsumer(config, state)].find(
-          ({ position }) => position < end,
-        )
+        const stuck = [...newReaders(state), ...stuckConsumer(config, state)].find(({ position }) => position < end)
         return stuck ? { reader: stuck.reader, offset: stuck.position, end } : null
       },
     }),
@@ -67,7 +66,7 @@ export function readerProperties(config: CompactionConfig): readonly Property<St
       says: "A read_committed consumer ends up with the same keys and values on each in-sync replica",
       cites: ["compaction.independent-replicas", "compaction.epoch-starts"],
       broken(state) {
-        const all = newReaders(config, state)
+        const all = newReaders(state)
         return all.flatMap((one) => all.flatMap((other) => differences(state, one, other)))[0] ?? null
       },
     }),

@@ -23,6 +23,10 @@ export const compactionSystem: System = system({
   assumes: "Elections are clean, and clients are assumed to be like Java's.",
   promptGroups: ["fetches"],
   storedTraces: compactionFitting,
-  sweep: () => ({ work: { records: 3, cleanings: 1 } }),
+  sweep: ({ kafka }) => ({
+    work: { records: 2, cleanings: 2, retentionPeriods: 1 },
+    settings: kafka.producers.toSorted().map((type) => ({ "kafka.producers": [type], "kafka.keys": 1 })),
+    about: "with one producer and one key",
+  }),
   ...byNeeds((config) => [...readerProperties(config), ...replicaProperties, ...compactionGoals], needsOfCompaction),
 })

@@ -6,7 +6,7 @@ const system = "compaction"
 const small = (kafka: Config, budgets: Config = {}): Config => ({
   kafka: { replicationFactor: 1, keys: 1, ...kafka },
   prompt: ["fetches"],
-  budgets: { records: 3, cleanings: 1, retentionPeriods: 0, brokerCrashes: 0, ...budgets },
+  budgets: { records: 2, cleanings: 1, retentionPeriods: 0, brokerCrashes: 0, ...budgets },
 })
 
 const transactional = { producers: ["transactional"] }
@@ -16,14 +16,14 @@ export const compactionWrongModels: readonly WrongModel[] = [
     property: "latest-values-survive",
     system,
     wrong: "an aborted record replaces the value of its key",
-    config: small(transactional, { records: 2 }),
+    config: small(transactional),
     set: { "compaction.offsetMap": "allRecords" },
   },
   {
     property: "deleted-keys-stay-deleted",
     system,
     wrong: "the first pass removes a tombstone",
-    config: small({ keys: 2 }, { reads: 1 }),
+    config: small({}, { reads: 1 }),
     set: { "compaction.tombstones": "atOnce" },
   },
   {
@@ -37,7 +37,7 @@ export const compactionWrongModels: readonly WrongModel[] = [
     property: "aborted-values-stay-hidden",
     system,
     wrong: "a follower misses an abort marker, which a record with the same key has replaced",
-    config: small({ ...transactional, replicationFactor: 2 }, { records: 2, brokerCrashes: 1 }),
+    config: small({ ...transactional, replicationFactor: 2 }, { brokerCrashes: 1 }),
     set: { "compaction.markerKeys": "compared" },
   },
   {
@@ -58,7 +58,7 @@ export const compactionWrongModels: readonly WrongModel[] = [
     property: "compaction-frees-space",
     system,
     wrong: "the cleaner never removes a tombstone",
-    config: small({ keys: 2 }, { cleanings: 2, retentionPeriods: 1, records: 4 }),
+    config: small({}, { cleanings: 2, retentionPeriods: 1 }),
     set: { "compaction.tombstones": "never" },
   },
   {

@@ -9,7 +9,7 @@ config:
     cleanup.policy: compact,delete
     producers: [transactional, plain]
   # How often each may happen in one run. Each run picks a few types at random, and favours larger budgets.
-  budgets: { records: 10, cleanings: 10, retentionPeriods: 4, brokerCrashes: 3 }
+  budgets: { records: 10, cleanings: 10, retentionPeriods: 6, brokerCrashes: 5 }
 otherBudgets: 2
 # The search picks a random entry of each list, and favours earlier ones.
 vary:

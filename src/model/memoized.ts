@@ -24,3 +24,14 @@ function remember<K, V>(known: Map<K, V>, key: K, value: V): V {
   known.set(key, value)
   return value
 }
+
+/** The same for a value that never changes, and a number. The results go when the value does. */
+export function memoizeOn<A extends object, N>(make: (a: A, b: number) => N): (a: A, b: number) => N {
+  const known = new WeakMap<A, N[]>()
+  return (a, b) => {
+    const results = known.get(a) ?? []
+    if (results.length === 0) known.set(a, results)
+    results[b] ??= make(a, b)
+    return results[b]
+  }
+}

@@ -1,5 +1,4 @@
 import { type Action, action, type Visible } from "../../engine/model.ts"
-import type { BrokerId } from "../broker/ids.ts"
 import type { Batch } from "./batch.ts"
 import { cleanableEnd, cleaned } from "./cleaner.ts"
 import { eachProducer, type OfProducer } from "./clients.ts"
@@ -10,6 +9,9 @@ import { type CompactedPartition, changeLog, logOf } from "./state.ts"
 import { TransactionScan } from "./transaction-scan.ts"
 
 type View = Visible<CompactedPartition>
+
+/** With `rolls`, a new segment begins first, so that the last batch can be cleaned too. */
+type Cleaning = OfBroker & { readonly rolls: boolean }
 
 const cleanerRules = [
   "latest-value",
@@ -28,13 +30,13 @@ export function cleanupActions(config: CompactionConfig): readonly Action<Compac
     config.kafka.cleanupPolicy.includes(policy) ? eachBroker(config) : []
   const logsOf = (state: View): readonly Log[] => eachBroker(config).map(({ broker }) => logOf(state, broker))
   return [
-    action<CompactedPartition, OfBroker>("CleanLog", {
+    action<CompactedPartition, Cleaning>("CleanLog", {
       kind: "workload",
       spends: "cleanings",
       cites: cleanerRules.map((rule) => `compaction.${rule}`),
-      choices: brokersIf("compact"),
-      guard: (state, { broker }) => !state.down.includes(broker) && isWorthCleaning(config, state, broker),
-      effect: (draft, { broker }) => changeLog(draft, broker, () => afterPass(config, draft, broker)),
+      choices: brokersIf("compact").flatMap((one) => [false, true].map((rolls) => ({ ...one, rolls }))),
+      guard: (state, choice) => !state.down.includes(choice.broker) && isWorthCleaning(config, state, choice),
+      effect: (draft, choice) => changeLog(draft, choice.broker, () => afterPass(config, draft, choice)),
     }),
     action<CompactedPartition, OfBroker>("CleanLogPartly", {
       kind: "fault",
@@ -44,7 +46,7 @@ export function cleanupActions(config: CompactionConfig): readonly Action<Compac
       guard: (state, { broker }) =>
         !state.down.includes(broker) && fullMapAt(config, logOf(state, broker)) !== undefined,
       effect: (draft, { broker }) =>
-        changeLog(draft, broker, (log) => afterPass(config, draft, broker, fullMapAt(config, log))),
+        changeLog(draft, broker, (log) => afterPass(config, draft, { broker, rolls: false }, fullMapAt(config, log))),
     }),
     action<CompactedPartition>("PassDeleteRetention", {
       kind: "workload",
@@ -97,17 +99,19 @@ export function cleanupActions(config: CompactionConfig): readonly Action<Compac
 const secondSegment = ({ batches, end }: Log): number => batches[1]?.first ?? end
 
 /** The base offset of the first segment that the cleaner must leave alone. */
-function passEnd({ compaction }: CompactionConfig, log: Log): number {
+function passEnd({ compaction }: CompactionConfig, log: Log, rolls = false): number {
   const limit = cleanableEnd(compaction, { highWatermark: log.highWatermark, firstUnstable: firstUnstable(log) })
+  if (rolls && limit === log.end) return limit
   return log.batches.findLast(({ first }) => first <= limit)?.first ?? 0
 }
 
 /** Kafka picks only a log with dirty records. In a repeated pass those have other keys, which the model leaves out. */
-function isWorthCleaning(config: CompactionConfig, state: View, broker: BrokerId): boolean {
-  const log = logOf(state, broker)
-  const end = passEnd(config, log)
+function isWorthCleaning(config: CompactionConfig, state: View, cleaning: Cleaning): boolean {
+  const log = logOf(state, cleaning.broker)
+  const end = passEnd(config, log, cleaning.rolls)
+  if (cleaning.rolls && end < log.end) return false
   if (end !== log.dirtyFrom || end === log.start) return end > log.dirtyFrom
-  const { batches } = afterPass(config, state, broker)
+  const { batches } = afterPass(config, state, cleaning)
   return log.batches.some((batch, at) => batch !== batches[at])
 }
 
@@ -119,10 +123,10 @@ function fullMapAt(config: CompactionConfig, log: Log): number | undefined {
   return mapped.filter(({ first }) => first >= log.dirtyFrom && first < end)[1]?.first
 }
 
-function afterPass(config: CompactionConfig, state: View, broker: BrokerId, mapEnd?: number): Log {
+function afterPass(config: CompactionConfig, state: View, { broker, rolls }: Cleaning, mapEnd?: number): Log {
   const { now } = state
   const log = logOf(state, broker)
-  const end = passEnd(config, log)
+  const end = passEnd(config, log, rolls)
   const dirtyFrom = mapEnd ?? end
   const horizonFor = (batch: Batch): number | undefined =>
     config.compaction.replicas === "independent" ||

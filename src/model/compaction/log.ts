@@ -1,5 +1,6 @@
 import { epochsBefore, epochsFrom, epochsWith } from "../broker/decisions/leader-epochs.ts"
 import type { EpochStart } from "../broker/replica/state.ts"
+import { memoizeOn } from "../memoized.ts"
 import type { Batch } from "./batch.ts"
 import { firstOpenOffset, noProducers, type ProducerSnapshot, producersAfter } from "./producers.ts"
 
@@ -30,12 +31,15 @@ export const emptyLog = (start = 0): Log => ({
   snapshot: { ...noProducers, offset: start },
 })
 
-/** The producer state after the batches below an offset. */
-export const producersOf = ({ snapshot, batches, end }: Log, below = end): ProducerSnapshot =>
+const producersBelow = memoizeOn(({ snapshot, batches }: Log, below) =>
   producersAfter(
     snapshot,
     batches.filter(({ first }) => first >= snapshot.offset && first < below),
-  )
+  ),
+)
+
+/** The producer state after the batches below an offset. */
+export const producersOf = (log: Log, below = log.end): ProducerSnapshot => producersBelow(log, below)
 
 /** Kafka takes a snapshot at each segment roll. The model takes it only when it is about to remove something below it. */
 export const snapshotAt = (log: Log, offset: number): Log["snapshot"] => ({

@@ -1,5 +1,5 @@
 import { castDraft, type Draft } from "immer"
-import { current } from "../../engine/draft/index.ts"
+import { original } from "../../engine/draft/index.ts"
 import { invariant } from "../../support/errors.ts"
 import type { BrokerId } from "../broker/ids.ts"
 import type { Budgets } from "../budgets.ts"
@@ -35,11 +35,11 @@ export interface CompactedPartition {
 
 export type PartitionDraft = Draft<CompactedPartition>
 
-/** A broker's log as plain data, by default the leader's. */
+/** A broker's log as plain data, by default the leader's. Effects replace a log, and never change it in place. */
 export function logOf(state: Pick<CompactedPartition, "logs" | "leader">, broker = state.leader): Log {
   const log = state.logs[broker]
   invariant(log, `no broker ${broker}`)
-  return current(log)
+  return original(log)
 }
 
 export function changeLog(draft: PartitionDraft, broker: BrokerId, change: (log: Log) => Log): void {

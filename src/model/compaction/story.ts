@@ -23,6 +23,8 @@ const deeds: Deeds = {
   ExpireProducer: ["the id of producer {producer}", "expires"],
 }
 
+const afterRoll: Deeds = { CleanLog: ["broker {broker}", "rolls a segment and compacts its log"] }
+
 const places: Readonly<Record<string, string>> = {
   "latest-values-survive": "{reader} ends up with {found} for {key}, but the latest acknowledged value is {expected}",
   "deleted-keys-stay-deleted": "{reader} ends up with {key}={found}, although {key} was deleted at offset {offset}",
@@ -83,7 +85,7 @@ export const compactionStory: Story<State> = {
     ),
   }),
   happenings: (before, after, step) => [
-    ...deedIn(deeds, step),
+    ...deedIn((step.choice as { rolls?: boolean }).rolls ? afterRoll : deeds, step),
     ...newsOfClients(before, after, step),
     ...brokersOf(after).flatMap((broker) => newsOfBroker(before, after, broker, step)),
   ],

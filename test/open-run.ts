@@ -58,7 +58,7 @@ export function openRun(rules: OpenRules, controllers = 3) {
     },
     async commit(group: number) {
       const offset = BigInt(count)
-      const offsets = { "orders-0": { offset, leaderEpoch: 0, metadata: "" } }
+      const offsets = { "orders-0": { offset, leaderEpoch: 0, metadata: "", time: 0 } }
       const input = { kind: "OffsetCommit", memberId: "", instanceId: null, generation: -1, offsets } as const
       const { error } = await driver.groups.submit(leaderOf(offsetsLog), `g${group}`, input, {})
       if (error === "NONE") seen.commits.set(`g${group}`, offset)

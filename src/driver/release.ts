@@ -14,7 +14,7 @@ export interface Profiles {
   readonly zookeeper?: string
 }
 
-type SystemName = "cluster" | "kraft" | "zookeeper" | "consumer-groups"
+type SystemName = "cluster" | "kraft" | "zookeeper" | "consumer-groups" | "compaction"
 
 export function systemCalled(name: SystemName): System {
   const system = systems.find((one) => one.name === name)

@@ -28,7 +28,7 @@ export async function commitWith(
       hasKnown = true
       const metadata = entry.committedMetadata ?? ""
       const isTooLarge = metadata.length > metadataLengthMax
-      if (!isTooLarge) offsets[found.partition] = { offset, leaderEpoch, metadata }
+      if (!isTooLarge) offsets[found.partition] = { offset, leaderEpoch, metadata, time: Date.now() }
       return { partitionIndex, isTooLarge }
     }),
   }))

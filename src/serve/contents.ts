@@ -14,7 +14,8 @@ import { type Topic, topicsAt } from "./topic-index.ts"
 import { isInternal } from "./topics.ts"
 import type { ClusterStatus, GroupStatus, RecordOptions, StoredRecord } from "./types.ts"
 
-function topicNamed(server: Server, name: string): Topic {
+/** A topic of applications. Throws for any other name. */
+export function topicNamed(server: Server, name: string): Topic {
   const { byName } = topicsAt(server)
   const topic = byName.get(name)
   if (topic !== undefined && !isInternal(name)) return topic
@@ -121,6 +122,8 @@ export function clusterStatus(server: Server, withInternal = false): Omit<Cluste
             replicas: [...replicas],
             isr: [...isr],
             minInsyncReplicas: metadata.topics[topicOf(name)]?.minInsyncReplicas ?? 1,
+            isCompacted: server.plan.settings.ofTopic(topicOf(name), "cleanup.policy").includes("compact"),
+            logStartOffset: (leader && driver.replica(leader, name)?.logStart) ?? 0,
           },
         ]),
     ),

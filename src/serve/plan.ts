@@ -1,3 +1,4 @@
+import { cleanerBehaviour } from "../model/compaction/behaviour.ts"
 import { coordinatorBehaviour } from "../model/groups/coordinator/behaviour.ts"
 import { kraftClusterConfig } from "../model/kraft/config.ts"
 import { openRules } from "../model/open/cluster.ts"
@@ -9,7 +10,11 @@ import { brokerSettingNames, initialSettings } from "./settings/initial.ts"
 import { addTopic } from "./topics.ts"
 import type { ClusterOptions, TopicOptions } from "./types.ts"
 
-const newestRules = openRules(kraftClusterConfig.parse({ transactions: {} }), coordinatorBehaviour.parse({}))
+const newestRules = openRules(
+  kraftClusterConfig.parse({ transactions: {} }),
+  coordinatorBehaviour.parse({}),
+  cleanerBehaviour.parse({}),
+)
 
 /** The rules and the settings that the options ask for. */
 export async function planOf(

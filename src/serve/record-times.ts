@@ -1,7 +1,9 @@
 import { batchesRetained } from "../model/broker/decisions/producer-state.ts"
+import { isGap } from "../model/broker/replica/gaps.ts"
 import type { Replica } from "../model/broker/replica/state.ts"
+import { directoryOf } from "../model/open/log-cleaner.ts"
 import { cached } from "../support/collections.ts"
-import { batchLayout, firstKind } from "../wire/kafka/records/produced.ts"
+import { batchLayout } from "../wire/kafka/records/produced.ts"
 import { readBatches } from "../wire/kafka/records.ts"
 import type { Store } from "./store.ts"
 
@@ -16,7 +18,10 @@ interface Deleted {
   readonly lastBatches: Map<bigint, readonly Pick<Position, "offset" | "timestamp">[]>
 }
 
-const deleted = new WeakMap<Replica["log"], Deleted>()
+const deleted = new WeakMap<object, Deleted>()
+
+const deletedOf = (replica: Replica): Deleted =>
+  cached(deleted, directoryOf(replica), () => ({ lastBatches: new Map() }))
 
 /** The first record whose time is not before the given one. */
 export function firstRecordSince(store: Store, replica: Replica, time: number): Position | undefined {
@@ -30,28 +35,34 @@ export function firstRecordSince(store: Store, replica: Replica, time: number): 
 
 /** The first record with the largest time (KIP-734). As in Kafka, it may be a deleted one. */
 export function latestRecord(store: Store, replica: Replica, end = replica.log.length): Position | undefined {
-  const before = deleted.get(replica.log)?.latest
+  const before = deletedOf(replica).latest
   let time = before?.timestamp ?? 0
   for (const { maxTimestamp } of store.batchesOf(replica, end)) time = Math.max(time, maxTimestamp)
   return time === before?.timestamp ? before : firstRecordSince(store, replica, time)
 }
 
-/** The time of the batch that a producer has sent again. */
-export const timeOfBatch = (store: Store, replica: Replica, producerId: bigint, offset: number): number =>
-  offset >= replica.logStart
-    ? store.batchAt(replica, offset).maxTimestamp
-    : (deleted
-        .get(replica.log)
-        ?.lastBatches.get(producerId)
-        ?.find((one) => one.offset === offset)?.timestamp ?? -1)
+/** The time with which one of a producer's last batches was appended, or −1. */
+export function timeOfBatch(store: Store, replica: Replica, producerId: bigint, offset: number): number {
+  const remembered = deletedOf(replica)
+    .lastBatches.get(producerId)
+    ?.find((one) => one.offset === offset)
+  if (remembered) return remembered.timestamp
+  return offset < replica.logStart || isGap(replica.log[offset]) ? -1 : store.batchAt(replica, offset).maxTimestamp
+}
 
-/** Must be called before the records below `end` are deleted. */
+/** Must be called before DeleteRecords deletes the records below `end`. Kafka keeps their segment. */
 export function rememberTimes(store: Store, replica: Replica, end: number): void {
-  const known = cached(deleted, replica.log, (): Deleted => ({ lastBatches: new Map() }))
-  known.latest = latestRecord(store, replica, end)
+  deletedOf(replica).latest = latestRecord(store, replica, end)
+  rememberProducerTimes(store, replica, end)
+}
+
+/** Must be called before any record below `end` is removed. A marker can follow each batch. */
+export function rememberProducerTimes(store: Store, replica: Replica, end: number): void {
+  const { lastBatches } = deletedOf(replica)
   for (const { bytes, first: offset, maxTimestamp: timestamp } of store.batchesOf(replica, end)) {
     const id = bytes.readBigInt64BE(batchLayout.producerId)
-    if (offset >= replica.logStart && firstKind(bytes) !== "control")
-      known.lastBatches.set(id, [...(known.lastBatches.get(id) ?? []), { offset, timestamp }].slice(-batchesRetained))
+    const before = lastBatches.get(id) ?? []
+    if (offset > (before.at(-1)?.offset ?? -1))
+      lastBatches.set(id, [...before, { offset, timestamp }].slice(-2 * batchesRetained))
   }
 }

@@ -1,3 +1,4 @@
+import { afterGap } from "../model/broker/replica/gaps.ts"
 import type { Replica } from "../model/broker/replica/state.ts"
 import type { Marker } from "../model/transactions/entries.ts"
 import { invariant } from "../support/errors.ts"
@@ -64,19 +65,19 @@ export class Store {
   }
 
   /** The batch that holds an offset of a log. */
-  batchAt({ log }: Replica, offset: number): StoredBatch & { readonly first: number; readonly epoch: number } {
+  batchAt({ log }: Replica, offset: number): StoredBatch & Readonly<Record<"first" | "epoch" | "value", number>> {
     const entry = log[offset]
     const batch = entry && this.#batches.get(entry.value)
     invariant(entry && batch, "a log names a batch that is not stored")
-    const [first, { epoch }, { count, maxTimestamp, size }] = [offset - (entry.offsetDelta ?? 0), entry, batch]
-    return { bytes: placeBatch(batch.bytes, first, epoch), count, maxTimestamp, size, first, epoch }
+    const [first, { epoch, value }, { count, maxTimestamp, size }] = [offset - (entry.offsetDelta ?? 0), entry, batch]
+    return { bytes: placeBatch(batch.bytes, first, epoch), count, maxTimestamp, size, first, epoch, value }
   }
 
   /** The batches of a log between two offsets. */
   *batchesOf(replica: Replica, end: number, start = 0): Iterable<ReturnType<Store["batchAt"]>> {
-    for (let offset = Math.max(start, replica.logStart); offset < end; ) {
+    for (let offset = afterGap(replica, Math.max(start, replica.logStart)); offset < end; ) {
       const batch = this.batchAt(replica, offset)
-      offset = batch.first + batch.count
+      offset = afterGap(replica, batch.first + batch.count)
       yield batch
     }
   }

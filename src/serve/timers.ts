@@ -1,12 +1,13 @@
 import type { Timeout } from "../model/groups/coordinator/requests.ts"
 import type { TransactionalId } from "../model/transactions/entries.ts"
 import { cached } from "../support/collections.ts"
+import { cleanupTimers } from "./cleanup/schedule.ts"
 import { groupTimers } from "./group-timers.ts"
 import type { Server } from "./server.ts"
 
 /** A timeout that runs. The model says which do, and what follows. */
 export interface Timer {
-  readonly kind: "broker" | "follower" | "election" | "transaction" | Timeout["timer"]
+  readonly kind: "broker" | "follower" | "election" | "transaction" | "cleanup" | Timeout["timer"]
   readonly key: string
   readonly ms: number
   /** The group or the transactional id. */
@@ -57,6 +58,7 @@ export function* runningTimers(server: Server): Iterable<Timer> {
         fire: () => driver.happen("ElectPeriodically", { partition }),
       }
   yield* groupTimers(server)
+  yield* cleanupTimers(server)
 }
 
 /** Fires the chosen timers, and returns their number. Each may end others of its group, so those are chosen again. */

@@ -34,6 +34,10 @@ export interface PartitionStatus {
   readonly replicas: readonly number[]
   readonly isr: readonly number[]
   readonly minInsyncReplicas: number
+  /** Whether its `cleanup.policy` has `compact`. */
+  readonly isCompacted: boolean
+  /** That of its leader, or 0 without one. */
+  readonly logStartOffset: number
 }
 
 export interface GroupStatus {

@@ -30,6 +30,7 @@ Options
   --brokers N            from 1 to 7 (default 3)
   --controllers N        from 1 to 5 (default 3)
   --topic NAME[:P[:R]]   create a topic with P partitions and replication factor R; may be repeated
+                         topic settings can follow: prices:1:cleanup.policy=compact
   --kafka RELEASE        behave like this Kafka release, such as 3.9 (default: the newest)
   --set KEY=VALUE        a broker setting, also as KAFKA_KEY, or a model rule (see quorate rules); may be repeated
   --set-file FILE        read broker settings from a Compose file, an env file or a server.properties

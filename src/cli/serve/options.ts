@@ -15,13 +15,31 @@ export const clusterFlags = {
   "set-file": { type: "string", multiple: true },
 } as const
 
+/** Any comma but that of `cleanup.policy=compact,delete`. */
+const betweenTopics = /(?<!cleanup\.policy=\w+),|,(?!\s*(?:compact|delete)(?:[:,]|$))/
+
 function topicIn(text: string): readonly [string, TopicOptions] {
-  const [, name, partitions, replicas] = /^([^:]+)(?::(\d+)(?::(\d+))?)?$/.exec(text.trim()) ?? []
+  const [, name, partitions, replicas, rest] =
+    /^([^:]+)(?::(\d+)(?::(\d+))?)?((?::[\w.]+=[^:=]*)*)$/.exec(text.trim()) ?? []
   if (name === undefined)
-    throw new QuorateError("USAGE", `--topic: expected NAME or NAME:PARTITIONS, such as orders:6, found ${text}`)
+    throw new QuorateError(
+      "USAGE",
+      `--topic: expected NAME or NAME:PARTITIONS, such as orders:6, found ${text}. Settings can follow: orders:6:cleanup.policy=compact`,
+    )
   return [
     name,
-    { partitions: wholeNumber("topic", partitions, 1), replicationFactor: wholeNumber("topic", replicas, 1) },
+    {
+      partitions: wholeNumber("topic", partitions, 1),
+      replicationFactor: wholeNumber("topic", replicas, 1),
+      ...(rest && {
+        settings: Object.fromEntries(
+          rest
+            .slice(1)
+            .split(":")
+            .map((one) => one.split("=")),
+        ),
+      }),
+    },
   ]
 }
 
@@ -33,7 +51,7 @@ export function clusterOptionsIn({
   set = [],
   "set-file": files = [],
 }: ReturnType<typeof parse<typeof clusterFlags>>["values"]): ClusterOptions {
-  const topics = topic.flatMap((text) => text.split(",")).map(topicIn)
+  const topics = topic.flatMap((text) => text.split(betweenTopics)).map(topicIn)
   for (const [name, same] of groupedBy(topics, ([one]) => one))
     if (same.length > 1) throw new QuorateError("USAGE", `--topic: expected each topic once, found ${name} twice`)
   return {

@@ -132,7 +132,7 @@ test("logs keep only their live entries, and a broker with a new disk can take o
   await repeat(600, () => play("commit", 2))
   await repeat(200, transaction)
   await play("send")
-  driver.deleteRecords(1, "orders-0", 401)
+  driver.logs.deleteBelow({ broker: 1, partition: "orders-0" }, 401)
   await play("crash", 3)
   await play("loseDisk", 3)
   for (const partition of ["orders-0", offsetsLog, transactionLog])

@@ -1,7 +1,5 @@
 import type { ReplicaPair } from "../../model/broker/actions/participants.ts"
 import type { BrokerId, PartitionName } from "../../model/broker/ids.ts"
-import { replicaName } from "../../model/broker/names.ts"
-import { startLogAt } from "../../model/broker/replica/log.ts"
 import type { ConsumerCodec } from "../../model/groups/coordinator/operation.ts"
 import type { PendingCommit } from "../../model/groups/coordinator/records.ts"
 import type { Decision, Refusal } from "../../model/kraft/controller/decision.ts"
@@ -15,6 +13,7 @@ import { type Marker, offsetsLog } from "../../model/transactions/entries.ts"
 import { cached } from "../../support/collections.ts"
 import { Control } from "./control.ts"
 import { GroupCalls } from "./group-calls.ts"
+import { LogCleanup } from "./log-cleanup.ts"
 import { Replication } from "./replication.ts"
 import { type Outcome, runRounds } from "./rounds.ts"
 import { attempt, type Events } from "./steps.ts"
@@ -48,6 +47,7 @@ const bootedStates = new WeakMap<OpenRules, Map<string, string>>()
  */
 export class OpenDriver extends ClusterView {
   readonly rules: OpenRules
+  readonly logs: LogCleanup
   readonly #open: OpenCluster
   readonly #outside: Surroundings
   readonly #control: Control
@@ -77,6 +77,7 @@ export class OpenDriver extends ClusterView {
     const open = start(rules, sizes, hooks, booted.get(kind))
     super(open)
     this.rules = rules
+    this.logs = new LogCleanup(open, (partition) => this.#disturb(partition))
     this.#open = open
     this.#outside = outside
     this.#replication = new Replication(open)
@@ -156,13 +157,6 @@ export class OpenDriver extends ClusterView {
   produce(broker: BrokerId, request: Write): Promise<number | WriteError> {
     this.#appended(request.partition)
     return this.#writes.submit(broker, request)
-  }
-
-  /** A leader deletes the records below an offset that it has accepted. */
-  deleteRecords(broker: BrokerId, partition: PartitionName, offset: number): void {
-    const replica = this.#open.state.replicas[replicaName(broker, partition)]
-    if (replica?.leadership) startLogAt(this.kraft.kafka.behaviour, replica, offset)
-    this.#disturb(partition)
   }
 
   /** Runs the protocol until it is at rest, and responds to the requests that have ended. With `only`, no other partition is replicated. */

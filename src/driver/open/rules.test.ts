@@ -5,9 +5,9 @@ import { isThorough } from "../../../test/thorough.ts"
 import { ruleChoices } from "../../formats/spec/choices.ts"
 import type { OpenRules } from "../../model/open/cluster.ts"
 import { systemCalled } from "../release.ts"
-import { openRulesOf, withoutEffect } from "./rules.ts"
+import { openRulesOf, servedSystems, withoutEffect } from "./rules.ts"
 
-const choices = (["kraft", "consumer-groups"] as const).flatMap((name) => ruleChoices(systemCalled(name)))
+const choices = servedSystems.flatMap((name) => ruleChoices(systemCalled(name)))
 const served = choices.filter(({ id }) => !withoutEffect.has(id))
 const rulesWith = (...set: [string, string][]) => openRulesOf(undefined, new Map(set), []).rules
 
@@ -19,17 +19,14 @@ async function played(rules: OpenRules, events: Events, controllers?: number) {
 
 test("each choice is listed: in served-choices.txt if a served cluster runs its rule, or else in `withoutEffect`", async () => {
   expect([...withoutEffect].filter((key) => !choices.some(({ id }) => id === key))).toEqual([])
-  await expect(
-    served
-      .map(({ id }) => `${id}\n`)
-      .sort()
-      .join(""),
-  ).toMatchFileSnapshot("served-choices.txt")
+  await expect([...new Set(served.map(({ id }) => `${id}\n`))].sort().join("")).toMatchFileSnapshot(
+    "served-choices.txt",
+  )
 })
 
 test("the choices without an effect change no run", async () => {
   const [usual, other] = [rulesWith(), structuredClone(rulesWith())]
-  const parts: Record<string, unknown> = { ...other.cluster, group: other.group }
+  const parts: Record<string, unknown> = { ...other.cluster, group: other.group, compaction: other.cleaner }
   for (const { id, path, values } of choices)
     if (withoutEffect.has(id)) Object.assign(parts[`${path[0]}`] as object, { [`${path[1]}`]: values.at(-1) })
   const outcome = async (rules: OpenRules, events: Events) => {
@@ -49,7 +46,7 @@ test("a rule under which a leader retries forever can be served", async () => {
 })
 
 test.runIf(isThorough)("no older or wrong rule of the brokers or controllers reaches a bound", async () => {
-  const all = served.filter(({ id }) => !/^group\.|^kafka\.(autoCreateTopics|uncleanElection)$/.test(id))
+  const all = served.filter(({ id }) => !/^(group|compaction)\.|^kafka\.(autoCreateTopics|uncleanElection)$/.test(id))
   for (const [seed, { id, values }] of all.entries())
     for (const value of values.slice(1).filter((one) => one !== "evenAlone"))
       for (const events of fc.sample(randomEvents, { seed, numRuns: 1 }))

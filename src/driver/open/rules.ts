@@ -1,5 +1,6 @@
 import { ruleChoices } from "../../formats/spec/choices.ts"
 import { override } from "../../formats/spec/overrides.ts"
+import type { CompactionConfig } from "../../model/compaction/config.ts"
 import type { GroupsConfig } from "../../model/groups/config.ts"
 import { consumerBehaviour } from "../../model/groups/consumer/behaviour.ts"
 import type { KraftClusterConfig } from "../../model/kraft/config.ts"
@@ -8,6 +9,11 @@ import { words } from "../../model/schedule.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { suggestion } from "../../support/nearest.ts"
 import { profileOf, systemCalled } from "../release.ts"
+
+/** The models whose rules a served cluster runs. */
+export const servedSystems = ["kraft", "consumer-groups", "compaction"] as const
+
+type ServedSystem = (typeof servedSystems)[number]
 
 const keysOf = (part: string, names: string): readonly string[] => words(names).map((name) => `${part}.${name}`)
 
@@ -19,6 +25,7 @@ export const withoutEffect = new Set([
   ...keysOf("kraft", "voterChange voterIdentity newcomerFlush snapshotFlush missingSnapshot failedReplay"),
   ...keysOf("kraft", "soleVoterFlush removedLeader removedVoter observerElection lateRemoval lastOtherVoter"),
   "kraft.addVoterAnswer",
+  ...keysOf("compaction", "partialIndex replicas epochStarts nextOffset emptyMarkers"),
   ...keysOf("kafka", "producer consumer consumerReplica consumerValidation offsetReset metadataEpoch metadataRecovery"),
   ...keysOf(
     "kafka",
@@ -40,11 +47,8 @@ export function openRulesOf(
   set: ReadonlyMap<string, string>,
   otherKeys: readonly string[],
 ): { readonly rules: OpenRules; readonly version?: string } {
-  const idsOf = (name: "kraft" | "consumer-groups"): readonly string[] =>
-    ruleChoices(systemCalled(name)).map(({ id }) => id)
-  const valid = [...idsOf("kraft"), ...idsOf("consumer-groups")].filter(
-    (id) => !withoutEffect.has(id) && !settingsInstead.has(id),
-  )
+  const idsOf = (name: ServedSystem): readonly string[] => ruleChoices(systemCalled(name)).map(({ id }) => id)
+  const valid = servedSystems.flatMap(idsOf).filter((id) => !withoutEffect.has(id) && !settingsInstead.has(id))
   for (const key of set.keys()) {
     if (settingsInstead.has(key)) throw new QuorateError("USAGE", `${key}: set ${settingsInstead.get(key)} instead`)
     if (withoutEffect.has(key))
@@ -63,7 +67,7 @@ export function openRulesOf(
       "USAGE",
       "kraft.checkQuorum: evenAlone only keeps a single controller from starting. Choose on or off",
     )
-  const configOf = (name: "kraft" | "consumer-groups", start: object) => {
+  const configOf = (name: ServedSystem, start: object) => {
     const found = release === undefined ? undefined : profileOf(name, release)
     if (typeof found === "string") throw new QuorateError("USAGE", `kafka: ${found}`)
     const former = Object.entries(found?.profile.choices ?? {}).map(([id, { is }]) => [id, is] as const)
@@ -78,6 +82,10 @@ export function openRulesOf(
   }
   const { config, version } = configOf("kraft", { transactions: {} })
   const { group } = configOf("consumer-groups", {}).config as GroupsConfig
+  const { compaction } = configOf("compaction", {}).config as CompactionConfig
   const isOldCoordinator = version !== undefined && Number.parseInt(version, 10) < 4
-  return { rules: openRules(config as KraftClusterConfig, { ...group, isOldCoordinator }), ...(version && { version }) }
+  return {
+    rules: openRules(config as KraftClusterConfig, { ...group, isOldCoordinator }, compaction),
+    ...(version && { version }),
+  }
 }

@@ -106,6 +106,8 @@ export type FetchMessage =
         | { readonly error: FetchError }
         | { readonly diverging: EpochEnd; readonly highWatermark: number; readonly logStart?: number }
         | {
+            /** Placeholders for the offsets before `entry` that compaction has freed. */
+            readonly gap?: readonly Entry[]
             readonly entry: Entry | null
             readonly more?: readonly Entry[]
             readonly highWatermark: number

@@ -1,5 +1,7 @@
-import type { Replica } from "../broker/replica/state.ts"
-import { type Content, isWritten } from "../transactions/entries.ts"
+import type { Draft } from "immer"
+import { firstKept } from "../broker/replica/sparse-log.ts"
+import type { DeletedBatch, Replica } from "../broker/replica/state.ts"
+import { type Content, isWritten, type Marker } from "../transactions/entries.ts"
 
 /** What an operator can see of a producer at one replica. −1 stands for none. */
 export interface ActiveProducer {
@@ -7,15 +9,20 @@ export interface ActiveProducer {
   lastSequence: number
   /** Where its last batch begins. */
   lastOffset: number
+  /** Where its last data batch of that epoch ends. */
+  lastData: number | null
   /** That of its last marker. */
   coordinatorEpoch: number
   currentTxnStartOffset: number
 }
 
+type Stamp = Partial<Pick<DeletedBatch, "sequence" | "isExpired">>
+
 const unknown: ActiveProducer = {
   producerEpoch: -1,
   lastSequence: -1,
   lastOffset: -1,
+  lastData: null,
   coordinatorEpoch: -1,
   currentTxnStartOffset: -1,
 }
@@ -23,25 +30,47 @@ const unknown: ActiveProducer = {
 /** All producers of a log by their ids, in one pass (UnifiedLog.activeProducers). */
 export function activeProducers({ log, deletedBatches = [] }: Replica): ReadonlyMap<string, Readonly<ActiveProducer>> {
   const producers = new Map<string, ActiveProducer>()
-  function note(id: string, producerEpoch: number, sequence: number | undefined, lastOffset: number): ActiveProducer {
+  /** Takes a record, or a marker, which has no sequence number. */
+  function note(
+    id: string,
+    producerEpoch: number,
+    { sequence, isExpired }: Stamp,
+    at: number,
+    delta = 0,
+  ): ActiveProducer {
     const known = producers.get(id) ?? { ...unknown }
-    producers.set(id, known)
-    const lastSequence = sequence ?? (producerEpoch === known.producerEpoch ? known.lastSequence : -1)
-    return Object.assign(known, { producerEpoch, lastSequence: lastSequence % 2 ** 31, lastOffset })
+    if (isExpired) producers.delete(id)
+    else producers.set(id, known)
+    if (sequence !== undefined) Object.assign(known, { lastSequence: sequence % 2 ** 31, lastData: at })
+    else if (producerEpoch !== known.producerEpoch) Object.assign(known, { lastSequence: -1, lastData: null })
+    return Object.assign(known, { producerEpoch, lastOffset: at - delta })
   }
-  for (const { id, epoch, sequence, offset, offsetDelta = 0 } of deletedBatches)
-    note(id, epoch, sequence, offset - offsetDelta)
+  for (const batch of deletedBatches) note(batch.id, batch.epoch, batch, batch.offset, batch.offsetDelta)
   log.forEach((entry, at) => {
-    const offset = at - (entry?.offsetDelta ?? 0)
-    const [producer, content] = [entry?.producer, entry?.content as Content | undefined]
-    if (producer) note(producer.id, producer.epoch, producer.sequence, offset)
+    if (!entry || log[at + 1]?.offsetDelta) return
+    const [{ producer, offsetDelta }, content] = [entry, entry.content as (Content & Stamp) | undefined]
+    if (producer) note(producer.id, producer.epoch, producer, at, offsetDelta)
     else if (content?.kind === "marker") {
-      const known = note(`${content.producerId}`, content.producerEpoch, undefined, offset)
+      const known = note(`${content.producerId}`, content.producerEpoch, content, at)
       Object.assign(known, { coordinatorEpoch: content.coordinatorEpoch, currentTxnStartOffset: -1 })
     } else if (isWritten(content)) {
-      const known = note(`${content.producerId}`, content.producerEpoch, content.sequence, offset)
-      if (known.currentTxnStartOffset < 0) known.currentTxnStartOffset = offset
+      const known = note(`${content.producerId}`, content.producerEpoch, content, at, offsetDelta)
+      if (known.currentTxnStartOffset < 0) known.currentTxnStartOffset = known.lastOffset
     }
   })
   return producers
+}
+
+/** The producer state is read from the log, so the last entry of each gets a mark (ProducerStateManager.removeExpiredProducers). */
+export function forgetProducers(replica: Draft<Replica>, ids: readonly string[]): void {
+  const { log, deletedBatches } = replica
+  const [unmarked, first] = [new Set(ids), firstKept(log)]
+  if (deletedBatches) replica.deletedBatches = deletedBatches.filter(({ id }) => !unmarked.has(id))
+  for (let at = log.length - 1; at >= first && unmarked.size > 0; at -= 1) {
+    const entry = log[at]
+    if (entry?.producer && unmarked.delete(entry.producer.id))
+      log[at] = { ...entry, producer: { ...entry.producer, isExpired: true } }
+    else if (entry?.content && unmarked.delete(`${(entry.content as Marker).producerId}`))
+      log[at] = { ...entry, content: Object.freeze({ ...entry.content, isExpired: true }) }
+  }
 }

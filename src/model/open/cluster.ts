@@ -7,6 +7,7 @@ import { noKafkaHistory } from "../broker/initial.ts"
 import { clientProcess, replicaName } from "../broker/names.ts"
 import { appendContent } from "../broker/replica/append.ts"
 import type { TopicConfig } from "../broker/topics-config.ts"
+import type { CleanerRules } from "../compaction/behaviour.ts"
 import type { CoordinatorRules } from "../groups/coordinator/behaviour.ts"
 import { kraftActions } from "../kraft/actions/index.ts"
 import type { KraftClusterConfig } from "../kraft/config.ts"
@@ -40,11 +41,12 @@ export interface OpenRules {
   readonly cluster: KraftClusterConfig
   readonly transactions: Rules
   readonly group: CoordinatorRules
+  readonly cleaner: CleanerRules
 }
 
-export function openRules(cluster: KraftClusterConfig, group: CoordinatorRules): OpenRules {
+export function openRules(cluster: KraftClusterConfig, group: CoordinatorRules, cleaner: CleanerRules): OpenRules {
   invariant(cluster.transactions, "an open cluster without transactions")
-  return { cluster, transactions: cluster.transactions, group }
+  return { cluster, transactions: cluster.transactions, group, cleaner }
 }
 
 export type OpenState = KraftCluster & Transactional

@@ -24,6 +24,8 @@ export interface Commit {
   readonly offset: bigint
   readonly leaderEpoch: number
   readonly metadata: string
+  /** When the coordinator received it. */
+  readonly time: number
 }
 
 /** The rules, and where a coordinator's responses go. */

@@ -1,12 +1,13 @@
 import type { Draft } from "immer"
+import { cached } from "../../support/collections.ts"
 import { epochsFrom } from "../broker/decisions/leader-epochs.ts"
-import { batchesRetained } from "../broker/decisions/producer-state.ts"
+import { isProducerState } from "../broker/decisions/producer-state.ts"
 import type { PartitionName } from "../broker/ids.ts"
 import { replicaName } from "../broker/names.ts"
 import { firstKept, logFrom } from "../broker/replica/sparse-log.ts"
 import type { Entry, Replica } from "../broker/replica/state.ts"
 import { compactOffsetsLog } from "../groups/coordinator/compaction.ts"
-import { type Marker, offsetsLog, type StateRecord, transactionLog, type Written } from "../transactions/entries.ts"
+import { offsetsLog, type StateRecord, transactionLog } from "../transactions/entries.ts"
 import type { OpenCluster } from "./cluster.ts"
 
 /*
@@ -26,6 +27,11 @@ const compactions = new Map<PartitionName, Compaction>([
 
 /** The end of the prefix that was cleaned last. */
 const cleanedEnds = new WeakMap<Replica["log"], number>()
+
+const directories = new WeakMap<Replica["log"], object>()
+
+/** A key for what a server knows about a log. It outlasts restarts and cleaning, but not the loss of the log. */
+export const directoryOf = ({ log }: Replica): object => cached(directories, log, () => ({}))
 
 const dirtyMin = 256
 
@@ -52,7 +58,9 @@ export function cleanLogs({ state, kraft }: OpenCluster, partition: PartitionNam
 }
 
 function replacePrefix(replica: Draft<Replica>, end: number, kept: readonly (Entry | null)[]): void {
+  const directory = directoryOf(replica)
   replica.log = logFrom(end - kept.length, kept.concat(replica.log.slice(end)))
+  directories.set(replica.log, directory)
   cleanedEnds.set(replica.log, end)
 }
 
@@ -92,12 +100,9 @@ function forgetDeleted(replica: Draft<Replica>): void {
   const batches: (Entry | null)[][] = []
   const counts = new Map<string, number>()
   for (let last = end - 1; log[last] !== undefined; last -= 1 + (log[last]?.offsetDelta ?? 0)) {
-    const { content, offsetDelta = 0 } = log[last] ?? {}
-    if (content === undefined) continue
-    const { kind, producerId } = content as Marker | Written
-    const count = counts.get(`${kind} ${producerId}`) ?? 0
-    counts.set(`${kind} ${producerId}`, count + 1)
-    if (count < (kind === "marker" ? 1 : batchesRetained)) batches.push(log.slice(last - offsetDelta, last + 1))
+    const entry = log[last]
+    if (entry?.content && isProducerState(counts, entry))
+      batches.push(log.slice(last - (entry.offsetDelta ?? 0), last + 1))
   }
   replacePrefix(replica, end, batches.reverse().flat())
 }

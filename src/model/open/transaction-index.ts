@@ -1,4 +1,5 @@
 import type { Kafka } from "../broker/config.ts"
+import { isGap } from "../broker/replica/gaps.ts"
 import { firstKept } from "../broker/replica/sparse-log.ts"
 import type { Replica } from "../broker/replica/state.ts"
 import { type Entries, isWritten } from "../transactions/entries.ts"
@@ -15,7 +16,7 @@ export interface AbortedTransaction {
 export class TransactionIndex {
   /** The first offset of each producer's open transaction, the oldest first. */
   readonly #open = new Map<number, number>()
-  readonly #aborted: AbortedTransaction[] = []
+  #aborted: AbortedTransaction[] = []
   #end = 0
   #last: unknown
 
@@ -31,7 +32,8 @@ export class TransactionIndex {
       const offset = this.#end
       const content = entries[offset]?.content
       this.#end += 1
-      if (isWritten(content) && !this.#open.has(content.producerId)) this.#open.set(content.producerId, offset)
+      if (isWritten(content) && !isGap(entries[offset]) && !this.#open.has(content.producerId))
+        this.#open.set(content.producerId, offset)
       if (content?.kind !== "marker") continue
       const { producerId, result } = content
       const firstOffset = this.#open.get(producerId)
@@ -41,6 +43,12 @@ export class TransactionIndex {
     }
     this.#last = entries[this.#end - 1]
     return this
+  }
+
+  /** After compaction, it keeps the aborts with these markers, and goes on in the cleaned log. */
+  keepOnly(markerOffsets: ReadonlySet<number>, log: Replica["log"]): void {
+    this.#aborted = this.#aborted.filter(({ markerOffset }) => markerOffsets.has(markerOffset))
+    this.#last = log[this.#end - 1]
   }
 
   get lastStableOffset(): number {

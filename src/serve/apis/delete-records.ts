@@ -40,7 +40,7 @@ async function deleteBelow(
   if (typeof end === "string") return end
   const live = (): Replica[] => liveBrokers(at).flatMap(({ nodeId }) => driver.replica(nodeId, partition) ?? [])
   for (const one of live()) rememberTimes(store, one, Math.min(end, one.highWatermark))
-  driver.deleteRecords(at.broker, partition, end)
+  driver.logs.deleteBelow({ broker: at.broker, partition }, end)
   store.noteGarbage()
   for (let wait = 0; ; wait = 50) {
     const low = lowWatermark(driver.replica(at.broker, partition), live())

@@ -1,5 +1,6 @@
 import type { Kafka } from "../../model/broker/config.ts"
 import type { PartitionName } from "../../model/broker/ids.ts"
+import { afterGap } from "../../model/broker/replica/gaps.ts"
 import { answerFetch } from "../../model/broker/replica/serve-follower.ts"
 import type { Replica } from "../../model/broker/replica/state.ts"
 import { stableEndOf, transactionIndexOf } from "../../model/open/transaction-index.ts"
@@ -14,6 +15,7 @@ import {
   serves,
   type Unknown,
 } from "../api.ts"
+import { segmentEnd } from "../cleanup/segments.ts"
 import { distinctPartitions, findLog } from "../partition-lists.ts"
 import { isInternal } from "../topics.ts"
 import { reportedEnd } from "../transactions.ts"
@@ -33,6 +35,7 @@ export const serveFetch = serves("Fetch", [4, 18], async (request, at) => {
       kafka: seenWith(at, request.isolationLevel),
       room: Math.min(request.maxBytes, fetchBytesMax),
       bytes: 0,
+      endsSegment: false,
       partitions: new Set(),
     }
     const responses = topics.map(([{ topic, topicId }, partitions]) => ({
@@ -43,7 +46,9 @@ export const serveFetch = serves("Fetch", [4, 18], async (request, at) => {
       ),
     }))
     const left = start + (at.server.endsLongPolls ? 20 : request.maxWaitMs) - performance.now()
-    const isUrgent = responses.some(({ partitions }) => partitions.some((one) => one.errorCode || one.divergingEpoch))
+    const isUrgent =
+      read.endsSegment ||
+      responses.some(({ partitions }) => partitions.some((one) => one.errorCode || one.divergingEpoch))
     if (read.bytes >= request.minBytes || isUrgent || left <= 0 || read.partitions.size === 0 || !at.isOpen())
       return { responses }
     await new Promise<void>((resolve) => {
@@ -68,6 +73,8 @@ interface Reading {
   readonly room: number
   readonly partitions: Set<PartitionName>
   bytes: number
+  /** Then it does not wait for more bytes (DelayedFetch.tryComplete). */
+  endsSegment: boolean
 }
 
 type PartitionAnswer = Sparse<Answers["Fetch"]["responses"][number]["partitions"][number]>
@@ -138,7 +145,9 @@ function readBatches(
   asked: Asked,
 ): PartitionAnswer | AnyError {
   const [batches, room] = [[] as Buffer[], Math.min(read.room, read.bytes + asked.partitionMaxBytes)]
-  for (;;) {
+  fetch.offset = afterGap(replica, fetch.offset)
+  const end = segmentEnd(replica, fetch.offset)
+  while (fetch.offset < end) {
     const result = server.driver.read(read.kafka, broker, fetch)
     if (result === null) break
     if ("error" in result) return result.error
@@ -152,8 +161,9 @@ function readBatches(
     }
     batches.push(bytes)
     read.bytes += bytes.length
-    fetch.offset = first + count
+    fetch.offset = afterGap(replica, first + count)
   }
+  read.endsSegment ||= fetch.offset >= end
   const records = batches.length > 1 ? Buffer.concat(batches) : (batches[0] ?? noRecords)
   if (!read.kafka.transactions) return { records }
   const aborted =

@@ -2,7 +2,7 @@ import { code, findPartition, serves } from "../api.ts"
 import { commitWith } from "../commits.ts"
 import { askGroup } from "../groups.ts"
 
-/** Ignores the retention time and the commit timestamp, because offsets never expire. */
+/** Ignores the retention time and the commit timestamp of versions 1 to 4, so `offsets.retention.minutes` always applies. */
 export const serveOffsetCommit = serves("OffsetCommit", [0, 10], (request, at) => {
   const { groupId, topics } = request
   const needsZooKeeper =

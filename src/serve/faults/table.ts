@@ -1,6 +1,7 @@
 import type { Caught } from "../exchange.ts"
 import type { Ports } from "../ports.ts"
 import { refuse } from "../usage.ts"
+import { compact } from "./compact.ts"
 import { chosenError } from "./errors.ts"
 import { electUnclean, moveCoordinator, moveLeader } from "./leaders.ts"
 import { cut, heal, holdBack, holdLeader, isolateController, release } from "./network.ts"
@@ -30,6 +31,7 @@ const causes: Causes<Faults, Scene> = {
   expireBroker,
   expireMember,
   expireTransaction,
+  compact,
 }
 
 /** All faults of a cluster. The library's methods, the commands and `chaos` are built on this. */

@@ -41,6 +41,11 @@ export interface Faults {
   expireMember(group: string, member?: string): void
   /** The coordinator aborts an open transaction, as after its timeout. */
   expireTransaction(transactionalId: string): void
+  /**
+   * Each running replica of a topic rolls its active segment, and applies its `cleanup.policy`: one pass of the log cleaner, retention, or
+   * both. A tombstone stays for `delete.retention.ms` after its first pass. If that is 0, a second call removes it.
+   */
+  compact(topic: string): void
 }
 
 /** Ends one fault, and leaves all others in place. It does nothing if the fault has already ended. */

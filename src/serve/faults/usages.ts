@@ -31,6 +31,7 @@ export const clusterUsages: Readonly<Record<keyof Faults | "error", Usage>> = {
   expireBroker: ["expire-broker BROKER", "expire the broker's session with the controller"],
   expireMember: ["expire-member GROUP [MEMBER]", "expire the session of one group member, or of all"],
   expireTransaction: ["expire-transaction ID", "abort the open transaction of this transactional id, as on a timeout"],
+  compact: ["compact TOPIC", "roll the segments, and apply the topic's cleanup.policy on each running replica"],
   ...common,
   error: ["error ERROR", 'only with "at": respond with this error, such as NOT_COORDINATOR or 16'],
 }

@@ -60,8 +60,9 @@ export function initialSettings(
   for (const [name, value] of usable) {
     const setting = catalogueOf("broker", release).get(name) ?? tableOf("broker").find((one) => one.name === name)
     if (setting === undefined) continue
-    // Kafka gives some times and counts no range, and fails later.
-    const valid = setting.valid || (hasEffect(name) && setting.type !== "boolean" ? "0.." : "")
+    // Kafka gives some times and counts no range, and fails later. A negative retention means no limit.
+    const isCount = hasEffect(name) && setting.type !== "boolean" && !name.startsWith("log.retention.")
+    const valid = setting.valid || (isCount ? "0.." : "")
     const mistake = mistakeInValue(name, { ...setting, valid }, value)
     if (mistake !== undefined) throw new QuorateError("USAGE", mistake)
   }

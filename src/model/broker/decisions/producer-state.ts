@@ -26,6 +26,7 @@ interface Header {
   readonly producerId?: number
   readonly producerEpoch: number
   readonly sequence?: number
+  readonly isExpired?: boolean
 }
 
 export interface ProducersLog {
@@ -47,8 +48,9 @@ export function producerState<Marker>(
   let [producerEpoch, isComplete, isOpen] = [-1, false, false]
   let lastMarker: ProducerState<Marker>["lastMarker"] = null
   /** Takes the last record of a batch, or a marker. */
-  function take(epoch: number, sequence: number | undefined, offset: number, delta = 0): void {
-    if (producerEpoch < 0) producerEpoch = epoch
+  function take(epoch: number, { sequence, isExpired }: Partial<Header>, offset: number, delta = 0): void {
+    isComplete ||= isExpired === true
+    if (producerEpoch < 0 && !isComplete) producerEpoch = epoch
     isComplete ||= epoch !== producerEpoch || batches.length === batchesRetained
     if (!isComplete && sequence !== undefined)
       batches.push({ epoch, sequence: sequence - delta, count: delta + 1, offset: offset - delta })
@@ -57,16 +59,16 @@ export function producerState<Marker>(
   for (let offset = log.length - 1; offset >= first && (!isComplete || (isOpen && !lastMarker)); offset -= 1) {
     const { producer, content, offsetDelta = 0 } = log[offset] ?? {}
     const header = content as (Header & Marker) | undefined
-    if (producer?.id === name) take(producer.epoch, producer.sequence, offset, offsetDelta)
+    if (producer?.id === name) take(producer.epoch, producer, offset, offsetDelta)
     else if (header?.producerId === number) {
       if (header.sequence === undefined) lastMarker ??= { ...header, offset }
       isOpen ||= lastMarker === null
-      take(header.producerEpoch, header.sequence, offset, offsetDelta)
+      take(header.producerEpoch, header, offset, offsetDelta)
     }
     offset -= offsetDelta
   }
   for (const last of deletedBatches.filter((batch) => batch.id === name).reverse())
-    take(last.epoch, last.sequence, last.offset, last.offsetDelta)
+    take(last.epoch, last, last.offset, last.offsetDelta)
   return producerEpoch < 0 ? null : { producerEpoch, batches, isOpen, lastMarker }
 }
 
@@ -84,5 +86,26 @@ export function nextSequence(known: ProducerState | null, epoch: number): number
 }
 
 /** The last batches of each producer, of those given from the oldest to the newest. */
-export const lastBatches = (batches: readonly DeletedBatch[]): DeletedBatch[] =>
-  batches.filter(({ id }, at) => batches.slice(at).filter((later) => later.id === id).length <= batchesRetained)
+export function lastBatches(batches: readonly DeletedBatch[]): DeletedBatch[] {
+  const counts = new Map<string, number>()
+  return batches
+    .toReversed()
+    .filter(({ id }) => countIn(counts, id) <= batchesRetained)
+    .reverse()
+}
+
+/** Whether `producerState` can read the batch that ends with an entry. Ask from the newest to the oldest, with the same `counts`. */
+export function isProducerState(counts: Map<string, number>, { producer, content }: Entry): boolean {
+  if (producer) return countIn(counts, producer.id) <= batchesRetained
+  if (!content) return false
+  const { producerId, sequence } = content as Header
+  return sequence === undefined
+    ? countIn(counts, `marker ${producerId}`) === 1
+    : countIn(counts, `${producerId}`) <= batchesRetained
+}
+
+function countIn(counts: Map<string, number>, key: string): number {
+  const count = (counts.get(key) ?? 0) + 1
+  counts.set(key, count)
+  return count
+}

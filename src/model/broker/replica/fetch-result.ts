@@ -47,9 +47,10 @@ export function applyFetchResult(
 function applyRecord(
   behaviour: Behaviour,
   replica: Draft<Replica>,
-  { entry, more = [], highWatermark, logStart }: Fetched,
+  { gap, entry, more = [], highWatermark, logStart }: Fetched,
 ): boolean {
   if (entry !== null && refusesSequence(behaviour, replica, entry)) return fail(replica)
+  if (gap) for (const one of gap) replica.log.push(one)
   if (entry !== null) append(replica, entry)
   // The rest of a batch has the same epoch. An entry never changes, so replicas can share it.
   for (const one of more) replica.log.push(original(one))

@@ -3,6 +3,7 @@ import type { Behaviour, Kafka } from "../config.ts"
 import type { EpochEnd, FetchError, FetchMessage, LogRange } from "../messages.ts"
 import { replicaName } from "../names.ts"
 import type { BrokerId, DataPlane, Entry, Replica } from "../state.ts"
+import { cleanedFetch, isCleaned } from "./gaps.ts"
 import { advance } from "./high-watermark.ts"
 import { mayJoinIsr } from "./isr-change.ts"
 import { epochEnd, logEnd } from "./log.ts"
@@ -48,6 +49,7 @@ export function answerFetch(
   }
   if (fetch.offset < replica.logStart || fetch.offset > logEnd(replica)) return { error: "OFFSET_OUT_OF_RANGE" }
   const fetched = { entry: replica.log[fetch.offset] ?? null, highWatermark, logStart }
+  if (isCleaned(fetched.entry)) return { ...fetched, ...cleanedFetch(replica, fetch.offset) }
   let end = fetch.offset + 1
   while (replica.log[end]?.offsetDelta) end += 1
   return end === fetch.offset + 1

@@ -9,6 +9,8 @@ export interface ProducerStamp {
   readonly id: ProcessName
   readonly epoch: number
   readonly sequence: number
+  /** In a log: the replica has forgotten the producer up to here. A marker can say the same. */
+  readonly isExpired?: boolean
 }
 
 /**
@@ -25,6 +27,8 @@ export interface Entry {
    * and 0 for an entry that no application reads, such as a marker.
    */
   readonly content?: object
+  /** Compaction has emptied this control batch. Only this replica still knows its content. */
+  readonly hasLostMarker?: boolean
 }
 
 /** A batch that was deleted from a log, as the broker remembers it to recognize a retry. */

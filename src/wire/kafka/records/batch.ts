@@ -31,6 +31,8 @@ export interface Batch {
   /** With `append`, the broker has set `maxTimestamp`, and each record is read with that time. */
   readonly timestampType: "create" | "append"
   readonly maxTimestamp: number
+  /** From this time on, the log cleaner may remove its tombstones or its marker (KIP-534). */
+  readonly deleteHorizon?: number | undefined
   readonly producer: Sequence
   /** `commit` and `abort` are the markers that end a transaction. Applications see neither them nor other `control` batches. */
   readonly kind: "plain" | "transactional" | "commit" | "abort" | "control"
@@ -49,6 +51,10 @@ export interface NewRecord {
 const bytesOf = (content: Content): Buffer | null =>
   content === null || Buffer.isBuffer(content) ? content : Buffer.from(content)
 
+/** The `maxTimestamp` of a batch with these records. */
+export const largestTime = (records: readonly Pick<NewRecord, "timestamp">[]): number =>
+  records.reduce((most, { timestamp }) => Math.max(most, timestamp), -1)
+
 /** A batch as a producer without an id makes it, except for the given fields. */
 export function newBatch(records: readonly NewRecord[], fields: Partial<Batch> = {}): Batch {
   const { firstOffset = 0 } = fields
@@ -59,7 +65,7 @@ export function newBatch(records: readonly NewRecord[], fields: Partial<Batch> =
     leaderEpoch: -1,
     compression: "none",
     timestampType: "create",
-    maxTimestamp: records.reduce((most, { timestamp }) => Math.max(most, timestamp), -1),
+    maxTimestamp: largestTime(records),
     producer: { id: -1n, epoch: -1, sequence: -1 },
     kind: "plain",
     records: records.map(({ timestamp, key = null, value, headers = [] }, index) => ({

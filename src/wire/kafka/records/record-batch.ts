@@ -8,6 +8,7 @@ import { attributesOf, bytesOrNull, checked, framed, timestampTypeIn } from "./f
 /** Bits in the attributes of a batch. */
 const transactional = 16
 const control = 32
+const hasHorizon = 64
 const kindBits = { plain: 0, transactional, commit: transactional | control, abort: transactional | control, control }
 
 /** The key of a marker has a version and a type, of two bytes each. */
@@ -48,9 +49,9 @@ function writeRecords(batch: Batch, firstTimestamp: number): Buffer {
 
 /** Writes a batch with magic 2. */
 export function writeRecordBatch(batch: Batch): Buffer {
-  const firstTimestamp = batch.records[0]?.timestamp ?? -1
+  const firstTimestamp = batch.deleteHorizon ?? batch.records[0]?.timestamp ?? -1
   const body = new ByteWriter()
-    .number("int16", attributesOf(batch) | kindBits[batch.kind])
+    .number("int16", attributesOf(batch) | kindBits[batch.kind] | (batch.deleteHorizon === undefined ? 0 : hasHorizon))
     .number("int32", batch.lastOffset - batch.firstOffset)
     .number("int64", firstTimestamp)
     .number("int64", batch.maxTimestamp)
@@ -101,6 +102,7 @@ export function readRecordBatch(firstOffset: number, entry: Buffer, room: Room):
     compression,
     timestampType,
     maxTimestamp,
+    ...((attributes & hasHorizon) !== 0 && { deleteHorizon: first.timestamp }),
     producer,
     kind: kindOf(attributes, records[0]?.key),
     records: timestampType === "append" ? records.map((record) => ({ ...record, timestamp: maxTimestamp })) : records,

@@ -1,0 +1,34 @@
+import type { Entry, Replica } from "./state.ts"
+
+/* The index of an entry is its offset, so the offsets that compaction has freed keep a placeholder. Only a served cluster has any. */
+
+const noBatch = -(2 ** 30)
+
+/** One placeholder can stand at many offsets. */
+export const gapEntry = (epoch: number): Entry => ({ epoch, value: noBatch })
+
+export const isGap = (entry: object | null | undefined): boolean => (entry as Entry | undefined)?.value === noBatch
+
+/** Whether an entry says more than a follower can read from the bytes at its offset. */
+export const isCleaned = (entry: Entry | null): boolean => isGap(entry) || entry?.hasLostMarker === true
+
+/** The first offset from a given one on that is not in a gap. */
+export function afterGap({ log, logStart }: Replica, offset: number): number {
+  let at = offset
+  while (at >= logStart && isGap(log[at])) at += 1
+  return at
+}
+
+/** What a follower gets from a cleaned part of a log: the next batch, and nothing of what its leader remembers of removed ones. */
+export function cleanedFetch(leader: Replica, offset: number): { gap: Entry[]; entry: Entry; more: Entry[] } {
+  const { log } = leader
+  const first = Math.min(afterGap(leader, offset), log.length - 1)
+  const entry = log[first] as Entry
+  let end = first + 1
+  while (log[end]?.offsetDelta) end += 1
+  return {
+    gap: Array(first - offset).fill(gapEntry(entry.epoch)),
+    entry: isCleaned(entry) ? { epoch: entry.epoch, value: entry.value } : entry,
+    more: log.slice(first + 1, end) as Entry[],
+  }
+}

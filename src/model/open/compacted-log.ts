@@ -1,0 +1,70 @@
+import type { Draft } from "immer"
+import { isProducerState } from "../broker/decisions/producer-state.ts"
+import { gapEntry } from "../broker/replica/gaps.ts"
+import type { Entry, Replica } from "../broker/replica/state.ts"
+import type { AbortedRange, Batch } from "../compaction/batch.ts"
+import type { CleanerRules } from "../compaction/behaviour.ts"
+import { cleanableEnd } from "../compaction/cleaner.ts"
+import type { ProducerSnapshot } from "../compaction/producers.ts"
+import { activeProducers } from "./active-producers.ts"
+import { stableEndOf, transactionIndexOf } from "./transaction-index.ts"
+
+/* Connects the cleaner of the model `compaction` to a replica of an open cluster. */
+
+export interface NumberedBatch extends Batch {
+  /** The number of its bytes. */
+  readonly value: number
+}
+
+/** What a pass has left below `end`. */
+export interface Cleaning {
+  readonly end: number
+  readonly batches: readonly NumberedBatch[]
+  readonly aborted: readonly AbortedRange[]
+}
+
+/** The cleaner leaves the segment of this offset alone. */
+export function cleanableEndOf(rules: CleanerRules, replica: Replica): number {
+  const { log, highWatermark } = replica
+  let firstUnstable = stableEndOf(replica)
+  while (firstUnstable >= highWatermark && firstUnstable < log.length && !log[firstUnstable]?.content)
+    firstUnstable += 1
+  return cleanableEnd(rules, { highWatermark, firstUnstable })
+}
+
+/** The producer state and the transaction index, as the cleaner reads them. */
+export const snapshotOf = (replica: Replica): ProducerSnapshot => ({
+  producers: Object.fromEntries(
+    [...activeProducers(replica)].map(([id, { producerEpoch: epoch, lastData, currentTxnStartOffset: start }]) => [
+      id,
+      { epoch, lastData, openFrom: start < 0 ? null : start },
+    ]),
+  ),
+  aborted: transactionIndexOf(replica)
+    .abortedBetween(replica.logStart, replica.log.length)
+    .map((one) => ({ producer: `${one.producerId}`, first: one.firstOffset, last: one.markerOffset })),
+})
+
+/** Swaps the result of a pass into the log (LocalLog.replaceSegments). The producer state outlasts its batches, in their placeholders. */
+export function applyCleaning(replica: Draft<Replica>, { end, batches, aborted }: Cleaning): void {
+  const { log, logStart } = replica
+  const index = transactionIndexOf(replica)
+  const byLast = new Map(batches.map((batch) => [batch.last, batch]))
+  const counts = new Map<string, number>()
+  let gap = gapEntry(-1)
+  for (let last = end - 1; last >= logStart; ) {
+    const entry = log[last] as Entry
+    const first = Math.max(logStart, last - (entry.offsetDelta ?? 0))
+    const [kept, isRemembered] = [byLast.get(last), isProducerState(counts, entry)]
+    if (gap.epoch !== entry.epoch) gap = gapEntry(entry.epoch)
+    if (kept === undefined) log.fill(gap, first, last)[last] = isRemembered ? { ...entry, ...gap } : gap
+    else if (kept.value !== entry.value) renumber(log, first, kept)
+    last = first - 1
+  }
+  index.keepOnly(new Set(aborted.map(({ last }) => last)), log)
+}
+
+function renumber(log: (Entry | null)[], first: number, { last, value, marker, records }: NumberedBatch): void {
+  const change = marker && records.length === 0 ? { value, hasLostMarker: true } : { value }
+  for (let at = first; at <= last; at += 1) log[at] = { ...(log[at] as Entry), ...change }
+}

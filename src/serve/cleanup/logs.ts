@@ -1,0 +1,115 @@
+import type { BrokerId, PartitionName } from "../../model/broker/ids.ts"
+import type { Replica } from "../../model/broker/replica/state.ts"
+import { cleaned } from "../../model/compaction/cleaner.ts"
+import { activeProducers } from "../../model/open/active-producers.ts"
+import { cleanableEndOf, snapshotOf } from "../../model/open/compacted-log.ts"
+import { Garbled } from "../../wire/garbled.ts"
+import { rememberProducerTimes, timeOfBatch } from "../record-times.ts"
+import type { Server } from "../server.ts"
+import type { Topic } from "../topic-index.ts"
+import { type Policy, policyOf } from "./policy.ts"
+import { Rewriter } from "./rewriter.ts"
+import { bytesIn, leading, noteCleaned, roll, type Segment, segmentsOf } from "./segments.ts"
+
+/** A replica on a running broker, at one moment. Each cleans up without regard to the others. */
+export interface RunningLog {
+  readonly server: Server
+  readonly broker: BrokerId
+  readonly partition: PartitionName
+  readonly replica: Replica
+  readonly policy: Policy
+  readonly rewriter: Rewriter
+  readonly now: number
+}
+
+export function* runningLogs(server: Server, { name, partitions }: Topic): Iterable<RunningLog> {
+  const { driver, plan, store } = server
+  const [policy, now] = [policyOf(plan.settings, name), Date.now()]
+  for (const partition of partitions) {
+    const rewriter = new Rewriter(store)
+    for (const broker of driver.brokers) {
+      const replica = driver.replica(broker, partition)
+      if (replica && driver.isServing(broker)) yield { server, broker, partition, replica, policy, rewriter, now }
+    }
+  }
+}
+
+const segmentsIn = ({ server, replica, policy, now }: RunningLog): readonly Segment[] =>
+  segmentsOf(server.store, replica, policy, now)
+
+/** Waits neither for a roll nor for the dirty ratio. */
+export function cleanUpNow(log: RunningLog): void {
+  roll(segmentsIn(log))
+  compact(log, cleanableSegments(log))
+  deleteOldSegments(log)
+}
+
+/** LogCleanerManager.grabFilthiestCompactedLog. */
+export function compactIfDirty(log: RunningLog): void {
+  const { policy, now } = log
+  const segments = cleanableSegments(log)
+  const dirty = segments.filter(({ state }) => state === "dirty")
+  const isOverdue = dirty.some(({ firstTime }) => now - firstTime > policy.maxLagMs)
+  if (isOverdue || bytesIn(dirty) > policy.dirtyRatio * bytesIn(segments)) compact(log, segments)
+}
+
+/** LogCleanerManager.cleanableOffsets. */
+function cleanableSegments(log: RunningLog): readonly Segment[] {
+  const { server, replica, policy, now } = log
+  if (!policy.compacts) return []
+  const limit = cleanableEndOf(server.plan.rules.cleaner, replica)
+  const isOldEnough = ({ largestTime }: Segment): boolean =>
+    policy.minLagMs === 0 || now - largestTime >= policy.minLagMs
+  return leading(
+    segmentsIn(log),
+    (one) => one.end <= limit && (one.state === "dirty" ? isOldEnough(one) : one.state === "clean"),
+  )
+}
+
+function compact(log: RunningLog, segments: readonly Segment[]): void {
+  const { server, replica, policy, rewriter, now } = log
+  const end = segments.at(-1)?.end
+  if (end === undefined) return
+  const dirtyFrom = segments.findLast(({ state }) => state === "clean")?.end ?? replica.logStart
+  const pass = { ...snapshotOf(replica), dirtyFrom, end, now, horizonFor: () => now + policy.deleteRetentionMs }
+  try {
+    const { batches, aborted } = cleaned(server.plan.rules.cleaner, rewriter.read(replica, end), pass)
+    rememberProducerTimes(server.store, replica, end)
+    server.driver.logs.clean(log, { end, aborted, batches: batches.map((one) => rewriter.write(replica, one)) })
+    noteCleaned(server.store, replica, policy, end)
+    server.store.noteGarbage()
+  } catch (error) {
+    // Kafka also goes on with the other partitions.
+    if (!(error instanceof Garbled || error instanceof RangeError)) throw error
+    server.warn(`${log.partition} cannot be compacted: ${error.message}`)
+  }
+}
+
+/** By size, and then by time. The active segment can go too (UnifiedLog.deleteOldSegments). */
+export function deleteOldSegments(log: RunningLog): void {
+  const { server, replica, policy, now } = log
+  if (!policy.deletes) return
+  const segments = segmentsIn(log)
+  let rest = bytesIn(segments)
+  const last = leading(segments, ({ end, bytes, largestTime }) => {
+    rest -= bytes
+    return end <= replica.highWatermark && (rest >= policy.retentionBytes || now - largestTime > policy.retentionMs)
+  }).at(-1)
+  if (last === undefined) return
+  rememberProducerTimes(server.store, replica, last.end)
+  server.driver.logs.deleteBelow(log, last.end)
+  server.store.noteGarbage()
+}
+
+/** The timestamp of its last batch counts, and an open transaction keeps a producer (ProducerStateManager.isProducerExpired). */
+export function expireProducers(log: RunningLog): void {
+  const { server, replica, now } = log
+  const idle = [...activeProducers(replica)].filter(([id, { lastOffset, currentTxnStartOffset }]) => {
+    const time = timeOfBatch(server.store, replica, BigInt(id), lastOffset)
+    return currentTxnStartOffset < 0 && time >= 0 && now - time >= server.number("producer.id.expiration.ms")
+  })
+  server.driver.logs.forgetProducers(
+    log,
+    idle.map(([id]) => id),
+  )
+}

@@ -1,0 +1,37 @@
+import type { Settings } from "../settings.ts"
+
+/** What the settings of a topic say about its old records. Infinity stands for no limit. */
+export interface Policy {
+  readonly compacts: boolean
+  readonly deletes: boolean
+  readonly segmentBytes: number
+  readonly segmentMs: number
+  readonly dirtyRatio: number
+  readonly minLagMs: number
+  readonly maxLagMs: number
+  readonly deleteRetentionMs: number
+  readonly retentionMs: number
+  readonly retentionBytes: number
+}
+
+/** A delete horizon is the base of its batch's timestamps, so it must stay an exact number. This is over 30,000 years. */
+const horizonMsMax = 2 ** 50
+
+export function policyOf(settings: Settings, topic: string): Policy {
+  const number = (name: string): number => Number(settings.ofTopic(topic, name))
+  const limit = (name: string): number => (number(name) < 0 ? Infinity : number(name))
+  const policy = settings.ofTopic(topic, "cleanup.policy")
+  const [compacts, maxLagMs] = [policy.includes("compact"), number("max.compaction.lag.ms")]
+  return {
+    compacts,
+    deletes: policy.includes("delete"),
+    segmentBytes: number("internal.segment.bytes") || number("segment.bytes"),
+    segmentMs: Math.min(number("segment.ms"), compacts ? maxLagMs : Infinity),
+    dirtyRatio: number("min.cleanable.dirty.ratio"),
+    minLagMs: number("min.compaction.lag.ms"),
+    maxLagMs,
+    deleteRetentionMs: Math.min(number("delete.retention.ms"), horizonMsMax),
+    retentionMs: limit("retention.ms"),
+    retentionBytes: limit("retention.bytes"),
+  }
+}

@@ -1,0 +1,25 @@
+import type { Server } from "../server.ts"
+import type { BrokerSetting } from "../settings.ts"
+import type { Timer } from "../timers.ts"
+import { topicsAt } from "../topic-index.ts"
+import { isInternal } from "../topics.ts"
+import { compactIfDirty, deleteOldSegments, expireProducers, type RunningLog, runningLogs } from "./logs.ts"
+
+/** The periodic tasks of the brokers. */
+export function* cleanupTimers(server: Server): Iterable<Timer> {
+  const every = (key: BrokerSetting, fire: () => void): Timer => ({
+    kind: "cleanup",
+    key,
+    ms: server.number(key),
+    fire,
+  })
+  if (server.plan.settings.flag("log.cleaner.enable"))
+    yield every("log.cleaner.backoff.ms", () => onEachLog(server, compactIfDirty))
+  yield every("log.retention.check.interval.ms", () => onEachLog(server, deleteOldSegments))
+  yield every("producer.id.expiration.check.interval.ms", () => onEachLog(server, expireProducers))
+}
+
+function onEachLog(server: Server, task: (log: RunningLog) => void): void {
+  for (const topic of topicsAt(server).byName.values())
+    if (!isInternal(topic.name)) for (const log of runningLogs(server, topic)) task(log)
+}

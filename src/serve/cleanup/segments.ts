@@ -1,0 +1,83 @@
+import type { Replica } from "../../model/broker/replica/state.ts"
+import { directoryOf } from "../../model/open/log-cleaner.ts"
+import { cached } from "../../support/collections.ts"
+import type { Store } from "../store.ts"
+import type { Policy } from "./policy.ts"
+
+/** Kafka cleans and deletes whole segments. Each begins where the one before it ends. */
+export interface Segment {
+  state: "active" | "dirty" | "clean"
+  end: number
+  /** The leader epoch at its last offset, which shows whether it was truncated. */
+  epoch: number | undefined
+  bytes: number
+  readonly firstTime: number
+  largestTime: number
+}
+
+const known = new WeakMap<object, Segment[]>()
+
+export const bytesIn = (segments: readonly Segment[]): number => segments.reduce((sum, { bytes }) => sum + bytes, 0)
+
+/** The segments before the first one that fails a test. */
+export function leading(segments: readonly Segment[], passes: (segment: Segment) => boolean): readonly Segment[] {
+  const count = segments.findIndex((one) => !passes(one))
+  return segments.slice(0, count < 0 ? undefined : count)
+}
+
+/** Rolls follow from the sizes and times of the batches (LogSegment.shouldRoll). So they are worked out on demand, and cost a write nothing. */
+export function segmentsOf(store: Store, replica: Replica, policy: Policy, now: number): Segment[] {
+  const { log, logStart } = replica
+  const undeleted = known.get(directoryOf(replica))?.filter(({ end }) => end > logStart) ?? []
+  const segments = [...leading(undeleted, ({ end, epoch }) => log[end - 1]?.epoch === epoch)]
+  known.set(directoryOf(replica), segments)
+  for (const { first, count, epoch, bytes, maxTimestamp } of store.batchesOf(
+    replica,
+    log.length,
+    segments.at(-1)?.end,
+  )) {
+    const [last, end, time] = [segments.at(-1), first + count, maxTimestamp < 0 ? now : maxTimestamp]
+    const added: Segment = { state: "active", end, epoch, bytes: bytes.length, firstTime: time, largestTime: time }
+    if (last && (last.bytes + added.bytes > policy.segmentBytes || time - last.firstTime > policy.segmentMs))
+      roll(segments)
+    if (last?.state === "active") extend(last, added)
+    else segments.push(added)
+  }
+  return segments
+}
+
+/** Where a read from an offset ends, if its segment is known to have rolled (LocalLog.read). */
+export const segmentEnd = (replica: Replica, offset: number): number =>
+  known.get(directoryOf(replica))?.find(({ end, state }) => end > offset && state !== "active")?.end ?? Infinity
+
+/** The next batch starts a new segment. */
+export function roll(segments: readonly Segment[]): void {
+  const last = segments.at(-1)
+  if (last?.state === "active") last.state = "dirty"
+}
+
+function extend(segment: Segment, { end, epoch, bytes, largestTime }: Omit<Segment, "state" | "firstTime">): void {
+  Object.assign(segment, {
+    end,
+    epoch,
+    bytes: segment.bytes + bytes,
+    largestTime: Math.max(segment.largestTime, largestTime),
+  })
+}
+
+/** A pass merges the segments below `end` by their former sizes (Cleaner.groupSegmentsBySize). */
+export function noteCleaned(store: Store, replica: Replica, policy: Policy, end: number): void {
+  const segments = cached(known, directoryOf(replica), () => [])
+  const merged: Segment[] = []
+  for (const segment of segments.filter((one) => one.end <= end)) {
+    const last = merged.at(-1)
+    if (last && last.bytes + segment.bytes <= policy.segmentBytes) extend(last, segment)
+    else merged.push({ ...segment, state: "clean" })
+  }
+  for (const [at, segment] of merged.entries()) {
+    const left = [...store.batchesOf(replica, segment.end, merged[at - 1]?.end)]
+    segment.bytes = left.reduce((sum, { bytes }) => sum + bytes.length, 0)
+    segment.largestTime = left.reduce((most, one) => Math.max(most, one.maxTimestamp), 0) || segment.largestTime
+  }
+  known.set(directoryOf(replica), [...merged, ...segments.filter((one) => one.end > end)])
+}

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { propertiesFor } from "../../src/commands/check/chosen-properties.ts"
-import { exhaustive } from "../../src/engine/index.ts"
+import { exhaustive, type Property } from "../../src/engine/index.ts"
 import { findScenario } from "../../src/formats/spec/find-scenario.ts"
 import { asProperty } from "../../src/formats/spec/goal.ts"
 import { parseOverride } from "../../src/formats/spec/overrides.ts"
@@ -9,6 +9,7 @@ import { storyText } from "../../src/formats/trace/story-text.ts"
 import { parseText } from "../../src/support/yaml/document.ts"
 import { some } from "../../test/thorough.ts"
 import { systems } from "../systems.ts"
+import { forbid } from "./facts.ts"
 
 const scenario = (config: string) =>
   scenarioOf(parseText(`model: consumer-groups\nabout: x\notherBudgets: 0\nconfig: { ${config} }`, "s.yaml"), systems)
@@ -72,4 +73,17 @@ test.each([
 test("a check watches each allowed outcome once", () => {
   const names = propertiesFor(scenario("group: { group.max.size: 1 }"), undefined).map(({ name }) => name)
   expect(names.filter((name) => name === "a-consumer-fails-on-group-size")).toHaveLength(1)
+})
+
+test.each(["classic", "consumer"])("with the %s protocol, only the offset of an empty group expires", (protocol) => {
+  const withRule = (rule: string) =>
+    scenario(
+      `kafka: { topics: { orders: { partitions: 1 } } }, group: { offsetExpiry: ${rule} }, consumers: { a: { protocol: ${protocol}, offsetReset: earliest } }, prompt: [log, requests, answers, callbacks, polls, heartbeats], budgets: { records: 1, consumerCloses: 1, consumerStarts: 1, offsetExpiries: 1 }`,
+    )
+  const [current, older] = [withRule("unsubscribed"), withRule("sinceCommit")]
+  expect(exhaustive(current.model, current.properties).verdict).toBe("holds")
+  expect(exhaustive(older.model, older.properties).violation?.property).toBe("acknowledged-offsets-survive")
+  const once = forbid("repeat", { name: "once", says: "No record is processed again", cites: [] })
+  const { violation } = exhaustive(current.model, [once as Property<object>])
+  expect(violation && storyText(current.model, violation)).toMatch(/closes.*deletes the expired offset.*starts/s)
 })

@@ -7,7 +7,7 @@ import { forbid, skippedRecord } from "./facts.ts"
 export const offsetProperties = (world: GroupWorld): readonly Property<Grouped>[] => [
   forbid("needlessRepeat", {
     name: "clean-handover",
-    says: "A record is processed twice only if a consumer could not commit it, or a late commit has lowered the offset",
+    says: "A record is processed twice only if a consumer could not commit it, or the offset was lowered by a late commit or has expired",
     cites: ["groups.commit-before-revoking"],
   }),
   forbid("blindReset", {
@@ -23,8 +23,8 @@ export const offsetProperties = (world: GroupWorld): readonly Property<Grouped>[
   }),
   always({
     name: "acknowledged-offsets-survive",
-    says: "The coordinator keeps an acknowledged offset until another commit replaces it",
-    cites: ["groups.commit-answer"],
+    says: "The coordinator keeps an acknowledged offset until another commit replaces it, or it expires while no member subscribes to its topic",
+    cites: ["groups.commit-answer", "offsets.expiry"],
     broken(state) {
       const { acknowledgedOffsets } = state.history
       for (const partition of partitionsIn(acknowledgedOffsets)) {

@@ -192,6 +192,13 @@ export const consumerGroupWrongModels: readonly WrongModel[] = [
     set: { "consumers.a.client": "librdkafka" },
   },
   {
+    property: "acknowledged-offsets-survive",
+    system,
+    wrong: "the offset of a running consumer expires",
+    config: small({ a: {} }, { records: 1, offsetExpiries: 1 }, []),
+    set: { "group.offsetExpiry": "sinceCommit" },
+  },
+  {
     property: "evictions-end",
     system,
     wrong: "every poll takes longer than max.poll.interval.ms",

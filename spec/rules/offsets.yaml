@@ -311,14 +311,22 @@
 - id: offsets.expiry
   says: >-
     The coordinator deletes the offsets of an empty group, or of a topic without subscribers, after seven days.
+  details: >-
+    The time is offsets.retention.minutes. No offset expires while a classic group rebalances. Under `sinceCommit`, an offset
+    expires that long after its commit, even if its consumer still runs.
   source:
     repo: apache/kafka
     commit: d79bd502ec7fa49335afa422f442af80ed0ab8f6
     path: group-coordinator/src/main/java/org/apache/kafka/coordinator/group/OffsetMetadataManager.java
     lines: [1074, 1130]
-  status: out of scope
-  reason: >-
-    The group always subscribes to its input partition, and there is no clock.
+  also: [KIP-211, KIP-496]
+  choice: group.offsetExpiry
+  history:
+    - { is: sinceCommit, until: 2.1.0, see: KAFKA-4682 }
+  status: modelled
+  coarse: >-
+    Only the model consumer-groups has it. A budget replaces the clock, and offsets expire one by one at the latest coordinator.
+    The empty group itself is not deleted. Releases from 2.1 to 2.3 expire only the offsets of empty groups, but have the current rule here.
   hides:
     - see: KAFKA-8069
       from: 2.1.0

@@ -1,7 +1,9 @@
 import type { Draft } from "immer"
-import type { BrokerId } from "../broker/ids.ts"
+import type { BrokerId, PartitionName } from "../broker/ids.ts"
+import { topicOf } from "../broker/names.ts"
+import { readMetadata } from "./codec.ts"
 import { type ConsumerSettings, shareAssignor } from "./config.ts"
-import type { Identity } from "./coordinator/group.ts"
+import type { Group, Identity } from "./coordinator/group.ts"
 import { beginExemption, endExemption } from "./faults.ts"
 import { note } from "./history.ts"
 import { consumerOf, type Grouped, type GroupWorld, groupAt, union } from "./state.ts"
@@ -64,6 +66,15 @@ export function isTimeoutExplained(
       draft.history.orphanedIds.includes(id)
     )
   })
+}
+
+/** Expiry explains a missing offset only if no member subscribes to its topic. */
+export function hasSubscriber(group: Group | null, partition: PartitionName): boolean {
+  const subscriptions =
+    group?.type === "classic"
+      ? group.members.flatMap(({ protocols }) => protocols.map(({ metadata }) => readMetadata(metadata)))
+      : (group?.members ?? [])
+  return subscriptions.some(({ topics }) => topics.includes(topicOf(partition)))
 }
 
 type Cause = (world: GroupWorld, state: Grouped, name: string, members: readonly Identity[]) => boolean

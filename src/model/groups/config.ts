@@ -3,7 +3,7 @@ import { brokersAndClients } from "../broker/config.ts"
 import type { PartitionName } from "../broker/ids.ts"
 import { partitionName } from "../broker/names.ts"
 import { count } from "../broker/topics-config.ts"
-import { most } from "../budgets.ts"
+import { most, optionalBudget } from "../budgets.ts"
 import { choice } from "../choice.ts"
 import { those } from "../story-parts.ts"
 import { upTo } from "../up-to.ts"
@@ -68,6 +68,7 @@ const budgets = z.strictObject({
     0,
     "Another broker becomes the coordinator. It may lack records that were not committed. Only with `grain: log`.",
   ),
+  offsetExpiries: optionalBudget("A committed offset outlasts offsets.retention.minutes, and is deleted"),
   brokerCrashes: most(0, "A broker crashes. Only with `grain: replicas`."),
   sessionExpiries: most(
     0,
@@ -101,6 +102,10 @@ const sections = z.strictObject({
       grain: choice(
         { log: "setting", replicas: "setting" },
         "What stores __consumer_offsets: one log, or three brokers with KRaft.",
+      ),
+      offsetExpiry: choice(
+        { unsubscribed: "current", sinceCommit: "older" },
+        "Which committed offsets can expire: those of topics that no member subscribes to, or any that was not committed again in time.",
       ),
       ...consumerBehaviour,
     })

@@ -121,18 +121,32 @@ export function noteAcknowledged(draft: Draft<Grouped>, consumer: string, offset
   }
 }
 
-/** A lower commit replaces those before it, even if their responses have yet to arrive. Later commits are protected again. */
-function noteFall({ history, connections }: Draft<Grouped>, partition: PartitionName, offset: number): void {
-  const lower = (offsets: Offsets = {}): Offsets => ({
-    ...offsets,
-    [partition]: Math.min(offset, offsets[partition] ?? offset),
-  })
+const lowered = (offsets: Offsets, { partition, offset }: Place): Offsets => ({
+  ...offsets,
+  [partition]: Math.min(offset, offsets[partition] ?? offset),
+})
+
+/** A lower offset replaces the commits before it, even if their responses have yet to arrive. Later commits are protected again. */
+function noteOvertaken({ history, connections }: Draft<Grouped>, to: Place): void {
   const isReplaced = ({ request, response }: GroupCall): boolean =>
-    request.kind === "OffsetCommit" && response !== "sent" && (request.offsets[partition] ?? 0) > offset
-  history.fallenOffsets = lower(history.fallenOffsets)
-  if (partition in history.acknowledgedOffsets) history.acknowledgedOffsets = lower(history.acknowledgedOffsets)
+    request.kind === "OffsetCommit" && response !== "sent" && (request.offsets[to.partition] ?? -1) > to.offset
   for (const [name, { calls }] of Object.entries(connections))
-    if (calls.some(isReplaced)) history.overtaken[name] = lower(history.overtaken[name])
+    if (calls.some(isReplaced)) history.overtaken[name] = lowered(history.overtaken[name] ?? {}, to)
+}
+
+function noteFall(draft: Draft<Grouped>, to: Place): void {
+  const { history } = draft
+  history.fallenOffsets = lowered(history.fallenOffsets, to)
+  if (to.partition in history.acknowledgedOffsets)
+    history.acknowledgedOffsets = lowered(history.acknowledgedOffsets, to)
+  noteOvertaken(draft, to)
+}
+
+/** The coordinator need not keep this offset any longer, and the records before it may be processed once more. */
+export function noteExpiry(draft: Draft<Grouped>, partition: PartitionName, offset: number): void {
+  draft.history.acknowledgedOffsets[partition] = -1
+  noteOvertaken(draft, { partition, offset: -1 })
+  noteUnsaved(draft, { [partition]: offset })
 }
 
 export function noteEvicted({ history }: Draft<Grouped>, consumers: readonly string[]): void {
@@ -169,7 +183,7 @@ export function noteDecision(
           partition,
           other: consumerOf(holder.memberId),
         })
-      if (offset < (before.offsets[partition] ?? 0)) noteFall(draft, partition, offset)
+      if (offset < (before.offsets[partition] ?? 0)) noteFall(draft, { partition, offset })
     }
   const { group } = entryOf(groups, groupId)
   if (input.kind === "ConsumerGroupHeartbeat" && group?.type === "consumer") {

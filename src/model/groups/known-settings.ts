@@ -40,6 +40,9 @@ const decidedElsewhere = {
   "there is no clock; an automatic commit can come at any moment at which the client allows it": [
     "auto.commit.interval.ms",
   ],
+  "there is no clock; `budgets.offsetExpiries` of the model consumer-groups says how many offsets can expire": [
+    "offsets.retention.minutes",
+  ],
   "there is one group, and it needs no name": ["group.id"],
   "to commit only what was processed, write `enable.auto.commit: false`": ["enable.auto.offset.store"],
 }

@@ -1,8 +1,10 @@
 import type { Model } from "../../engine/model.ts"
+import { listed } from "../budgets.ts"
 import { withDeliveries } from "../network/prompt.ts"
 import { promptFrom } from "../network/prompt-groups.ts"
 import { inFixedOrder } from "../schedule.ts"
 import { combined } from "../story-parts.ts"
+import { expireOffset } from "./actions/expiry.ts"
 import { type GroupsConfig, promptInGroups } from "./config.ts"
 import { beforeGroup, groupActions, groupComponents, withFirstConsumers } from "./layer.ts"
 import { oneLogStorage, oneOffsetsLog } from "./one-log.ts"
@@ -20,11 +22,11 @@ export const groupWorld = (config: GroupsConfig): GroupWorld => ({
 export function consumerGroups(config: GroupsConfig): Model<Grouped> {
   const world = groupWorld(config)
   const storage = config.group.grain === "log" ? oneLogStorage(world) : replicatedStorage(world)
-  const actions = [...storage.actions, ...inFixedOrder(groupActions(world), [])]
+  const actions = [...storage.actions, ...inFixedOrder([...groupActions(world), expireOffset(world)], [])]
   const cold: Grouped = {
     ...storage.initial,
     ...beforeGroup(world),
-    budgets: config.budgets,
+    budgets: listed(config.budgets),
     history: { ...(storage.initial as Partial<Grouped>).history, ...noGroupHistory },
   }
   const model: Model<Grouped> = {

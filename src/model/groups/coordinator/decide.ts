@@ -1,6 +1,6 @@
 import { sameData } from "../../../engine/data.ts"
 import { consumerGroupHeartbeat } from "./consumer-heartbeat.ts"
-import { deleteGroup, deleteOffsets, deleteTopicOffsets } from "./deletion.ts"
+import { deleteGroup, deleteOffsets, deleteTopicOffsets, writeTombstones } from "./deletion.ts"
 import type { Group } from "./group.ts"
 import { isFromAbsentMember } from "./group.variants.ts"
 import { joinClassicGroup } from "./join-group.ts"
@@ -76,6 +76,9 @@ function handle(op: Operation, input: GroupInput<unknown>, entry: GroupEntry<unk
       return deleteOffsets(op, entry, input.partitions)
     case "TopicsDeleted":
       return deleteTopicOffsets(op, entry, input)
+    case "OffsetExpired":
+      writeTombstones(op, entry, (one) => one === input.partition)
+      return null
     case "Timeout":
       expire(op, input)
       return null

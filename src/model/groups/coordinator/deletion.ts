@@ -11,12 +11,12 @@ import {
   metadataOf,
 } from "./group.ts"
 import { endsWithLastOffset } from "./old-coordinator.variants.ts"
-import type { Operation, Reply } from "./operation.ts"
+import type { ConsumerCodec, Operation, Reply } from "./operation.ts"
 import type { TopicsDeleted } from "./requests.ts"
 import { subscribedTopics } from "./subscription.ts"
 
 /** Writes a tombstone for each committed or pending offset of the chosen partitions. */
-function writeTombstones(
+export function writeTombstones(
   op: Operation,
   store: OffsetStore<unknown>,
   isChosen: (partition: PartitionName) => boolean,
@@ -49,21 +49,27 @@ export function deleteOffsets(op: Operation, store: OffsetStore<unknown>, asked:
   const { group } = op
   if (group === null) return "GROUP_ID_NOT_FOUND"
   if (group.type === "classic" && group.state !== "Empty" && group.protocolType !== "consumer") return "NON_EMPTY_GROUP"
-  const inUse = topicsInUse(op, group)
+  const inUse = topicsInUse(op.codec, group)
   const deleted = new Set(asked.filter((one) => inUse !== null && !inUse.includes(topicOf(one))))
   if (deleted.size > 0) deleteChosen(op, store, (one) => deleted.has(one))
   return { error: "NONE", partitions: [...deleted] }
 }
 
+/** No offset expires while a classic group rebalances, because its topics are not known then (offsetExpirationCondition). */
+export function mayExpire(codec: ConsumerCodec, group: Group, partition: PartitionName): boolean {
+  if (group.type === "classic" && group.state !== "Empty" && group.state !== "Stable") return false
+  return topicsInUse(codec, group)?.includes(topicOf(partition)) === false
+}
+
 /** Null stands for all topics. */
-function topicsInUse(op: Operation, group: Group): readonly TopicName[] | null {
+function topicsInUse(codec: ConsumerCodec, group: Group): readonly TopicName[] | null {
   if (group.type === "consumer") return group.members.flatMap(subscribedTopics)
   if (group.state === "Empty") return []
-  return group.topics === undefined ? readTopics(op, group) : group.topics
+  return group.topics === undefined ? readTopics(codec, group) : group.topics
 }
 
 /** ClassicGroup.computeSubscribedTopics. */
-function readTopics({ codec }: Operation, { members, protocolName }: ClassicGroup): readonly TopicName[] | null {
+function readTopics(codec: ConsumerCodec, { members, protocolName }: ClassicGroup): readonly TopicName[] | null {
   const all = members.map((one) => codec.subscriptionOf(metadataOf(one, protocolName), 0))
   return protocolName !== null && all.every((one) => one !== null)
     ? [...new Set(all.flatMap(({ topics }) => topics))]
@@ -72,7 +78,7 @@ function readTopics({ codec }: Operation, { members, protocolName }: ClassicGrou
 
 /** The topics of a generation stay in use during the next rebalance. A search deletes no offsets, so its states do without them. */
 export function noteSubscribedTopics(op: Operation, group: ClassicGroup): void {
-  if (group.members[0]?.profile) group.topics = readTopics(op, group)
+  if (group.members[0]?.profile) group.topics = readTopics(op.codec, group)
   else delete group.topics
 }
 

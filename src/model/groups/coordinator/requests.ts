@@ -112,6 +112,7 @@ export type Deletion =
   | RemoveMembers
   | { readonly kind: "DeleteGroups" }
   | TopicsDeleted
+  | { readonly kind: "OffsetExpired"; readonly partition: PartitionName }
   | { readonly kind: "OffsetDelete"; readonly partitions: readonly PartitionName[] }
 
 export type GroupInput<C = number> = GroupRequest<C> | Deletion | Timeout | Stored

@@ -21,7 +21,7 @@ const instance = consumer
 
 const budgets = ofGroups.budgets
   .unwrap()
-  .omit({ brokerCrashes: true, sessionExpiries: true })
+  .omit({ brokerCrashes: true, sessionExpiries: true, offsetExpiries: true })
   .extend({
     ...oneLogConfig.shape.budgets
       .unwrap()
@@ -44,7 +44,7 @@ const sections = z.strictObject({
   kafka: ofGroups.kafka,
   group: ofGroups.group
     .unwrap()
-    .omit({ grain: true })
+    .omit({ grain: true, offsetExpiry: true })
     .extend({
       fencedRejoin: choice(
         { inBackground: "current", inPoll: "unreleased" },
@@ -88,7 +88,7 @@ export function groupPart({ kafka, group, consumers, budgets }: ExactlyOnceConfi
   const fixed = consumer.parse({ autoCommit: false, offsetReset: "earliest" })
   return {
     kafka,
-    group: { ...group, grain: "log" },
+    group: { ...group, grain: "log", offsetExpiry: "unsubscribed" },
     consumers: Object.fromEntries(Object.entries(consumers).map(([name, own]) => [name, { ...fixed, ...own }])),
     prompt: [],
     budgets: { ...budgets, brokerCrashes: 0, sessionExpiries: 0 },

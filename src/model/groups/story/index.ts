@@ -54,6 +54,7 @@ const deeds: Deeds = {
   MoveGroupCoordinator: ["{coordinator}", "moves to another broker{lacking}"],
   EndInitialDelay: ["{coordinator}", "stops waiting for more members", "minor"],
   ExpireMember: ["{coordinator}", "expires a session of {consumer}"],
+  ExpireOffset: ["{coordinator}", "deletes the expired offset of {partition}"],
   TimeOutRebalance: ["{coordinator}", "waits until the rebalance timeout"],
 }
 

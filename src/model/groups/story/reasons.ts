@@ -49,6 +49,11 @@ export function groupReasons(world: GroupWorld, state: Grouped, where: Where, pr
       "librdkafka stores an offset when it delivers the record, and commits it in the background. The handler had not finished.",
       "Fix: set enable.auto.offset.store=false, and store each offset after processing its record. Or commit manually: --set enable.auto.commit=false",
     ]
+  if (state.history.acknowledgedOffsets[String(where.partition)] === -1)
+    return [
+      "The committed offset had expired, so the partition's next owner applied auto.offset.reset.",
+      "Fix: raise offsets.retention.minutes above the group's longest downtime, or start at the beginning: --set auto.offset.reset=earliest",
+    ]
   return all.some(({ offsetReset }) => offsetReset === "latest")
     ? [
         "The group had no committed offset yet, so the partition's next owner started at its end (auto.offset.reset=latest).",

@@ -21,6 +21,7 @@ test("survive describes the cluster, and prints a table, the stories and what is
   )
   expect(out).toMatch(/^ {2}quorate check usual-faults-kraft --engine exhaustive .*--set kafka\.brokers=3/m)
   expect(out).toContain("✓ Survives any broker")
+  expect(out).toMatch(/delete.retention.ms:\s+1\s+day\s+\(__consumer_offsets\)/)
   expect(out).toMatch(
     /✗ Does not survive 2 controllers and a broker: acks=all writes stop[^✗]*\n +1 +controller 4 fails /,
   )
@@ -28,13 +29,15 @@ test("survive describes the cluster, and prints a table, the stories and what is
 })
 
 test("survive names the settings that it read, with their lines, and explains the columns", () => {
-  const text = "broker.id=1\ndefault.replication.factor=2\noffsets.topic.replication.factor=1\nlog.dirs=data\n"
+  const text =
+    "broker.id=1\ndefault.replication.factor=2\noffsets.topic.replication.factor=1\nlog.dirs=data\nlog.cleanup.policy=compact\nlog.cleaner.delete.retention.ms=5400000\n"
   const file = fileIn(root, "server.properties", text)
   const { code, out } = survive(file, "--brokers", "2", "--controllers", "1", "--events", "1")
   const flat = out.replaceAll(/\s+/g, " ")
   expect(flat).toContain("default.replication.factor=2 (line 2), offsets.topic.replication.factor=1 (line 3)")
   expect(flat).toContain("Assumed min.insync.replicas=1, unclean.leader.election.enable=false")
   expect(flat).toContain("Ignored log.dirs")
+  expect(flat).toContain("back in sync within delete.retention.ms: 90 minutes (topics with the defaults)")
   expect(out).toMatch(/^1 broker +ok, on 1 replica +ok +ok +kept +STOP +STOP$/m)
   expect(flat).toContain("Consumer groups depend on __consumer_offsets (replication factor 1 · min.insync.replicas=1)")
   expect(code).toBe(0)
@@ -42,11 +45,12 @@ test("survive names the settings that it read, with their lines, and explains th
 
 test("--json prints the same as data", () => {
   const { out } = survive("--brokers", "1", "--controllers", "1", "--events", "1", "--json")
-  const { cluster, rows, losses, requirements } = JSON.parse(out)
+  const { cluster, rows, losses, requirements, downtimeLimits } = JSON.parse(out)
   expect(cluster.metadata).toEqual({ kind: "kraft", controllers: 1, onBrokers: false })
   expect(rows[1]).toMatchObject({ fails: "1 controller", outcome: { writes: true, newTopics: false } })
   expect(losses.map(({ kind }: Loss) => kind)).toEqual(["failures", "lostDisk", "power", "acks1"])
   expect(requirements).toEqual([])
+  expect(downtimeLimits).toEqual([])
 })
 
 describe("a mistake is said with what is right", () => {
@@ -74,7 +78,7 @@ test("the verdict and the advice come first, and a story begins at the present s
     expect.stringMatching(/^Smallest change/),
   ])
   expect(out).toMatch(/1 +broker 1 fails +no leader\n +2 +broker 1 comes back with an empty disk/)
-  expect(out).not.toMatch(/^1 broker cut off|✗ A power failure|With acks=1/m)
+  expect(out).not.toMatch(/^1 broker cut off|✗ A power failure|With acks=1|Compacted/m)
 })
 
 test("no good word stands for something that was not searched, or cannot be used", () => {

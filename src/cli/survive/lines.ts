@@ -8,6 +8,7 @@ import { counted, wrapped } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 import { adviceLines } from "./advice.ts"
 import { atRiskLines } from "./at-risk.ts"
+import { downtimeTexts } from "./downtime.ts"
 import { assumedLines, noteLines, readingLines } from "./reading.ts"
 import { releaseTexts } from "./release.ts"
 import { fullSearch } from "./search.ts"
@@ -41,6 +42,7 @@ export function surviveLines(answer: Answer, showsAll: boolean, io: Io): readonl
     ...tableLines(answer, showsAll, io),
     ...atRiskLines(atRisk, showsAll, io),
     ...paragraph(lossesLines(answer, showsAll, io)),
+    ...paragraph(downtimeTexts(survival, showsAll, io.program).flatMap((text) => sentence(text, io))),
     ...paragraph(releaseTexts(survival, io.program).flatMap((text) => sentence(text, io))),
     ...paragraph(readingLines(reading, showsAll, io)),
   ]

@@ -7,6 +7,7 @@ import type { DrawnStory, FailureTable, Finding, SurvivePage } from "../../page/
 import { list } from "../../support/nearest.ts"
 import { adviceText } from "./advice.ts"
 import { riskText } from "./at-risk.ts"
+import { downtimeTexts } from "./downtime.ts"
 import { unusedTexts } from "./reading.ts"
 import { releaseTexts } from "./release.ts"
 import { doubtAbout, lossEnding, lossText, requirementEnding, requirementText, wasSearched } from "./stories.ts"
@@ -74,6 +75,7 @@ export function survivePage(answer: Answer): SurvivePage {
       ...explanations(answer),
       ...(assumed.length === 0 || files.length === 0 ? [] : [`Assumed: ${assumed.join(", ")}`]),
       ...notes,
+      ...downtimeTexts(survival, true, "quorate"),
       ...releaseTexts(survival, "quorate"),
     ],
     atRisk: {

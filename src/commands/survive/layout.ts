@@ -31,6 +31,15 @@ export interface Topic extends TopicSettings {
   readonly partitions?: readonly ObservedPartition[] | undefined
 }
 
+/** A replica of these compacted topics that is out of sync for longer can miss a tombstone or a transaction marker. */
+export interface DowntimeLimit {
+  /** Their `delete.retention.ms`. */
+  readonly ms: number
+  readonly topics: readonly string[]
+  /** Whether they are only Kafka's internal topics, with Kafka's default. Every replicated cluster has that limit. */
+  readonly isDefault: boolean
+}
+
 /** A real cluster: its processes with their ids, and its topics. */
 export interface Layout {
   readonly servers: readonly Server[]
@@ -46,6 +55,7 @@ export interface Layout {
   readonly transactions: Topic | null
   /** Whether the input configures or lists transactions. Only then does a requirement count them. */
   readonly usesTransactions: boolean
+  readonly downtimeLimits?: readonly DowntimeLimit[]
 }
 
 /** What operators call each kind of process. */

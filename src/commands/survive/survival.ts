@@ -5,7 +5,7 @@ import { type ReleaseDefects, releaseDefectsOf } from "./defects.ts"
 import type { Failure } from "./failures.ts"
 import { someFail } from "./failures.ts"
 import { type Kind, kindsOf, labelsOf, namesOf } from "./kinds.ts"
-import type { Layout } from "./layout.ts"
+import type { DowntimeLimit, Layout } from "./layout.ts"
 import { internalTopicsOf, mistakesOf, summaryOf } from "./layout.ts"
 import { type Loss, lossesOf } from "./losses.ts"
 import type { Judged } from "./requirement.ts"
@@ -34,6 +34,8 @@ export interface Survival {
   readonly events: number
   readonly otherTopics: readonly OtherTopics[]
   readonly atRisk: readonly TopicAtRisk[]
+  /** How long a broker may stay down before it must lose its replicas of compacted topics. The shortest limit is first. */
+  readonly downtimeLimits: readonly DowntimeLimit[]
   /** A verdict for each entry of the `require` option. */
   readonly requirements: readonly Judged[]
   /** The smallest change that survives more, if one was found. */
@@ -82,6 +84,7 @@ export function survivalOf(cluster: Understood, { events, requires }: Question):
       },
     })),
     atRisk: isListed ? topicsAtRisk(layout, all) : [],
+    downtimeLimits: layout.downtimeLimits ?? [],
     requirements: requires.map(([text, failure]) => verdictOn(cluster, text, failure)),
     advice: mistakesOf(layout).length > 0 ? null : adviceFor(layout, weakest(layout, kinds, losses) ?? main, events),
     releaseDefects: releaseDefectsOf(cluster),

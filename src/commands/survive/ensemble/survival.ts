@@ -24,6 +24,7 @@ export function ensembleSurvivalOf(ensemble: Understood, { events, requires }: Q
     events,
     otherTopics: [],
     atRisk: [],
+    downtimeLimits: [],
     requirements: requires.map(([text, failure]) => verdictOn(ensemble, text, failure)),
     advice: mistakesOf(layout).length > 0 ? null : adviceFor(layout, failures, rows),
     releaseDefects: ensembleDefectsOf(ensemble),

@@ -97,8 +97,30 @@ export interface ConfiguredTopic extends Place {
   readonly replicationFactor?: Setting
   readonly minInsyncReplicas?: Setting
   readonly uncleanElection?: Setting
+  readonly cleanupPolicy?: Setting
+  readonly deleteRetention?: Setting
   readonly partitions?: readonly ObservedPartition[]
 }
+
+const topicFields = {
+  minInsyncReplicas: "min.insync.replicas",
+  uncleanElection: "unclean.leader.election.enable",
+  cleanupPolicy: "cleanup.policy",
+  deleteRetention: "delete.retention.ms",
+}
+
+/** The settings of a topic that the report uses. */
+export const topicSettings = Object.values(topicFields)
+
+/** Those of `topicSettings` that an input has, as the fields of a topic. */
+export const topicFieldsFrom = (
+  find: (name: string) => Setting | undefined,
+): Pick<ConfiguredTopic, keyof typeof topicFields> =>
+  Object.fromEntries(
+    Object.entries(topicFields)
+      .map(([field, name]) => [field, find(name)])
+      .filter(([, setting]) => setting),
+  )
 
 /** What an input leaves open. A requirement is decided only if it has the same result at best and at worst. */
 export type Gap =
@@ -173,3 +195,15 @@ const relevant = [
 
 /** Whether a setting can change the result. */
 export const isRelevant = (name: string): boolean => relevant.some((pattern) => pattern.test(name))
+
+/** The brokers' defaults for compaction. They limit a broker's downtime, and change no verdict. */
+export const cleanerDefaults = {
+  cleanupPolicy: "log.cleanup.policy",
+  deleteRetention: "log.cleaner.delete.retention.ms",
+}
+
+/** Whether the report uses a setting of a server. */
+export const isUsed = (name: string): boolean => isRelevant(name) || Object.values(cleanerDefaults).includes(name)
+
+/** The same for a setting of a server or of a topic. */
+export const isUsedAnywhere = (name: string): boolean => isUsed(name) || topicSettings.includes(name)

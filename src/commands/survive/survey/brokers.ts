@@ -7,7 +7,7 @@ import { Connection, type OpenOptions } from "../../../wire/kafka/connection.ts"
 import type { Answers } from "../../../wire/kafka/messages.ts"
 import { asTrouble, Trouble } from "../../../wire/trouble.ts"
 import { addressText } from "../../../wire/url.ts"
-import type { ConfiguredTopic, Observed } from "../files/setting.ts"
+import { type ConfiguredTopic, cleanerDefaults, type Observed } from "../files/setting.ts"
 import { replicaIds } from "../understand/parts.ts"
 import { type Config, configsOf } from "./configs.ts"
 import { notAuthorized, read, type Visit } from "./visit.ts"
@@ -35,6 +35,7 @@ const keys = [
   ...["default.replication.factor", "min.insync.replicas", "unclean.leader.election.enable"],
   ...["offsets.topic.replication.factor", "transaction.state.log.replication.factor", "transaction.state.log.min.isr"],
   ...["process.roles", "zookeeper.connect", "controller.quorum.voters", "controller.quorum.bootstrap.servers"],
+  ...Object.values(cleanerDefaults),
   "inter.broker.protocol.version",
 ]
 

@@ -1,8 +1,15 @@
 import { groupedBy } from "../../../support/collections.ts"
 import { list } from "../../../support/nearest.ts"
 import type { Answers, PartitionMetadata } from "../../../wire/kafka/messages.ts"
-import type { ConfiguredTopic, ObservedPartition, Setting } from "../files/setting.ts"
-import { isWhole, topicSettings } from "../files/tools/seen-topics.ts"
+import {
+  type ConfiguredTopic,
+  isTopicDefault,
+  type ObservedPartition,
+  type Setting,
+  topicFieldsFrom,
+  topicSettings,
+} from "../files/setting.ts"
+import { isWhole } from "../files/tools/seen-topics.ts"
 import { type Config, configsOf, isInherited, settingFrom } from "./configs.ts"
 import { read, type Visit } from "./visit.ts"
 
@@ -28,16 +35,14 @@ export async function topicsOf(visit: Visit, listed: readonly Listed[], needsMin
   const topics = sound.map(({ name, partitions }): ConfiguredTopic => {
     const found = configs.get(name) ?? []
     const shown = typeof found === "string" ? [] : found
-    for (const config of shown.filter(isInherited)) defaults.set(config.name, settingFrom(config, place))
-    const own = shown.filter((config) => !isInherited(config)).map((config) => settingFrom(config, place))
-    const [minInsyncReplicas, uncleanElection] = topicSettings.map((key) => own.find((one) => one.name === key))
+    for (const config of shown.filter(isOfBrokers)) defaults.set(config.name, settingFrom(config, place))
+    const own = shown.filter((config) => !isOfBrokers(config)).map((config) => settingFrom(config, place))
     const copies = partitions.reduce((least, one) => Math.min(least, one.replicaNodes.length), Infinity)
     return {
       name,
       ...place,
       replicationFactor: { name: "ReplicationFactor", value: String(copies), ...place },
-      ...(minInsyncReplicas && { minInsyncReplicas }),
-      ...(uncleanElection && { uncleanElection }),
+      ...topicFieldsFrom((key) => own.find((one) => one.name === key)),
       partitions: partitions
         .map((one) => observed(detailed.get(keyOf(name, one)) ?? one))
         .sort((a, b) => a.index - b.index),
@@ -45,6 +50,9 @@ export async function topicsOf(visit: Visit, listed: readonly Listed[], needsMin
   })
   return { topics, defaults: [...defaults.values()] }
 }
+
+/** The brokers have other names for the settings of compaction, so those stay with the topic. */
+const isOfBrokers = (config: Config): boolean => isInherited(config) && isTopicDefault(config.name)
 
 const namesOf = (topics: readonly Listed[]): readonly string[] => topics.map(({ name }) => name)
 

@@ -163,7 +163,7 @@ interface Standards {
 }
 
 /** What several files say of one topic. A running cluster knows better than a resource. */
-function merged(topics: readonly ConfiguredTopic[]): ReadonlyMap<string, ConfiguredTopic> {
+export function merged(topics: readonly ConfiguredTopic[]): ReadonlyMap<string, ConfiguredTopic> {
   const entries = [...groupedBy(topics, ({ name }) => name)].map(([name, same]) => {
     const shownLast = same.toSorted((a, b) => Number(a.partitions !== undefined) - Number(b.partitions !== undefined))
     const fields = shownLast.flatMap((one) => Object.entries(one).filter(([, value]) => value !== undefined))

@@ -2,14 +2,15 @@ import { groupedBy } from "../../../support/collections.ts"
 import { list } from "../../../support/nearest.ts"
 import { printable } from "../../../support/printable.ts"
 import type { Gap } from "../files/setting.ts"
-import { type Described, isRelevant, placeText, type Unused } from "../files/setting.ts"
+import { type Described, isUsed, placeText, type Unused } from "../files/setting.ts"
 import { isEnsemble, type Layout, votersOf } from "../layout.ts"
+import { downtimeLimitsOf } from "./compaction.ts"
 import { ensembleLayout, isEnsembleAlone } from "./ensemble-alone.ts"
 import { Findings, type Leaning, type Taken } from "./findings.ts"
 import type { Given } from "./given.ts"
 import { type Parts, partsOf } from "./parts.ts"
 import { serversOf } from "./servers.ts"
-import { topicsOf } from "./topics.ts"
+import { merged, topicsOf } from "./topics.ts"
 import { profilesFrom, releaseOf, zooKeeperReleaseOf } from "./versions.ts"
 
 /** What was read from the input, what was assumed, and what was ignored. */
@@ -79,7 +80,13 @@ function layoutOf(parts: Parts, given: Given, hasFiles: boolean, findings: Findi
   if (isEnsembleAlone(parts, given)) return ensembleLayout(parts, given, findings)
   const { nodes, ...servers } = serversOf(parts, given, releaseOf(parts, given), findings)
   const profiles = profilesFrom(parts, given, servers.metadata, findings)
-  return { ...servers, profiles, ...topicsOf({ ...servers, nodes, parts, given, profiles, hasFiles }, findings) }
+  const layout = {
+    ...servers,
+    profiles,
+    ...topicsOf({ ...servers, nodes, parts, given, profiles, hasFiles }, findings),
+  }
+  const brokers = nodes.filter(({ isBroker }) => isBroker)
+  return { ...layout, downtimeLimits: downtimeLimitsOf(layout, merged(parts.topics), brokers, findings) }
 }
 
 function doubtsIn({ notes, guesses }: Findings, described: readonly Described[], given: Given): readonly Doubt[] {
@@ -111,7 +118,7 @@ const ignoredIn = ({ kafka, ensembles }: Parts): readonly string[] => [
   ...new Set(
     [...kafka, ...ensembles.flat()]
       .flatMap(({ settings }) => settings)
-      .filter(({ name, suppliedBy }) => !isRelevant(name) && suppliedBy === undefined)
+      .filter(({ name, suppliedBy }) => !isUsed(name) && suppliedBy === undefined)
       .map(({ written, name }) => printable(written ?? name)),
   ),
 ]

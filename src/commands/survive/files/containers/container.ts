@@ -1,5 +1,5 @@
 import { mistakeAt } from "../mistake.ts"
-import { type ConfiguredTopic, gapOf, isRelevant, isTopicDefault, type Note, type Setting } from "../setting.ts"
+import { type ConfiguredTopic, gapOf, isRelevant, isTopicDefault, isUsed, type Note, type Setting } from "../setting.ts"
 import { directSettings, type Started } from "./direct-start.ts"
 import { type Draft, isCountable, notRevealed } from "./environment.ts"
 import { kafkaSettings } from "./kafka-images.ts"
@@ -90,7 +90,7 @@ function known(reading: Reading, { isUnknown, edit, ...setting }: Draft): readon
     reading.note(`the files do not show all addresses in ${written}. Each address is counted as one server`, setting)
     return [{ ...setting, value }]
   }
-  if (isRelevant(name)) reading.doubt(gapOf(name), notRevealed(written), setting)
+  if (isUsed(name)) reading.doubt(gapOf(name), notRevealed(written), setting)
   return []
 }
 

@@ -1,7 +1,7 @@
 import type { ConfiguredTopic } from "../setting.ts"
 import type { Reading } from "./reading.ts"
 
-/** The list `name:partitions:copies` of wurstmeister's `create-topics.sh`, and of Debezium's entry point. */
+/** The list `name:partitions:copies:policy` of wurstmeister's `create-topics.sh`, and of Debezium's entry point. */
 export function topicsOf(reading: Reading): readonly ConfiguredTopic[] {
   const { family } = reading.image
   const list = reading.variable(family === "debezium" ? "CREATE_TOPICS" : "KAFKA_CREATE_TOPICS")
@@ -17,9 +17,13 @@ export function topicsOf(reading: Reading): readonly ConfiguredTopic[] {
     .flatMap((part) => part.split(/\s+/))
     .filter((item) => item !== "")
   const topics = items.flatMap((item) => {
-    const [, name, value] = /^([^:]+):[^:]+:([1-9]\d*)(?::|$)/.exec(item) ?? []
+    const [, name, value, policy] = /^([^:]+):[^:]+:([1-9]\d*)(?::([^:]*)|$)/.exec(item) ?? []
     if (name === undefined || value === undefined) return []
-    return [{ name, file, line, replicationFactor: { name: "replication.factor", value, written, file, line } }]
+    const source = { written, file, line }
+    return {
+      ...{ name, file, line, replicationFactor: { name: "replication.factor", value, ...source } },
+      ...(policy && { cleanupPolicy: { name: "cleanup.policy", value: policy, ...source } }),
+    }
   })
   if (topics.length < items.length)
     reading.doubt("unseen", `${written} has topics with an unknown replication factor. They are not checked`, list)

@@ -1,5 +1,5 @@
 import { mistakeAt } from "../mistake.ts"
-import { type Configured, placeOf, type Setting } from "../setting.ts"
+import { type Configured, cleanerDefaults, placeOf, type Setting } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
 import type { Inventory, Resource } from "./inventory.ts"
 import { given, numberIn, numbersFrom, settingAt, settingsIn, settled, switchIn, textsIn } from "./parts.ts"
@@ -20,7 +20,9 @@ export function readKoperator(inventory: Inventory): void {
 
 /** Of the settings that matter here, Kafka lets only these change while it runs. */
 const dynamicIn = (part: YamlPart | undefined): readonly Setting[] =>
-  settingsIn(part).filter(({ name }) => name === "min.insync.replicas" || name === "unclean.leader.election.enable")
+  settingsIn(part).filter(({ name }) =>
+    ["min.insync.replicas", "unclean.leader.election.enable", ...Object.values(cleanerDefaults)].includes(name),
+  )
 
 /** The configuration that says where a broker may run: its own, or that of its group. */
 const podSpecOf = ({ root }: Resource, broker: YamlPart): YamlPart | undefined =>

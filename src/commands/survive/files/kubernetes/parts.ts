@@ -1,7 +1,7 @@
 import { propertiesIn } from "../../../../support/java-properties.ts"
 import { notRevealed } from "../containers/environment.ts"
 import { mistakeAt } from "../mistake.ts"
-import { gapOf, isRelevant, type Note, type Place, placeOf, type Setting } from "../setting.ts"
+import { gapOf, isUsedAnywhere, type Note, type Place, placeOf, type Setting } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
 
 const replicasMost = 2000
@@ -59,7 +59,7 @@ export function settled(settings: readonly Setting[], notes: Note[]): readonly S
   return [...new Map(settings.map((setting) => [setting.name, setting])).values()].filter((setting) => {
     if (!/\$[{(\w]|\{\{/.test(setting.value)) return setting.value !== ""
     const says = notRevealed(setting.written ?? setting.name)
-    if (isRelevant(setting.name)) notes.push({ ...placeOf(setting), says, gap: gapOf(setting.name) })
+    if (isUsedAnywhere(setting.name)) notes.push({ ...placeOf(setting), says, gap: gapOf(setting.name) })
     return false
   })
 }

@@ -1,5 +1,5 @@
 import { groupedBy } from "../../../../support/collections.ts"
-import { type ConfiguredTopic, type Note, type Place, placeOf } from "../setting.ts"
+import { type ConfiguredTopic, type Note, type Place, placeOf, topicFieldsFrom } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
 import { type Inventory, labelOf, meant, type Named, type Resource } from "./inventory.ts"
 import { settingAt, settled } from "./parts.ts"
@@ -22,15 +22,11 @@ export function topicOf(
 ): ConfiguredTopic {
   const read = (part: YamlPart | undefined, setting: string) => settled(settingAt(part, setting), notes)[0]
   const replicationFactor = copies?.text === "-1" ? undefined : read(copies, "replication.factor")
-  const [minInsyncReplicas, uncleanElection] = ["min.insync.replicas", "unclean.leader.election.enable"].map(
-    (setting) => read(config?.at(setting), setting),
-  )
   return {
     name,
     ...placeOf(at),
     ...(replicationFactor && { replicationFactor }),
-    ...(minInsyncReplicas && { minInsyncReplicas }),
-    ...(uncleanElection && { uncleanElection }),
+    ...topicFieldsFrom((setting) => read(config?.at(setting), setting)),
   }
 }
 

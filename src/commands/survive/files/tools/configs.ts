@@ -1,9 +1,9 @@
 // `kafka-configs --describe`. Source: apache/kafka, ConfigCommand.scala of 0.10.2, 2.2, 2.5 and 3.9.
 import { cached } from "../../../../support/collections.ts"
 import { mistakeAt } from "../mistake.ts"
-import { isRelevant, isTopicDefault, type Place, type Setting } from "../setting.ts"
+import { isRelevant, isTopicDefault, isUsedAnywhere, type Place, type Setting, topicSettings } from "../setting.ts"
 import type { Seen } from "./seen.ts"
-import { topicSettings } from "./seen-topics.ts"
+import { pairsIn } from "./seen-topics.ts"
 import type { Transcript } from "./transcript.ts"
 
 /** The owner of some settings. `kind` is `topic`, `broker` or one that does not matter, such as `user`. */
@@ -39,7 +39,7 @@ export class ConfigsReader {
     const { place, current } = lines
     const name = current.slice(0, current.indexOf("="))
     const entry = lines.unwrapped(entryIn, continuesEntry)
-    if (!isRelevant(name)) return true
+    if (!isRelevant(name) && !(entry && isUsedAnywhere(name))) return true
     if (entry === undefined) throw lines.unreadable(`${name} with sensitive= and synonyms={…}`)
     const setting = {
       name,
@@ -63,9 +63,9 @@ export class ConfigsReader {
   /** `grep` drops the headings. A value that comes from a broker is the brokers' default, also in the output for a topic. */
   #takeLoose(setting: Setting, source: string): void {
     const { name, value, file, line } = setting
-    const isOfBroker = /BROKER|^DEFAULT/.test(source) || !topicSettings.some((one) => one === name)
+    const isOfBroker = /BROKER|^DEFAULT/.test(source) || !topicSettings.includes(name)
     const isSame = cached(this.#loose, name, () => value) === value
-    if (!isOfBroker || (isTopicDefault(name) && !isSame))
+    if (isTopicDefault(name) && !(isOfBroker && isSame))
       throw mistakeAt(
         setting,
         `expected a line such as "All configs for topic NAME are:" before ${name}, found none. Pass the whole output of kafka-configs --describe`,
@@ -93,9 +93,9 @@ export class ConfigsReader {
     const [whole, kind = "", name, pairs = ""] = found
     const entity = { ...place, kind: kind.replace(/s$/, ""), name: name === "<default>" ? undefined : name }
     this.#entity = whole.endsWith("are:") ? entity : undefined
-    const settings = pairs.split(",").flatMap((pair) => {
-      const [name = "", value = ""] = pair.trim().split("=")
-      return isRelevant(name) ? [{ name, value, ...place }] : []
+    const settings = pairsIn(pairs).flatMap((pair) => {
+      const [name = "", value = ""] = pair.split("=")
+      return isUsedAnywhere(name) ? [{ name, value, ...place }] : []
     })
     this.#take(entity, settings, false)
     return true

@@ -1,5 +1,13 @@
 import { mistakeAt } from "../mistake.ts"
-import type { ConfiguredTopic, Gap, ObservedPartition, Place, Setting, Unused } from "../setting.ts"
+import {
+  type ConfiguredTopic,
+  type Gap,
+  type ObservedPartition,
+  type Place,
+  type Setting,
+  topicFieldsFrom,
+  type Unused,
+} from "../setting.ts"
 
 /** The first line of a topic in `kafka-topics --describe` or `kcat -L`. */
 export interface Heading extends Place {
@@ -104,14 +112,12 @@ export class SeenTopics {
     const fewest = partitions.reduce((least, { replicas }) => Math.min(least, replicas.length), Infinity)
     const copies = (hasObservers ? undefined : heading?.replicationFactor) ?? (partitions[0] && String(fewest))
     const settings = [...(topic.settings ?? []), ...(heading?.settings ?? [])]
-    const [minInsyncReplicas, uncleanElection] = topicSettings.map((wanted) => settings.find(isNamed(wanted)))
     return {
       name,
       file,
       line,
       ...(copies !== undefined && { replicationFactor: { name: "ReplicationFactor", value: copies, file, line } }),
-      ...(minInsyncReplicas && { minInsyncReplicas }),
-      ...(uncleanElection && { uncleanElection }),
+      ...topicFieldsFrom((wanted) => settings.find(isNamed(wanted))),
       ...(partitions.length > 0 && { partitions }),
     }
   }
@@ -148,8 +154,9 @@ export class SeenTopics {
   }
 }
 
-/** The settings of a topic that can change the result. */
-export const topicSettings = ["min.insync.replicas", "unclean.leader.election.enable"] as const
+/** Splits `a=1,b=2`. A value may have a comma too, as in `cleanup.policy=compact,delete`. */
+export const pairsIn = (text: string): readonly string[] =>
+  text.split(/,(?! ?(?:compact|delete)\s*(?:,|$))/).map((pair) => pair.trim())
 
 /** Whether the leader and the ISR are among the replicas. A line that was cut off or changed often fails this. */
 export const isWhole = ({ leader, replicas, isr }: ObservedPartition): boolean =>

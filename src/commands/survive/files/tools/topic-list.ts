@@ -1,9 +1,9 @@
 // `kafka-topics --describe`. The fields are those of apache/kafka: `printDescription` in TopicCommand.java, TopicCommand.scala of
 // 0.8.2 to 2.3, and ListTopicCommand.scala of 0.8.0. `Offline` and `Observers` are as in confluentinc/examples,
 // `multiregion/docs/multiregion.rst`.
-import type { ObservedPartition, Place } from "../setting.ts"
+import { isRelevant, type ObservedPartition, type Place, topicSettings } from "../setting.ts"
 import type { Seen } from "./seen.ts"
-import { type Heading, isWhole, topicSettings } from "./seen-topics.ts"
+import { type Heading, isWhole, pairsIn } from "./seen-topics.ts"
 import type { Transcript } from "./transcript.ts"
 
 // A line is split at the names of its fields, since a copy may have any space between them, or none.
@@ -60,13 +60,12 @@ function headingIn(text: string, place: Place): HeadingRow | undefined {
   const [, name, id, count, replicationFactor = "", rest = ""] = headingLine.exec(text) ?? []
   if (name === undefined) return undefined
   const [written = "", deleted] = rest.split("MarkedForDeletion:")
-  // A value may have commas too, as in `cleanup.policy=compact,delete`.
-  const configs = written.split(",").map((config) => config.trim())
+  const configs = pairsIn(written)
   const settings = topicSettings.flatMap((name) => {
     const config = configs.find((one) => one.startsWith(`${name}=`))
     return config === undefined ? [] : [{ name, value: config.slice(name.length + 1), ...place }]
   })
-  if (!settings.every(({ value }) => /^(?:\d+|true|false)$/i.test(value))) return undefined
+  if (settings.some(({ name, value }) => isRelevant(name) && !/^(?:\d+|true|false)$/i.test(value))) return undefined
   const last = configs.at(-1) ?? ""
   const isCut = /(?:\.\.\.|[…>$])$/.test(last) || /^[a-z]+\.[a-z.]*$/.test(last) || (last === "" && configs.length > 1)
   const isDeleted = deleted?.trim() === "true"

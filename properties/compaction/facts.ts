@@ -9,11 +9,13 @@ import { memoizeOn } from "../../src/model/memoized.ts"
 
 type Outcome = "committed" | "aborted" | "open"
 
+/** The marker that has ended the transaction of a data batch. */
+export const markerOf = (written: readonly Batch[], batch: Batch): Batch | undefined =>
+  written.find(({ marker, first, producer }) => marker && first > batch.last && producer?.id === batch.producer?.id)
+
 /** The fate of a data batch. It is `open` until it is committed in the log, and its transaction's marker too. */
 function outcomeOf(written: readonly Batch[], committed: number, batch: Batch): Outcome {
-  const decisive = batch.producer?.isTransactional
-    ? written.find(({ marker, first, producer }) => marker && first > batch.last && producer?.id === batch.producer?.id)
-    : batch
+  const decisive = batch.producer?.isTransactional ? markerOf(written, batch) : batch
   if (decisive === undefined || decisive.last >= committed) return "open"
   return decisive.marker === "abort" ? "aborted" : "committed"
 }

@@ -72,6 +72,10 @@ function expires(config: CompactionConfig, records: number, passes: number): boo
   return budgets.retentionPeriods > 0 && compacts(config, records, passes + others * (passes - 1))
 }
 
+const transactions = need<CompactionConfig>("a transactional producer", ({ kafka }) =>
+  kafka.producers.includes("transactional"),
+)
+
 export const needsOfCompaction: Needs<CompactionConfig> = {
   "a-tombstone-expires": need(
     "two records, two passes and a retention period",
@@ -91,7 +95,6 @@ export const needsOfCompaction: Needs<CompactionConfig> = {
   "producers-are-remembered": need("an idempotent or transactional producer", ({ kafka }) =>
     kafka.producers.some((type) => type !== "plain"),
   ),
-  "aborted-values-stay-hidden": need("a transactional producer", ({ kafka }) =>
-    kafka.producers.includes("transactional"),
-  ),
+  "aborted-values-stay-hidden": transactions,
+  "markers-outlive-their-records": transactions,
 }

@@ -4,7 +4,7 @@ import type { Batch } from "../../src/model/compaction/batch.ts"
 import { type Log, producersOf } from "../../src/model/compaction/log.ts"
 import type { OfBroker } from "../../src/model/compaction/replication.ts"
 import { logOf, type CompactedPartition as State } from "../../src/model/compaction/state.ts"
-import { recordsThatAre } from "./facts.ts"
+import { markerOf, recordsThatAre } from "./facts.ts"
 
 /** The log that a step has compacted in a whole pass. */
 export function passIn(
@@ -45,6 +45,22 @@ export const replicaProperties: readonly Property<State>[] = [
       const brokers = Object.keys(state.logs).map(Number)
       const broker = brokers.find((id) => !state.isr.includes(id) || logOf(state, id).end !== end)
       return broker ? { broker, offset: logOf(state, broker).end, end } : null
+    },
+  }),
+  alwaysNext<State>({
+    name: "markers-outlive-their-records",
+    says: "A cleaning pass removes a transaction marker only if the log has no batch of that transaction",
+    cites: ["compaction.markers", "compaction.marker-keys"],
+    broken(before, after, step) {
+      const pass = passIn(before, after, step)
+      const hasMarker = ({ batches }: Log, offset: number): boolean =>
+        batches.some(({ first, records }) => first === offset && records.length > 0)
+      for (const batch of pass?.is.batches ?? []) {
+        const offset = batch.marker ? undefined : markerOf(after.written, batch)?.first
+        if (pass && offset && hasMarker(pass.was, offset) && !hasMarker(pass.is, offset))
+          return { broker: pass.broker, offset, data: batch.first }
+      }
+      return null
     },
   }),
   alwaysNext<State>({

@@ -68,4 +68,11 @@ export const compactionWrongModels: readonly WrongModel[] = [
     config: small({ replicationFactor: 2 }, { brokerCrashes: 1 }),
     set: { "compaction.gaps": "rejected" },
   },
+  {
+    property: "markers-outlive-their-records",
+    system,
+    wrong: "the cleaner looks for the records of a marker only in its own segment",
+    config: small(transactional, { records: 1, cleanings: 2, retentionPeriods: 1 }),
+    set: { "compaction.markers": "bySegment" },
+  },
 ]

@@ -28,7 +28,7 @@ export const cleanerBehaviour = z.strictObject({
     "Which aborted transactions the index keeps if the offset map fills up within a segment. `cleanedPart`: only those that begin before that point.",
   ),
   producerBatch: choice(
-    { kept: "current", removed: "older" },
+    { kept: "current", removed: "wrong" },
     "What happens to the last batch of an active producer if all its records are obsolete. `kept`: it stays as an empty batch.",
   ),
   lastBatch: choice(
@@ -52,6 +52,10 @@ export const compactionBehaviour = cleanerBehaviour.extend({
   epochStarts: choice(
     { fromBatches: "current", fromLeader: "unreleased" },
     "How a follower learns where a leader epoch starts. `fromBatches`: from the first batch of that epoch that compaction has left. `fromLeader`: from the leader's epoch cache.",
+  ),
+  deletedEpochs: choice(
+    { moved: "current", kept: "unreleased" },
+    "What retention does to the leader epoch cache. `moved`: the first epoch then starts at the log start offset. `kept`: all epochs keep their start, and a new follower copies them.",
   ),
   nextOffset: choice(
     { afterBatch: "current", afterRecord: "wrong" },

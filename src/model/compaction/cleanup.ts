@@ -59,7 +59,7 @@ export function cleanupActions(config: CompactionConfig): readonly Action<Compac
         )
         return (
           waiting.length > 0 &&
-          (config.kafka.longOutages || waiting.every((batch) => logs.every((log) => isDoneWith(log, batch))))
+          (config.kafka.longOutages || waiting.every(({ batch }) => logs.every((log) => isDoneWith(log, batch))))
         )
       },
       effect(draft) {
@@ -78,7 +78,7 @@ export function cleanupActions(config: CompactionConfig): readonly Action<Compac
       },
       effect(draft, { broker }) {
         const start = secondSegment(logOf(draft, broker))
-        changeLog(draft, broker, (log) => startingAt(log, start, config.kafka))
+        changeLog(draft, broker, (log) => startingAt(log, start, config))
         draft.history.deletedBelow = Math.max(draft.history.deletedBelow, Math.min(start, draft.history.committed))
       },
     }),
@@ -128,13 +128,14 @@ function afterPass(config: CompactionConfig, state: View, { broker, rolls }: Cle
   const log = logOf(state, broker)
   const end = passEnd(config, log, rolls)
   const dirtyFrom = mapEnd ?? end
-  const horizonFor = (batch: Batch): number | undefined =>
-    config.compaction.replicas === "independent" ||
-    eachBroker(config).every((one) =>
-      isDoneWith(one.broker === broker ? { ...log, dirtyFrom } : logOf(state, one.broker), batch),
-    )
-      ? now + 1
-      : undefined
+  const logs = (): readonly Log[] =>
+    eachBroker(config).map((one) => (one.broker === broker ? { ...log, dirtyFrom } : logOf(state, one.broker)))
+  // The fix only waits for the others. It must not hide a cleaner that gives up a marker too early by itself.
+  const waits = (batch: Batch): boolean =>
+    config.compaction.replicas === "coordinated" &&
+    !hasDataOf(log, batch) &&
+    !logs().every((one) => isDoneWith(one, batch))
+  const horizonFor = (batch: Batch): number | undefined => (waits(batch) ? undefined : now + 1)
   const pass = { ...producersOf(log), dirtyFrom: log.dirtyFrom, end, mapEnd: dirtyFrom, now, horizonFor }
   const { batches, aborted } = cleaned(config.compaction, log.batches, pass)
   const before = snapshotAt(log, end)
@@ -143,9 +144,12 @@ function afterPass(config: CompactionConfig, state: View, { broker, rolls }: Cle
 }
 
 /** Whether a replica has removed all records that a tombstone or a marker applies to. */
-function isDoneWith({ dirtyFrom, batches }: Log, { last, marker, producer }: Batch): boolean {
+const isDoneWith = (log: Log, batch: Batch): boolean => log.dirtyFrom > batch.last && !hasDataOf(log, batch)
+
+/** Whether a batch is a marker, and a log has a batch of its transaction. */
+function hasDataOf({ batches }: Log, { last, marker, producer }: Batch): boolean {
   const previous = marker && batches.findLast((one) => one.last < last && one.producer?.id === producer?.id)
-  return dirtyFrom > last && (!previous || previous.marker !== undefined)
+  return previous !== undefined && previous.marker === undefined
 }
 
 /** A producer with an open transaction never expires (ProducerStateManager.isProducerExpired). */

@@ -2,6 +2,7 @@ import { epochsBefore, epochsFrom, epochsWith } from "../broker/decisions/leader
 import type { EpochStart } from "../broker/replica/state.ts"
 import { memoizeOn } from "../memoized.ts"
 import type { Batch } from "./batch.ts"
+import type { CompactionConfig } from "./config.ts"
 import { firstOpenOffset, noProducers, type ProducerSnapshot, producersAfter } from "./producers.ts"
 
 export interface StoredBatch extends Batch {
@@ -84,17 +85,17 @@ export function truncated(log: Log, offset: number): Log {
 }
 
 /** Deletes the segments below an offset. Before KAFKA-7190, the producers whose last batch was there went with them. */
-export function startingAt(log: Log, start: number, rules: { readonly producerState: string }): Log {
+export function startingAt(log: Log, start: number, { kafka, compaction }: CompactionConfig): Log {
   if (start <= log.start) return log
   const { producers, aborted, offset } = snapshotAt(log, start)
   const known = Object.entries(producers).filter(
-    ([, { lastData }]) => (lastData ?? -1) >= start || rules.producerState === "kept",
+    ([, { lastData }]) => (lastData ?? -1) >= start || kafka.producerState === "kept",
   )
   return {
     ...log,
     batches: batchesFrom(log, start),
     start,
-    epochs: epochsFrom(log.epochs, start),
+    epochs: compaction.deletedEpochs === "moved" ? epochsFrom(log.epochs, start) : log.epochs,
     dirtyFrom: Math.max(log.dirtyFrom, start),
     snapshot: { offset, producers: Object.fromEntries(known), aborted: aborted.filter(({ last }) => last >= start) },
   }

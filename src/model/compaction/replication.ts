@@ -108,7 +108,7 @@ function mayJoin(state: Visible<CompactedPartition>, broker: BrokerId): boolean 
 function fetch(config: CompactionConfig, draft: PartitionDraft, broker: BrokerId): void {
   const leader = logOf(draft)
   if (logOf(draft, broker).end < leader.start) {
-    changeLog(draft, broker, () => emptyLog(leader.start))
+    changeLog(draft, broker, () => ({ ...emptyLog(leader.start), epochs: epochsBefore(leader.epochs, leader.start) }))
     draft.history.copiedFrom[broker] = leader.start
   }
   changeLog(draft, broker, (log) => withNextBatch(config, log, leader))
@@ -116,7 +116,7 @@ function fetch(config: CompactionConfig, draft: PartitionDraft, broker: BrokerId
   advance(config, draft)
   changeLog(draft, broker, (log) => {
     const highWatermark = Math.max(log.start, Math.min(log.end, logOf(draft).highWatermark))
-    return startingAt({ ...log, highWatermark }, leader.start, config.kafka)
+    return startingAt({ ...log, highWatermark }, leader.start, config)
   })
 }
 

@@ -23,7 +23,7 @@ const deeds: Deeds = {
   ExpireProducer: ["the id of producer {producer}", "expires"],
 }
 
-const afterRoll: Deeds = { CleanLog: ["broker {broker}", "rolls a segment and compacts its log"] }
+const afterRoll: Deeds = { CleanLog: ["broker {broker}", "compacts its whole log"] }
 
 const places: Readonly<Record<string, string>> = {
   "latest-values-survive": "{reader} ends up with {found} for {key}, but the latest acknowledged value is {expected}",
@@ -34,6 +34,8 @@ const places: Readonly<Record<string, string>> = {
   "producers-are-remembered":
     "broker {broker} would not recognise a retry of producer {producer}'s last batch, at offset {offset}",
   "followers-cross-gaps": "broker {broker} stays at offset {offset}, and its leader's log ends at {end}",
+  "markers-outlive-their-records":
+    "broker {broker} has removed the marker at offset {offset}, and kept its batch at offset {data}",
   "compaction-frees-space": "broker {broker} has kept the obsolete record at offset {offset}",
 }
 

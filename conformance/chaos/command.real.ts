@@ -53,6 +53,26 @@ test.concurrent.for(Object.entries(examples))(
 )
 
 test.concurrent.for([
+  ["faulty", { failure: { promise: "same-as-baseline" } }],
+  ["fixed", { verdict: "passed" }],
+] as const)("the %s counter restores from a compacted changelog", async ([argument, result], { expect }) => {
+  const command = [...commandWith(libraries.librdkafka, join(packageRoot, "examples/chaos/counting.py")), argument]
+  const plan = [
+    { kind: "compact", at: "record", count: 12 },
+    { kind: "kill", at: "Produce", count: 1 },
+  ] as const
+  const topics = { "counts-changelog": { partitions: 3, settings: { "cleanup.policy": "compact" } } }
+  const run = await runFaultPlan(command, plan, {
+    input: "orders",
+    output: "counts",
+    expect: "baseline",
+    topics,
+    timeout: 10,
+  })
+  expect(run).toMatchObject({ ...result, fired: plan })
+})
+
+test.concurrent.for([
   [["no-such-program"], /cannot start no-such-program/],
   [["echo", "$(touch made)\u001b[2J"], /ended before it connected.*\$\(touch made\)\\u001b/s],
   [["sleep", "60"], /never connected.*It printed nothing/s],

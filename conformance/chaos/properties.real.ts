@@ -93,13 +93,38 @@ test.concurrent.for([
   })
 })
 
-test.concurrent.for(usualFaults.filter((kind) => !/transaction|dependency/.test(kind)))(
+test.concurrent.for(usualFaults.filter((kind) => !/transaction|dependency|compact/.test(kind)))(
   "a correct one survives %s",
   async (kind, { expect }) => {
     const options: ChaosOptions = { ...topics, properties: ["order", "commits-catch-up"], slow: 1, outage: 1 }
     expect(await runFaultPlan(billing(), once(kind), options)).toMatchObject({ verdict: "passed", fired: once(kind) })
   },
 )
+
+test.concurrent("inputs and outputs that compaction removes are not lost", async ({ expect }) => {
+  const plan = [...once("kill", "Produce", 5), ...once("compact", "Metadata", 1)]
+  const options: ChaosOptions = {
+    ...topics,
+    properties: ["order", "commits-catch-up"],
+    set: { "log.cleanup.policy": "compact" },
+  }
+  expect(await runFaultPlan(billing(), plan, options)).toMatchObject({ verdict: "passed", fired: plan })
+})
+
+test.concurrent("an output that DeleteRecords removes is not lost", async ({ expect }) => {
+  async function purging(app: ApplicationContext) {
+    const [producer, admin] = [clientOf(app).producer({ createPartitioner }), clientOf(app).admin()]
+    await producer.connect()
+    await producer.send({ topic: "orders", messages: [{ partition: 0, value: "a" }] })
+    app.acknowledged("a")
+    await admin.deleteTopicRecords({ topic: "orders", partitions: [{ partition: 0, offset: "1" }] })
+    await Promise.all([producer.disconnect(), admin.disconnect()])
+  }
+  expect(await runFaultPlan(purging, [], { output: "orders" })).toMatchObject({
+    verdict: "passed",
+    checks: { "nothing-lost": 1 },
+  })
+})
 
 test.concurrent("the plans are an ordinary arbitrary", () =>
   fc.assert(

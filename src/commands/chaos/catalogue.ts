@@ -35,6 +35,12 @@ export const faultKinds = {
   "lose-disk": { family: "cluster", weight: 1, says: "a broker restarts with an empty disk" },
   "hold-followers": { family: "cluster", weight: 2, says: "followers stop replicating for a while" },
   outage: { family: "cluster", weight: 3, says: "no broker can be reached for a while" },
+  compact: {
+    family: "cluster",
+    weight: 3,
+    needs: "compaction",
+    says: "the log cleaner runs on the topics with cleanup.policy=compact",
+  },
   "dependency-down": {
     family: "dependency",
     weight: 4,

@@ -6,10 +6,15 @@ import type { ChaosOptions, FaultKind, FaultPlan, PlannedFault } from "./types.t
 const steady = ["Produce", "Fetch", "OffsetCommit", "TxnOffsetCommit", "EndTxn"]
 
 const ofConsumerAndProducer = ["Metadata", "JoinGroup", "SyncGroup", "OffsetFetch", "Fetch", "Produce", "OffsetCommit"]
+
+/** Stands among the requests of an application that uses a compacted topic. It triggers no fault. */
+export const compactionSign = "compaction"
+
 const needs = {
   group: { signs: ["JoinGroup", "ConsumerGroupHeartbeat"], lack: "the application joins no group" },
   transactions: { signs: ["EndTxn"], lack: "the application uses no transactions" },
   proxy: { signs: ["dependency"], lack: "no request goes through a --proxy" },
+  compaction: { signs: [compactionSign], lack: "the application uses no compacted topic" },
 }
 
 function needOf(kind: FaultKind): (typeof needs)["group"] | undefined {
@@ -54,7 +59,7 @@ function faultAmong(kinds: readonly FaultKind[], requests: readonly string[]): f
     ),
     ...point(
       2,
-      requests.filter((api) => !steady.includes(api) && !isDependency(api)),
+      requests.filter((api) => !steady.includes(api) && !isDependency(api) && api !== compactionSign),
       1,
     ),
   ]
@@ -75,8 +80,8 @@ function faultAmong(kinds: readonly FaultKind[], requests: readonly string[]): f
  * A fast-check arbitrary of plans with up to four faults, for `runFaultPlan`. Most plans have only application faults or
  * only cluster faults, because a restart often hides the effect of another fault.
  *
- * `requests` lists the APIs that the application uses, and `dependency` if it has a proxy. Faults that need another one are left
- * out. The default fits a classic consumer with a plain producer, and adds what the faults that you name need.
+ * `requests` lists the APIs that the application uses, `dependency` if it has a proxy, and `compaction` if it uses a compacted topic.
+ * Faults that need another one are left out. The default fits a classic consumer with a plain producer, and adds what the faults that you name need.
  *
  * @example
  * faultPlans({ faults: ["kill", "expire-transaction"], requests: ["Fetch", "Produce", "EndTxn"] })

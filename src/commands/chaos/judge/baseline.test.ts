@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest"
 import {
   committed,
   consumed,
+  event,
   fault,
   fetched,
   inputs,
@@ -48,6 +49,8 @@ application(
   ["a loss", outputs("a=ok|9:05 a=ok|9:06"), "same-as-baseline: c is missing from out"],
   ["a wrong value", outputs("a=ok|9:05 c=no|9:06"), 'same-as-baseline: the last value of "c"'],
   ["one too many", outputs("a=ok|9:05 b=ok|9:05 c=ok|9:06"), "which no run without faults had"],
+  ["a compacted input", [outputs("a=ok|9:05"), event("cleaned", { id: "c", key: "c" })], "passed"],
+  ["a compacted input and a loss", event("cleaned", { id: "c", key: "c" }), "same-as-baseline: a is missing"],
   ["a dead letter", [outputs("a=ok|9:05"), outputs("c", "dead")], "passed"],
   ["a dead letter and a loss", outputs("c", "dead"), "same-as-baseline: a is missing"],
 )

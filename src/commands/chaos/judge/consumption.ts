@@ -5,7 +5,7 @@ import { isDeadLetter, type Specification } from "./specification.ts"
 
 /** How far the application has got in its topics. */
 export interface Consumption {
-  isCommitted(input: Input): boolean
+  isCommitted(record: Pick<Input, "place">): boolean
   /** How often a fetch has returned it. An HTTP request is delivered once. */
   deliveries(input: Input): number
   /** Whether Kafka will not deliver it again. */
@@ -30,7 +30,9 @@ export function consumptionOf(events: Events, inputs: readonly Input[], spec: Sp
   /** The running instances began to read behind it, as they do without a committed offset and with `latest`. */
   const isSkipped = ({ place }: Input): boolean =>
     place !== undefined && place.offset < (starts.get(place.partition) ?? 0)
-  const isConsumed = (input: Input): boolean => input.outcome !== "offered" && (isCommitted(input) || isSkipped(input))
+  const cleaned = new Set(events.cleaned.map(({ id }) => id))
+  const isConsumed = (input: Input): boolean =>
+    input.outcome !== "offered" && (isCommitted(input) || isSkipped(input) || cleaned.has(input.id))
   // In a join, an input waits for its partner in another topic.
   const mayWait = backlog !== undefined || (spec.input.length > 1 && !inputs.every(isConsumed))
   return {

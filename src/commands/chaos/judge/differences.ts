@@ -156,10 +156,17 @@ export function compared(
 ): readonly [checks: number, difference?: Difference | undefined] {
   const { baseline = [], failureCount = 0 } = spec.learnt ?? {}
   const accepted = ledger.inputs.filter(({ id, outcome }) => outcome === "accepted" && !ledger.excused.has(id))
-  const due = new Set([...accepted, ...ledger.missing.map(({ input }) => input)].map(({ id }) => id))
+  // Whether an input has an output can depend on an earlier one with its key.
+  const cleanedKeys = new Set(events.cleaned.map(({ key }) => key))
+  const due = new Set(
+    [...accepted, ...ledger.missing.map(({ input }) => input)]
+      .filter(({ key }) => !cleanedKeys.has(key))
+      .map(({ id }) => id),
+  )
   // If inputs have dropped out for a good reason, values may differ. All that remains to check is that the others have arrived.
   const isReduced =
     ledger.failureCount > failureCount ||
+    cleanedKeys.size > 0 ||
     events.work.some(({ fault }) => fault === "poison") ||
     events.input.some(({ outcome }) => outcome === "unknown") ||
     events.fed.some(({ isCutShort }) => isCutShort)

@@ -123,7 +123,9 @@ function endingOfConsumer(run: Standing, quiet: number): Ending | undefined {
     return isDone ? "caught-up" : isQuiet && missing.some(({ input }) => isPassed(input)) ? "drained" : undefined
   // A value that is right now can still become wrong, as long as inputs are under way.
   if (inputs.every(isPassed)) return isDone ? "caught-up" : isQuiet ? "drained" : undefined
-  return isDone && isQuiet && inputs.every(run.deliveries) ? "caught-up" : undefined
+  return isDone && isQuiet && inputs.every((input) => run.deliveries(input) > 0 || excused.has(input.id))
+    ? "caught-up"
+    : undefined
 }
 
 function hasCrashedForGood({ events, spec, stored }: Standing): boolean {

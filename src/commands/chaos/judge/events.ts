@@ -61,8 +61,10 @@ export interface EventData extends LifeData {
   fed: { isCutShort?: boolean }
   /** `slot` is unique within a sink. `claims` is the result of the option `match`. */
   output: Content & { sink: string; slot: string; place?: Place; by?: string | undefined; claims?: string | undefined }
-  /** An output is no longer stored. */
+  /** An output is lost. Compaction and DeleteRecords lose none. */
   removal: { sink: string; slot: string }
+  /** Compaction has removed an input before its offset was committed, so the application may never get it. */
+  cleaned: { id: string; key: string | null }
   report: { what: "sent" | "acknowledged" | "failed"; id: string; instance: string }
   /** A fault makes the application's call of `work` slow, or fail. */
   work: { id: string; instance: string; fault: FaultKind }
@@ -91,7 +93,7 @@ export type RunEvent<Kind extends EventKind> = Stamped<EventData[Kind]>
 export type Events = EventsOf<EventData>
 
 export const noEvents = (): { [Kind in EventKind]: RunEvent<Kind>[] } => ({
-  ...{ input: [], fed: [], output: [], removal: [], report: [], work: [] },
+  ...{ input: [], fed: [], output: [], removal: [], cleaned: [], report: [], work: [] },
   ...{ use: [], fetch: [], latest: [], commit: [], error: [], start: [], up: [], exit: [] },
   ...{ fault: [], recovery: [], skip: [], calm: [], expiry: [], note: [], mishap: [], end: [] },
 })

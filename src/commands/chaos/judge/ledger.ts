@@ -28,7 +28,7 @@ export interface Ledger {
   readonly matches: ReadonlyMap<string, Matches>
   /** For each id, the judged sinks that hold it. */
   readonly sinksOf: ReadonlyMap<string, ReadonlySet<string>>
-  /** The inputs that need no regular output: those that always fail, and dead letters. */
+  /** The inputs that need no regular output: those that always fail, those that compaction has removed, and dead letters. */
   readonly excused: ReadonlySet<string>
   /** The number of dead letters. Duplicates count once, if they name their input. */
   readonly failureCount: number
@@ -91,6 +91,7 @@ export function ledgerOf(events: Events, spec: Specification): Ledger {
     ...events.work.flatMap(({ id, fault }) =>
       fault === "poison" ? (ofInputs.get(id) ?? []).map((one) => one.id) : [],
     ),
+    ...events.cleaned.map(({ id }) => id),
     ...failures.flatMap(({ ids }) => ids),
   ])
   const missing = [...inputs.values()].flatMap((input) => {

@@ -1,6 +1,6 @@
 import { groupedBy } from "../../../support/collections.ts"
 import { faultKinds } from "../catalogue.ts"
-import { signatureOf } from "./baseline.ts"
+import { inputField, signatureOf } from "./baseline.ts"
 import { contentText } from "./differences.ts"
 import { crashesIn, type Events, type RunEvent, sinks } from "./events.ts"
 import type { Appearance } from "./ledger.ts"
@@ -57,6 +57,8 @@ interface Copies {
 function copiesIn({ events, spec, inputs, stored }: Standing): readonly Copies[] {
   if (spec.expect === "baseline")
     return (spec.learnt?.baseline ?? []).flatMap(({ sink, outputs, fields, hasCounts, isTable }) => {
+      // With fewer inputs, different outputs can become equal.
+      if (events.cleaned.length > 0 && !fields.includes(inputField)) return []
       const expected = groupedBy(outputs, (one) => signatureOf(one, fields))
       const found = groupedBy(
         stored.filter(({ output }) => (hasCounts || isTable) && output.sink === sink),

@@ -62,6 +62,8 @@ describe("loss", () => {
     ["skipped by latest", plain, [inputs("a b"), kill, outputs("a"), fetched(2, 2)], lostB],
     ["an output that vanishes", plain, [waiting, kill, outputs("b"), removed("out", 1)], lostB],
     ["reported as processed", plain, [withoutB, processed("b")], "passed"],
+    ["removed by compaction", plain, [withoutB, event("cleaned", { id: "b", key: "b" })], "passed"],
+    ["compaction of another input", plain, [withoutB, event("cleaned", { id: "a", key: "a" })], lostB],
     ["poison", plain, [withoutB, worked("b", "poison")], "passed"],
     ["poison of another input", plain, [withoutB, worked("a", "poison")], lostB],
     ["a single failure", plain, [withoutB, worked("b", "fail")], lostB],

@@ -48,6 +48,10 @@ function fixOfLoss(signs: Signs): string | undefined {
 
 function fixFor(signs: Signs): string | undefined {
   const { property, had, isOneShort, hadRefusedCommit, hasInput } = signs
+  if (had("compact") && property === "same-as-baseline")
+    return "Compaction keeps only the last record of each key. Write a key's whole state to a changelog, or give each change its own key."
+  if (had("compact") && property === "catches-up" && !signs.hasExited)
+    return "A compacted log has gaps and empty batches. Compare the consumer's position with the end offset instead of counting records, and update the client library."
   if (property === "at-least-once" || property === "nothing-lost") return fixOfLoss(signs)
   if (property === "same-as-baseline")
     return "Keep state in a store that survives a restart, and make updates idempotent or transactional. If a number may be too high after duplicates, pass --allow-overcount. If a field may differ, pass --ignore FIELD."

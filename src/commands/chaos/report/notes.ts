@@ -3,6 +3,7 @@ import { inputField, type SinkBaseline } from "../judge/baseline.ts"
 import { isTopic, used } from "../judge/events.ts"
 import { isDeadLetter, isJudged, regularSinks, requiredSinks, type Specification } from "../judge/specification.ts"
 import type { Standing } from "../judge/standing.ts"
+import type { Setup } from "../options/setup.ts"
 
 const someOf = (names: readonly string[]): string =>
   listed(names.length > 12 ? [...names.slice(0, 10), `${names.length - 10} more`] : names)
@@ -27,6 +28,15 @@ export function comparisonNotes({ learnt, ignore }: Specification): readonly str
     ...learnt.baseline.map(comparisonNote),
     ...unused.map((name) => `--ignore had no effect: no output has the field ${name}`),
   ]
+}
+
+/** Names the retention settings of the user, because no timer applies them. */
+export function retentionNotes({ set = {}, topics = {} }: Setup): readonly string[] {
+  const all = [set, ...Object.values(topics).map((one) => (typeof one === "object" && one.settings) || {})]
+  const names = [...new Set(all.flatMap(Object.keys))].filter((name) => /^(log\.)?retention\./.test(name))
+  return names.length === 0
+    ? []
+    : [`Retention (${listed(names)}) applies only in the fault compact, to topics with cleanup.policy=compact,delete`]
 }
 
 /** What a verdict covers, and which option would cover more. `first` is the first run without faults. */

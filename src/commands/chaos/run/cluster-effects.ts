@@ -1,4 +1,6 @@
 import type { Undo } from "../../../serve/index.ts"
+import { listed } from "../../../support/text.ts"
+import { compact, compactedTopics } from "./compaction.ts"
 import { delayMs, downMs, type Effect, type Effects, type Strike } from "./effects.ts"
 import { partitionsInUse, partitionsOf } from "./partitions.ts"
 import type { Stage } from "./stage.ts"
@@ -141,6 +143,11 @@ export const clusterEffects: Effects = {
         1000 * at.setup.outage,
         brokersOf(at).map((one) => at.cluster.inject("cut", one, "clients")),
       ),
+  }),
+  compact: (at) => ({
+    says: `the log cleaner runs on ${listed(compactedTopics(at))}`,
+    lanes: allLanes(at),
+    attempt: () => compact(at),
   }),
   "isolate-broker": onBroker("is partitioned from the controller for a while", (at) =>
     keep(at, delayMs, [at.cluster.inject("cut", at.broker, "controller")]),

@@ -5,8 +5,9 @@ import { endingOf, mayAwaitTimeouts, silentSeconds } from "../judge/ending.ts"
 import { type Ending, used } from "../judge/events.ts"
 import { isFed } from "../judge/specification.ts"
 import type { Standing } from "../judge/standing.ts"
-import { dependencyTrigger } from "../plans.ts"
+import { compactionSign, dependencyTrigger } from "../plans.ts"
 import type { FaultPlan } from "../types.ts"
+import { compactedTopics } from "./compaction.ts"
 import { feed } from "./feed.ts"
 import { Injector } from "./injector.ts"
 import { runLoad } from "./load.ts"
@@ -39,7 +40,8 @@ async function partsOf(stage: Stage, plan: FaultPlan): Promise<Parts> {
       await openProxy(stage, target, (exchange) => injector?.seeExchange(dependencyTrigger(index), exchange)),
     )
   const fleet = new Fleet(stage, proxies, async (instance, id) => injector?.work(instance, id))
-  injector = new Injector(stage, fleet, plan)
+  const topics = new TopicReader(stage)
+  injector = new Injector(stage, fleet, topics, plan)
   const results = setup.results === undefined ? undefined : new Results(stage, setup.results)
   return {
     fleet,
@@ -47,7 +49,7 @@ async function partsOf(stage: Stage, plan: FaultPlan): Promise<Parts> {
     results,
     members: new Members(cluster),
     traffic: new Traffic(stage),
-    topics: new TopicReader(stage),
+    topics,
   }
 }
 
@@ -60,6 +62,7 @@ function see({ fleet, injector, members, traffic, topics }: Parts, request: Caug
     traffic.see(instance, request)
   }
   if (moment === "done" && /Produce$|EndTxn/.test(request.api)) topics.read(instance.name, request.broker)
+  if (moment === "received" && request.api === "DeleteRecords") topics.read()
   if (instance.holds.size === 0) injector.seeRequest(instance, request, moment)
   if (moment !== "appended") instance.holds.forEach(request.hold)
 }
@@ -127,6 +130,7 @@ async function finish(stage: Stage, { fleet, results, topics }: Parts, ending: E
     })
   cluster.expire(({ kind }) => kind === "transaction")
   topics.finish()
+  if (compactedTopics(stage).length > 0) journal.use("trigger", compactionSign)
 }
 
 /** Runs the application under a plan, and records what happens in the journal. It judges nothing. */

@@ -4,10 +4,12 @@ import type { Fleet, Instance } from "../instances/fleet.ts"
 import type { FaultKind } from "../types.ts"
 import type { Exchange } from "./proxy.ts"
 import type { Stage } from "./stage.ts"
+import type { TopicReader } from "./topics.ts"
 
 /** Where a fault strikes. */
 export interface Strike extends Stage {
   readonly fleet: Fleet
+  readonly topics: TopicReader
   readonly instance: Instance | undefined
   readonly broker: number
   readonly request?: CaughtRequest | undefined
@@ -23,7 +25,7 @@ export interface Act {
   /** Comes first, and returns the cause if the fault has not taken effect after all. */
   attempt?(): Promise<string | undefined>
   /** Does the fault, and undoes it. */
-  act(): unknown
+  act?(): unknown
 }
 
 /** A string says why the fault is not possible now. */

@@ -8,6 +8,7 @@ import { clusterEffects } from "./cluster-effects.ts"
 import { type Act, applicationEffects, type Strike } from "./effects.ts"
 import type { Exchange } from "./proxy.ts"
 import type { Stage } from "./stage.ts"
+import type { TopicReader } from "./topics.ts"
 
 /** Longer than the usual intervals of heartbeats and automatic commits. */
 const triggerSeconds = 6
@@ -23,6 +24,7 @@ type Occasion = Partial<Pick<Strike, "instance" | "request" | "exchange">>
 export class Injector {
   readonly #stage: Stage
   readonly #fleet: Fleet
+  readonly #topics: TopicReader
   readonly #plan: FaultPlan
   readonly #victims = new Map<string, FaultKind>()
   #begun = 0
@@ -32,9 +34,10 @@ export class Injector {
   #waited = 0
   #callsWork = false
 
-  constructor(stage: Stage, fleet: Fleet, plan: FaultPlan) {
+  constructor(stage: Stage, fleet: Fleet, topics: TopicReader, plan: FaultPlan) {
     this.#stage = stage
     this.#fleet = fleet
+    this.#topics = topics
     this.#plan = plan
     const { journal, setup } = stage
     const finished = new Set<string>()
@@ -153,11 +156,20 @@ export class Injector {
   }
 
   #strike({ instance: sender, request, exchange }: Occasion): void {
-    const [fault, fleet] = [this.#next, this.#fleet]
+    const [fault, fleet, topics] = [this.#next, this.#fleet, this.#topics]
     if (fault === undefined) return
     const instance = [sender, ...fleet.living].find((one) => one?.status === "running" && one.isUp)
     const broker = request?.broker ?? 1 + (fault.count % this.#stage.cluster.brokers.length)
-    const strike = { ...this.#stage, fleet, instance, request, exchange, broker, slowness: () => this.#slowness() }
+    const strike = {
+      ...this.#stage,
+      fleet,
+      topics,
+      instance,
+      request,
+      exchange,
+      broker,
+      slowness: () => this.#slowness(),
+    }
     const effect = effects[fault.kind]?.(strike) ?? "no record was being processed"
     if (typeof effect !== "string")
       this.#fire(
@@ -193,7 +205,7 @@ export class Injector {
       if (cause !== undefined) return void journal.add("skip", { fault, cause })
     }
     const of = journal.add("fault", { fault, says, lanes })
-    await act()
+    await act?.()
     journal.add("recovery", { of })
   }
 }

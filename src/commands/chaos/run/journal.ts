@@ -4,7 +4,7 @@ import { type Ledger, ledgerOf } from "../judge/ledger.ts"
 import type { Specification } from "../judge/specification.ts"
 import { type Standing, standingOf } from "../judge/standing.ts"
 
-const ofLedger: readonly EventKind[] = ["input", "output", "removal", "report", "work"]
+const ofLedger: readonly EventKind[] = ["input", "output", "removal", "cleaned", "report", "work"]
 
 /** The events of a run on Kafka, and what follows from them. */
 export class Journal extends Recorder<EventData> {

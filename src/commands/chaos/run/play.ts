@@ -6,6 +6,7 @@ import { asStalled } from "../judge/ending.ts"
 import type { Standing } from "../judge/standing.ts"
 import { type Verdict, verdictOf } from "../judge/verdict.ts"
 import type { FaultPlan } from "../types.ts"
+import { withoutCleaning } from "./compaction.ts"
 import { conduct } from "./conduct.ts"
 import { Journal } from "./journal.ts"
 import { narrate, stepOf } from "./narration.ts"
@@ -28,7 +29,8 @@ async function stageOf(scene: Scene, setup: RunSetup, journal: Journal): Promise
     ...Object.fromEntries([...input, ...output, ...deadLetter].map((topic) => [topic, 3])),
     ...setup.topics,
   }
-  const cluster = await startCluster({ brokers, port, kafka, topics, set: { ...quickSettings, ...setup.set } })
+  const set = { ...quickSettings, ...setup.set, ...withoutCleaning }
+  const cluster = await startCluster({ brokers, port, kafka, topics, set })
   // The run's timers must not act on a cluster that is stopping.
   scene.defer(() => Promise.all([scene.clock.stop(), cluster.stop()]))
   narrate(journal, scene.log)

@@ -1,7 +1,7 @@
 import { isUtf8 } from "node:buffer"
 import type { StoredRecord } from "../../../serve/index.ts"
 import { cached } from "../../../support/collections.ts"
-import { type Content, isTopic, used } from "../judge/events.ts"
+import { type Content, used } from "../judge/events.ts"
 import { unlessLeaderless } from "./partitions.ts"
 import type { Stage } from "./stage.ts"
 
@@ -31,6 +31,8 @@ const slotOf = ({ partition, offset, timestamp }: StoredRecord): string => `${pa
 export class TopicReader {
   readonly #stage: Stage
   readonly #ends = new Map<string, number[]>()
+  /** The topics and slots of the records that compaction has removed. */
+  readonly #compacted = new Set<string>()
 
   constructor(stage: Stage) {
     this.#stage = stage
@@ -47,7 +49,18 @@ export class TopicReader {
     }
   }
 
-  /** Reads everything again, because records can vanish. */
+  /** Compacts a topic, and returns the records that this has removed. */
+  compact(topic: string): readonly StoredRecord[] {
+    const { cluster } = this.#stage
+    const before = cluster.records(topic)
+    cluster.compact(topic)
+    const left = new Set(cluster.records(topic).map(slotOf))
+    const removed = before.filter((record) => !left.has(slotOf(record)))
+    for (const record of removed) this.#compacted.add(`${topic} ${slotOf(record)}`)
+    return removed
+  }
+
+  /** Reads everything again, because records can vanish. One that compaction or DeleteRecords has removed still counts. */
   finish(): void {
     const { journal, cluster } = this.#stage
     const stored = new Map(
@@ -57,8 +70,11 @@ export class TopicReader {
         ),
       ),
     )
-    for (const { sink, slot } of journal.events.output)
-      if (isTopic(sink) && !stored.delete(`${sink} ${slot}`)) journal.add("removal", { sink, slot })
+    const { partitions } = cluster.status()
+    for (const { sink, slot, place } of journal.events.output) {
+      if (!place || stored.delete(`${sink} ${slot}`) || this.#compacted.has(`${sink} ${slot}`)) continue
+      if (place.offset >= (partitions[place.partition]?.logStartOffset ?? 0)) journal.add("removal", { sink, slot })
+    }
     for (const { topic, record } of stored.values()) this.#add(topic, record)
   }
 

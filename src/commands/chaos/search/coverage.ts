@@ -6,7 +6,7 @@ import type { FaultKind, FaultPlan, PlannedFault } from "../types.ts"
 
 /** What an application does, as far as faults depend on it. */
 export interface Habits {
-  /** The names of its requests, and `dependency`. */
+  /** The names of its requests, `dependency` and `compaction`. */
   readonly triggers: readonly string[]
   readonly callsWork: boolean
 }
@@ -34,6 +34,8 @@ export function sureFault(kind: FaultKind, { triggers }: Habits, count: number):
   if (faultKinds[kind].family === "dependency") return { kind, at: triggers.find(isDependency) ?? "dependency", count }
   // A kill before the first commit shows where a consumer without offsets begins.
   if (kind === "kill") return { kind, at: among("Produce", "dependency"), count: 1 }
+  // The cleaner needs several records with one key.
+  if (kind === "compact") return { kind, at: "record", count: 12 + count }
   if (kind === "expire-transaction") return { kind, at: "EndTxn", count: 1 }
   return {
     kind,
@@ -64,9 +66,15 @@ export function coveringPlans(kinds: readonly FaultKind[], habits: Habits, seed:
     kinds.includes("kill") && habits.triggers.includes("OffsetCommit")
       ? [{ kind: "kill", at: "OffsetCommit", count: 3 }]
       : []
+  // A restart after compaction restores state from what is left.
+  const sequels: Partial<Record<FaultKind, FaultPlan>> = {
+    slow: kill,
+    "dependency-slow": kill,
+    compact: planOf(["kill"]),
+  }
   const others = kinds
     .filter((kind) => !groups.flat().includes(kind))
-    .map((kind) => [...planOf([kind]), ...(kind.endsWith("slow") ? kill : [])])
+    .map((kind) => [...planOf([kind]), ...(sequels[kind] ?? [])])
   const [first = [], second = [], ...rest] = groups.map(planOf)
   const further = habits.triggers
     .filter(isDependency)
@@ -82,6 +90,8 @@ const recoveries: readonly FaultPlan[] = [
   [on("Metadata", "outage", 3)],
   [on("record", "move-leaders", 4), on("Metadata", "outage")],
   [on("record", "move-leaders", 8), on("OffsetForLeaderEpoch", "lose-disk")],
+  [on("record", "compact", 12), on("record", "stop")],
+  [on("record", "stop", 4), on("Metadata", "compact")],
 ]
 
 export const recoveryPlans = (kinds: readonly FaultKind[], { triggers }: Habits): readonly FaultPlan[] =>

@@ -4,7 +4,7 @@ import { setupOf } from "../options/setup.ts"
 import type { ChaosOptions, FaultKind, FaultPlan } from "../types.ts"
 import { Schedule } from "./schedule.ts"
 
-const everything = ["Fetch", "JoinGroup", "OffsetCommit", "Produce", "EndTxn", "dependency"]
+const everything = ["Fetch", "JoinGroup", "OffsetCommit", "Produce", "EndTxn", "dependency", "compaction"]
 const scheduleOf = (options: ChaosOptions, triggers = everything) =>
   new Schedule(
     setupOf(["app", "{proxy}"], { input: "in", proxy: "localhost:5432", ...options }, "linux"),
@@ -21,6 +21,7 @@ const kindsOf = (plans: FaultPlan[]) => new Set(plans.flat().map(({ kind }) => k
 test.each<[string, FaultKind[]]>([
   ["nothing", []],
   ["EndTxn", ["expire-transaction"]],
+  ["compaction", ["compact"]],
   ["JoinGroup", ["second-instance", "expire-member"]],
   ["Produce", ["slow", "fail"]],
   ["dependency", usualFaults.filter((kind) => kind.startsWith("dependency"))],

@@ -4,7 +4,7 @@ import { type Failed, hasPassed } from "../core/outcome.ts"
 import { Search } from "../core/search.ts"
 import { namedSinks } from "../judge/specification.ts"
 import { evidenceOf, failureOf } from "../report/evidence.ts"
-import { comparisonNotes, notesOn } from "../report/notes.ts"
+import { comparisonNotes, notesOn, retentionNotes } from "../report/notes.ts"
 import type { Played } from "../run/play.ts"
 import type { RunSetup } from "../run/stage.ts"
 import type { ApplicationProperty, ChaosReport, FaultKind } from "../types.ts"
@@ -87,6 +87,7 @@ export class KafkaSearch extends Search<RunSetup, Played> {
     const { setup, runs } = this.calibration
     return [
       ...comparisonNotes(setup),
+      ...retentionNotes(setup),
       ...(this.hasRecovered ? [`A run stalled for over ${Math.round(setup.timeout)} s, and then caught up`] : []),
       ...(isComplete
         ? [...this.schedule.notes, ...notesOn(runs[0].standing, setup, Object.fromEntries(this.#outputs))]

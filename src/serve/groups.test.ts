@@ -1,6 +1,7 @@
 import { expect, test } from "vitest"
 import { served } from "../../test/served.ts"
 import { errorCode } from "../wire/kafka/errors.ts"
+import { expireOffsets } from "./cleanup/offsets.ts"
 
 const groupId = "g"
 const topics = [{ name: "orders", partitions: [{ partitionIndex: 0, committedOffset: 2n ** 53n + 1n }] }]
@@ -114,4 +115,20 @@ test("no group has offsets before the offsets topic exists", async () => {
 test("a commit without a topic id is one with an unknown id", async () => {
   const { call } = await served()
   expect(await call(2, "OffsetCommit", { groupId, topics }, 10)).toMatchObject(ofPartition(error("UNKNOWN_TOPIC_ID")))
+})
+
+test("offsets expire after their commit, or after the last member has left, and their group with them", async () => {
+  const { call, server, cluster } = await served({ set: { "offsets.retention.minutes": 2 } })
+  function leftAfter(minutes: number) {
+    expireOffsets(server, Date.now() + minutes * 60_000)
+    server.driver.settle()
+    return Object.keys(cluster.status().groups).map((id) => `${id} ${Object.keys(cluster.committedOffsets(id))}`)
+  }
+  for (const id of ["alone", "classic", groupId]) await call(2, "OffsetCommit", { groupId: id, topics })
+  await call(2, "JoinGroup", { ...unreadable, groupId: "classic" }, 3)
+  await call(2, "ConsumerGroupHeartbeat", modern)
+  expect(leftAfter(1)).toContain("alone orders-0")
+  cluster.expireMember("classic")
+  expect(leftAfter(3)).toEqual(["classic orders-0", "g orders-0"])
+  expect(leftAfter(6)).toEqual(["g orders-0"])
 })

@@ -3,7 +3,7 @@ import type { CoordinatorRules } from "../../model/groups/coordinator/behaviour.
 import type { Ticket } from "../../model/groups/coordinator/group.ts"
 import type { ConsumerCodec, GroupContext } from "../../model/groups/coordinator/operation.ts"
 import type { GroupEntry, PendingCommit } from "../../model/groups/coordinator/records.ts"
-import type { GroupInput, GroupResponse, Timeout } from "../../model/groups/coordinator/requests.ts"
+import type { GroupInput, GroupResponse } from "../../model/groups/coordinator/requests.ts"
 import type { Metadata } from "../../model/kraft/state.ts"
 import type { OpenCluster } from "../../model/open/cluster.ts"
 import { type Commit, GroupShard, type ShardContext } from "../../model/open/group-shard.ts"
@@ -64,8 +64,9 @@ export class GroupCalls {
     return response
   }
 
-  timeOut(broker: BrokerId, groupId: string, timeout: Timeout): void {
-    this.#shards.get(broker)?.execute(groupId, timeout)
+  /** Hands over what a timer has caused. Nobody waits for a response. */
+  timeOut(broker: BrokerId, groupId: string, input: GroupInput<Commit>): void {
+    this.#shards.get(broker)?.execute(groupId, input)
   }
 
   /** The group's verdict on the offsets that a transaction is about to write. */

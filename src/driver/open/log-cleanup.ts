@@ -1,11 +1,9 @@
-import type { Draft } from "immer"
 import type { BrokerAndPartition } from "../../model/broker/actions/participants.ts"
 import type { PartitionName } from "../../model/broker/ids.ts"
 import { replicaName } from "../../model/broker/names.ts"
 import { startLogAt } from "../../model/broker/replica/log.ts"
-import type { Replica } from "../../model/broker/replica/state.ts"
 import { forgetProducers } from "../../model/open/active-producers.ts"
-import type { OpenCluster } from "../../model/open/cluster.ts"
+import type { OpenCluster, OpenReplica } from "../../model/open/cluster.ts"
 import { applyCleaning, type Cleaning } from "../../model/open/compacted-log.ts"
 import { invariant } from "../../support/errors.ts"
 
@@ -33,7 +31,7 @@ export class LogCleanup {
     forgetProducers(this.#replicaAt(place), ids)
   }
 
-  #replicaAt({ broker, partition }: BrokerAndPartition): Draft<Replica> {
+  #replicaAt({ broker, partition }: BrokerAndPartition): OpenReplica {
     const replica = this.#open.state.replicas[replicaName(broker, partition)]
     invariant(replica, `broker ${broker} has no replica of ${partition}`)
     return replica

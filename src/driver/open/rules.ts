@@ -20,12 +20,12 @@ const keysOf = (part: string, names: string): readonly string[] => words(names).
 /** Choices of the model's own clients, of changing voters, and of steps that an open cluster does not take. */
 export const withoutEffect = new Set([
   ...Object.keys(consumerBehaviour).map((name) => `group.${name}`),
-  ...keysOf("group", "grain lateJoin lateHeartbeat"),
+  ...keysOf("group", "grain lateJoin lateHeartbeat offsetExpiry"),
   ...keysOf("kraft", "grain snapshotLoad failedDirectory fencedFollower preVoteAfterResignation laterRecords"),
   ...keysOf("kraft", "voterChange voterIdentity newcomerFlush snapshotFlush missingSnapshot failedReplay"),
   ...keysOf("kraft", "soleVoterFlush removedLeader removedVoter observerElection lateRemoval lastOtherVoter"),
   "kraft.addVoterAnswer",
-  ...keysOf("compaction", "partialIndex replicas epochStarts nextOffset emptyMarkers"),
+  ...keysOf("compaction", "partialIndex replicas gaps epochStarts nextOffset emptyMarkers"),
   ...keysOf("kafka", "producer consumer consumerReplica consumerValidation offsetReset metadataEpoch metadataRecovery"),
   ...keysOf(
     "kafka",

@@ -6,6 +6,7 @@ import type { PartitionName, ReplicaName } from "../broker/ids.ts"
 import { noKafkaHistory } from "../broker/initial.ts"
 import { clientProcess, replicaName } from "../broker/names.ts"
 import { appendContent } from "../broker/replica/append.ts"
+import type { Replica } from "../broker/replica/state.ts"
 import type { TopicConfig } from "../broker/topics-config.ts"
 import type { CleanerRules } from "../compaction/behaviour.ts"
 import type { CoordinatorRules } from "../groups/coordinator/behaviour.ts"
@@ -50,6 +51,9 @@ export function openRules(cluster: KraftClusterConfig, group: CoordinatorRules, 
 }
 
 export type OpenState = KraftCluster & Transactional
+
+/** A replica that steps change in place. */
+export type OpenReplica = Draft<Replica>
 
 type FetchChannels = Draft<OpenState>["fetchChannels"]
 

@@ -1,5 +1,4 @@
 import type { Draft } from "immer"
-import { cached } from "../../support/collections.ts"
 import { epochsFrom } from "../broker/decisions/leader-epochs.ts"
 import { isProducerState } from "../broker/decisions/producer-state.ts"
 import type { PartitionName } from "../broker/ids.ts"
@@ -31,7 +30,11 @@ const cleanedEnds = new WeakMap<Replica["log"], number>()
 const directories = new WeakMap<Replica["log"], object>()
 
 /** A key for what a server knows about a log. It outlasts restarts and cleaning, but not the loss of the log. */
-export const directoryOf = ({ log }: Replica): object => cached(directories, log, () => ({}))
+export function directoryOf({ log }: Replica): object {
+  const directory = directories.get(log) ?? {}
+  directories.set(log, directory)
+  return directory
+}
 
 const dirtyMin = 256
 

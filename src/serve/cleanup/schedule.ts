@@ -4,6 +4,7 @@ import type { Timer } from "../timers.ts"
 import { topicsAt } from "../topic-index.ts"
 import { isInternal } from "../topics.ts"
 import { compactIfDirty, deleteOldSegments, expireProducers, type RunningLog, runningLogs } from "./logs.ts"
+import { expireOffsets } from "./offsets.ts"
 
 /** The periodic tasks of the brokers. */
 export function* cleanupTimers(server: Server): Iterable<Timer> {
@@ -17,6 +18,7 @@ export function* cleanupTimers(server: Server): Iterable<Timer> {
     yield every("log.cleaner.backoff.ms", () => onEachLog(server, compactIfDirty))
   yield every("log.retention.check.interval.ms", () => onEachLog(server, deleteOldSegments))
   yield every("producer.id.expiration.check.interval.ms", () => onEachLog(server, expireProducers))
+  yield every("offsets.retention.check.interval.ms", () => expireOffsets(server))
 }
 
 function onEachLog(server: Server, task: (log: RunningLog) => void): void {

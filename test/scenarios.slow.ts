@@ -10,6 +10,7 @@ import { narrowTerminal, quorate, rowsOf, toyDemonstration } from "./toy-io.ts"
 
 /** What each scenario that we ship comes to, as it is run without an option. */
 const verdicts: Readonly<Record<string, string>> = {
+  compaction: "passed",
   "consumer-groups": "passed",
   default: "passed",
   ensemble: "passed",

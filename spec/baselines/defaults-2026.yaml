@@ -612,6 +612,7 @@
 
 - models: [consumer-groups]
   later:
+    group.offsetExpiry: { was: unsubscribed, now: unsubscribed }
   frozen:
     consumers.*.client: java
     consumers.*.autoCommit: true
@@ -658,7 +659,9 @@
     compaction.producerBatch: kept
     compaction.lastBatch: kept
     compaction.replicas: independent
+    compaction.gaps: accepted
     compaction.epochStarts: fromBatches
+    compaction.deletedEpochs: moved
     compaction.nextOffset: afterBatch
     compaction.emptyMarkers: skipped
     prompt: []

@@ -3,7 +3,7 @@ system: kafka
 says: >-
   A transaction coordinator never finishes loading if a segment of its log ends with an empty batch.
 outOfScope: >-
-  The model does not compact logs, and loading is one step.
+  A coordinator's log has no empty batches here, and loading is one step.
 affected: before 3.9.2
 fixed: 3.9.2 and 4.0.0
 fix: >-

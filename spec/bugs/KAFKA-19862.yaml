@@ -3,7 +3,7 @@ system: kraft
 says: >-
   A group coordinator fails to load if its log is compacted meanwhile.
 outOfScope: >-
-  The model does not compact logs.
+  A coordinator loads its log in one step here, so the cleaner cannot run during a load.
 affected: from 4.0.0
 fixed: 4.0.2, 4.1.2 and 4.2.0
 fix: >-

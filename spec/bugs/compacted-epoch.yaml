@@ -9,10 +9,11 @@ mended:
 rules: [compaction.epoch-starts]
 model: compaction
 config:
-  kafka: { replicationFactor: 3 }
-  budgets: { records: 4, cleanings: 1, retentionPeriods: 0, brokerCrashes: 3 }
+  kafka: { replicationFactor: 3, outageOrder: [3, 1, 3, 2, 1] }
+  budgets: { records: 3, cleanings: 1, retentionPeriods: 0, brokerCrashes: 3 }
 property: replicas-agree-on-keys
-length: 14
+length: 11
+runs: 2000
 affected: from 0.11.0
 fixed: not yet
 fix: >-
@@ -31,4 +32,7 @@ source:
   commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
   path: core/src/main/scala/kafka/log/UnifiedLog.scala
   lines: [859, 862]
-sure: medium
+sure: high
+because: >-
+  Seen with Kafka 4.4.0. Earlier releases were not run: the first release listed is the one that introduced leader epochs.
+real: { is: reproduced, release: kafka-4.4.0, by: npm run finding -- compacted-epoch }

@@ -9,10 +9,11 @@ mended:
 rules: [compaction.independent-replicas, compaction.tombstones]
 model: compaction
 config:
+  kafka: { keys: 1 }
   prompt: [fetches]
-  budgets: { records: 4, cleanings: 2, retentionPeriods: 1, brokerCrashes: 1 }
+  budgets: { records: 2, cleanings: 2, retentionPeriods: 1, brokerCrashes: 1 }
 property: deleted-keys-stay-deleted
-length: 11
+length: 8
 affected: all
 fixed: not yet
 fix: >-
@@ -32,4 +33,5 @@ story:
 source: { document: "https://www.redpanda.com/blog/kafka-log-compaction-bug-fix-streaming" }
 sure: high
 because: >-
-  Redpanda reported it in June 2026, for Kafka 3.9 to 4.2.
+  Redpanda reported it in June 2026, for Kafka 3.9 to 4.2. Seen with Kafka 4.4.0. Earlier releases were not run.
+real: { is: reproduced, release: kafka-4.4.0, by: npm run finding -- returning-key }

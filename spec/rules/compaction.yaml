@@ -29,6 +29,15 @@
   history:
     - { is: openTransaction, until: 3.1.0, see: KAFKA-13194 }
   status: modelled
+  coarse: >-
+    Each batch starts a segment. A pass is one step, and never fails. It can repeat without dirty records, which stands for
+    traffic with other keys.
+  hides:
+    - see: KAFKA-9133
+      from: 2.3.1
+      until: 2.4.0
+      says: >-
+        The cleaner fails if the log start offset is above the base offset of the active segment.
 
 - id: compaction.tombstones
   says: >-
@@ -37,6 +46,7 @@
   details: >-
     The horizon is delete.retention.ms after the first pass. It is stored in the batch, so a follower that fetches the batch
     later gets it too.
+    Under `atOnce`, the first pass removes the tombstone.
   source:
     repo: apache/kafka
     commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
@@ -48,7 +58,7 @@
     - { is: atOnce, from: 0.10.1.0, until: 0.10.2.0, see: KAFKA-4529 }
   status: modelled
   coarse: >-
-    Time passes in whole periods of delete.retention.ms. Releases before 3.1 compared the modification times of segments,
+    Time passes in whole periods of delete.retention.ms. Older releases compared the modification times of segments,
     but here they have the delete horizon too.
   hides:
     - see: KAFKA-8522
@@ -78,6 +88,7 @@
     A later record never replaces a transaction marker, even if both have the same key.
   details: >-
     The key of an abort marker has the same bytes as the 32-bit integer 0, and the key of a commit marker as 1.
+    Under `compared`, a record with such a key replaces them.
   source:
     repo: apache/kafka
     commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
@@ -94,6 +105,7 @@
   details: >-
     From the rest of that segment, it removes only aborted records and expired markers. The next pass begins where the map
     was full.
+    Under `cleanedPart`, the index loses the transactions that begin after that point.
   source:
     repo: apache/kafka
     commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
@@ -116,12 +128,15 @@
     path: core/src/main/scala/kafka/log/LogCleaner.scala
     lines: [762, 780]
   choice: compaction.producerBatch
-  history:
-    - { is: removed, until: 1.0.0, see: KAFKA-5490 }
   status: modelled
   coarse: >-
-    The last batch is identified by its offset in all releases, because batches have no sequence numbers here.
+    All releases have the current rule here. Older ones identified the last batch by its sequence number.
   hides:
+    - see: KAFKA-5490
+      from: 0.11.0.0
+      until: 0.11.0.1
+      says: >-
+        The cleaner keeps the last record of each producer, even if it was aborted or its key was deleted.
     - see: KAFKA-8335
       until: 2.3.0
       says: >-
@@ -132,6 +147,7 @@
     The cleaner keeps the last batch of each pass, even if no record is left in it.
   details: >-
     Its last offset leads consumers and followers past the gap if no later batch can be read.
+    Under `removed`, they stay before the gap.
   source:
     repo: apache/kafka
     commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
@@ -167,6 +183,7 @@
     commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
     path: core/src/main/scala/kafka/log/LocalLog.scala
     lines: [346, 400]
+  choice: compaction.gaps
   status: modelled
 
 - id: compaction.epoch-starts
@@ -181,6 +198,20 @@
     path: core/src/main/scala/kafka/log/UnifiedLog.scala
     lines: [859, 862]
   choice: compaction.epochStarts
+  status: modelled
+
+- id: compaction.deleted-epochs
+  says: >-
+    When the log start offset rises, a replica drops the leader epochs below it, and moves the start of the first remaining
+    epoch there.
+  details: >-
+    As leader, it then reports that offset as the end of every earlier epoch. Under `kept`, all epochs keep their start.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: storage/src/main/java/org/apache/kafka/storage/internals/epoch/LeaderEpochFileCache.java
+    lines: [392, 401]
+  choice: compaction.deletedEpochs
   status: modelled
 
 - id: compaction.next-offset
@@ -203,6 +234,7 @@
     A consumer skips a control batch whose marker the cleaner has removed.
   details: >-
     Such a batch ends no transaction, neither for a consumer nor in the producer state of a follower.
+    Under `fatal`, each poll of a read_committed consumer fails there.
   source:
     repo: apache/kafka
     commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
@@ -210,7 +242,7 @@
     lines: [380, 390]
   choice: compaction.emptyMarkers
   history:
-    - { is: fatal, until: 2.1.0, see: KAFKA-7467 }
+    - { is: fatal, from: 0.11.0.1, until: 2.1.0, see: KAFKA-7467 }
   status: modelled
 
 - id: compaction.producer-expiry

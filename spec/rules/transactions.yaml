@@ -524,12 +524,8 @@
     lines: [83, 121]
   status: out of scope
   reason: >-
-    Logs keep all records and markers of transactions here.
-  hides:
-    - see: KAFKA-13727
-      until: 3.2.0
-      says: >-
-        After a segment is cleaned in part, aborted records can become visible, or lose their marker.
+    Models with a transaction coordinator keep all records and markers. The model `compaction` removes them from a data
+    partition (compaction.markers).
 
 - id: transactions.two-phase-commit
   says: >-

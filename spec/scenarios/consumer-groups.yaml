@@ -5,7 +5,8 @@ about: Consumers of both protocols that come and go, static and dynamic, with ev
 config:
   consumers: { a: { offsetReset: earliest }, b: { offsetReset: earliest }, c: { offsetReset: earliest, starts: later } }
   # How often each may happen in one run. Each run picks a few types at random, and favours larger budgets.
-  budgets: { consumerStarts: 6, consumerCloses: 6, records: 4, disconnects: 3 }
+  # Offsets expire only after days: try `--set budgets.offsetExpiries=1`.
+  budgets: { consumerStarts: 6, consumerCloses: 6, records: 4, disconnects: 3, offsetExpiries: 0 }
 otherBudgets: 2
 # The search picks a random entry of each list, and favours earlier ones.
 vary:

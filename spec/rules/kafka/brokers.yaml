@@ -427,7 +427,7 @@
     - { is: createsNoLog, until: 0.8.2.0, see: KAFKA-1647 }
   status: modelled
   coarse: >-
-    Each broker has one file, as if it had a single log directory. There is no log cleaner (kafka.log-compaction).
+    Each broker has one file, as if it had a single log directory. The log cleaner is in a separate model.
   hides:
     - see: KAFKA-8362
       from: 1.1.0

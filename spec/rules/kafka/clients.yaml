@@ -380,13 +380,15 @@
     - { is: refused, until: 2.4.0, see: KAFKA-7190 }
   unnoticed:
     refused: >-
-      The first copy of a record is deleted before the second is stored, so no log ever has both.
+      Only the model `compaction` checks producer state. Elsewhere, the first copy of a record is deleted
+      before the second is stored, so no log ever has both.
     forgotten: >-
-      The first copy of a record is deleted before the second is stored, so no log ever has both.
+      Only the model `compaction` checks producer state. Elsewhere, the first copy of a record is deleted
+      before the second is stored, so no log ever has both.
   status: modelled
   coarse: >-
-    Producer ids do not expire. The first release line that kept producers still rejected an unknown one that did
-    not begin at 0. Here it accepts any number, as later releases do.
+    Producer ids expire only in the model `compaction`. The first release line that kept producers still rejected an
+    unknown one that did not begin at 0. Here it accepts any number, as later releases do.
   hides:
     - see: KAFKA-14990
       from: 3.4.0

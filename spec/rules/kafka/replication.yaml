@@ -1062,12 +1062,7 @@
     lines: [594, 635]
   status: out of scope
   reason: >-
-    Records have no keys here, and only retention deletes them.
-  hides:
-    - see: KAFKA-14055
-      until: 3.3.0
-      says: >-
-        Compaction can delete the marker at the end of a transaction.
+    The models `cluster` and `kraft` have no record keys. The model `compaction` has the cleaner (compaction.latest-value).
 
 - id: kafka.tiered-storage
   says: >-

@@ -69,6 +69,7 @@ test("profiles says which profiles a recording backs, for the model of its mode"
     { system: "transactions", tapes: [] },
     { system: "consumer-groups", tapes: [] },
     { system: "exactly-once", tapes: [] },
+    { system: "compaction", tapes: [] },
   ])
 })
 

@@ -37,10 +37,10 @@ describe("the profiles of this package", () => {
   })
 
   test("differ from the default, except the newest ones", () => {
-    // The models `kraft` and `transactions` each have the newest rules, since 4.3.1. Many releases have no older rule of groups.
+    // The models `kraft` and `transactions` each have the newest rules, since 4.3.1. Many releases have no older rule of groups or compaction.
     const same = profiles.filter(
       ({ system, choices }) =>
-        !["consumer-groups", "exactly-once"].includes(system) && Object.keys(choices).length === 0,
+        !["consumer-groups", "exactly-once", "compaction"].includes(system) && Object.keys(choices).length === 0,
     )
     expect(same.map(({ name }) => name).sort()).toEqual([
       "kafka-4.3.1",

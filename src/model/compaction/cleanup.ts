@@ -70,7 +70,7 @@ export function cleanupActions(config: CompactionConfig): readonly Action<Compac
     action<CompactedPartition, OfBroker>("DeleteOldSegment", {
       kind: "workload",
       spends: "retentions",
-      cites: ["kafka.retention", "kafka.producer-state"],
+      cites: ["kafka.retention", "kafka.producer-state", "compaction.deleted-epochs"],
       choices: brokersIf("delete"),
       guard(state, { broker }) {
         const log = logOf(state, broker)

@@ -32,7 +32,9 @@ const notAllowed = {
 
 const bugs = readBugs(join(packageRoot, "spec/bugs"))
 
-describe.each(["default", "kraft", "ensemble", "transactions", "consumer-groups", "exactly-once"])("%s", (name) => {
+const general = ["default", "kraft", "ensemble", "transactions", "consumer-groups", "exactly-once", "compaction"]
+
+describe.each(general)("%s", (name) => {
   const plan = planOf(scenario(name), {})
   const { system } = plan
   const corpus = newCorpus(plan)

@@ -92,6 +92,7 @@ export const needsOfCompaction: Needs<CompactionConfig> = {
       config.budgets.brokerCrashes > 0 &&
       config.kafka.replicationFactor > config.kafka.minInsyncReplicas,
   ),
+  "followers-cross-gaps": need("no outageOrder", ({ kafka }) => kafka.outageOrder.length === 0),
   "producers-are-remembered": need("an idempotent or transactional producer", ({ kafka }) =>
     kafka.producers.some((type) => type !== "plain"),
   ),

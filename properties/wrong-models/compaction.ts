@@ -58,7 +58,7 @@ export const compactionWrongModels: readonly WrongModel[] = [
     property: "compaction-frees-space",
     system,
     wrong: "the cleaner never removes a tombstone",
-    config: small({}, { cleanings: 2, retentionPeriods: 1 }),
+    config: small({ keys: 2 }, { records: 3, cleanings: 2, retentionPeriods: 1 }),
     set: { "compaction.tombstones": "never" },
   },
   {

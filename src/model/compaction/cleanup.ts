@@ -59,7 +59,7 @@ export function cleanupActions(config: CompactionConfig): readonly Action<Compac
         )
         return (
           waiting.length > 0 &&
-          (config.kafka.longOutages || waiting.every(({ batch }) => logs.every((log) => isDoneWith(log, batch))))
+          (config.kafka.longOutages || waiting.every((batch) => logs.every((log) => isDoneWith(log, batch))))
         )
       },
       effect(draft) {

@@ -25,6 +25,10 @@ const kafka = z.strictObject({
     .boolean()
     .default(true)
     .describe("Whether a replica, or its cleaner, can be behind the others for longer than delete.retention.ms"),
+  outageOrder: z
+    .array(z.int().min(1).max(4))
+    .default([])
+    .describe("Narrows a search to one order of crashes and restarts. With [1, 2, 1], 1 and 2 crash, then 1 restarts."),
   producerState: clientsBehaviour.producerState,
   profile: brokersAndClients.shape.profile,
 })
@@ -48,6 +52,10 @@ export const compactionConfig = z.strictObject({
     .refine(({ minInsyncReplicas, replicationFactor }) => minInsyncReplicas <= replicationFactor, {
       path: ["minInsyncReplicas"],
       message: "expected at most the replication factor, or nothing can be written",
+    })
+    .refine(({ outageOrder, replicationFactor }) => outageOrder.every((broker) => broker <= replicationFactor), {
+      path: ["outageOrder"],
+      message: "expected brokers from 1 to the replication factor",
     })
     .prefault({})
     .describe("One partition and its producers"),

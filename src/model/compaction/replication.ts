@@ -38,7 +38,8 @@ export function replicationActions(config: CompactionConfig): readonly Action<Co
       spends: "brokerCrashes",
       cites: ["network.crash"],
       choices,
-      guard: ({ isr, down }, { broker }) => !down.includes(broker) && isr.some((one) => one !== broker),
+      guard: (state, { broker }) =>
+        !state.down.includes(broker) && state.isr.some((one) => one !== broker) && isNext(config, state, broker),
       effect(draft, { broker }) {
         draft.down = [...draft.down, broker].sort()
         draft.isr = draft.isr.filter((one) => one !== broker)
@@ -50,7 +51,7 @@ export function replicationActions(config: CompactionConfig): readonly Action<Co
       kind: "healing",
       cites: ["kafka.restart"],
       choices,
-      guard: ({ down }, { broker }) => down.includes(broker),
+      guard: (state, { broker }) => state.down.includes(broker) && isNext(config, state, broker),
       effect: restart,
     }),
     action<CompactedPartition, OfBroker>("RestartBrokerWithoutDisk", {
@@ -76,6 +77,12 @@ export function replicationActions(config: CompactionConfig): readonly Action<Co
       },
     }),
   ]
+}
+
+/** Whether `outageOrder` lets a broker crash or restart now. */
+function isNext({ kafka, budgets }: CompactionConfig, state: Visible<CompactedPartition>, broker: BrokerId): boolean {
+  const crashes = budgets.brokerCrashes - (state.budgets.brokerCrashes ?? 0)
+  return (kafka.outageOrder[2 * crashes - state.down.length] ?? broker) === broker
 }
 
 /** Raises the leader's high watermark to what the whole ISR has. */

@@ -648,6 +648,7 @@
     kafka.batchSize: 1
     kafka.producers: [plain]
     kafka.transactionVersion: 2
+    kafka.outageOrder: []
     kafka.longOutages: true
     kafka.producerState: kept
     compaction.cleanableEnd: lastStableOffset

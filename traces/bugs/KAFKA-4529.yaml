@@ -1,0 +1,54 @@
+# KAFKA-4529: The cleaner removes a tombstone before delete.retention.ms has passed, so a consumer keeps a deleted key.
+# 1. A consumer reads a value, and then its key is deleted.
+# 2. One pass removes both the value and the tombstone. The consumer reads on, and never learns of the deletion.
+# Fixed: The cleaner compares the modification times of segments, and not the timestamps of their records.
+#
+# Violated: KAFKA-4529: The cleaner removes a tombstone before delete.retention.ms has passed, so a consumer keeps a deleted key.
+# by 5 steps.
+# See it happen: quorate replay traces/bugs/KAFKA-4529.yaml
+
+property: deleted-keys-stay-deleted
+says: "KAFKA-4529: The cleaner removes a tombstone before delete.retention.ms has passed, so a consumer keeps a deleted key."
+model: compaction
+baseline: defaults-2026
+config:
+  kafka: { replicationFactor: 1, keys: 1 }
+  compaction: { tombstones: atOnce }
+  budgets: { records: 2, cleanings: 1, retentionPeriods: 0, reads: 1, brokerCrashes: 0 }
+found: { by: exhaustive, states: 25, depth: 6, shortest: true }
+where: { reader: the consumer, key: k0, offset: 1, found: v1, expected: "null" }
+steps:
+  - action: Produce # 1
+    choice: { producer: 1, deletes: [], puts: [ k0 ] }
+    changes:
+      logs.1.batches: "+ {first: 0, last: 0, records: [{offset: 0, key: k0, value: v1}], leade…"
+      logs.1.end: 0 → 1
+      logs.1.highWatermark: 0 → 1
+      written: "+ {first: 0, last: 0, records: [{offset: 0, key: k0, value: v1}]}"
+      budgets.records: 2 → 1
+      history.committed: 0 → 1
+  - action: Produce # 2
+    choice: { producer: 1, deletes: [ k0 ], puts: [] }
+    changes:
+      logs.1.batches: "+ {first: 1, last: 1, records: [{offset: 1, key: k0, value: none}], lea…"
+      logs.1.end: 1 → 2
+      logs.1.highWatermark: 1 → 2
+      written: "+ {first: 1, last: 1, records: [{offset: 1, key: k0, value: none}]}"
+      budgets.records: 1 → 0
+      history.committed: 1 → 2
+  - action: StartConsumer # 3
+    choice: {}
+    changes:
+      consumer: "none → {position: 1, received: [{offset: 0, key: k0, value: v1}]}"
+      budgets.reads: 1 → 0
+  - action: CleanLog # 4
+    choice: { broker: 1, rolls: true }
+    changes:
+      logs.1.batches: "[{first: 0, last: 0, records: [{offset: 0, key: k0, value: v1}], lead… → [{first: 1, last: 1, records: [], leaderEpoch: 0}]"
+      logs.1.dirtyFrom: 0 → 2
+      logs.1.snapshot.offset: 0 → 2
+      budgets.cleanings: 1 → 0
+  - action: Consume # 5
+    choice: {}
+    changes:
+      consumer.position: 1 → 2
